@@ -1,3 +1,4 @@
+import { persistentVolumeClaims, persistentVolumes } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
   createClient,
@@ -34,6 +35,7 @@ import { startAttributesClassProtectionController } from './vacprotection/index.
 import { policyStatusController } from './validatingadmissionpolicystatus/index.ts';
 import type { StartController } from './shared/context.ts';
 import type { ServedResources } from './shared/served-resources.ts';
+import { whenNeeded } from './shared/when-needed.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
 export type { CertificateSigner } from './certificates/index.ts';
@@ -155,12 +157,12 @@ function entries(options: ControllersOptions): readonly Entry[] {
     {
       name: 'persistentvolumeclaim-protection',
       account: 'pvc-protection-controller',
-      start: startClaimProtectionController,
+      start: whenNeeded(persistentVolumeClaims, startClaimProtectionController),
     },
     {
       name: 'persistentvolume-protection',
       account: 'pv-protection-controller',
-      start: startVolumeProtectionController,
+      start: whenNeeded(persistentVolumes, startVolumeProtectionController),
     },
     {
       name: 'volumeattributesclass-protection',
