@@ -21,7 +21,7 @@ export const strategic: Patch = 'application/strategic-merge-patch+json';
 export const jsonPatch: Patch = 'application/json-patch+json';
 export const apply: Patch = 'application/apply-patch+yaml';
 
-const admin: UserInfo = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
+export const admin: UserInfo = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 /** Signs nothing: tokens that anybody could forge. */
 const tokenSigner: TokenSigner = {

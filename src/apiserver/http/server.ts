@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import type { ClusterDialer, KubeletConnector } from '../../client/index.ts';
 import { type Clock, SocketError, type World } from '../../world/index.ts';
-import type { ApiServer } from '../server.ts';
+import type { ApiServer, UserInfo } from '../server.ts';
 import { identifyConnection } from './authentication.ts';
 import type { Certificates } from './certificates.ts';
 import type { HttpDeps, VersionInfo } from './deps.ts';
@@ -39,6 +39,8 @@ export interface HttpServerOptions {
 
 export interface RunningHttpServer {
   readonly port: number;
+  /** Serves HTTP/1.1 without TLS on a connection inside this process. The caller knows its user, and closes it. */
+  serve(connection: Duplex, user: UserInfo): void;
   /** Closes every connection at once. It may be called several times. */
   close(): Promise<void>;
 }
@@ -119,6 +121,10 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   let closing: Promise<void> | undefined;
   return {
     port,
+    serve(connection, user) {
+      identities.set(connection, { user, refused: false });
+      http1.emit('connection', connection);
+    },
     close() {
       closing ??= new Promise((resolve) => {
         documents.dispose();

@@ -1,16 +1,16 @@
-import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
+import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { ConnectionError, type HttpAnswer, type HttpClient, type ServerAddress, UpgradeRefused } from '../machine.ts';
 import { findProxy, throughProxy } from './http-proxy.ts';
 import { openWebSocket } from './web-socket.ts';
 
 /** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
-export function createHttpClient(server: ServerAddress): HttpClient {
+export function createHttpClient(server: ServerAddress, connections?: Agent): HttpClient {
   const address = new URL(server.url);
   const isSecure = address.protocol === 'https:';
   const library = (isSecure ? require('node:https') : require('node:http')) as typeof import('node:https');
   const proxy = findProxy(server.proxyUrl, address, process.env);
   const ownAgent = new library.Agent({ keepAlive: true });
-  const agent = proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure);
+  const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure));
   const options: RequestOptions & import('node:tls').ConnectionOptions = {
     host: address.hostname.replace(/^\[|\]$/g, ''),
     port: address.port === '' ? (isSecure ? 443 : 80) : Number(address.port),
