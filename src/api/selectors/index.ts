@@ -7,3 +7,5 @@ export {
   type Labels,
   newRequirement,
 } from './requirement.ts';
+export * from './node-selector.ts';
+export * from './tolerations.ts';

@@ -28,7 +28,7 @@ import {
 } from './annotations.ts';
 import { conditionOf, newCondition, reasons, withCondition } from './conditions.ts';
 import { progressDeadlineMs } from './replica-limits.ts';
-import { podTemplateHash } from './pod-template-hash.ts';
+import { podTemplateHash } from '../shared/pod-template-hash.ts';
 import { replicasOf, sumDesired } from './replica-sets.ts';
 import { currentReplicasNow, type Scaling } from './rolling.ts';
 

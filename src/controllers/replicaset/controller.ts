@@ -25,7 +25,7 @@ import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
 import { isPodActive, isPodAvailable } from '../shared/pods.ts';
 import { slowStartBatch } from '../shared/slow-start.ts';
 import type { ReplicaKind, ReplicaOwner } from './kind.ts';
-import { createPodControl } from './pod-control.ts';
+import { createPodControl } from '../shared/pod-control.ts';
 import { podsToDelete } from './ranking.ts';
 import { calculateStatus, type ManageFailure } from './status.ts';
 

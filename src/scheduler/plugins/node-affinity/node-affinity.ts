@@ -1,5 +1,5 @@
+import { nodeSelectorTermMatcher, requiredNodeAffinity } from '../../../api/index.ts';
 import { normalizeScores, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
-import { nodeSelectorTermMatcher, requiredNodeAffinity } from '../../framework/node-selector.ts';
 
 const noMatch = rejection("node(s) didn't match Pod's node affinity/selector", false);
 

@@ -1,6 +1,5 @@
-import { taintUnschedulable } from '../../../api/index.ts';
+import { taintUnschedulable, tolerates } from '../../../api/index.ts';
 import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
-import { tolerates } from '../../framework/tolerations.ts';
 
 const unschedulable = rejection('node(s) were unschedulable', false);
 

@@ -4,14 +4,14 @@ import {
   labelZone,
   newRequirement,
   type Pod,
+  requiredNodeAffinity,
   type Selector,
   selectorOf,
+  tolerates,
   type TopologySpreadConstraint,
 } from '../../../api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodCounter } from '../../cache/pod-counters.ts';
-import { requiredNodeAffinity } from '../../framework/node-selector.ts';
-import { tolerates } from '../../framework/tolerations.ts';
 
 /** A topology spread constraint with its defaults filled in and its selector compiled. */
 export interface SpreadConstraint {

@@ -1,6 +1,5 @@
-import type { Taint } from '../../../api/index.ts';
+import { type Taint, tolerates } from '../../../api/index.ts';
 import { normalizeScores, rejection, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
-import { tolerates } from '../../framework/tolerations.ts';
 
 /** One reusable rejection for each taint that was found. Clusters have only a few different taints. */
 const rejections = new Map<string, Rejection>();

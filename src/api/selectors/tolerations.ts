@@ -1,4 +1,4 @@
-import type { Taint, Toleration } from '../../api/index.ts';
+import type { Taint, Toleration } from '../types.ts';
 
 /** True if one of the tolerations matches the taint. Kubernetes: v1helper.TolerationsTolerateTaint. */
 export function tolerates(tolerations: readonly Toleration[] | undefined, taint: Taint): boolean {

@@ -1,13 +1,6 @@
-import {
-  compileSelector,
-  type LabelOperator,
-  newRequirement,
-  type Node,
-  type NodeSelector,
-  type NodeSelectorTerm,
-  type Pod,
-  type Selector,
-} from '../../api/index.ts';
+import type { Node, NodeSelector, NodeSelectorTerm, Pod } from '../types.ts';
+import { compileSelector, type Selector } from './label-selector.ts';
+import { type LabelOperator, newRequirement } from './requirement.ts';
 
 type NodeMatcher = (node: Node) => boolean;
 
@@ -24,7 +17,7 @@ const operators: Readonly<Record<string, LabelOperator>> = {
  * Tests nodes against spec.nodeSelector and required node affinity. Returns undefined if the pod has neither.
  * Kubernetes: component-helpers/scheduling/corev1/nodeaffinity, GetRequiredNodeAffinity.
  */
-export function requiredNodeAffinity(pod: Pod): NodeMatcher | undefined {
+export function requiredNodeAffinity(pod: Pick<Pod, 'spec'>): NodeMatcher | undefined {
   const { nodeSelector, affinity } = pod.spec;
   const labels = nodeSelector === undefined ? [] : Object.entries(nodeSelector);
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;

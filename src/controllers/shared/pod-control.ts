@@ -8,7 +8,7 @@ import {
   type KubernetesObject,
 } from '../../api/index.ts';
 import { type EventRecorder, objectReference, type ResourceClient } from '../../client/index.ts';
-import { isNamespaceTerminating, newControllerReference } from '../shared/owners.ts';
+import { isNamespaceTerminating, newControllerReference } from './owners.ts';
 
 /** Creates and deletes pods for an owner, and records events on the owner. Kubernetes: controller.RealPodControl. */
 export interface PodControl<T extends KubernetesObject> {
