@@ -2,7 +2,8 @@ import type { Random } from '../world/index.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import type { Diagnosis } from './framework/diagnosis.ts';
-import type { NodeFilter, Rejection, WeightedPlugin } from './framework/interface.ts';
+import { type NominatedPod, prepareFilters } from './framework/filters.ts';
+import type { Profile, Rejection } from './framework/interface.ts';
 
 /** The scores of one plugin, for the rows that passed all filters. */
 interface PluginScores {
@@ -13,7 +14,7 @@ interface PluginScores {
 
 /** What led to a decision. It only has what the decision needed anyway. */
 export interface Evidence {
-  readonly profile: readonly WeightedPlugin[];
+  readonly profile: Profile;
   /** The plugins whose filters were relevant for the pod, in the order in which they ran. */
   readonly filteredBy: readonly string[];
   /** The rows that passed all filters. */
@@ -34,12 +35,6 @@ export interface DecisionState {
   nextStart: number;
 }
 
-/** A pod that waits until its victims have left a node. It already counts on that node. */
-export interface NominatedPod {
-  readonly info: PodInfo;
-  readonly nodeName: string;
-}
-
 /**
  * The core of the scheduler: it filters the nodes, scores the remaining ones, and picks the best. Among equal scores it
  * picks at random. The table is unchanged when it returns. Kubernetes: schedule_one.go, schedulePod.
@@ -47,12 +42,12 @@ export interface NominatedPod {
 export function decide(
   table: NodeTable,
   info: PodInfo,
-  profile: readonly WeightedPlugin[],
+  profile: Profile,
   state: DecisionState,
   random: Random,
   nominated: readonly NominatedPod[] = [],
 ): Decision {
-  const found = withNominated(table, info, nominated, () => findFeasible(table, info, profile, state));
+  const found = findFeasible(table, info, profile, state, nominated);
   const { feasible } = found;
   if (feasible.length <= 1) return { row: feasible[0], evidence: { ...found, scores: noScores } };
   const scores = scoreNodes(table, info, profile, feasible);
@@ -64,79 +59,58 @@ const noScores: readonly PluginScores[] = [];
 /** Decisions are kept, and most of them have rejected no node. */
 const none: ReadonlyMap<number, never> = new Map<number, never>();
 
-function findFeasible(table: NodeTable, info: PodInfo, profile: readonly WeightedPlugin[], state: DecisionState) {
-  const filters = prepareFilters(table, info, profile);
-  let rejections: Map<number, Rejection> | undefined;
-  let refusedBy: Map<number, string> | undefined;
-  const feasible: number[] = [];
-  const { rows } = table;
-  const count = rows.length;
-  const wanted = feasibleNodesToFind(count);
-  let looked = 0;
-  for (; looked < count && feasible.length < wanted; looked++) {
-    const row = rows[(state.nextStart + looked) % count] as number;
-    const rejected = filterNode(filters, row);
-    if (rejected === undefined) feasible.push(row);
-    else {
-      (rejections ??= new Map()).set(row, rejected.rejection);
-      (refusedBy ??= new Map()).set(row, rejected.plugin);
-    }
-  }
-  if (count > 0) state.nextStart = (state.nextStart + looked) % count;
-  const filteredBy = filters.map(({ plugin }) => plugin);
-  return {
+function findFeasible(
+  table: NodeTable,
+  info: PodInfo,
+  profile: Profile,
+  state: DecisionState,
+  nominated: readonly NominatedPod[],
+): Omit<Evidence, 'scores'> {
+  const { plugins: filteredBy, refusal, check } = prepareFilters(table, info, profile, nominated);
+  const nodeCount = table.rows.length;
+  const found = (feasible: readonly number[], more?: Partial<Diagnosis>) => ({
     profile,
     filteredBy,
     feasible,
-    diagnosis: { nodeCount: count, rejections: rejections ?? none, refusedBy: refusedBy ?? none },
-  };
-}
+    diagnosis: { nodeCount, rejections: none, refusedBy: none, ...more },
+  });
+  if (refusal !== undefined)
+    return found([], { unseen: { plugin: refusal.plugin, reason: refusal.rejection.reasons.join(', ') } });
+  // A pod that has made room on a node goes there. Kubernetes: evaluateNominatedNode.
+  const prepared = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
+  if (prepared !== undefined && check(prepared) === undefined) return found([prepared]);
 
-/** A plugin's filter for one pod. */
-export interface PreparedFilter {
-  readonly plugin: string;
-  readonly filter: NodeFilter;
-}
-
-/** The filters that are relevant for this pod. */
-export function prepareFilters(
-  table: NodeTable,
-  info: PodInfo,
-  profile: readonly WeightedPlugin[],
-): readonly PreparedFilter[] {
-  const filters: PreparedFilter[] = [];
-  for (const { plugin } of profile) {
-    const filter = plugin.prepareFilter?.(info, table);
-    if (filter !== undefined) filters.push({ plugin: plugin.name, filter });
+  const only = namedRows(table, info, profile);
+  const rows = only?.rows ?? table.rows;
+  let rejections: Map<number, Rejection> | undefined;
+  let refusedBy: Map<number, string> | undefined;
+  const feasible: number[] = [];
+  const wanted = feasibleNodesToFind(rows.length);
+  let looked = 0;
+  for (; looked < rows.length && feasible.length < wanted; looked++) {
+    const row = rows[(state.nextStart + looked) % rows.length] as number;
+    const refused = check(row);
+    if (refused === undefined) feasible.push(row);
+    else {
+      (rejections ??= new Map()).set(row, refused.rejection);
+      (refusedBy ??= new Map()).set(row, refused.plugin);
+    }
   }
-  return filters;
+  if (nodeCount > 0 && only === undefined) state.nextStart = (state.nextStart + looked) % nodeCount;
+  return found(feasible, {
+    ...(rejections === undefined || refusedBy === undefined ? {} : { rejections, refusedBy }),
+    ...(only === undefined ? {} : { unseen: { plugin: only.plugin } }),
+  });
 }
 
-/** Returns the first rejection, or undefined if the pod fits on the node. */
-export function filterNode(
-  filters: readonly PreparedFilter[],
-  row: number,
-): { readonly plugin: string; readonly rejection: Rejection } | undefined {
-  for (const { plugin, filter } of filters) {
-    const rejection = filter(row);
-    if (rejection !== undefined) return { plugin, rejection };
+/** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
+function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
+  for (const { plugin } of profile) {
+    const names = plugin.onlyNodes?.(info);
+    if (names !== undefined)
+      return { plugin: plugin.name, rows: [...names].flatMap((name) => table.rowOf(name) ?? []) };
   }
   return undefined;
-}
-
-/** Calls run() while nominated pods with the same or a higher priority count on their nodes. */
-export function withNominated<R>(table: NodeTable, info: PodInfo, nominated: readonly NominatedPod[], run: () => R): R {
-  const ghosts = nominated.filter(
-    (other) =>
-      other.info.priority >= info.priority &&
-      other.info.key !== info.key &&
-      table.placeOf(other.info.key) === undefined,
-  );
-  if (ghosts.length === 0) return run();
-  for (const ghost of ghosts) table.addPod(ghost.info, ghost.nodeName);
-  const result = run();
-  for (const ghost of ghosts) table.removePod(ghost.info.key);
-  return result;
 }
 
 /** After how many fitting nodes the search stops. Kubernetes: numFeasibleNodesToFind, percentageOfNodesToScore 0. */
@@ -150,7 +124,7 @@ export function feasibleNodesToFind(nodeCount: number): number {
 function scoreNodes(
   table: NodeTable,
   info: PodInfo,
-  profile: readonly WeightedPlugin[],
+  profile: Profile,
   rows: readonly number[],
 ): readonly PluginScores[] {
   const found: PluginScores[] = [];

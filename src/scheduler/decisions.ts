@@ -1,13 +1,16 @@
-import { canonicalQuantity, formatTime, type SchedulingDecision } from '../api/index.ts';
+import { canonicalQuantity, formatTime, type SchedulingDecision, type SchedulingFilter } from '../api/index.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import { type Decision, type Evidence, totalsOf } from './decide.ts';
-import { diagnosisMessage, noNodesMessage } from './framework/diagnosis.ts';
+import { failureMessage, rowsByPlugin } from './framework/diagnosis.ts';
+import type { SchedulerPlugin } from './framework/interface.ts';
 
 /** At most this many decisions are remembered. */
 const decisionsMax = 1000;
 /** The decisions together keep at most this many numbers, about 4 MB. In a large cluster these are fewer decisions. */
 const numbersMax = 500_000;
+
+const gatedMessage = 'Scheduling is blocked due to non-empty scheduling gates';
 
 /**
  * What is kept of a decision: references to what the scheduler had computed anyway, and the free room of each node.
@@ -25,6 +28,8 @@ interface Kept {
   readonly evidence: Evidence;
   /** CPU in thousandths and memory in MiB of each row in `feasible`, then of each row in `rejections`. */
   readonly free: readonly number[];
+  /** What would have to change, by plugin. Only for a pod without a node. */
+  readonly remedies: ReadonlyMap<string, string> | undefined;
 }
 
 /** Remembers the last decision on each of the latest pods. Objects are made only when somebody reads them. */
@@ -35,7 +40,26 @@ export class Decisions {
   private oldest: Iterator<string> | undefined;
 
   /** Call this before the pod counts on its node. */
-  note(table: NodeTable, info: PodInfo, { row, evidence }: Decision, attempts: number, atMs: number): void {
+  note(table: NodeTable, info: PodInfo, decision: Decision, attempts: number, atMs: number): void {
+    const remedies = decision.row === undefined ? remediesOf(table, info, decision.evidence) : undefined;
+    this.keep(table, info, decision, attempts, atMs, remedies);
+  }
+
+  /** Remembers that a plugin keeps a pod out of the queue. */
+  noteGated(table: NodeTable, info: PodInfo, plugin: SchedulerPlugin, remedy: string, atMs: number): void {
+    const diagnosis = { nodeCount: table.rows.length, rejections: new Map(), refusedBy: new Map() };
+    const evidence = { profile: [{ plugin, weight: 0 }], filteredBy: [], feasible: [], diagnosis, scores: [] };
+    this.keep(table, info, { row: undefined, evidence }, 0, atMs, new Map([[plugin.name, remedy]]));
+  }
+
+  private keep(
+    table: NodeTable,
+    info: PodInfo,
+    { row, evidence }: Decision,
+    attempts: number,
+    atMs: number,
+    remedies: Kept['remedies'],
+  ): void {
     const { feasible, diagnosis } = evidence;
     const free = freeOf(
       table,
@@ -44,7 +68,19 @@ export class Decisions {
     this.forget(info.key);
     const { namespace = '', name, uid = '' } = info.pod.metadata;
     const { requests } = info;
-    const kept = { namespace, name, uid, requests, atMs, attempts, nodeNames: table.names, row, evidence, free };
+    const kept = {
+      namespace,
+      name,
+      uid,
+      requests,
+      atMs,
+      attempts,
+      nodeNames: table.names,
+      row,
+      evidence,
+      free,
+      remedies,
+    };
     this.kept.set(info.key, kept);
     this.numbers += numbersIn(kept);
     if (this.kept.size > decisionsMax || this.numbers > numbersMax) this.shrink();
@@ -75,7 +111,7 @@ export class Decisions {
   private objectOf(kept: Kept): SchedulingDecision {
     const { namespace, name, uid, requests, atMs, attempts, nodeNames, row, evidence, free } = kept;
     const { feasible, diagnosis, scores } = evidence;
-    const { rejections, refusedBy, nodeCount } = diagnosis;
+    const { rejections, nodeCount } = diagnosis;
     const nameOf = (at: number) => nodeNames[at] as string;
     const totals = scores.length === 0 ? [] : totalsOf(scores, feasible.length);
     const nodes = [...feasible, ...rejections.keys()].map((at, index) => ({
@@ -83,15 +119,7 @@ export class Decisions {
       free: amounts(free[2 * index] as number, free[2 * index + 1] as number),
       ...(totals[index] === undefined ? {} : { total: totals[index] }),
     }));
-    const reached = [...feasible, ...rejections.keys()];
-    const filters = evidence.profile.flatMap(({ plugin: { name: plugin, prepareFilter } }) => {
-      if (prepareFilter === undefined) return [];
-      if (!evidence.filteredBy.includes(plugin)) return { plugin, skipped: true };
-      const answers = reached.map((at) => [at, refusedBy.get(at) === plugin ? rejections.get(at) : undefined] as const);
-      for (const [at, rejection] of answers) if (rejection !== undefined) reached.splice(reached.indexOf(at), 1);
-      return { plugin, nodes: byName(answers.map(([at, no]) => [nameOf(at), no?.reasons.join(', ') ?? 'ok'])) };
-    });
-    const message = nodeCount === 0 ? noNodesMessage : diagnosisMessage(nodeCount, rejections.values());
+    const message = attempts === 0 ? gatedMessage : failureMessage(diagnosis);
     return {
       apiVersion: 'lab.drydock.dev/v1alpha1',
       kind: 'SchedulingDecision',
@@ -108,7 +136,7 @@ export class Decisions {
         attempts,
         nodeCount,
         nodes: nodes.sort((a, b) => (a.name < b.name ? -1 : 1)),
-        filters,
+        filters: filtersOf(kept),
         scores: scores.map(({ plugin, weight, scores: values }) => ({
           plugin,
           weight,
@@ -117,6 +145,34 @@ export class Decisions {
       },
     };
   }
+}
+
+function remediesOf(table: NodeTable, info: PodInfo, { profile, diagnosis }: Evidence): ReadonlyMap<string, string> {
+  const remedies = new Map<string, string>();
+  const refused = rowsByPlugin(diagnosis);
+  for (const { plugin } of profile) {
+    const rows = refused.get(plugin.name);
+    // A pod that names its node needs no advice about the other nodes.
+    if (rows === undefined || (rows.length === 0 && refused.size > 1)) continue;
+    const remedy = plugin.remedy?.(info, table, rows);
+    if (remedy !== undefined) remedies.set(plugin.name, remedy);
+  }
+  return remedies;
+}
+
+/** The answers of each filter. A node that one has refused does not reach the next. */
+function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly SchedulingFilter[] {
+  const { rejections, refusedBy } = evidence.diagnosis;
+  let reached = [...evidence.feasible, ...rejections.keys()];
+  return evidence.profile.flatMap(({ plugin: { name: plugin, prepareFilter } }): SchedulingFilter | [] => {
+    const remedy = remedies?.get(plugin);
+    if (prepareFilter === undefined) return remedy === undefined ? [] : { plugin, remedy };
+    if (!evidence.filteredBy.includes(plugin)) return { plugin, skipped: true };
+    const answerOf = (at: number) => (refusedBy.get(at) === plugin && rejections.get(at)?.reasons.join(', ')) || 'ok';
+    const nodes = byName(reached.map((at) => [nodeNames[at] as string, answerOf(at)]));
+    reached = reached.filter((at) => refusedBy.get(at) !== plugin);
+    return { plugin, nodes, ...(remedy === undefined ? {} : { remedy }) };
+  });
 }
 
 /** Small whole numbers in a list that never grows: this runs for each pod and node. */

@@ -364,7 +364,7 @@ describe('a pod without a node', () => {
     expect(await told('pending-taint', deployment('web', 'image: nginx'))).toMatchInlineSnapshot(`
       "warning Pod web-… (no node lets it in)
       No node lets this pod in. The taint gpu keeps away all pods that do not tolerate it.
-      The scheduler says: 0/1 nodes are available: 1 node(s) had untolerated taint {gpu: }. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
+      The scheduler says: 0/1 nodes are available: 1 node(s) had untolerated taint(s). preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
       (Tolerate it) Deployment web: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
       (Open manifest) manifest of Deployment"
     `);

@@ -60,7 +60,7 @@ describe('a scheduling decision', () => {
           { plugin: 'NodeName', skipped: true },
           {
             plugin: 'TaintToleration',
-            nodes: { n1: 'ok', n2: 'ok', n3: 'ok', n4: 'node(s) had untolerated taint {k: v}' },
+            nodes: { n1: 'ok', n2: 'ok', n3: 'ok', n4: 'node(s) had untolerated taint(s)' },
           },
           { plugin: 'NodeAffinity', skipped: true },
           { plugin: 'NodePorts', skipped: true },

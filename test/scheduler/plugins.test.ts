@@ -3,7 +3,7 @@ import type { Pod } from '../../src/api/index.ts';
 import { NodeTable } from '../../src/scheduler/cache/node-table.ts';
 import { podInfoOf } from '../../src/scheduler/cache/pod-info.ts';
 import { decide, feasibleNodesToFind } from '../../src/scheduler/decide.ts';
-import { diagnosisMessage } from '../../src/scheduler/framework/diagnosis.ts';
+import { failureMessage } from '../../src/scheduler/framework/diagnosis.ts';
 import { defaultProfile } from '../../src/scheduler/framework/profile.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { cpu, type NodeShape, nodeOf, podOf } from './fixture.ts';
@@ -24,8 +24,7 @@ function place(
   });
   const decision = decide(table, podInfoOf(pod), profile, { nextStart: 0 }, createSimulatedWorld(1).random);
   if (decision.row !== undefined) return table.node(decision.row).metadata.name;
-  const { diagnosis } = decision.evidence;
-  return diagnosisMessage(diagnosis.nodeCount, diagnosis.rejections.values());
+  return failureMessage(decision.evidence.diagnosis);
 }
 
 const zone = (name: string): NodeShape => ({ labels: { 'topology.kubernetes.io/zone': name } });
@@ -84,7 +83,7 @@ describe('taints', () => {
   const taint = (effect: string) => ({ taints: [{ key: 'k', value: 'v', effect }] });
   it('keep pods away that do not tolerate them', () => {
     expect(place(podOf('p'), { n1: taint('NoSchedule'), n2: taint('NoExecute') })).toBe(
-      '0/2 nodes are available: 2 node(s) had untolerated taint {k: v}.',
+      '0/2 nodes are available: 2 node(s) had untolerated taint(s).',
     );
     expect(
       place(podOf('p', { tolerations: [{ key: 'k', operator: 'Equal', value: 'v', effect: 'NoSchedule' }] }), {

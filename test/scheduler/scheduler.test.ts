@@ -79,7 +79,7 @@ describe('the scheduler', () => {
     );
     await clock.advance(10);
     const message =
-      "0/4 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint {k: v}, 1 node(s) were unschedulable. " +
+      "0/4 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. " +
       'preemption: 0/4 nodes are available: 1 No preemption victims found for incoming pod, 3 Preemption is not helpful for scheduling.';
     expect(eventsOn('web')).toEqual([`FailedScheduling ${message}`]);
     expect(scheduledCondition('web')).toMatchObject({ status: 'False', reason: 'Unschedulable', message });
@@ -124,7 +124,7 @@ describe('the scheduler', () => {
     await clock.advance(5000);
     expect(places()).toEqual({ web: 'n1' });
     expect(eventsOn('web')).toEqual([
-      'FailedScheduling binding rejected: no',
+      'FailedScheduling running Bind plugin "DefaultBinder": no',
       'Scheduled Successfully assigned default/web to n1',
     ]);
   });

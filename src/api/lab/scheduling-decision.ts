@@ -3,6 +3,15 @@ import type { KubernetesObject } from '../meta.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
 
+/** The scheduler of pods that name none. */
+export const defaultScheduler = 'default-scheduler';
+/** The lab's second profile, which always scores with MostAllocated. A pod chooses it with spec.schedulerName. */
+export const binPackingScheduler = 'bin-packing-scheduler';
+/** Which node the scheduler prefers: the emptiest, or the fullest (bin packing). */
+const scoringStrategies = ['LeastAllocated', 'MostAllocated'] as const;
+/** One of scoringStrategies. */
+export type ScoringStrategy = (typeof scoringStrategies)[number];
+
 /** The answers of one filter. Nodes that an earlier filter had refused are missing. */
 export interface SchedulingFilter {
   readonly plugin: string;
@@ -10,6 +19,8 @@ export interface SchedulingFilter {
   readonly skipped?: boolean;
   /** By node: `ok`, or why the pod can't run there. */
   readonly nodes?: Readonly<Record<string, string>>;
+  /** What would have to change. Only if no node fitted, and this filter refused some. */
+  readonly remedy?: string;
 }
 
 /** The scores of one plugin. */
@@ -93,6 +104,7 @@ const schema = addSchema(
                   plugin: text,
                   skipped: { type: 'boolean' },
                   nodes: { type: 'object', additionalProperties: text },
+                  remedy: { ...text, description: 'What would have to change, if no node fitted.' },
                 },
               },
             },
@@ -128,6 +140,7 @@ export const schedulingDecisions = defineResource<SchedulingDecision>({
     column('Scores', 'string', 'The sum of the scores of each node that passed.', totalsText),
     ageColumn,
     wideColumn('Message', 'string', 'Why no node fitted.', ({ status }) => status.message ?? '<none>'),
+    wideColumn('Remedy', 'string', 'What would have to change.', remedyText),
   ],
   strategy: computedStrategy(),
 });
@@ -135,6 +148,10 @@ export const schedulingDecisions = defineResource<SchedulingDecision>({
 function fittingText({ status: { nodes, filters } }: SchedulingDecision): string {
   const refused = filters.flatMap((filter) => Object.values(filter.nodes ?? {})).filter((answer) => answer !== 'ok');
   return `${nodes.length - refused.length}/${nodes.length}`;
+}
+
+function remedyText({ status: { filters } }: SchedulingDecision): string {
+  return filters.flatMap(({ remedy }) => remedy ?? []).join(' ') || '<none>';
 }
 
 function totalsText({ status: { nodes } }: SchedulingDecision): string {

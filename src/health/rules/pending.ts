@@ -9,6 +9,7 @@ import {
   podRequests,
   type Quantity,
   subtractQuantities,
+  tolerates,
 } from '../../api/index.ts';
 import { closestName } from '../../base/index.ts';
 import { fieldIn } from '../containers-of.ts';
@@ -33,7 +34,7 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   const source = sourceOf(pod, view);
   const open = source === undefined ? [] : [openManifest(source.ref)];
   if (said.includes('untolerated taint')) {
-    const taint = taintToTolerate(said, nodes);
+    const taint = taintToTolerate(pod, nodes);
     if (taint !== undefined)
       return {
         ...about,
@@ -80,11 +81,16 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   };
 }
 
-/** The taint of a message, if it is one that a person has set. */
-function taintToTolerate(said: string, nodes: readonly Node[]) {
-  const key = /untolerated taint \{([^:}]+):/.exec(said)?.[1];
-  if (key === undefined || key.startsWith('node.kubernetes.io/')) return undefined;
-  return nodes.flatMap(({ spec }) => spec?.taints ?? []).find((taint) => taint.key === key);
+/** A taint that keeps the pod away, if it is one that a person has set. The scheduler's message does not name it. */
+function taintToTolerate(pod: Pod, nodes: readonly Node[]) {
+  return nodes
+    .flatMap(({ spec }) => spec?.taints ?? [])
+    .find(
+      (taint) =>
+        taint.effect !== 'PreferNoSchedule' &&
+        !taint.key.startsWith('node.kubernetes.io/') &&
+        !tolerates(pod.spec.tolerations, taint),
+    );
 }
 
 function selectorReason(

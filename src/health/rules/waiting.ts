@@ -1,4 +1,4 @@
-import { type Pod, podCondition } from '../../api/index.ts';
+import { binPackingScheduler, defaultScheduler, type Pod, podCondition } from '../../api/index.ts';
 import { containersOf } from '../containers-of.ts';
 import { changeField, openManifest } from '../fixes.ts';
 import { message } from '../message.ts';
@@ -6,7 +6,6 @@ import type { Reason } from '../reason.ts';
 import { refOf, sourceOf } from '../template-of.ts';
 import type { HealthView } from '../viewed-objects.ts';
 
-const defaultScheduler = 'default-scheduler';
 /** A scheduler looks at a new pod within moments. */
 const schedulerQuietMs = 10_000;
 /** Most init containers have ended by then. */
@@ -15,7 +14,8 @@ const initQuietMs = 60_000;
 /** A pod that names a scheduler which does not exist. No scheduler says so, because none looks at the pod. */
 export function schedulerReason(pod: Pod, view: HealthView): Reason | undefined {
   const { schedulerName = defaultScheduler, nodeName } = pod.spec;
-  if (schedulerName === defaultScheduler || nodeName !== undefined) return undefined;
+  if (schedulerName === defaultScheduler || schedulerName === binPackingScheduler || nodeName !== undefined)
+    return undefined;
   if (podCondition(pod, 'PodScheduled') !== undefined) return undefined;
   if (!view.isPast(Date.parse(pod.metadata.creationTimestamp ?? '') + schedulerQuietMs)) return undefined;
   const source = sourceOf(pod, view);

@@ -39,6 +39,8 @@ export class NodeTable {
   private readonly placed = new Map<string, PlacedPod>();
   /** Pods whose node does not exist (yet), by node name. */
   private readonly homeless = new Map<string, Map<string, PodInfo>>();
+  /** How many placed pods have each priority. */
+  private readonly priorities = new Map<number, number>();
   private readonly freeRows: number[] = [];
 
   constructor() {
@@ -199,8 +201,17 @@ export class NodeTable {
     return this.placed.get(key);
   }
 
+  /** False if a pod of this priority can't find a victim on any node. */
+  hasPriorityBelow(priority: number): boolean {
+    for (const other of this.priorities.keys()) if (other < priority) return true;
+    return false;
+  }
+
   private account(row: number, info: PodInfo, sign: 1 | -1): void {
-    const { requests } = info;
+    const { requests, priority } = info;
+    const peers = (this.priorities.get(priority) ?? 0) + sign;
+    if (peers === 0) this.priorities.delete(priority);
+    else this.priorities.set(priority, peers);
     this.requestedCpuMilli[row] = (this.requestedCpuMilli[row] as number) + sign * requests.cpuMilli;
     this.requestedMemoryBytes[row] = (this.requestedMemoryBytes[row] as number) + sign * requests.memoryBytes;
     this.requestedEphemeralBytes[row] = (this.requestedEphemeralBytes[row] as number) + sign * requests.ephemeralBytes;

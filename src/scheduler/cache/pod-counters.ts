@@ -60,6 +60,11 @@ export class PodCounters {
     for (const counter of this.counters.values()) change(counter, info, row, -1);
   }
 
+  /** Forgets all counters, because the meaning of their conditions has changed. */
+  clear(): void {
+    this.counters.clear();
+  }
+
   /** Resets a row before another node uses it. */
   clearRow(row: number): void {
     for (const counter of this.counters.values()) counter.counts[row] = 0;

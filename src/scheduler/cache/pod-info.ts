@@ -127,7 +127,9 @@ function raise(to: Amounts, least: Amounts): void {
 
 function hostPortsOf(pod: Pod): readonly HostPort[] {
   let ports: HostPort[] | undefined;
-  for (const container of pod.spec.containers)
+  const { containers, initContainers } = pod.spec;
+  const sidecars = initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always');
+  for (const container of sidecars === undefined ? containers : [...sidecars, ...containers])
     for (const port of container.ports ?? []) {
       if (port.hostPort === undefined || port.hostPort === 0) continue;
       (ports ??= []).push({

@@ -7,15 +7,44 @@ export interface Diagnosis {
   readonly rejections: ReadonlyMap<number, Rejection>;
   /** The plugin that rejected the node, by row. */
   readonly refusedBy: ReadonlyMap<number, string>;
+  /** Who ruled out all other nodes without a look at them. With `reason`, it refused the pod itself. */
+  readonly unseen?: { readonly plugin: string; readonly reason?: string };
 }
 
-/** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` Kubernetes: framework.FitError. */
-export function diagnosisMessage(nodeCount: number, rejections: Iterable<Rejection>): string {
+/** The message of a pod that fits on no node. Kubernetes: framework.FitError and ErrNoNodesAvailable. */
+export function failureMessage({ nodeCount, rejections, unseen }: Diagnosis): string {
+  if (nodeCount === 0) return 'no nodes available to schedule pods';
+  if (unseen?.reason !== undefined) return `0/${nodeCount} nodes are available: ${unseen.reason}.`;
+  return countedMessage(
+    nodeCount,
+    rejections.values(),
+    unseen && `node(s) didn't satisfy plugin(s) [${unseen.plugin}]`,
+  );
+}
+
+/**
+ * `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` The nodes without a rejection count for
+ * `otherReason`.
+ */
+export function countedMessage(nodeCount: number, rejections: Iterable<Rejection>, otherReason?: string): string {
   const counts = new Map<string, number>();
-  for (const { reasons } of rejections) for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  let others = nodeCount;
+  for (const { reasons } of rejections) {
+    others--;
+    for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  }
+  if (otherReason !== undefined && others > 0) counts.set(otherReason, others);
   const texts = [...counts].map(([reason, count]) => `${count} ${reason}`).sort();
   return `0/${nodeCount} nodes are available:${texts.length === 0 ? '' : ` ${texts.join(', ')}.`}`;
 }
 
-/** The message when the cluster has no nodes. Kubernetes: ErrNoNodesAvailable. */
-export const noNodesMessage = 'no nodes available to schedule pods';
+/** The rows that each plugin refused. */
+export function rowsByPlugin({ refusedBy, unseen }: Diagnosis): ReadonlyMap<string, readonly number[]> {
+  const rows = new Map<string, number[]>(unseen === undefined ? [] : [[unseen.plugin, []]]);
+  for (const [row, plugin] of refusedBy) {
+    const known = rows.get(plugin);
+    if (known === undefined) rows.set(plugin, [row]);
+    else known.push(row);
+  }
+  return rows;
+}

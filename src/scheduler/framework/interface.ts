@@ -1,3 +1,4 @@
+import type { Node, Pod } from '../../api/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
 
@@ -25,19 +26,50 @@ export type ClusterEvent =
   | 'AssignedPodUpdate'
   | 'AssignedPodDelete';
 
+/** An event, with the node or the pod that it is about, if it is about one. */
+export interface ClusterChange {
+  readonly event: ClusterEvent;
+  readonly node?: Node;
+  readonly pod?: Pod;
+}
+
+/** What a plugin has set aside for a pod on its chosen node. */
+export interface Reservation {
+  /** Resolves when the pod may be bound. If it rejects, the pod is tried again. Kubernetes: PreBind. */
+  preBind(): Promise<void>;
+  /** Gives it back, because the pod was not bound. Kubernetes: Unreserve. */
+  unreserve(): void;
+}
+
 /**
- * A plugin of the scheduler. It depends only on the pod and the node table. Both functions look at the pod once and
- * return a function of the node. They return undefined if the plugin is not relevant for this pod, which saves time.
- * Kubernetes: scheduler/framework; prepareFilter is PreFilter and Filter, prepareScore PreScore, Score and
- * NormalizeScore.
+ * A plugin of the scheduler. Its functions are listed in the order in which a pod meets them. They return undefined if
+ * the plugin is not relevant for the pod, which saves time. Kubernetes: scheduler/framework.
  */
 export interface SchedulerPlugin {
   readonly name: string;
-  readonly retryOn: readonly ClusterEvent[];
-  prepareFilter?(info: PodInfo, table: NodeTable): NodeFilter | undefined;
-  /** rows: the nodes that passed all filters. */
+  /** Keeps the pod out of the queue, and says what would have to change. Kubernetes: PreEnqueue. */
+  preEnqueue?(info: PodInfo): string | undefined;
+  /** The names of the only nodes that are worth a look. Kubernetes: PreFilterResult. */
+  onlyNodes?(info: PodInfo): ReadonlySet<string> | undefined;
+  /**
+   * Looks at the pod once and returns a function of the node, or a rejection if no node can take the pod.
+   * Kubernetes: PreFilter and Filter.
+   */
+  prepareFilter?(info: PodInfo, table: NodeTable): NodeFilter | Rejection | undefined;
+  /** rows: the nodes that passed all filters. Kubernetes: PreScore, Score and NormalizeScore. */
   prepareScore?(info: PodInfo, table: NodeTable, rows: readonly number[]): NodeScorer | undefined;
+  /** Called when the pod's node is chosen, before the next pod is looked at. Kubernetes: Reserve. */
+  reserve?(info: PodInfo, table: NodeTable, row: number): Reservation | undefined;
+  /** For a pod that fits nowhere: a sentence that says what would have to change on the rows that this plugin refused. */
+  remedy?(info: PodInfo, table: NodeTable, rows: readonly number[]): string;
+  /** The events after which a pod that this plugin refused is tried again. Kubernetes: EventsToRegister. */
+  readonly retryOn: readonly ClusterEvent[];
+  /** False if one such event can't help this pod. Default: each can. Kubernetes: QueueingHintFn. */
+  mayHelp?(info: PodInfo, table: NodeTable, change: ClusterChange): boolean;
 }
+
+/** The plugins that decide on the pods with one spec.schedulerName, in the order of their filters. */
+export type Profile = readonly WeightedPlugin[];
 
 /** A plugin and how much its score counts. */
 export interface WeightedPlugin {
@@ -62,4 +94,17 @@ export function normalizeScores(raw: readonly number[], reverse: boolean): reado
 /** Creates a rejection with a fixed reason. Create it once and reuse it. */
 export function rejection(reason: string, resolvable: boolean): Rejection {
   return Object.freeze({ reasons: Object.freeze([reason]), resolvable });
+}
+
+/** The hint of a filter that looks only at the node itself: a changed node helps if it now passes the filter. */
+export function passesChangedNode(
+  this: SchedulerPlugin,
+  info: PodInfo,
+  table: NodeTable,
+  { node }: ClusterChange,
+): boolean {
+  if (node === undefined) return true;
+  const row = table.rowOf(node.metadata.name);
+  const filter = this.prepareFilter?.(info, table);
+  return row !== undefined && (filter === undefined || (typeof filter === 'function' && filter(row) === undefined));
 }

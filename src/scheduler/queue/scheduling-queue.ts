@@ -1,7 +1,7 @@
 import { type Disposable, Heap } from '../../base/index.ts';
 import type { Clock } from '../../world/index.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
-import type { ClusterEvent } from '../framework/interface.ts';
+import type { ClusterChange, ClusterEvent, SchedulerPlugin } from '../framework/interface.ts';
 
 /** A pod that waits for a node. */
 export interface QueuedPod {
@@ -11,8 +11,18 @@ export interface QueuedPod {
   /** The time when it was added, or of its last failure. */
   sinceMs: number;
   /** The plugins that rejected nodes in the last attempt. */
-  rejectedBy: ReadonlySet<string>;
+  rejectedBy: readonly SchedulerPlugin[];
   state: 'active' | 'backoff' | 'unschedulable' | 'gated' | 'deciding';
+}
+
+/** What the queue asks and tells its scheduler. */
+export interface QueueOwner {
+  /** True if a plugin keeps the pod out of the queue. */
+  isGated(info: PodInfo): boolean;
+  /** A plugin's hint: false if the change can't make the pod fit. */
+  mayHelp(plugin: SchedulerPlugin, info: PodInfo, change: ClusterChange): boolean;
+  /** A pod may be ready for pop(). */
+  onActive(): void;
 }
 
 interface Ticket {
@@ -26,37 +36,38 @@ const backoffMsInitial = 1000;
 const backoffMsMax = 10_000;
 const unschedulableMsMax = 300_000;
 const leftoverCheckMs = 30_000;
+/** With more events of one kind at once, the hints would cost more than a new attempt. */
+const hintedChangesMax = 16;
 
 /**
  * The pods that wait for a node. Kubernetes: scheduler/backend/queue.
  * - pop() returns active pods by priority, then by age.
  * - A pod that did not fit is tried again after an event that can help: each plugin that rejected nodes lists such
- *   events. It also waits for its back-off (1 s, doubled up to 10 s). After 5 minutes it is tried again without an
- *   event.
- * - A pod with scheduling gates waits until they are removed.
+ *   events, and its hint looks at each. The pod also waits for its back-off (1 s, doubled up to 10 s). After 5 minutes
+ *   it is tried again without an event.
+ * - A gated pod waits until a change of the pod lets it in.
  * The queue collects events until the next pop(), so that many events need only one pass over the waiting pods.
  */
 export class SchedulingQueue implements Disposable {
   private readonly clock: Clock;
-  private readonly onActive: () => void;
-  private readonly retryOn: ReadonlyMap<string, readonly ClusterEvent[]>;
+  private readonly owner: QueueOwner;
   private readonly pods = new Map<string, QueuedPod>();
   private readonly tickets = new Map<QueuedPod, Ticket>();
   private readonly unschedulable = new Set<QueuedPod>();
+  /** The unschedulable pods by the events that they wait for, so that other events cost nothing. */
+  private readonly awaiting = new Map<ClusterEvent, Set<QueuedPod>>();
   private readonly active = new Heap<Ticket>(comesFirst);
   private readonly backoff = new Heap<Ticket>(
     (a, b) => a.atMs < b.atMs || (a.atMs === b.atMs && a.sequence < b.sequence),
   );
-  private readonly moves = new Set<ClusterEvent>();
+  private readonly moves = new Map<ClusterEvent, ClusterChange[]>();
   private sequence = 0;
   private backoffTimer: Disposable | undefined;
   private leftoverTimer: Disposable | undefined;
 
-  /** retryOn: the events of each plugin. The queue calls onActive when a pod may be ready for pop(). */
-  constructor(clock: Clock, retryOn: ReadonlyMap<string, readonly ClusterEvent[]>, onActive: () => void) {
+  constructor(clock: Clock, owner: QueueOwner) {
     this.clock = clock;
-    this.retryOn = retryOn;
-    this.onActive = onActive;
+    this.owner = owner;
   }
 
   get(key: string): QueuedPod | undefined {
@@ -74,7 +85,7 @@ export class SchedulingQueue implements Disposable {
     };
     this.delete(info.key);
     this.pods.set(info.key, queued);
-    if (!isGated(info)) this.activate(queued);
+    if (!this.owner.isGated(info)) this.activate(queued);
   }
 
   /** Updates a waiting pod. specChanged: the change may make it fit. */
@@ -84,7 +95,7 @@ export class SchedulingQueue implements Disposable {
     const priorityChanged = queued.info.priority !== info.priority;
     queued.info = info;
     if (queued.state === 'gated') {
-      if (!isGated(info)) this.activate(queued);
+      if (!this.owner.isGated(info)) this.activate(queued);
     } else if (queued.state === 'unschedulable' && specChanged) this.release(queued);
     else if (queued.state === 'active' && priorityChanged) this.activate(queued);
   }
@@ -95,7 +106,7 @@ export class SchedulingQueue implements Disposable {
     if (queued === undefined) return;
     this.pods.delete(key);
     this.tickets.delete(queued);
-    this.unschedulable.delete(queued);
+    this.stopWaiting(queued);
   }
 
   /** Takes the next pod. Call delete, fail or retry for it afterwards. */
@@ -113,12 +124,15 @@ export class SchedulingQueue implements Disposable {
   }
 
   /** Puts a pod back that fits on no node. */
-  fail(queued: QueuedPod, rejectedBy: ReadonlySet<string>): void {
+  fail(queued: QueuedPod, rejectedBy: readonly SchedulerPlugin[]): void {
     if (this.pods.get(queued.info.key) !== queued) return;
     queued.sinceMs = this.clock.elapsedMs();
     queued.rejectedBy = rejectedBy;
     queued.state = 'unschedulable';
     this.unschedulable.add(queued);
+    // No plugin has refused the pod if there is no node at all.
+    for (const event of rejectedBy.length === 0 ? (['NodeAdd'] as const) : rejectedBy.flatMap(({ retryOn }) => retryOn))
+      this.awaiting.set(event, (this.awaiting.get(event) ?? new Set()).add(queued));
     this.leftoverTimer ??= this.clock.schedule(leftoverCheckMs, () => this.releaseLeftovers());
   }
 
@@ -130,10 +144,12 @@ export class SchedulingQueue implements Disposable {
   }
 
   /** Reports an event after which waiting pods may fit. */
-  move(event: ClusterEvent): void {
-    if (this.unschedulable.size === 0 || this.moves.has(event)) return;
-    this.moves.add(event);
-    this.onActive();
+  move(event: ClusterEvent, about?: Omit<ClusterChange, 'event'>): void {
+    if ((this.awaiting.get(event)?.size ?? 0) === 0) return;
+    const changes = this.moves.get(event) ?? [];
+    if (changes.length <= hintedChangesMax) changes.push({ event, ...about });
+    this.moves.set(event, changes);
+    this.owner.onActive();
   }
 
   dispose(): void {
@@ -142,33 +158,41 @@ export class SchedulingQueue implements Disposable {
     this.pods.clear();
     this.tickets.clear();
     this.unschedulable.clear();
+    this.awaiting.clear();
   }
 
   private carryOutMoves(): void {
     if (this.moves.size === 0) return;
-    const events = [...this.moves];
+    for (const [event, changes] of this.moves)
+      for (const queued of this.awaiting.get(event) ?? []) {
+        const isHelped = (plugin: SchedulerPlugin) =>
+          plugin.retryOn.includes(event) && changes.some((change) => this.owner.mayHelp(plugin, queued.info, change));
+        if (changes.length > hintedChangesMax || queued.rejectedBy.length === 0 || queued.rejectedBy.some(isHelped))
+          this.release(queued);
+      }
     this.moves.clear();
-    const isAwaited = (plugin: string) => this.retryOn.get(plugin)?.some((event) => events.includes(event)) === true;
-    for (const queued of [...this.unschedulable]) {
-      if (queued.rejectedBy.size === 0 || [...queued.rejectedBy].some(isAwaited)) this.release(queued);
-    }
+  }
+
+  private stopWaiting(queued: QueuedPod): void {
+    if (this.unschedulable.delete(queued)) for (const pods of this.awaiting.values()) pods.delete(queued);
   }
 
   /** Makes a pod active, now or after its back-off. */
   private release(queued: QueuedPod): void {
-    this.unschedulable.delete(queued);
+    this.stopWaiting(queued);
     const atMs = queued.sinceMs + Math.min(backoffMsMax, backoffMsInitial * 2 ** (queued.attempts - 1));
     if (atMs <= this.clock.elapsedMs()) return this.activate(queued);
     queued.state = 'backoff';
-    this.backoff.push(this.newTicket(queued, atMs));
-    this.planBackoff();
+    const ticket = this.newTicket(queued, atMs);
+    this.backoff.push(ticket);
+    if (this.backoff.peek() === ticket) this.planBackoff();
   }
 
   private activate(queued: QueuedPod): void {
     queued.state = 'active';
-    this.unschedulable.delete(queued);
+    this.stopWaiting(queued);
     this.active.push(this.newTicket(queued, queued.sinceMs));
-    this.onActive();
+    this.owner.onActive();
   }
 
   private newTicket(queued: QueuedPod, atMs: number): Ticket {
@@ -206,8 +230,7 @@ export class SchedulingQueue implements Disposable {
   }
 }
 
-const noPlugins: ReadonlySet<string> = new Set();
-const isGated = (info: PodInfo) => (info.pod.spec.schedulingGates?.length ?? 0) > 0;
+const noPlugins: readonly SchedulerPlugin[] = [];
 
 /** True if a comes before b: by priority, then by time. Kubernetes: plugins/queuesort, PrioritySort. */
 function comesFirst(a: Ticket, b: Ticket): boolean {

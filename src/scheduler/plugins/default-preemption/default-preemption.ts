@@ -1,16 +1,19 @@
-import { parseOptionalTime, type Pod, type PodDisruptionBudget, selectorOf } from '../../../api/index.ts';
+import { parseOptionalTime, type Pod, podCondition, type PodDisruptionBudget, selectorOf } from '../../../api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
-import { filterNode, type NominatedPod, prepareFilters, withNominated } from '../../decide.ts';
-import { type Diagnosis, diagnosisMessage } from '../../framework/diagnosis.ts';
-import { rejection, type Rejection, type WeightedPlugin } from '../../framework/interface.ts';
+import { countedMessage, type Diagnosis } from '../../framework/diagnosis.ts';
+import { type NominatedPod, prepareFilters, type Refusal } from '../../framework/filters.ts';
+import { type Profile, rejection, type Rejection } from '../../framework/interface.ts';
 
 /** The pods to evict from a node so that another pod fits there, or a message that says why this would not help. */
 export type PreemptionVerdict =
-  { readonly nodeName: string; readonly victims: readonly Pod[] } | { readonly message: string };
+  | { readonly nodeName: string; readonly victims: readonly Pod[] }
+  | { readonly message: string; readonly keepsNomination: boolean };
 
 const noVictims = rejection('No preemption victims found for incoming pod', false);
-const notHelpful = rejection('Preemption is not helpful for scheduling', false);
+/** The search stops after so many nodes with victims. Kubernetes: minCandidateNodesAbsolute and -Percentage. */
+const candidatesMin = 100;
+const candidatesShare = 0.1;
 
 interface Candidate {
   readonly row: number;
@@ -26,57 +29,67 @@ interface Candidate {
 export function findPreemption(
   table: NodeTable,
   info: PodInfo,
-  profile: readonly WeightedPlugin[],
+  profile: Profile,
   diagnosis: Diagnosis,
   budgets: (namespace: string) => Iterable<PodDisruptionBudget>,
   nominated: readonly NominatedPod[],
 ): PreemptionVerdict {
   if (info.pod.spec.preemptionPolicy === 'Never')
-    return { message: 'preemption: not eligible due to preemptionPolicy=Never.' };
-  if (waitsForVictims(table, info))
-    return { message: 'preemption: not eligible due to a terminating pod on the nominated node.' };
-  const verdicts = new Map<number, Rejection>();
+    return { message: 'preemption: not eligible due to preemptionPolicy=Never.', keepsNomination: true };
+  if (waitsForVictims(table, info, diagnosis))
+    return {
+      message: 'preemption: not eligible due to a terminating pod on the nominated node.',
+      keepsNomination: true,
+    };
+  const verdicts: Rejection[] = [];
   const candidates: Candidate[] = [];
-  for (const row of table.rows) {
-    const rejected = diagnosis.rejections.get(row);
-    if (rejected?.resolvable !== true) {
-      verdicts.set(row, notHelpful);
-      continue;
+  const wanted = Math.max(candidatesMin, diagnosis.rejections.size * candidatesShare);
+  let keepsBudgets = false;
+  for (const [row, { resolvable }] of diagnosis.rejections) {
+    if (!resolvable) continue;
+    const fits = () => prepareFilters(table, info, profile, nominated).check(row);
+    const found = selectVictims(table, info, row, fits, budgets);
+    if ('reasons' in found) verdicts.push(found);
+    else {
+      keepsBudgets ||= found.budgetViolations === 0;
+      if (candidates.push(found) >= wanted && keepsBudgets) break;
     }
-    const found = withNominated(table, info, nominated, () => selectVictims(table, info, profile, row, budgets));
-    if ('reasons' in found) verdicts.set(row, found);
-    else candidates.push(found);
   }
   const best = pickCandidate(candidates);
-  if (best === undefined) return { message: `preemption: ${diagnosisMessage(table.rows.length, verdicts.values())}` };
+  if (best === undefined) {
+    const message = countedMessage(diagnosis.nodeCount, verdicts, 'Preemption is not helpful for scheduling');
+    return { message: `preemption: ${message}`, keepsNomination: false };
+  }
   return { nodeName: table.node(best.row).metadata.name, victims: best.victims.map((victim) => victim.pod) };
 }
 
 /** True while victims of this pod are terminating: it must not evict more. Kubernetes: PodEligibleToPreemptOthers. */
-function waitsForVictims(table: NodeTable, info: PodInfo): boolean {
-  const nominated = info.pod.status?.nominatedNodeName;
-  const row = nominated === undefined ? undefined : table.rowOf(nominated);
-  if (row === undefined) return false;
-  for (const other of table.pods[row]?.values() ?? []) {
-    if (other.priority < info.priority && other.pod.metadata.deletionTimestamp !== undefined) return true;
-  }
-  return false;
+function waitsForVictims(table: NodeTable, info: PodInfo, diagnosis: Diagnosis): boolean {
+  const row = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
+  if (row === undefined || diagnosis.rejections.get(row)?.resolvable !== true) return false;
+  return lesserPods(table, info, row).some(
+    ({ pod }) =>
+      pod.metadata.deletionTimestamp !== undefined &&
+      podCondition(pod, 'DisruptionTarget')?.reason === 'PreemptionByScheduler',
+  );
+}
+
+function lesserPods(table: NodeTable, info: PodInfo, row: number): PodInfo[] {
+  if (!table.hasPriorityBelow(info.priority)) return [];
+  return [...(table.pods[row]?.values() ?? [])].filter((other) => other.priority < info.priority);
 }
 
 /** Removes all less important pods, then puts back as many as fit, best first. Kubernetes: SelectVictimsOnNode. */
 function selectVictims(
   table: NodeTable,
   info: PodInfo,
-  profile: readonly WeightedPlugin[],
   row: number,
+  fits: () => Refusal | undefined,
   budgets: (namespace: string) => Iterable<PodDisruptionBudget>,
 ): Candidate | Rejection {
   const nodeName = table.node(row).metadata.name;
-  const lesser = [...(table.pods[row]?.values() ?? [])]
-    .filter((other) => other.priority < info.priority)
-    .sort(byImportance);
+  const lesser = lesserPods(table, info, row).sort(byImportance);
   if (lesser.length === 0) return noVictims;
-  const fits = () => filterNode(prepareFilters(table, info, profile), row);
   for (const other of lesser) table.removePod(other.key);
   const rejected = fits();
   const { violating, others } = splitByBudget(lesser, budgets);
@@ -127,7 +140,9 @@ function splitByBudget(pods: readonly PodInfo[], budgets: (namespace: string) =>
  */
 function pickCandidate(candidates: readonly Candidate[]): Candidate | undefined {
   const highest = (candidate: Candidate) => candidate.victims[0]?.priority ?? Number.NEGATIVE_INFINITY;
-  const sum = (candidate: Candidate) => candidate.victims.reduce((total, victim) => total + victim.priority, 0);
+  // Each victim adds to the sum, also one with a negative priority.
+  const sum = (candidate: Candidate) =>
+    candidate.victims.reduce((total, victim) => total + victim.priority + 2 ** 31, 0);
   const earliest = (candidate: Candidate) =>
     Math.min(...candidate.victims.filter((victim) => victim.priority === highest(candidate)).map(startMs));
   let best: Candidate | undefined;

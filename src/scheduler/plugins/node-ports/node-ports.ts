@@ -1,5 +1,5 @@
-import type { HostPort } from '../../cache/pod-info.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { type HostPort, podInfoOf } from '../../cache/pod-info.ts';
+import { passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
 const noFreePorts = rejection("node(s) didn't have free ports for the requested pod ports", true);
 
@@ -7,15 +7,25 @@ const noFreePorts = rejection("node(s) didn't have free ports for the requested 
 export const nodePorts: SchedulerPlugin = {
   name: 'NodePorts',
   retryOn: ['NodeAdd', 'AssignedPodDelete'],
+  mayHelp(info, table, change) {
+    if (change.pod !== undefined) return anyConflict(podInfoOf(change.pod).hostPorts, info.hostPorts);
+    return passesChangedNode.call(this, info, table, change);
+  },
+  remedy({ hostPorts }, table, [row = 0]) {
+    const other = [...(table.pods[row]?.values() ?? [])].find((placed) => anyConflict(placed.hostPorts, hostPorts));
+    const taken = hostPorts.find((port) => anyConflict(other?.hostPorts ?? hostPorts, [port]));
+    const owner = other === undefined ? 'A nominated pod' : `The pod ${other.key}`;
+    return `${owner} has port ${taken?.port} of ${table.node(row).metadata.name}. Remove the hostPort, choose another, or add a node.`;
+  },
   prepareFilter(info, table) {
     const wanted = info.hostPorts;
     if (wanted.length === 0) return undefined;
-    return (row) =>
-      (table.hostPorts[row] ?? []).some((taken) => wanted.some((port) => conflict(taken, port)))
-        ? noFreePorts
-        : undefined;
+    return (row) => (anyConflict(table.hostPorts[row] ?? [], wanted) ? noFreePorts : undefined);
   },
 };
+
+const anyConflict = (taken: readonly HostPort[], wanted: readonly HostPort[]) =>
+  taken.some((one) => wanted.some((other) => conflict(one, other)));
 
 /** True if two host ports can't be used on the same node. 0.0.0.0 means all addresses. */
 function conflict(a: HostPort, b: HostPort): boolean {

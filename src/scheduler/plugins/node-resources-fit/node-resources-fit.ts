@@ -1,68 +1,120 @@
-import { maxNodeScore, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { canonicalQuantity, type ScoringStrategy } from '../../../api/index.ts';
+import type { NodeTable } from '../../cache/node-table.ts';
+import type { PodInfo } from '../../cache/pod-info.ts';
+import {
+  maxNodeScore,
+  type NodeFilter,
+  passesChangedNode,
+  type Rejection,
+  type SchedulerPlugin,
+} from '../../framework/interface.ts';
 
-/** Rejects nodes that are too full, prefers the emptiest. Kubernetes: plugins/noderesources, Fit and LeastAllocated. */
-export const nodeResourcesFit: SchedulerPlugin = {
-  name: 'NodeResourcesFit',
-  retryOn: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete'],
-  prepareFilter(info, table) {
-    const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
-    return (row) => {
-      // A quick check first, because most nodes fit.
-      const podsFit = (table.podCount[row] as number) + 1 <= (table.allocatablePods[row] as number);
-      const cpuFits =
-        cpuMilli === 0 ||
-        cpuMilli <= (table.allocatableCpuMilli[row] as number) - (table.requestedCpuMilli[row] as number);
-      const memoryFits =
-        memoryBytes === 0 ||
-        memoryBytes <= (table.allocatableMemoryBytes[row] as number) - (table.requestedMemoryBytes[row] as number);
-      const ephemeralFits =
-        ephemeralBytes === 0 ||
-        ephemeralBytes <=
-          (table.allocatableEphemeralBytes[row] as number) - (table.requestedEphemeralBytes[row] as number);
-      if (podsFit && cpuFits && memoryFits && ephemeralFits && other === undefined) return undefined;
+/** Rejects nodes that are too full, and prefers the emptiest or the fullest. Kubernetes: plugins/noderesources, Fit. */
+export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlugin {
+  const packs = strategy === 'MostAllocated';
+  return {
+    name: 'NodeResourcesFit',
+    retryOn: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete', 'AssignedPodUpdate'],
+    mayHelp: passesChangedNode,
+    prepareFilter: fitFilter,
+    prepareScore: (info, table) => (rows) => scoreRows(info, table, rows, packs),
+    remedy,
+  };
+}
 
-      const reasons: string[] = [];
-      let resolvable = true;
-      const check = (name: string, request: number, allocatable: number, fits: boolean) => {
-        if (fits) return;
-        reasons.push(`Insufficient ${name}`);
-        if (request > allocatable) resolvable = false; // more than the node has in total
-      };
-      if (!podsFit) reasons.push('Too many pods');
-      check('cpu', cpuMilli, table.allocatableCpuMilli[row] as number, cpuFits);
-      check('memory', memoryBytes, table.allocatableMemoryBytes[row] as number, memoryFits);
-      check('ephemeral-storage', ephemeralBytes, table.allocatableEphemeralBytes[row] as number, ephemeralFits);
-      for (const [name, request] of other ?? []) {
-        const allocatable = table.allocatableOther[row]?.get(name) ?? 0;
-        check(
-          name,
-          request,
-          allocatable,
-          request === 0 || request <= allocatable - (table.requestedOther[row]?.get(name) ?? 0),
-        );
-      }
-      return reasons.length === 0 ? undefined : ({ reasons, resolvable } satisfies Rejection);
-    };
-  },
-  prepareScore(info, table) {
-    const score = (row: number) => {
-      const cpu = leastRequested(
-        (table.nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli,
-        table.allocatableCpuMilli[row] as number,
-      );
-      const memory = leastRequested(
-        (table.nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes,
-        table.allocatableMemoryBytes[row] as number,
-      );
-      const weights = Number(cpu !== undefined) + Number(memory !== undefined);
-      return weights === 0 ? 0 : Math.floor(((cpu ?? 0) + (memory ?? 0)) / weights);
-    };
-    return (rows) => rows.map(score);
-  },
-};
+function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
+  const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
+  const { podCount, allocatablePods, allocatableCpuMilli, requestedCpuMilli } = table;
+  const { allocatableMemoryBytes, requestedMemoryBytes } = table;
+  const isPlain = ephemeralBytes === 0 && other === undefined;
+  // A quick check first, because most nodes fit.
+  return (row) =>
+    isPlain &&
+    (podCount[row] as number) < (allocatablePods[row] as number) &&
+    cpuMilli <= (allocatableCpuMilli[row] as number) - (requestedCpuMilli[row] as number) &&
+    memoryBytes <= (allocatableMemoryBytes[row] as number) - (requestedMemoryBytes[row] as number)
+      ? undefined
+      : rejectionOf(shortagesOn(info, table, row));
+}
 
-/** Scores the free share of a resource. Returns undefined if the node has none: then the resource does not count. */
-function leastRequested(requested: number, allocatable: number): number | undefined {
-  if (allocatable === 0) return undefined;
-  return requested > allocatable ? 0 : Math.floor(((allocatable - requested) * maxNodeScore) / allocatable);
+/** A resource of which a node has less left than a pod requests. */
+interface Shortage {
+  readonly name: string;
+  readonly request: number;
+  readonly allocatable: number;
+  readonly free: number;
+}
+
+function shortagesOn({ requests }: PodInfo, table: NodeTable, row: number): readonly Shortage[] {
+  const shortages: Shortage[] = [];
+  const check = (name: string, request: number, allocatable = 0, requested = 0) => {
+    const free = allocatable - requested;
+    if (request > 0 && request > free) shortages.push({ name, request, allocatable, free });
+  };
+  check('pods', 1, table.allocatablePods[row], table.podCount[row]);
+  check('cpu', requests.cpuMilli, table.allocatableCpuMilli[row], table.requestedCpuMilli[row]);
+  check('memory', requests.memoryBytes, table.allocatableMemoryBytes[row], table.requestedMemoryBytes[row]);
+  const { allocatableEphemeralBytes, requestedEphemeralBytes } = table;
+  check('ephemeral-storage', requests.ephemeralBytes, allocatableEphemeralBytes[row], requestedEphemeralBytes[row]);
+  for (const [name, request] of requests.other ?? [])
+    check(name, request, table.allocatableOther[row]?.get(name), table.requestedOther[row]?.get(name));
+  return shortages;
+}
+
+function rejectionOf(shortages: readonly Shortage[]): Rejection | undefined {
+  if (shortages.length === 0) return undefined;
+  return {
+    reasons: shortages.map(({ name }) => (name === 'pods' ? 'Too many pods' : `Insufficient ${name}`)),
+    // No eviction helps a pod that asks for more than the whole node has.
+    resolvable: shortages.every(({ name, request, allocatable }) => name === 'pods' || request <= allocatable),
+  };
+}
+
+/** Names the node that lacks the least. */
+function remedy(info: PodInfo, table: NodeTable, rows: readonly number[]): string {
+  let nearest = { row: -1, shortages: [] as readonly Shortage[], lack: Number.POSITIVE_INFINITY };
+  for (const row of rows) {
+    const shortages = shortagesOn(info, table, row);
+    const lack = shortages.reduce((sum, { request, free }) => sum + (request - free) / request, 0);
+    if (lack > 0 && lack < nearest.lack) nearest = { row, shortages, lack };
+  }
+  const more = 'Delete other pods, or add a node.';
+  if (nearest.row === -1) return `The free room is kept for a pod that has preempted others. ${more}`;
+  const node = table.node(nearest.row).metadata.name;
+  if (nearest.shortages.some(({ name }) => name === 'pods')) return `${node} has as many pods as it can take. ${more}`;
+  const list = (amount: (shortage: Shortage) => number) =>
+    nearest.shortages
+      .map((shortage) => `${shortage.name} ${amountText(shortage.name, amount(shortage))}`)
+      .join(' and ');
+  const free = list((shortage) => Math.max(0, shortage.free));
+  return `The pod requests ${list(({ request }) => request)}, and ${node} has ${free} left. Request less, delete other pods, or add a node.`;
+}
+
+function amountText(name: string, amount: number): string {
+  if (name === 'cpu') return canonicalQuantity(`${amount}m`);
+  const isBytes = name === 'memory' || name === 'ephemeral-storage';
+  return isBytes && amount >= 1024 ** 2 ? canonicalQuantity(`${Math.floor(amount / 1024 ** 2)}Mi`) : String(amount);
+}
+
+/** The mean of the scores for CPU and memory. A resource that the node does not have is left out. */
+function scoreRows(info: PodInfo, table: NodeTable, rows: readonly number[], packs: boolean): readonly number[] {
+  const { nonZeroCpuMilli, nonZeroMemoryBytes, allocatableCpuMilli, allocatableMemoryBytes } = table;
+  const scores = new Array<number>(rows.length);
+  for (let index = 0; index < rows.length; index++) {
+    const row = rows[index] as number;
+    const cpu = allocatableCpuMilli[row] as number;
+    const memory = allocatableMemoryBytes[row] as number;
+    const sum =
+      share((nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli, cpu, packs) +
+      share((nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes, memory, packs);
+    scores[index] = cpu === 0 || memory === 0 ? sum : sum >> 1;
+  }
+  return scores;
+}
+
+/** The requested share of a resource in percent, or the free share. Kubernetes: most- and leastRequestedScore. */
+function share(requested: number, allocatable: number, packs: boolean): number {
+  if (allocatable === 0) return 0;
+  const taken = requested < allocatable ? requested : allocatable;
+  return (((packs ? taken : allocatable - taken) * maxNodeScore) / allocatable) | 0;
 }

@@ -1,5 +1,5 @@
 import { taintUnschedulable, tolerates } from '../../../api/index.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
 const unschedulable = rejection('node(s) were unschedulable', false);
 
@@ -7,6 +7,8 @@ const unschedulable = rejection('node(s) were unschedulable', false);
 export const nodeUnschedulable: SchedulerPlugin = {
   name: 'NodeUnschedulable',
   retryOn: ['NodeAdd', 'NodeTaint'],
+  mayHelp: passesChangedNode,
+  remedy: (_info, table, [row = 0]) => `Open a node again: kubectl uncordon ${table.node(row).metadata.name}`,
   prepareFilter(info, table) {
     if (
       table.unschedulableCount === 0 ||

@@ -1,25 +1,24 @@
 import { type Taint, tolerates } from '../../../api/index.ts';
-import { normalizeScores, rejection, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import type { NodeTable } from '../../cache/node-table.ts';
+import type { PodInfo } from '../../cache/pod-info.ts';
+import { normalizeScores, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-/** One reusable rejection for each taint that was found. Clusters have only a few different taints. */
-const rejections = new Map<string, Rejection>();
+/** The message does not name the taint, because not everybody who may read pods may read nodes. */
+const untolerated = rejection('node(s) had untolerated taint(s)', false);
 
 /** Rejects nodes with untolerated taints; prefers few PreferNoSchedule taints. Kubernetes: plugins/tainttoleration. */
 export const taintToleration: SchedulerPlugin = {
   name: 'TaintToleration',
   retryOn: ['NodeAdd', 'NodeTaint'],
+  mayHelp: passesChangedNode,
+  remedy(info, table, [row = 0]) {
+    const { key, value = '', effect } = barringTaint(info, table, row) as Taint;
+    const taint = `${key}${value === '' ? '' : `=${value}`}:${effect}`;
+    return `${table.node(row).metadata.name} has the taint ${taint}. Give the pod a toleration for it, or remove the taint.`;
+  },
   prepareFilter(info, table) {
     if (table.taintedCount === 0) return undefined;
-    const { tolerations } = info.pod.spec;
-    return (row) => {
-      const { taints } = table.node(row).spec;
-      if (taints === undefined) return undefined;
-      for (const taint of taints) {
-        if ((taint.effect === 'NoSchedule' || taint.effect === 'NoExecute') && !tolerates(tolerations, taint))
-          return rejectionFor(taint);
-      }
-      return undefined;
-    };
+    return (row) => (barringTaint(info, table, row) === undefined ? undefined : untolerated);
   },
   prepareScore(info, table, rows) {
     if (table.taintedCount === 0 || !rows.some((row) => table.node(row).spec.taints?.some(isPreference) === true))
@@ -27,22 +26,15 @@ export const taintToleration: SchedulerPlugin = {
     const tolerations = info.pod.spec.tolerations?.filter(
       (toleration) => (toleration.effect ?? '') === '' || toleration.effect === 'PreferNoSchedule',
     );
-    const untolerated = (row: number) =>
+    const count = (row: number) =>
       (table.node(row).spec.taints ?? []).filter((taint) => isPreference(taint) && !tolerates(tolerations, taint))
         .length;
-    return (nodes) => normalizeScores(nodes.map(untolerated), true);
+    return (nodes) => normalizeScores(nodes.map(count), true);
   },
 };
 
 const isPreference = (taint: Taint) => taint.effect === 'PreferNoSchedule';
 
-function rejectionFor(taint: Taint): Rejection {
-  const reason = `node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`;
-  let known = rejections.get(reason);
-  if (known === undefined) {
-    if (rejections.size > 1000) rejections.clear();
-    known = rejection(reason, false);
-    rejections.set(reason, known);
-  }
-  return known;
+function barringTaint({ pod }: PodInfo, table: NodeTable, row: number): Taint | undefined {
+  return table.node(row).spec.taints?.find((taint) => !isPreference(taint) && !tolerates(pod.spec.tolerations, taint));
 }
