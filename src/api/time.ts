@@ -23,6 +23,11 @@ export function formatMicroTime(ms: number): string {
   return `${formatTime(ms).slice(0, 19)}.${String(micros).padStart(6, '0')}Z`;
 }
 
+/** Formats a time as in the header of a mail, e.g. Fri, 02 Jan 2026 03:04:05 +0000. Go: time.RFC1123Z. */
+export function formatMailTime(ms: number): string {
+  return new Date(ms).toUTCString().replace('GMT', '+0000');
+}
+
 const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})([.,]\d+)?(Z|[+-]\d{2}:\d{2})$/;
 
 /** Parses an RFC 3339 time into milliseconds, with fractions. Returns NaN if the text is not a time. */

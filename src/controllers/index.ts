@@ -1,4 +1,4 @@
-import { persistentVolumeClaims, persistentVolumes } from '../api/index.ts';
+import { cronJobs, jobs, persistentVolumeClaims, persistentVolumes, pods } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
   createClient,
@@ -15,12 +15,14 @@ import {
   startCertificateCleaner,
 } from './certificates/index.ts';
 import { startClusterRoleAggregationController } from './clusterroleaggregation/index.ts';
+import { startCronJobController } from './cronjob/index.ts';
 import { startDeploymentController } from './deployment/index.ts';
 import { disruptionController } from './disruption/index.ts';
 import { startEndpointsController } from './endpoints/index.ts';
 import { startEndpointSliceController } from './endpointslice/index.ts';
 import { startEndpointSliceMirroringController } from './endpointslicemirroring/index.ts';
 import { garbageCollector } from './garbagecollector/index.ts';
+import { isTracked, startFinalizerCleaner, startJobController } from './job/index.ts';
 import { namespaceController } from './namespace/index.ts';
 import { startNodeLifecycleController, startTaintEvictionController } from './nodelifecycle/index.ts';
 import { startPodGarbageCollector } from './podgc/index.ts';
@@ -31,6 +33,7 @@ import { startReplicationController } from './replicationcontroller/index.ts';
 import { resourceQuotaController } from './resourcequota/index.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher/index.ts';
 import { type SecretTokens, serviceAccountTokens, startServiceAccountController } from './serviceaccount/index.ts';
+import { startTtlAfterFinishedController } from './ttlafterfinished/index.ts';
 import { startAttributesClassProtectionController } from './vacprotection/index.ts';
 import { policyStatusController } from './validatingadmissionpolicystatus/index.ts';
 import type { StartController } from './shared/context.ts';
@@ -147,6 +150,11 @@ function entries(options: ControllersOptions): readonly Entry[] {
     { name: 'endpoints', account: 'endpoint-controller', start: startEndpointsController },
     { name: 'endpointslice', start: startEndpointSliceController },
     { name: 'endpointslicemirroring', start: startEndpointSliceMirroringController },
+    { name: 'job', start: whenNeeded(jobs, startJobController) },
+    // Apart from the Job controller, because pods can outlive the last Job and a restart.
+    { name: 'job', start: whenNeeded(pods, startFinalizerCleaner, isTracked) },
+    { name: 'cronjob', start: whenNeeded(cronJobs, startCronJobController) },
+    { name: 'ttl-after-finished', start: whenNeeded(jobs, startTtlAfterFinishedController) },
     { name: 'namespace', start: namespaceController(options.resources) },
     { name: 'garbage-collector', account: 'generic-garbage-collector', start: garbageCollector(options.resources) },
     { name: 'node-lifecycle', account: 'node-controller', start: startNodeLifecycleController },

@@ -110,18 +110,10 @@ it('healthy objects show nothing, neither while they start nor later', async () 
     });
     await clinic.apply(healthy.join('\n---\n'));
     // The lab has no controllers for these kinds yet, so their states are written here.
-    const startTime = '2026-01-01T00:00:00Z';
     await clinic.patchStatus('DaemonSet', 'agent', {
       observedGeneration: 1,
       desiredNumberScheduled: 3,
       numberReady: 3,
-    });
-    await clinic.patchStatus('Job', 'working', { startTime, active: 1 });
-    await clinic.patchStatus('Job', 'finished', {
-      startTime,
-      completionTime: '2026-01-01T00:00:09Z',
-      succeeded: 1,
-      conditions: ['SuccessCriteriaMet', 'Complete'].map((type) => ({ type, status: 'True' })),
     });
     await clinic.lab.advance(120_000);
     expect([...told]).toEqual([]);

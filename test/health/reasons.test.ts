@@ -582,11 +582,11 @@ describe('a workload', () => {
       (Open manifest) manifest of Deployment"
     `);
   });
-  it('whose controller this lab lacks', async () => {
+  it('whose controller does not run', async () => {
     expect(
       await told(
         'no-controller',
-        'apiVersion: batch/v1\nkind: Job\nmetadata: {name: backup}\nspec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox}]}}}',
+        'apiVersion: batch/v1\nkind: Job\nmetadata: {name: backup}\nspec: {managedBy: example.com/queue, template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox}]}}}',
       ),
     ).toMatchInlineSnapshot(`
       "warning Job backup (no controller)

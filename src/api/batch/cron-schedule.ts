@@ -1,4 +1,5 @@
 import { durationProblem, parseDuration } from '../duration.ts';
+import type { CronJobSpec } from '../types.ts';
 import { nextActivation, type CronField } from './cron-next.ts';
 import { loadTimeZone, utc, type TimeZone } from './time-zone.ts';
 
@@ -6,6 +7,8 @@ import { loadTimeZone, utc, type TimeZone } from './time-zone.ts';
 export interface CronSchedule {
   /** The next run after a time, both in ms since 1970. Returns undefined if there is no run within five years. */
   next(afterMs: number): number | undefined;
+  /** Only for `@every`, which counts from the last run and not by the calendar. */
+  readonly everyMs?: number;
 }
 
 /** A schedule, or upstream's error message. */
@@ -39,6 +42,11 @@ export function parseCronSchedule(text: string): ParsedSchedule {
     if (error instanceof ScheduleError) return { error: error.message };
     throw error;
   }
+}
+
+/** The schedule of a CronJob in its time zone. Kubernetes: cronjob controller, formatSchedule. */
+export function cronJobSchedule({ schedule, timeZone }: CronJobSpec): ParsedSchedule {
+  return parseCronSchedule(timeZone === undefined || schedule.includes('TZ') ? schedule : `TZ=${timeZone} ${schedule}`);
 }
 
 function parse(text: string): CronSchedule {
@@ -108,7 +116,7 @@ function parseDescriptor(descriptor: string, zone: TimeZone): CronSchedule {
   const ms = parseDuration(text);
   if (Number.isNaN(ms)) throw new ScheduleError(`failed to parse duration ${descriptor}: ${durationProblem(text)}`);
   const delayMs = Math.max(1000, Math.floor(ms / 1000) * 1000);
-  return { next: (afterMs) => Math.floor(afterMs / 1000) * 1000 + delayMs };
+  return { next: (afterMs) => Math.floor(afterMs / 1000) * 1000 + delayMs, everyMs: delayMs };
 }
 
 function parseField(text: string, bounds: Bounds): CronField {

@@ -1,3 +1,5 @@
-export { parseCronSchedule, type CronSchedule, type ParsedSchedule } from './cron-schedule.ts';
+export { cronJobSchedule, parseCronSchedule, type CronSchedule, type ParsedSchedule } from './cron-schedule.ts';
 export { cronJobs } from './cron-job.ts';
 export { jobs } from './job.ts';
+export { hasJobCondition, isJobFinished, jobCondition } from './job-status.ts';
+export { formatZonedTime } from './time-zone.ts';

@@ -2,8 +2,13 @@ import { sameValue } from '../core/equality.ts';
 import { validateNonNegative } from '../core/object-meta.ts';
 import { duplicate, invalid, omittedValue, required, type FieldError } from '../field-error.ts';
 import { parseTime } from '../time.ts';
-import type { Job, JobStatus } from '../types.ts';
+import type { Job, JobCondition, JobStatus } from '../types.ts';
 import { countIndexes, overlapText } from './job-indexes.ts';
+
+/** The job's condition of this type, if its status is True. */
+export function jobCondition(job: Job, type: string): JobCondition | undefined {
+  return job.status?.conditions?.find((condition) => condition.type === type && condition.status === 'True');
+}
 
 /** True if the job has the condition and its status is True. */
 export function hasJobCondition(job: Job, type: string): boolean {
@@ -11,7 +16,7 @@ export function hasJobCondition(job: Job, type: string): boolean {
 }
 
 /** True if the job has completed or failed. Kubernetes: IsJobFinished. */
-function isJobFinished(job: Job): boolean {
+export function isJobFinished(job: Job): boolean {
   return hasJobCondition(job, 'Complete') || hasJobCondition(job, 'Failed');
 }
 

@@ -1,6 +1,7 @@
 // Converts times to and from a time zone, with the platform's time zone data. Clock changes work as in Go.
 
 import { dateOfDays, daysOfDate } from '../../base/index.ts';
+import { formatTime } from '../time.ts';
 
 const dayMs = 86_400_000;
 
@@ -48,6 +49,15 @@ export function loadTimeZone(name: string): TimeZone | undefined {
   const { timeZone } = format.resolvedOptions();
   if (timeZone !== name && timeZone.toLowerCase() === name.toLowerCase()) return undefined;
   return zoneOf((ms) => offsetMs(format, ms));
+}
+
+/** Formats a time as the clocks of a zone show it, e.g. 2026-01-02T12:04:05+09:00. Default: UTC. */
+export function formatZonedTime(ms: number, zoneName = 'UTC'): string {
+  const { year, month, day, hour, minute, second } = (loadTimeZone(zoneName) ?? utc).civil(ms);
+  const localMs = utc.instant(year, month, day, hour, minute, second);
+  const aheadMs = localMs - Math.floor(ms / 1000) * 1000;
+  const offset = aheadMs === 0 ? 'Z' : (aheadMs < 0 ? '-' : '+') + formatTime(Math.abs(aheadMs)).slice(11, 16);
+  return formatTime(localMs).replace('Z', offset);
 }
 
 /** Coordinated universal time. */

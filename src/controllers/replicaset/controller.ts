@@ -26,7 +26,7 @@ import { isPodActive, isPodAvailable } from '../shared/pods.ts';
 import { slowStartBatch } from '../shared/slow-start.ts';
 import type { ReplicaKind, ReplicaOwner } from './kind.ts';
 import { createPodControl } from '../shared/pod-control.ts';
-import { podsToDelete } from './ranking.ts';
+import { podsToDelete } from '../shared/ranking.ts';
 import { calculateStatus, type ManageFailure } from './status.ts';
 
 /** At most this many pods are created or deleted in one pass. Kubernetes: replicaset.BurstReplicas. */

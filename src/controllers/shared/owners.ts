@@ -41,6 +41,8 @@ export interface ClaimOptions<Owner extends KubernetesObject, T extends Kubernet
   readonly objects: ResourceClient<T>;
   readonly candidates: Iterable<T>;
   readonly matches: (object: T) => boolean;
+  /** An adopted object gets this finalizer. */
+  readonly finalizer?: string;
 }
 
 /**
@@ -101,7 +103,9 @@ function adopt<Owner extends KubernetesObject, T extends KubernetesObject>(
   object: T,
 ): Promise<T> {
   const ownerReferences = [newControllerReference(options.ownerRef, options.owner)];
-  return options.objects.patch(object.metadata, { metadata: { ownerReferences, uid: object.metadata.uid } }, strategic);
+  const finalizers = options.finalizer === undefined ? {} : { finalizers: [options.finalizer] };
+  const metadata = { ownerReferences, uid: object.metadata.uid, ...finalizers };
+  return options.objects.patch(object.metadata, { metadata }, strategic);
 }
 
 async function release<T extends KubernetesObject>(

@@ -12,8 +12,8 @@ import { isNamespaceTerminating, newControllerReference } from './owners.ts';
 
 /** Creates and deletes pods for an owner, and records events on the owner. Kubernetes: controller.RealPodControl. */
 export interface PodControl<T extends KubernetesObject> {
-  /** Rejects if the server refuses. */
-  create(owner: T, template: PodTemplateSpec): Promise<Pod>;
+  /** Rejects if the server refuses. The pod's name begins with generateName; default: the owner's name and a hyphen. */
+  create(owner: T, template: PodTemplateSpec, generateName?: string): Promise<Pod>;
   /** Rejects if the server refuses. If the pod no longer exists, the error is NotFound and there is no event. */
   delete(owner: T, pod: Pod): Promise<void>;
 }
@@ -25,9 +25,9 @@ export function createPodControl<T extends KubernetesObject>(
   recorder: EventRecorder,
 ): PodControl<T> {
   return {
-    async create(owner, template) {
+    async create(owner, template, generateName) {
       try {
-        const pod = await pods.create(podFromTemplate(ref, owner, template));
+        const pod = await pods.create(podFromTemplate(ref, owner, template, generateName));
         recorder.event(objectReference(ref, owner), 'Normal', 'SuccessfulCreate', `Created pod: ${pod.metadata.name}`);
         return pod;
       } catch (error) {
@@ -54,6 +54,7 @@ function podFromTemplate<T extends KubernetesObject>(
   ref: ResourceRef<T>,
   owner: T,
   template: PodTemplateSpec,
+  generateName = `${owner.metadata.name}-`,
 ): NewObject<Pod> {
   const { labels, annotations, finalizers } = template.metadata ?? {};
   const { namespace } = owner.metadata;
@@ -61,7 +62,7 @@ function podFromTemplate<T extends KubernetesObject>(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      generateName: `${owner.metadata.name}-`,
+      generateName,
       ...(namespace === undefined ? {} : { namespace }),
       ...(labels === undefined ? {} : { labels }),
       ...(annotations === undefined ? {} : { annotations }),

@@ -1,0 +1,59 @@
+import { controllerOf, cronJobs, isJobFinished, type Job, jobs } from '../../api/index.ts';
+import { DisposableStore } from '../../base/index.ts';
+import {
+  byControllerUid,
+  keyOf,
+  objectKey,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+  runWorkers,
+  splitKey,
+} from '../../client/index.ts';
+import type { StartController } from '../shared/context.ts';
+import { unlessGone } from '../shared/retry.ts';
+import { CronJobPass } from './pass.ts';
+
+/** A pass comes this long after the time of a start, in case the timer is early. Kubernetes: nextScheduleDelta. */
+const marginMs = 100;
+
+/** Creates the Jobs of each CronJob on time, and deletes old ones. Kubernetes: controller/cronjob. */
+export const startCronJobController: StartController = (context) => {
+  const { client, clock, informers, onError } = context;
+  const disposables = new DisposableStore();
+  const jobInformer = informers.informer(jobs);
+  jobInformer.addOwnerIndex(byControllerUid);
+  const queue = new RateLimitedQueue<string>(clock);
+
+  const enqueueOwner = (job: Job) => {
+    const owner = controllerOf(job);
+    if (owner?.kind === cronJobs.kind) queue.add(keyOf(job.metadata.namespace, owner.name));
+  };
+  disposables.add(
+    informers.informer(cronJobs).addEventHandler({
+      onAdd: (cronJob) => queue.add(objectKey(cronJob)),
+      onUpdate: (_old, cronJob) => queue.add(objectKey(cronJob)),
+    }),
+  );
+  disposables.add(
+    jobInformer.addEventHandler({
+      onAdd: enqueueOwner,
+      onUpdate(old, job) {
+        if (isJobFinished(job) || controllerOf(old)?.uid !== controllerOf(job)?.uid) [old, job].forEach(enqueueOwner);
+      },
+      onDelete: enqueueOwner,
+    }),
+  );
+  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  return disposables;
+
+  async function reconcile(key: string): Promise<ReconcileResult> {
+    await jobInformer.waitForSync();
+    // Passes are rare, and one with an old status would report Jobs twice. So the CronJob is not taken from the cache.
+    const cronJob = await unlessGone(client.resource(cronJobs).get(splitKey(key)));
+    if (cronJob === undefined) return reconciled;
+    const children = [...jobInformer.lister.byIndex(byControllerUid, cronJob.metadata.uid)];
+    const nextMs = await new CronJobPass(context, cronJob).run(children);
+    return nextMs === undefined ? reconciled : { requeueAfterMs: nextMs + marginMs - clock.nowMs() };
+  }
+};

@@ -1,0 +1,190 @@
+import {
+  controllerOf,
+  hasReason,
+  isJobFinished,
+  isPodTerminal,
+  type Job,
+  jobs,
+  type Pod,
+  pods,
+  sameValue,
+  selectorOf,
+} from '../../api/index.ts';
+import { DisposableStore } from '../../base/index.ts';
+import {
+  byControllerUid,
+  objectKey,
+  objectReference,
+  orphansIn,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+  runWorkers,
+} from '../../client/index.ts';
+import type { StartController } from '../shared/context.ts';
+import { Expectations } from '../shared/expectations.ts';
+import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
+import { createPodControl } from '../shared/pod-control.ts';
+import { ReplacedVersions } from '../shared/replaced-versions.ts';
+import { unlessGone } from '../shared/retry.ts';
+import { slowStartBatch } from '../shared/slow-start.ts';
+import type { RecentFailures } from './backoff.ts';
+import { isOurs, isTracked, trackingFinalizer, untrack } from './finalizer.ts';
+import type { NewPod } from './new-pod.ts';
+import { planJob } from './plan.ts';
+
+/** News of pods is collected for this time. Kubernetes: SyncJobBatchPeriod. */
+const batchMs = 1000;
+/** How often a Job looks again while its cache lacks a pod that it has created or deleted. */
+const cacheWaitMs = 30_000;
+/** Pods have 1 s to 1 min between tries after the API server has refused them. Kubernetes: DefaultJobApiBackOff. */
+const rateLimits = { baseDelayMs: 1000, maxDelayMs: 60_000, tokensPerSecond: 10, burst: 100 };
+const byOpenJob = 'openJob';
+
+/** Runs pods until each Job has enough successes, or has failed. Kubernetes: controller/job. */
+export const startJobController: StartController = ({ client, clock, informers, recorder, onError }) => {
+  const disposables = new DisposableStore();
+  const jobInformer = informers.informer(jobs);
+  const podInformer = informers.informer(pods);
+  podInformer.addOwnerIndex(byControllerUid);
+  podInformer.addIndex(byOpenJob, openJobUid);
+  const queue = new RateLimitedQueue<string>(clock, rateLimits);
+  const expectations = new Expectations(clock);
+  const replaced = new ReplacedVersions();
+  const recentFailures = new Map<string, RecentFailures>();
+  const podClient = client.resource(pods);
+  const podControl = createPodControl(jobs, podClient, recorder);
+
+  disposables.add(
+    jobInformer.addEventHandler({
+      onAdd(job) {
+        if (isOurs(job)) queue.add(objectKey(job));
+      },
+      onUpdate(old, job) {
+        const isUrgent = replaced.arrived(objectKey(job)) || old.metadata.generation !== job.metadata.generation;
+        queue.addAfter(objectKey(job), isUrgent ? 0 : batchMs);
+      },
+      onDelete(job) {
+        replaced.arrived(objectKey(job));
+        replaced.forget(job);
+        expectations.forget(job.metadata.uid);
+        recentFailures.delete(job.metadata.uid);
+      },
+    }),
+  );
+  disposables.add(
+    podInformer.addEventHandler({
+      onAdd(pod) {
+        expectations.creationObserved(controllerOf(pod)?.uid ?? '');
+        onPod(pod, 0);
+      },
+      onUpdate(old, pod) {
+        if (controllerOf(old)?.uid !== controllerOf(pod)?.uid) onPod(old, batchMs);
+        // A pod that has lost its finalizer can be counted at once.
+        onPod(pod, isTracked(old) && !isTracked(pod) ? 0 : batchMs);
+      },
+      onDelete(pod) {
+        expectations.deletionObserved(controllerOf(pod)?.uid ?? '', pod.metadata.uid);
+        onPod(pod, batchMs);
+      },
+    }),
+  );
+  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  return disposables;
+
+  function onPod(pod: Pod, delayMs: number): void {
+    const { namespace = '', labels, uid, deletionTimestamp } = pod.metadata;
+    const owner = controllerOf(pod);
+    if (owner === undefined) {
+      for (const job of jobInformer.lister.listNamespace(namespace))
+        if (!isJobFinished(job) && selectorOf(job.spec.selector).matches(labels))
+          queue.addAfter(objectKey(job), batchMs);
+    } else if (owner.kind === jobs.kind) {
+      if (deletionTimestamp !== undefined) expectations.deletionObserved(owner.uid, uid);
+      queue.addAfter(`${namespace}/${owner.name}`, delayMs);
+    }
+  }
+
+  async function reconcile(key: string): Promise<ReconcileResult> {
+    await podInformer.waitForSync();
+    const job = jobInformer.lister.getByKey(key);
+    if (job === undefined || !isOurs(job) || isJobFinished(job) || replaced.isBehind(key, job)) return reconciled;
+    const { uid } = job.metadata;
+    if (!expectations.satisfied(uid)) return { requeueAfterMs: cacheWaitMs };
+    const plan = planJob(job, await claimPods(job), recentFailures.get(uid) ?? [], clock.nowMs());
+    if (!sameValue(plan.status, job.status)) {
+      try {
+        replaced.replaced(job, await client.resource(jobs).updateStatus({ ...job, status: plan.status }));
+      } catch (error) {
+        if (hasReason(error, 'NotFound', 'Conflict')) return { requeueAfterMs: batchMs };
+        throw error;
+      }
+    }
+    recentFailures.set(uid, plan.recentFailures);
+    if (plan.wakeAtMs < Number.POSITIVE_INFINITY) queue.addAfter(key, plan.wakeAtMs - clock.nowMs());
+    for (const event of plan.events) recorder.event(objectReference(jobs, job), ...event);
+    const untracked = new Set([...plan.untrack, ...plan.remove.filter(isTracked)]);
+    await Promise.all([...untracked].map((pod) => untrack(podClient, pod)));
+    if (plan.remove.length > 0) await removePods(job, plan.remove);
+    if (plan.create.length > 0) await createPods(job, plan.create);
+    return reconciled;
+  }
+
+  function claimPods(job: Job): Promise<Pod[]> {
+    const { namespace, uid } = job.metadata;
+    const selector = selectorOf(job.spec.selector);
+    return claimObjects({
+      ownerRef: jobs,
+      owner: job,
+      owners: client.resource(jobs),
+      objects: podClient,
+      candidates: [
+        ...podInformer.lister.byIndex(byOpenJob, uid),
+        ...podInformer.lister.byIndex(byControllerUid, orphansIn(namespace)),
+      ],
+      matches: (pod) => selector.matches(pod.metadata.labels),
+      finalizer: trackingFinalizer,
+    });
+  }
+
+  async function removePods(job: Job, doomed: readonly Pod[]): Promise<void> {
+    const { uid } = job.metadata;
+    expectations.expectDeletions(
+      uid,
+      doomed.map((pod) => pod.metadata.uid),
+    );
+    await Promise.all(
+      doomed.map(async (pod) => {
+        await unlessGone(
+          podControl.delete(job, pod).catch((error: unknown) => {
+            expectations.deletionObserved(uid, pod.metadata.uid);
+            throw error;
+          }),
+        );
+      }),
+    );
+  }
+
+  async function createPods(job: Job, wanted: readonly NewPod[]): Promise<void> {
+    const { uid } = job.metadata;
+    expectations.expectCreations(uid, wanted.length);
+    let next = 0;
+    const { successes, error } = await slowStartBatch(wanted.length, () => {
+      const { template, generateName } = wanted[next++] as NewPod;
+      return podControl.create(job, template, generateName);
+    });
+    expectations.creationObserved(uid, wanted.length - successes);
+    if (error !== undefined && !isNamespaceTerminating(error)) throw error;
+  }
+};
+
+/**
+ * The uid of a pod's Job, unless the Job is done with the pod: it has ended, is counted, and still has the Job's label.
+ * So a pass costs the same after the first completion and after the ten thousandth.
+ */
+function openJobUid(pod: Pod): string | undefined {
+  const owner = controllerOf(pod);
+  if (owner?.kind !== jobs.kind) return undefined;
+  const hasLabel = pod.metadata.labels?.['batch.kubernetes.io/controller-uid'] === owner.uid;
+  return isPodTerminal(pod) && !isTracked(pod) && hasLabel ? undefined : owner.uid;
+}

@@ -1,0 +1,89 @@
+import {
+  controllerOf,
+  hasReason,
+  isJobFinished,
+  type Job,
+  jobs,
+  type KubernetesObject,
+  type Pod,
+  pods,
+} from '../../api/index.ts';
+import { DisposableStore } from '../../base/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ResourceClient, runWorkers } from '../../client/index.ts';
+import type { StartController } from '../shared/context.ts';
+import { unlessGone } from '../shared/retry.ts';
+
+/** Keeps a pod until its Job has noted how it ended. */
+export const trackingFinalizer = 'batch.kubernetes.io/job-tracking';
+const byTrackingJob = 'trackingJob';
+
+/** True if the pod has the tracking finalizer. */
+export function isTracked(pod: KubernetesObject): boolean {
+  return pod.metadata.finalizers?.includes(trackingFinalizer) === true;
+}
+
+/** False if spec.managedBy leaves the Job to another controller. */
+export function isOurs({ spec }: Job): boolean {
+  return spec.managedBy === undefined || spec.managedBy === 'kubernetes.io/job-controller';
+}
+
+/** Removes the tracking finalizer. With a resourceVersion, it rejects with a Conflict if the pod has changed since. */
+export async function untrack(client: ResourceClient<Pod>, pod: Pod, resourceVersion?: string): Promise<void> {
+  const metadata = {
+    '$deleteFromPrimitiveList/finalizers': [trackingFinalizer],
+    ...(resourceVersion === undefined ? {} : { resourceVersion }),
+  };
+  await unlessGone(client.patch(pod.metadata, { metadata }, { type: 'application/strategic-merge-patch+json' }));
+}
+
+/**
+ * Removes the tracking finalizer from pods that no Job will count: their Job is gone or finished, or has released
+ * them. Kubernetes: job controller, syncOrphanPod.
+ */
+export const startFinalizerCleaner: StartController = ({ client, clock, informers, onError }) => {
+  const disposables = new DisposableStore();
+  const jobInformer = informers.informer(jobs);
+  const podInformer = informers.informer(pods);
+  podInformer.addIndex(byTrackingJob, (pod) => (isTracked(pod) ? controllerOf(pod)?.uid : undefined));
+  const queue = new RateLimitedQueue<string>(clock);
+
+  const onPod = (pod: Pod) => {
+    if (isForgotten(pod)) queue.add(objectKey(pod));
+  };
+  const onJobEnd = (job: Job) => {
+    for (const pod of podInformer.lister.byIndex(byTrackingJob, job.metadata.uid)) onPod(pod);
+  };
+  disposables.add(podInformer.addEventHandler({ onAdd: onPod, onUpdate: (_old, pod) => onPod(pod) }));
+  disposables.add(
+    jobInformer.addEventHandler({
+      onUpdate(_old, job) {
+        if (isJobFinished(job)) onJobEnd(job);
+      },
+      onDelete: onJobEnd,
+    }),
+  );
+  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  return disposables;
+
+  function isForgotten(pod: Pod): boolean {
+    if (!isTracked(pod)) return false;
+    const owner = controllerOf(pod);
+    if (owner === undefined) return true;
+    if (owner.kind !== jobs.kind) return false;
+    const job = jobInformer.lister.get(pod.metadata.namespace, owner.name);
+    return job?.metadata.uid !== owner.uid || (isOurs(job) && isJobFinished(job));
+  }
+
+  async function reconcile(key: string) {
+    await jobInformer.waitForSync();
+    const pod = podInformer.lister.getByKey(key);
+    if (pod === undefined || !isForgotten(pod)) return reconciled;
+    try {
+      await untrack(client.resource(pods), pod, pod.metadata.resourceVersion);
+    } catch (error) {
+      // A Job may just have adopted the pod. The news of the change brings it back here if not.
+      if (!hasReason(error, 'Conflict')) throw error;
+    }
+    return reconciled;
+  }
+};

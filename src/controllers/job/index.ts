@@ -1,0 +1,2 @@
+export { startJobController } from './controller.ts';
+export { isTracked, startFinalizerCleaner } from './finalizer.ts';
