@@ -1,6 +1,9 @@
+import { jsonEqual } from '../../base/index.ts';
 import { type Node, quantityMilliValue, quantityValue } from '../../api/index.ts';
-import type { HostPort, PodInfo } from './pod-info.ts';
+import type { AffinityTerm } from './affinity-terms.ts';
+import type { HostPort, PlacedPod, PodInfo } from './pod-info.ts';
 import { PodCounters } from './pod-counters.ts';
+import { divide, type Domains, Tally } from './tally.ts';
 
 /**
  * The cluster as the scheduler sees it. Each node has a row, and each pod updates it. Each column is a plain array,
@@ -25,16 +28,16 @@ export class NodeTable {
   readonly requestedOther: Map<string, number>[] = [];
   readonly hostPorts: HostPort[][] = [];
   readonly pods: Map<string, PodInfo>[] = [];
-  /** Placed pods with required anti-affinity, and those with any affinity or anti-affinity, by key. */
-  readonly antiAffinityPods = new Map<string, PlacedPod>();
-  readonly affinityPods = new Map<string, PlacedPod>();
+  /** The different affinity terms of the placed pods, and where the pods with each term are. By the term's key. */
+  readonly terms = new Map<string, { readonly term: AffinityTerm; readonly owners: Tally }>();
   readonly counters: PodCounters;
   /** How many nodes have taints, and how many are cordoned. At 0 the plugins can skip their checks. */
   taintedCount = 0;
   unschedulableCount = 0;
-  private readonly imageColumns = new Map<string, readonly number[]>();
-  private nameColumn: readonly string[] | undefined;
-  private readonly labelColumns = new Map<string, LabelColumn>();
+  /** The names of the nodes by row. A name in this list never changes: when a row is reused, there is a new list. */
+  names: string[] = [];
+  private readonly imageColumns = new Map<string, ImageColumn>();
+  private readonly knownDomains = new Map<string, Domains>();
   private readonly rowByName = new Map<string, number>();
   private readonly placed = new Map<string, PlacedPod>();
   /** Pods whose node does not exist (yet), by node name. */
@@ -55,40 +58,34 @@ export class NodeTable {
     return this.nodes[row] as Node;
   }
 
-  /** The names of all nodes by row. Never changes: when a node is added, there is a new list. */
-  get names(): readonly string[] {
-    this.nameColumn ??= this.nodes.map((node) => node.metadata.name);
-    return this.nameColumn;
-  }
-
   label(row: number, key: string): string | undefined {
     return this.nodes[row]?.metadata.labels?.[key];
   }
 
-  /** The values of one label by row. Cached until a node is added or removed, or its labels change. */
-  labelColumn(key: string): LabelColumn {
-    let column = this.labelColumns.get(key);
-    if (column === undefined) {
-      const values: (string | undefined)[] = [];
-      for (let row = 0; row < this.nodes.length; row++) values.push(this.label(row, key));
-      column = { values, isEmpty: this.rows.every((row) => values[row] === undefined) };
-      this.labelColumns.set(key, column);
+  /**
+   * The nodes, divided by a label or by another value. Use a different key for each function: the result is kept until
+   * a node is added or removed, or its labels or taints change.
+   */
+  domains(key: string, valueAt = (row: number) => this.label(row, key)): Domains {
+    let domains = this.knownDomains.get(key);
+    if (domains === undefined) {
+      if (this.knownDomains.size >= columnsMax) this.forgetDomains();
+      domains = divide(this.rows, this.nodes.length, valueAt);
+      this.knownDomains.set(key, domains);
     }
-    return column;
+    return domains;
   }
 
-  /** The size of an image in bytes by row, 0 if a node lacks it. Returns undefined if no node has it. Cached too. */
-  imageColumn(image: string): readonly number[] | undefined {
+  /** Which nodes have an image. It is kept up to date from now on. */
+  imageColumn(image: string): Readonly<ImageColumn> {
     let column = this.imageColumns.get(image);
     if (column === undefined) {
-      const bytes = this.nodes.map(
-        (node) => node.status?.images?.find((item) => item.names?.includes(image) === true)?.sizeBytes ?? 0,
-      );
-      column = this.rows.some((row) => (bytes[row] ?? 0) > 0) ? bytes : noBytes;
-      if (this.imageColumns.size >= imageColumnsMax) this.imageColumns.clear();
+      if (this.imageColumns.size >= columnsMax) this.imageColumns.clear();
+      column = { bytes: this.nodes.map(() => 0), holders: 0 };
+      for (const row of this.rows) setImage(column, image, row, this.nodes[row]);
       this.imageColumns.set(image, column);
     }
-    return column === noBytes ? undefined : column;
+    return column;
   }
 
   /** Adds or updates a node. */
@@ -97,24 +94,28 @@ export class NodeTable {
     const isNew = row === undefined;
     if (row === undefined) {
       row = this.freeRows.pop() ?? this.nodes.length;
-      this.labelColumns.clear();
-      this.imageColumns.clear();
       this.rowByName.set(node.metadata.name, row);
-      this.nameColumn = undefined;
+      if (row < this.names.length) this.names = [...this.names];
+      this.names[row] = node.metadata.name;
       this.rows.push(row);
       this.requestedCpuMilli[row] = this.requestedMemoryBytes[row] = this.requestedEphemeralBytes[row] = 0;
       this.nonZeroCpuMilli[row] = this.nonZeroMemoryBytes[row] = this.podCount[row] = 0;
       this.requestedOther[row] = new Map();
       this.hostPorts[row] = [];
       this.pods[row] = new Map();
-      this.counters.clearRow(row);
     }
     const allocatable = node.status?.allocatable ?? node.status?.capacity ?? {};
     const before = isNew ? undefined : this.nodes[row];
     this.taintedCount += Number(isTainted(node)) - Number(isTainted(before));
     this.unschedulableCount += Number(node.spec.unschedulable === true) - Number(before?.spec.unschedulable === true);
-    if (before?.metadata.labels !== node.metadata.labels) this.labelColumns.clear();
-    if (before?.status?.images !== node.status?.images) this.imageColumns.clear();
+    if (
+      isNew ||
+      !jsonEqual(before?.metadata.labels, node.metadata.labels) ||
+      !jsonEqual(before?.spec.taints, node.spec.taints)
+    )
+      this.forgetDomains();
+    if (isNew || before?.status?.images !== node.status?.images)
+      for (const [image, column] of this.imageColumns) setImage(column, image, row, node);
     this.nodes[row] = node;
     this.allocatableCpuMilli[row] = milli(allocatable['cpu']);
     this.allocatableMemoryBytes[row] = whole(allocatable['memory']);
@@ -135,8 +136,8 @@ export class NodeTable {
     this.rowByName.delete(name);
     this.rows.splice(this.rows.indexOf(row), 1);
     this.freeRows.push(row);
-    this.labelColumns.clear();
-    this.imageColumns.clear();
+    this.forgetDomains();
+    for (const [image, column] of this.imageColumns) setImage(column, image, row, undefined);
     this.taintedCount -= Number(isTainted(this.nodes[row]));
     this.unschedulableCount -= Number(this.nodes[row]?.spec.unschedulable === true);
     for (const info of pods) this.addPod(info, name);
@@ -157,13 +158,7 @@ export class NodeTable {
     this.pods[row]?.set(info.key, info);
     this.account(row, info, 1);
     for (const port of info.hostPorts) this.hostPorts[row]?.push(port);
-    const { affinity } = info.pod.spec;
-    if (affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined) {
-      this.affinityPods.set(info.key, placed);
-      if ((affinity.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.length ?? 0) > 0)
-        this.antiAffinityPods.set(info.key, placed);
-    }
-    this.counters.add(info, row);
+    this.count(placed, 1);
   }
 
   removePod(key: string): void {
@@ -183,9 +178,7 @@ export class NodeTable {
         1,
       );
     }
-    this.affinityPods.delete(key);
-    this.antiAffinityPods.delete(key);
-    this.counters.remove(info, row);
+    this.count(placed, -1);
   }
 
   /** Replaces a pod by a newer version that counts in the same way. */
@@ -207,6 +200,21 @@ export class NodeTable {
     return false;
   }
 
+  private forgetDomains(): void {
+    for (const domains of this.knownDomains.values()) domains.isStale = true;
+    this.knownDomains.clear();
+  }
+
+  private count(placed: PlacedPod, by: 1 | -1): void {
+    this.counters.change(placed, by);
+    for (const term of placed.info.affinityTerms) {
+      const known = this.terms.get(term.key) ?? { term, owners: new Tally() };
+      known.owners.add(placed.row, by);
+      if (known.owners.total === 0) this.terms.delete(term.key);
+      else this.terms.set(term.key, known);
+    }
+  }
+
   private account(row: number, info: PodInfo, sign: 1 | -1): void {
     const { requests, priority } = info;
     const peers = (this.priorities.get(priority) ?? 0) + sign;
@@ -224,22 +232,22 @@ export class NodeTable {
   }
 }
 
-/** One label of all nodes. */
-export interface LabelColumn {
-  /** By row. */
-  readonly values: readonly (string | undefined)[];
-  /** True if no node has the label. */
-  readonly isEmpty: boolean;
+/** One image on all nodes. */
+export interface ImageColumn {
+  /** Its size by row, 0 if the node lacks it. */
+  readonly bytes: number[];
+  /** How many nodes have it. */
+  holders: number;
 }
 
-/** A pod on a row. */
-export interface PlacedPod {
-  info: PodInfo;
-  readonly row: number;
+function setImage(column: ImageColumn, image: string, row: number, node: Node | undefined): void {
+  const bytes = node?.status?.images?.find(({ names }) => names?.includes(image) === true)?.sizeBytes ?? 0;
+  column.holders += Number(bytes > 0) - Number((column.bytes[row] ?? 0) > 0);
+  column.bytes[row] = bytes;
 }
 
-const noBytes: readonly number[] = [];
-const imageColumnsMax = 1000;
+/** How many images, and how many ways to divide the nodes, are kept. */
+const columnsMax = 256;
 
 const isTainted = (node: Node | undefined) => (node?.spec.taints?.length ?? 0) > 0;
 const milli = (text: string | undefined) => (text === undefined ? 0 : quantityMilliValue(text));

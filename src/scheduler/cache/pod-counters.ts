@@ -1,63 +1,52 @@
-import type { PodInfo } from './pod-info.ts';
-
-/** The number of pods on each node that match a condition. */
-export interface PodCounter {
-  /** By row of the node table. Rows without such pods may be missing. */
-  readonly counts: readonly (number | undefined)[];
-  /** The number of such pods on all nodes. */
-  readonly total: number;
-}
+import type { Selector } from '../../api/index.ts';
+import type { PlacedPod, PodInfo } from './pod-info.ts';
+import { Tally } from './tally.ts';
 
 interface Counter {
   readonly matches: (info: PodInfo) => boolean;
-  readonly counts: number[];
-  total: number;
+  readonly tally: Tally;
 }
 
 /** How many counters are kept. The least recently used one is dropped. Each pod that comes or goes updates all. */
 const countersMax = 128;
+/** How many label keys have an index. */
+const indexesMax = 8;
 
 /**
- * Counts matching pods on each node, for spreading and affinity. A counter looks at all pods only once and is then kept
- * up to date, so the next pod with the same condition gets its answer at once. Pods that are being deleted don't count.
+ * Counts matching pods, for spreading and affinity. A counter looks at the placed pods only once and is then kept up to
+ * date, so the next pod with the same condition gets its answer at once.
  */
 export class PodCounters {
   private readonly counters = new Map<string, Counter>();
-  private readonly placed: () => Iterable<{ readonly info: PodInfo; readonly row: number }>;
+  /** The placed pods by key and value of a label, so that a new counter does not look at all of them. */
+  private readonly indexes = new Map<string, Map<string, Set<PlacedPod>>>();
+  private readonly placed: () => Iterable<PlacedPod>;
 
-  constructor(placed: () => Iterable<{ readonly info: PodInfo; readonly row: number }>) {
+  constructor(placed: () => Iterable<PlacedPod>) {
     this.placed = placed;
   }
 
-  /** The counter of a condition. Use a different key for each condition: `matches` is only used the first time. */
-  get(key: string, matches: (info: PodInfo) => boolean): PodCounter {
-    const known = this.counters.get(key);
-    if (known !== undefined) {
-      this.counters.delete(key); // moved to the end, so that the map stays in order of last use
-      this.counters.set(key, known);
-      return known;
+  /**
+   * Counts the pods that the selector selects and that meet a further condition. Use a different key for each selector
+   * and condition: they are only used the first time.
+   */
+  get(key: string, selector: Selector, condition: (info: PodInfo) => boolean): Tally {
+    let counter = this.counters.get(key);
+    if (counter === undefined) {
+      const matches = (info: PodInfo) => selector.matches(info.pod.metadata.labels) && condition(info);
+      counter = { matches, tally: new Tally() };
+      for (const { info, row } of this.candidates(selector)) if (matches(info)) counter.tally.add(row, 1);
+      if (this.counters.size === countersMax) this.counters.delete(this.counters.keys().next().value as string);
     }
-    const counter: Counter = {
-      matches: (info) => info.pod.metadata.deletionTimestamp === undefined && matches(info),
-      counts: [],
-      total: 0,
-    };
-    for (const { info, row } of this.placed()) change(counter, info, row, 1);
+    this.counters.delete(key); // moved to the end, so that the map stays in order of last use
     this.counters.set(key, counter);
-    if (this.counters.size > countersMax)
-      for (const oldest of this.counters.keys()) {
-        this.counters.delete(oldest);
-        break;
-      }
-    return counter;
+    return counter.tally;
   }
 
-  add(info: PodInfo, row: number): void {
-    for (const counter of this.counters.values()) change(counter, info, row, 1);
-  }
-
-  remove(info: PodInfo, row: number): void {
-    for (const counter of this.counters.values()) change(counter, info, row, -1);
+  /** Counts a pod that has come (1) or gone (-1). */
+  change(placed: PlacedPod, by: 1 | -1): void {
+    for (const { matches, tally } of this.counters.values()) if (matches(placed.info)) tally.add(placed.row, by);
+    for (const [key, index] of this.indexes) changeIndex(index, key, placed, by);
   }
 
   /** Forgets all counters, because the meaning of their conditions has changed. */
@@ -65,14 +54,24 @@ export class PodCounters {
     this.counters.clear();
   }
 
-  /** Resets a row before another node uses it. */
-  clearRow(row: number): void {
-    for (const counter of this.counters.values()) counter.counts[row] = 0;
+  private candidates({ requirements }: Selector): Iterable<PlacedPod> {
+    const needed = requirements.find(({ operator }) => operator === '=' || operator === 'in');
+    if (needed === undefined) return this.placed();
+    let index = this.indexes.get(needed.key);
+    if (index === undefined) {
+      if (this.indexes.size === indexesMax) return this.placed();
+      this.indexes.set(needed.key, (index = new Map()));
+      for (const placed of this.placed()) changeIndex(index, needed.key, placed, 1);
+    }
+    return [...new Set(needed.values)].flatMap((value) => [...(index.get(value) ?? [])]);
   }
 }
 
-function change(counter: Counter, info: PodInfo, row: number, by: 1 | -1): void {
-  if (!counter.matches(info)) return;
-  counter.counts[row] = (counter.counts[row] ?? 0) + by;
-  counter.total += by;
+function changeIndex(index: Map<string, Set<PlacedPod>>, key: string, placed: PlacedPod, by: 1 | -1): void {
+  const value = placed.info.pod.metadata.labels?.[key];
+  if (value === undefined) return;
+  const pods = index.get(value);
+  if (pods === undefined) index.set(value, new Set([placed]));
+  else if (by === 1) pods.add(placed);
+  else if (pods.delete(placed) && pods.size === 0) index.delete(value);
 }

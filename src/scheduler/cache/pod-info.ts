@@ -1,5 +1,6 @@
 import { type Container, type Pod, quantityMilliValue, quantityValue } from '../../api/index.ts';
 import { objectKey } from '../../client/index.ts';
+import { type AffinityTerm, affinityTermsOf } from './affinity-terms.ts';
 
 /** The facts about a pod that the scheduler needs, computed once. */
 export interface PodInfo {
@@ -11,6 +12,13 @@ export interface PodInfo {
   readonly nonZeroCpuMilli: number;
   readonly nonZeroMemoryBytes: number;
   readonly hostPorts: readonly HostPort[];
+  readonly affinityTerms: readonly AffinityTerm[];
+}
+
+/** A pod on a row of the node table. */
+export interface PlacedPod {
+  info: PodInfo;
+  readonly row: number;
 }
 
 export interface Requests {
@@ -45,6 +53,7 @@ export function podInfoOf(pod: Pod): PodInfo {
     nonZeroCpuMilli: nonZero.cpuMilli,
     nonZeroMemoryBytes: nonZero.memoryBytes,
     hostPorts: hostPortsOf(pod),
+    affinityTerms: affinityTermsOf(pod),
   };
 }
 

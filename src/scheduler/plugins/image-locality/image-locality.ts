@@ -15,17 +15,14 @@ export const imageLocality: SchedulerPlugin = {
   retryOn: [],
   prepareScore(info, table, rows) {
     const images = imagesOf(info.pod);
-    const nodeCount = table.rows.length;
+    const columns = images.map((image) => table.imageColumn(image)).filter(({ holders }) => holders > 0);
+    if (columns.length === 0) return undefined;
     const sums = new Array<number>(rows.length).fill(0);
-    for (const image of images) {
-      const bytes = table.imageColumn(image);
-      if (bytes === undefined) continue;
-      let holders = 0;
-      for (const row of table.rows) if ((bytes[row] as number) > 0) holders++;
+    for (const { bytes, holders } of columns) {
       // An image counts less if few nodes have it. Otherwise all pods with a new image would go to the same node.
+      const share = holders / table.rows.length;
       for (let index = 0; index < rows.length; index++)
-        sums[index] =
-          (sums[index] as number) + Math.floor(((bytes[rows[index] as number] as number) * holders) / nodeCount);
+        sums[index] = (sums[index] as number) + Math.floor((bytes[rows[index] as number] as number) * share);
     }
     if (sums.every((sum) => sum <= thresholdBytesMin)) return undefined;
     const thresholdBytesMax = thresholdBytesMaxOfContainer * images.length;

@@ -1,147 +1,130 @@
-import type { Labels, Pod, PodAffinityTerm, WeightedPodAffinityTerm } from '../../../api/index.ts';
+import type { Labels, Pod } from '../../../api/index.ts';
+import { type AffinityTerm, affinityTermsOf, selectorKey } from '../../cache/affinity-terms.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
-import { maxNodeScore, type NodeFilter, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
-import { type AffinityTerm, compileTerm } from './terms.ts';
+import type { Tally } from '../../cache/tally.ts';
+import { maxNodeScore, rejection, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
 const existingAntiAffinity = rejection("node(s) didn't satisfy existing pods anti-affinity rules", true);
 const antiAffinity = rejection("node(s) didn't match pod anti-affinity rules", true);
 const affinity = rejection("node(s) didn't match pod affinity rules", false);
 
-/** The score weight if a running pod has a required affinity to the new pod. Kubernetes: hardPodAffinityWeight. */
-const hardPodAffinityWeight = 1;
+/** The pods that a term is about, by the domains of its topology key. */
+interface Presence {
+  readonly term: AffinityTerm;
+  readonly domainOfRow: Readonly<Int32Array>;
+  readonly counts: Readonly<Int32Array>;
+}
 
-/** Places pods near other pods or away from them. Kubernetes: plugins/interpodaffinity. */
+/** The required terms that concern a pod: its own, and those of placed pods that keep it away. */
+interface Rules {
+  readonly near: readonly Presence[];
+  /** The first pod of a group may go anywhere, because no other pod of the group runs yet. */
+  readonly isFirst: boolean;
+  readonly far: readonly Presence[];
+  readonly repelling: readonly Presence[];
+}
+
+/**
+ * Places pods near other pods or away from them. It looks at each different term of the placed pods, not at each pod.
+ * Kubernetes: plugins/interpodaffinity.
+ */
 export function createInterPodAffinity(namespaceLabels: (namespace: string) => Labels): SchedulerPlugin {
-  const compile = (pod: Pod, terms: readonly PodAffinityTerm[] | undefined) =>
-    (terms ?? []).map((term) => compileTerm(pod, term, namespaceLabels));
-  const compileWeighted = (pod: Pod, terms: readonly WeightedPodAffinityTerm[] | undefined) =>
-    (terms ?? []).map((term) => ({
-      weight: term.weight,
-      term: compileTerm(pod, term.podAffinityTerm, namespaceLabels),
-    }));
+  const matches = (term: AffinityTerm, pod: Pod) => term.matches(pod, namespaceLabels);
+  /** The placed pods that match all terms. */
+  const matching = (table: NodeTable, terms: readonly AffinityTerm[]) =>
+    table.counters.get(terms.map(({ key }) => key).join('&'), (terms[0] as AffinityTerm).selector, ({ pod }) =>
+      terms.every((term) => matches(term, pod)),
+    );
+  /** Where the pods are whose terms are about this pod. */
+  const aimedAt = (pod: Pod, table: NodeTable, isFar: boolean) => {
+    const found: Presence[] = [];
+    for (const { term, owners } of table.terms.values())
+      if ((term.kind === 'far') === isFar && matches(term, pod)) found.push(presenceOf(table, term, owners));
+    return found;
+  };
+  const rulesOf = ({ pod, affinityTerms }: PodInfo, table: NodeTable): Rules => {
+    const own = (kind: AffinityTerm['kind']) => affinityTerms.filter((term) => term.kind === kind);
+    const near = own('near').map((term, _index, all) => presenceOf(table, term, matching(table, all)));
+    return {
+      near,
+      isFirst: near.every(({ term, counts }) => matches(term, pod) && counts.every((count) => count === 0)),
+      far: own('far').map((term) => presenceOf(table, term, matching(table, [term]))),
+      repelling: aimedAt(pod, table, true),
+    };
+  };
 
   return {
     name: 'InterPodAffinity',
     retryOn: ['NodeAdd', 'NodeLabel', 'AssignedPodAdd', 'AssignedPodUpdate', 'AssignedPodDelete'],
+    mayHelp({ pod, affinityTerms }, _table, { event, pod: other }) {
+      if (other === undefined) return true;
+      if (event === 'AssignedPodAdd') return affinityTerms.some((term) => term.kind === 'near' && matches(term, other));
+      return (
+        affinityTerms.some((term) => term.kind !== 'preferred' && matches(term, other)) ||
+        affinityTermsOf(other).some((term) => term.kind === 'far' && matches(term, pod))
+      );
+    },
     prepareFilter(info, table) {
-      const { pod } = info;
-      const near = compile(pod, pod.spec.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution);
-      const far = compile(pod, pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution);
-      const forbidden = new Map<string, Set<string>>();
-      for (const { info: other, row } of table.antiAffinityPods.values()) {
-        for (const term of compile(
-          other.pod,
-          other.pod.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution,
-        )) {
-          const domain = table.label(row, term.topologyKey);
-          if (domain !== undefined && term.matches(pod)) domainsOf(forbidden, term.topologyKey).add(domain);
-        }
-      }
-      if (near.length === 0 && far.length === 0 && forbidden.size === 0) return undefined;
-      return affinityFilter(info, table, near, far, forbidden);
+      if (info.affinityTerms.length === 0 && table.terms.size === 0) return undefined;
+      const rules = rulesOf(info, table);
+      if (rules.near.length + rules.far.length + rules.repelling.length === 0) return undefined;
+      return (row) => brokenRule(rules, row)?.rejection;
     },
-    prepareScore(info, table, rows) {
-      const { pod } = info;
-      const scores = new Map<string, Map<string, number>>();
-      const addTo = (topologyKey: string, row: number, weight: number) => {
-        const domain = table.label(row, topologyKey);
-        if (domain === undefined || weight === 0) return;
-        const byDomain = scores.get(topologyKey) ?? new Map<string, number>();
-        scores.set(topologyKey, byDomain);
-        byDomain.set(domain, (byDomain.get(domain) ?? 0) + weight);
-      };
-      const { podAffinity, podAntiAffinity } = pod.spec.affinity ?? {};
-      const own = [
-        ...compileWeighted(pod, podAffinity?.preferredDuringSchedulingIgnoredDuringExecution),
-        ...compileWeighted(pod, podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution).map(
-          ({ weight, term }) => ({ weight: -weight, term }),
-        ),
+    prepareScore({ pod, affinityTerms }, table) {
+      if (affinityTerms.length === 0 && table.terms.size === 0) return undefined;
+      const own = affinityTerms.filter(({ kind }) => kind === 'preferred');
+      const all = [
+        ...own.map((term) => presenceOf(table, term, matching(table, [term]))),
+        ...aimedAt(pod, table, false),
       ];
-      for (const { weight, term } of own) {
-        const { counts } = counterOf(table, [term]);
-        for (const row of table.rows) addTo(term.topologyKey, row, weight * (counts[row] ?? 0));
-      }
-      // The preferences of running pods about this pod.
-      for (const { info: other, row } of table.affinityPods.values()) {
-        const wants = other.pod.spec.affinity;
-        for (const term of compile(other.pod, wants?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution))
-          if (term.matches(pod)) addTo(term.topologyKey, row, hardPodAffinityWeight);
-        for (const { weight, term } of compileWeighted(
-          other.pod,
-          wants?.podAffinity?.preferredDuringSchedulingIgnoredDuringExecution,
-        ))
-          if (term.matches(pod)) addTo(term.topologyKey, row, weight);
-        for (const { weight, term } of compileWeighted(
-          other.pod,
-          wants?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution,
-        ))
-          if (term.matches(pod)) addTo(term.topologyKey, row, -weight);
-      }
-      if (scores.size === 0) return undefined;
-      const raw = rows.map((row) => {
-        let sum = 0;
-        for (const [topologyKey, byDomain] of scores) sum += byDomain.get(table.label(row, topologyKey) ?? '') ?? 0;
-        return sum;
-      });
-      const min = Math.min(...raw);
-      const range = Math.max(...raw) - min;
-      return () => raw.map((score) => (range === 0 ? 0 : Math.floor((maxNodeScore * (score - min)) / range)));
+      return all.length === 0 ? undefined : (rows) => scoreRows(all, rows);
     },
+    remedy: (info, table, [row = 0]) => remedyFor(brokenRule(rulesOf(info, table), row)),
   };
 }
 
-function affinityFilter(
-  info: PodInfo,
-  table: NodeTable,
-  near: readonly AffinityTerm[],
-  far: readonly AffinityTerm[],
-  forbidden: ReadonlyMap<string, ReadonlySet<string>>,
-): NodeFilter {
-  // For affinity, a running pod counts only if it matches all terms.
-  const nearCounter = near.length === 0 ? undefined : counterOf(table, near);
-  const nearDomains = near.map((term) => occupiedDomains(table, term.topologyKey, nearCounter?.counts ?? []));
-  const farDomains = far.map((term) => occupiedDomains(table, term.topologyKey, counterOf(table, [term]).counts));
-  // The first pod of a group may go anywhere, because no other pod of the group runs yet.
-  const isFirst = nearDomains.every((domains) => domains.size === 0) && near.every((term) => term.matches(info.pod));
-  return (row) => {
-    for (const [index, term] of near.entries()) {
-      const domain = table.label(row, term.topologyKey);
-      if (domain === undefined || !(isFirst || nearDomains[index]?.has(domain) === true)) return affinity;
-    }
-    for (const [index, term] of far.entries()) {
-      const domain = table.label(row, term.topologyKey);
-      if (domain !== undefined && farDomains[index]?.has(domain) === true) return antiAffinity;
-    }
-    for (const [topologyKey, domains] of forbidden) {
-      const domain = table.label(row, topologyKey);
-      if (domain !== undefined && domains.has(domain)) return existingAntiAffinity;
-    }
-    return undefined;
-  };
+function presenceOf(table: NodeTable, term: AffinityTerm, pods: Tally): Presence {
+  const domains = table.domains(term.topologyKey);
+  return { term, domainOfRow: domains.ofRow, counts: pods.in(domains) };
 }
 
-function counterOf(table: NodeTable, terms: readonly AffinityTerm[]) {
-  return table.counters.get(`affinity|${terms.map((term) => term.key).join('&')}`, ({ pod }) =>
-    terms.every((term) => term.matches(pod)),
-  );
+/** The number of pods in a row's domain, or -1 if the row is in none. */
+function countAt({ domainOfRow, counts }: Presence, row: number): number {
+  const domain = domainOfRow[row] as number;
+  return domain < 0 ? -1 : (counts[domain] as number);
 }
 
-function occupiedDomains(
-  table: NodeTable,
-  topologyKey: string,
-  counts: readonly (number | undefined)[],
-): ReadonlySet<string> {
-  const domains = new Set<string>();
-  for (const row of table.rows) {
-    const domain = table.label(row, topologyKey);
-    if (domain !== undefined && (counts[row] ?? 0) > 0) domains.add(domain);
-  }
-  return domains;
+function brokenRule(rules: Rules, row: number): { rejection: Rejection; term: AffinityTerm } | undefined {
+  for (const one of rules.near)
+    if (countAt(one, row) < (rules.isFirst ? 0 : 1)) return { rejection: affinity, term: one.term };
+  for (const one of rules.far) if (countAt(one, row) > 0) return { rejection: antiAffinity, term: one.term };
+  for (const one of rules.repelling)
+    if (countAt(one, row) > 0) return { rejection: existingAntiAffinity, term: one.term };
+  return undefined;
 }
 
-function domainsOf(byKey: Map<string, Set<string>>, topologyKey: string): Set<string> {
-  let domains = byKey.get(topologyKey);
-  if (domains === undefined) byKey.set(topologyKey, (domains = new Set()));
-  return domains;
+function remedyFor(broken: ReturnType<typeof brokenRule>): string {
+  if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
+  const { selector, topologyKey } = broken.term;
+  const pods = `a pod with ${selectorKey(selector)}`;
+  if (broken.rejection === affinity)
+    return `The pod must share its ${topologyKey} with ${pods}. Start such a pod, or make the affinity preferred.`;
+  if (broken.rejection === antiAffinity)
+    return `The pod must not share its ${topologyKey} with ${pods}. Add a node with another ${topologyKey}, run fewer pods, or make the anti-affinity preferred.`;
+  return `Running pods refuse to share their ${topologyKey} with ${pods}. Change this pod's labels, or their anti-affinity.`;
+}
+
+/** Adds up the weights of the pods in each row's domains. The lowest sum scores 0, the highest 100. */
+function scoreRows(all: readonly Presence[], rows: readonly number[]): readonly number[] {
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
+  const sums = rows.map((row) => {
+    let sum = 0;
+    for (const one of all) sum += one.term.weight * Math.max(0, countAt(one, row));
+    min = Math.min(min, sum);
+    max = Math.max(max, sum);
+    return sum;
+  });
+  return sums.map((sum) => (max === min ? 0 : Math.floor(maxNodeScore * ((sum - min) / (max - min)))));
 }

@@ -7,22 +7,20 @@ export const nodeResourcesBalancedAllocation: SchedulerPlugin = {
   prepareScore(info, table) {
     const { cpuMilli, memoryBytes } = info.requests;
     if (cpuMilli === 0 && memoryBytes === 0) return undefined; // a pod without requests does not change the balance
-    const score = (row: number) => {
-      const cpu = fraction(
-        (table.requestedCpuMilli[row] as number) + cpuMilli,
-        table.allocatableCpuMilli[row] as number,
-      );
-      const memory = fraction(
-        (table.requestedMemoryBytes[row] as number) + memoryBytes,
-        table.allocatableMemoryBytes[row] as number,
-      );
-      // The standard deviation of two values is half their difference.
-      return Math.floor((1 - Math.abs(cpu - memory) / 2) * maxNodeScore);
+    const { requestedCpuMilli, allocatableCpuMilli, requestedMemoryBytes, allocatableMemoryBytes } = table;
+    return (rows) => {
+      const scores = new Array<number>(rows.length);
+      for (let index = 0; index < rows.length; index++) {
+        const row = rows[index] as number;
+        const cpuHad = allocatableCpuMilli[row] as number;
+        const memoryHad = allocatableMemoryBytes[row] as number;
+        const cpu = Math.min(1, ((requestedCpuMilli[row] as number) + cpuMilli) / cpuHad);
+        const memory = Math.min(1, ((requestedMemoryBytes[row] as number) + memoryBytes) / memoryHad);
+        // The standard deviation of two values is half their difference. A resource that the node lacks is left out.
+        const deviation = cpuHad === 0 || memoryHad === 0 ? 0 : Math.abs(cpu - memory) / 2;
+        scores[index] = ((1 - deviation) * maxNodeScore) | 0;
+      }
+      return scores;
     };
-    return (rows) => rows.map(score);
   },
 };
-
-function fraction(requested: number, allocatable: number): number {
-  return allocatable === 0 ? 1 : Math.min(1, requested / allocatable);
-}

@@ -1,17 +1,15 @@
 import {
-  compileSelector,
   labelHostname,
   labelZone,
-  newRequirement,
   type Pod,
   requiredNodeAffinity,
   type Selector,
-  selectorOf,
   tolerates,
   type TopologySpreadConstraint,
 } from '../../../api/index.ts';
+import { selectorKey, selectorWithKeys } from '../../cache/affinity-terms.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
-import type { PodCounter } from '../../cache/pod-counters.ts';
+import type { Domains, Tally } from '../../cache/tally.ts';
 
 /** A topology spread constraint with its defaults filled in and its selector compiled. */
 export interface SpreadConstraint {
@@ -38,19 +36,11 @@ export function constraintsOf(
 const none: readonly SpreadConstraint[] = [];
 
 function compile(pod: Pod, constraint: TopologySpreadConstraint): SpreadConstraint {
-  let selector = selectorOf(constraint.labelSelector);
-  const labels = pod.metadata.labels ?? {};
-  const keys = (constraint.matchLabelKeys ?? []).filter((key) => labels[key] !== undefined);
-  if (keys.length > 0)
-    selector = compileSelector([
-      ...selector.requirements,
-      ...keys.map((key) => newRequirement(key, 'in', [labels[key] ?? ''])),
-    ]);
   return {
     maxSkew: constraint.maxSkew,
     topologyKey: constraint.topologyKey,
     minDomains: constraint.minDomains ?? 1,
-    selector,
+    selector: selectorWithKeys(pod, constraint),
     honorsAffinity: constraint.nodeAffinityPolicy !== 'Ignore',
     honorsTaints: constraint.nodeTaintsPolicy === 'Honor',
   };
@@ -65,29 +55,40 @@ export function systemDefaultConstraints(selector: Selector): readonly SpreadCon
   ];
 }
 
-/** Counts the pods in a namespace that match a selector, by row. */
-export function countMatching(table: NodeTable, namespace: string | undefined, selector: Selector): PodCounter {
+/** Counts the pods of a pod's group. Terminating pods don't count, and an empty selector counts none. */
+export function countMatching(table: NodeTable, { metadata: { namespace } }: Pod, selector: Selector): Tally {
   return table.counters.get(
-    `spread|${namespace}|${selector.toString()}`,
-    ({ pod }) => pod.metadata.namespace === namespace && selector.matches(pod.metadata.labels),
+    `spread|${namespace}|${selectorKey(selector)}`,
+    selector,
+    ({ pod: { metadata } }) =>
+      metadata.namespace === namespace && metadata.deletionTimestamp === undefined && !selector.empty,
   );
 }
 
-/** Tests if a constraint counts a node. Returns undefined if it counts all. Kubernetes: matchNodeInclusionPolicies. */
-export function nodeInclusion(
-  pod: Pod,
+/**
+ * The domains of a constraint, with only the nodes that count: they have all required labels, and the pod's node
+ * affinity and tolerations allow them, if the constraint honours these. Kubernetes: matchNodeInclusionPolicies.
+ */
+export function countedDomains(
   table: NodeTable,
-  constraint: SpreadConstraint,
-): ((row: number) => boolean) | undefined {
-  const affinity = constraint.honorsAffinity ? requiredNodeAffinity(pod) : undefined;
-  if (affinity === undefined && (!constraint.honorsTaints || table.taintedCount === 0)) return undefined;
-  const { tolerations } = pod.spec;
-  return (row) => {
+  pod: Pod,
+  { topologyKey, honorsAffinity, honorsTaints }: SpreadConstraint,
+  required: readonly SpreadConstraint[],
+): Domains {
+  const { nodeSelector, affinity, tolerations } = pod.spec;
+  const keys = required.map((other) => other.topologyKey).filter((key) => key !== topologyKey);
+  const isAllowed = honorsAffinity ? requiredNodeAffinity(pod) : undefined;
+  if (keys.length === 0 && isAllowed === undefined && !honorsTaints) return table.domains(topologyKey);
+  const terms = isAllowed && [nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution];
+  return table.domains(JSON.stringify([topologyKey, keys, terms, honorsTaints && tolerations]), (row) => {
     const node = table.node(row);
-    if (affinity !== undefined && !affinity(node)) return false;
-    if (!constraint.honorsTaints) return true;
-    return !(node.spec.taints ?? []).some(
-      (taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(tolerations, taint),
-    );
-  };
+    const counts =
+      keys.every((key) => table.label(row, key) !== undefined) &&
+      isAllowed?.(node) !== false &&
+      !(
+        honorsTaints &&
+        node.spec.taints?.some((taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(tolerations, taint))
+      );
+    return counts ? table.label(row, topologyKey) : undefined;
+  });
 }

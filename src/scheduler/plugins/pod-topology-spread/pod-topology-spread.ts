@@ -1,20 +1,15 @@
-import { labelHostname, type Pod, type Selector } from '../../../api/index.ts';
-import type { LabelColumn, NodeTable } from '../../cache/node-table.ts';
-import type { PodInfo } from '../../cache/pod-info.ts';
-import {
-  maxNodeScore,
-  type NodeFilter,
-  type NodeScorer,
-  rejection,
-  type SchedulerPlugin,
-} from '../../framework/interface.ts';
+import type { Pod, Selector } from '../../../api/index.ts';
+import { selectorKey } from '../../cache/affinity-terms.ts';
+import type { NodeTable } from '../../cache/node-table.ts';
+import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 import {
   constraintsOf,
+  countedDomains,
   countMatching,
-  nodeInclusion,
   type SpreadConstraint,
   systemDefaultConstraints,
 } from './constraints.ts';
+import { spreadScores } from './score.ts';
 
 const tooSkewed = rejection("node(s) didn't match pod topology spread constraints", true);
 const labelMissing = rejection("node(s) didn't match pod topology spread constraints (missing required label)", false);
@@ -35,136 +30,70 @@ export function createPodTopologySpread(defaultSelector: (pod: Pod) => Selector 
       'AssignedPodUpdate',
       'AssignedPodDelete',
     ],
-    prepareFilter(info, table) {
-      const hard = constraintsOf(info.pod, 'DoNotSchedule');
-      return hard.length === 0 ? undefined : spreadFilter(info, table, hard);
+    mayHelp: ({ pod }, _table, { pod: other }) =>
+      other === undefined ||
+      (other.metadata.namespace === pod.metadata.namespace &&
+        constraintsOf(pod, 'DoNotSchedule').some(({ selector }) => selector.matches(other.metadata.labels))),
+    prepareFilter({ pod }, table) {
+      const limits = limitsOf(pod, table);
+      if (limits.length === 0) return undefined;
+      return (row) => {
+        const broken = brokenLimit(limits, table, row);
+        return broken && (table.label(row, broken.constraint.topologyKey) === undefined ? labelMissing : tooSkewed);
+      };
     },
-    prepareScore(info, table, rows) {
-      const { pod } = info;
+    prepareScore({ pod }, table) {
       if ((pod.spec.topologySpreadConstraints?.length ?? 0) > 0) {
         const soft = constraintsOf(pod, 'ScheduleAnyway');
-        return soft.length === 0 ? undefined : spreadScorer(pod, table, rows, soft, true);
+        return soft.length === 0 ? undefined : (rows) => spreadScores(pod, table, rows, soft, soft);
       }
       const selector = defaultSelector(pod);
-      return selector === undefined
-        ? undefined
-        : spreadScorer(pod, table, rows, systemDefaultConstraints(selector), false);
+      return selector && ((rows) => spreadScores(pod, table, rows, systemDefaultConstraints(selector), []));
+    },
+    remedy({ pod }, table, [row = 0]) {
+      const broken = brokenLimit(limitsOf(pod, table), table, row);
+      if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
+      const { topologyKey, maxSkew, selector } = broken.constraint;
+      const value = table.label(row, topologyKey);
+      if (value === undefined)
+        return `${table.names[row]} has no label ${topologyKey}. Label the nodes, or change the topologyKey.`;
+      return `${topologyKey}=${value} would have too many pods with ${selectorKey(selector)}: more than ${maxSkew} above the emptiest. Make room in another one, raise maxSkew, or use ScheduleAnyway.`;
     },
   };
 }
 
-function spreadFilter(info: PodInfo, table: NodeTable, constraints: readonly SpreadConstraint[]): NodeFilter {
-  const { pod } = info;
-  const rowsWithAll = table.rows.filter((row) =>
-    constraints.every((constraint) => table.label(row, constraint.topologyKey) !== undefined),
-  );
-  const checks = constraints.map((constraint) => {
-    const { counts } = countMatching(table, pod.metadata.namespace, constraint.selector);
-    const domains = sumByDomain(
-      table,
-      rowsWithAll,
-      constraint.topologyKey,
-      counts,
-      nodeInclusion(pod, table, constraint),
-    );
-    const least = domains.size < constraint.minDomains ? 0 : Math.min(...domains.values());
+/** A hard constraint as a number of pods that a domain may have before the new pod comes. */
+interface Limit {
+  readonly constraint: SpreadConstraint;
+  readonly domainOfRow: Readonly<Int32Array>;
+  readonly values: readonly string[];
+  readonly counts: Readonly<Int32Array>;
+  readonly countMax: number;
+}
+
+function limitsOf(pod: Pod, table: NodeTable): readonly Limit[] {
+  return constraintsOf(pod, 'DoNotSchedule').map((constraint, _index, all) => {
+    const domains = countedDomains(table, pod, constraint, all);
+    const counts = countMatching(table, pod, constraint.selector).in(domains);
+    let least = counts.length < constraint.minDomains ? 0 : (counts[0] as number);
+    for (let domain = 1; domain < counts.length && least > 0; domain++)
+      if ((counts[domain] as number) < least) least = counts[domain] as number;
     const self = constraint.selector.matches(pod.metadata.labels) ? 1 : 0;
-    return { constraint, domains, least: Number.isFinite(least) ? least : 0, self };
-  });
-  return (row) => {
-    for (const { constraint, domains, least, self } of checks) {
-      const domain = table.label(row, constraint.topologyKey);
-      if (domain === undefined) return labelMissing;
-      if ((domains.get(domain) ?? 0) + self - least > constraint.maxSkew) return tooSkewed;
-    }
-    return undefined;
-  };
-}
-
-/**
- * Prefers nodes whose domain has few matching pods. If there are several constraints, one with more domains counts
- * more. A node without the label of a pod's own constraint scores 0. With the default constraints, a missing label is
- * ignored.
- */
-function spreadScorer(
-  pod: Pod,
-  table: NodeTable,
-  rows: readonly number[],
-  constraints: readonly SpreadConstraint[],
-  requireAll: boolean,
-): NodeScorer | undefined {
-  const columns = constraints.map((constraint) => table.labelColumn(constraint.topologyKey));
-  const ignored = (row: number) => requireAll && columns.some((column) => column.values[row] === undefined);
-  const considered = requireAll ? rows.filter((row) => !ignored(row)) : rows;
-  const raw = new Array<number>(rows.length).fill(0);
-  let counted = false;
-  for (const [part, constraint] of constraints.entries()) {
-    const { values, isEmpty } = columns[part] as LabelColumn;
-    if (isEmpty) continue;
-    counted = true;
-    const { counts } = countMatching(table, pod.metadata.namespace, constraint.selector);
-    const base = constraint.maxSkew - 1;
-    if (constraint.topologyKey === labelHostname) {
-      const weight = Math.log(considered.length + 2);
-      for (let index = 0; index < rows.length; index++) {
-        const row = rows[index] as number;
-        if (values[row] !== undefined) raw[index] = (raw[index] as number) + (counts[row] ?? 0) * weight + base;
-      }
-      continue;
-    }
-    const wanted = new Set<string>();
-    for (const row of considered) {
-      const domain = values[row];
-      if (domain !== undefined) wanted.add(domain);
-    }
-    const weight = Math.log(wanted.size + 2);
-    const domains = sumByDomain(
-      table,
-      requireAll ? table.rows.filter((row) => !ignored(row)) : table.rows,
-      constraint.topologyKey,
-      counts,
-      nodeInclusion(pod, table, constraint),
-    );
-    for (let index = 0; index < rows.length; index++) {
-      const domain = values[rows[index] as number];
-      if (domain !== undefined) raw[index] = (raw[index] as number) + (domains.get(domain) ?? 0) * weight + base;
-    }
-  }
-  return counted || requireAll ? () => normalizeSpread(rows, raw, ignored) : undefined;
-}
-
-function normalizeSpread(
-  rows: readonly number[],
-  raw: readonly number[],
-  ignored: (row: number) => boolean,
-): readonly number[] {
-  let min = Number.POSITIVE_INFINITY;
-  let max = 0;
-  for (let index = 0; index < rows.length; index++) {
-    if (ignored(rows[index] as number)) continue;
-    const score = Math.round(raw[index] as number);
-    if (score < min) min = score;
-    if (score > max) max = score;
-  }
-  return rows.map((row, index) => {
-    if (ignored(row)) return 0;
-    return max === 0 ? maxNodeScore : Math.floor((maxNodeScore * (max + min - Math.round(raw[index] as number))) / max);
+    const countMax = least + constraint.maxSkew - self;
+    return { constraint, domainOfRow: domains.ofRow, values: domains.values, counts, countMax };
   });
 }
 
-function sumByDomain(
-  table: NodeTable,
-  rows: readonly number[],
-  topologyKey: string,
-  counts: readonly (number | undefined)[],
-  includes: ((row: number) => boolean) | undefined,
-): Map<string, number> {
-  const domains = new Map<string, number>();
-  const { values } = table.labelColumn(topologyKey);
-  for (const row of rows) {
-    const domain = values[row];
-    if (domain !== undefined && (includes === undefined || includes(row)))
-      domains.set(domain, (domains.get(domain) ?? 0) + (counts[row] ?? 0));
+function brokenLimit(limits: readonly Limit[], table: NodeTable, row: number): Limit | undefined {
+  for (const limit of limits) {
+    let domain = limit.domainOfRow[row] as number;
+    if (domain < 0) {
+      // The node does not count, but others in its domain may.
+      const value = table.label(row, limit.constraint.topologyKey);
+      if (value === undefined) return limit;
+      domain = limit.values.indexOf(value);
+    }
+    if (domain >= 0 && (limit.counts[domain] as number) > limit.countMax) return limit;
   }
-  return domains;
+  return undefined;
 }

@@ -1,0 +1,78 @@
+import { labelHostname, type Pod } from '../../../api/index.ts';
+import type { NodeTable } from '../../cache/node-table.ts';
+import type { Domains } from '../../cache/tally.ts';
+import { maxNodeScore } from '../../framework/interface.ts';
+import { countedDomains, countMatching, type SpreadConstraint } from './constraints.ts';
+
+/**
+ * Prefers nodes whose domain has few matching pods. If there are several constraints, one with more domains counts
+ * more. A node without the label of a required constraint scores 0. Kubernetes: podtopologyspread/scoring.go.
+ */
+export function spreadScores(
+  pod: Pod,
+  table: NodeTable,
+  rows: readonly number[],
+  constraints: readonly SpreadConstraint[],
+  required: readonly SpreadConstraint[],
+): readonly number[] {
+  const labelled = required.map(({ topologyKey }) => table.domains(topologyKey).ofRow);
+  const considered =
+    required.length === 0 ? rows : rows.filter((row) => labelled.every((ofRow) => (ofRow[row] as number) >= 0));
+  const sums = zeros(considered.length);
+  for (const constraint of constraints) {
+    const isByHost = constraint.topologyKey === labelHostname;
+    const domains = isByHost ? hostsOf(table) : countedDomains(table, pod, constraint, required);
+    if (domains.values.length === 0) continue;
+    const counts = countMatching(table, pod, constraint.selector).in(domains);
+    const weight = Math.log((isByHost ? considered.length : domainsAmong(considered, domains)) + 2);
+    const { ofRow } = domains;
+    const base = constraint.maxSkew - 1;
+    for (let index = 0; index < considered.length; index++) {
+      const domain = ofRow[considered[index] as number] as number;
+      if (domain >= 0) sums[index] = (sums[index] as number) + ((counts[domain] as number) * weight + base);
+    }
+  }
+  const scores = normalized(sums, considered.length);
+  if (considered.length === rows.length) return scores;
+  let next = 0;
+  return rows.map((row) => (row === considered[next] ? (scores[next++] as number) : 0));
+}
+
+/** Each node counts its own pods, even if two have the same label. */
+const hostsOf = (table: NodeTable) =>
+  table.domains('each node', (row) => (table.label(row, labelHostname) === undefined ? undefined : table.names[row]));
+
+/** The nodes without a domain count as one more. */
+function domainsAmong(rows: readonly number[], { ofRow, values }: Domains): number {
+  const seen = new Uint8Array(values.length + 1);
+  let count = 0;
+  for (let index = 0; index < rows.length; index++) {
+    const at = (ofRow[rows[index] as number] as number) + 1;
+    count += 1 - (seen[at] as number);
+    seen[at] = 1;
+  }
+  return count;
+}
+
+/** One buffer serves all pods: the sums do not outlive a call. */
+let buffer = new Float64Array(0);
+
+function zeros(count: number): Float64Array {
+  if (buffer.length < count) buffer = new Float64Array(2 * count);
+  return buffer.fill(0, 0, count);
+}
+
+function normalized(sums: Float64Array, count: number): readonly number[] {
+  const scores = new Array<number>(count);
+  let min = 2 ** 30;
+  let max = 0;
+  for (let index = 0; index < count; index++) {
+    const sum = ((sums[index] as number) + 0.5) | 0;
+    scores[index] = sum;
+    if (sum < min) min = sum;
+    if (sum > max) max = sum;
+  }
+  for (let index = 0; index < count; index++)
+    scores[index] = max === 0 ? maxNodeScore : ((maxNodeScore * (max + min - (scores[index] as number))) / max) | 0;
+  return scores;
+}
