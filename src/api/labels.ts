@@ -8,6 +8,7 @@ export const labelNamespaceName = 'kubernetes.io/metadata.name';
 export const labelServiceName = 'kubernetes.io/service-name';
 export const labelEndpointSliceManagedBy = 'endpointslice.kubernetes.io/managed-by';
 export const labelHeadlessService = 'service.kubernetes.io/headless';
+export const labelControllerRevisionHash = 'controller-revision-hash';
 export const labelPodTemplateHash = 'pod-template-hash';
 
 export const annotationLastApplied = 'kubectl.kubernetes.io/last-applied-configuration';

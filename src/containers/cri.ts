@@ -83,6 +83,8 @@ export interface PodSandboxConfig {
   readonly name: string;
   readonly uid: string;
   readonly hostname: string;
+  /** The hostname with its domain, if the pod has a subdomain. */
+  readonly fullName?: string;
   readonly hostNetwork: boolean;
   readonly labels: Readonly<Record<string, string>>;
   /** The search and nameserver lines of /etc/resolv.conf. Empty: the cluster's default. */

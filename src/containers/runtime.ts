@@ -166,6 +166,7 @@ class Runtime implements RuntimeService {
       namespace: config.namespace,
       name: config.name,
       hostname: config.hostname,
+      fullName: config.fullName,
       hostNetwork: config.hostNetwork,
       dnsSearches: config.dnsSearches,
       hostAliases: config.hostAliases,
@@ -516,6 +517,7 @@ function sharedFolder(sandbox: Sandbox, name: string): Volume {
 
 /** Kubernetes: kubelet_pods.go, managedHostsFileContent. */
 function hostsText(sandbox: Sandbox): string {
+  const { hostname, fullName } = sandbox.config;
   const lines = [
     '# Kubernetes-managed hosts file.',
     '127.0.0.1\tlocalhost',
@@ -524,7 +526,7 @@ function hostsText(sandbox: Sandbox): string {
     'fe00::0\tip6-mcastprefix',
     'fe00::1\tip6-allnodes',
     'fe00::2\tip6-allrouters',
-    `${sandbox.network.ip}\t${sandbox.config.hostname}`,
+    [sandbox.network.ip, ...(fullName === undefined ? [hostname] : [fullName, fullName.split('.')[0]])].join('\t'),
   ];
   if (sandbox.config.hostAliases.length > 0) {
     lines.push('', '# Entries added by HostAliases.');

@@ -1,4 +1,12 @@
-import { cronJobs, jobs, persistentVolumeClaims, persistentVolumes, pods } from '../api/index.ts';
+import {
+  cronJobs,
+  daemonSets,
+  jobs,
+  persistentVolumeClaims,
+  persistentVolumes,
+  pods,
+  statefulSets,
+} from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
   createClient,
@@ -16,6 +24,7 @@ import {
 } from './certificates/index.ts';
 import { startClusterRoleAggregationController } from './clusterroleaggregation/index.ts';
 import { startCronJobController } from './cronjob/index.ts';
+import { startDaemonSetController } from './daemonset/index.ts';
 import { startDeploymentController } from './deployment/index.ts';
 import { disruptionController } from './disruption/index.ts';
 import { startEndpointsController } from './endpoints/index.ts';
@@ -34,6 +43,7 @@ import { resourceQuotaController } from './resourcequota/index.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher/index.ts';
 import { type SecretTokens, serviceAccountTokens, startServiceAccountController } from './serviceaccount/index.ts';
 import { startTtlAfterFinishedController } from './ttlafterfinished/index.ts';
+import { startStatefulSetController } from './statefulset/index.ts';
 import { startAttributesClassProtectionController } from './vacprotection/index.ts';
 import { policyStatusController } from './validatingadmissionpolicystatus/index.ts';
 import type { StartController } from './shared/context.ts';
@@ -75,6 +85,8 @@ interface Entry {
   readonly name: string;
   /** The ServiceAccount. Default: <name>-controller. */
   readonly account?: string;
+  /** The source of its events. Default: the account. */
+  readonly component?: string;
   /** The controller writes as kube-controller-manager itself, which works before any ServiceAccount exists. */
   readonly asManager?: true;
   readonly start: StartController;
@@ -115,10 +127,10 @@ function runControllers(options: ControllersOptions): Disposable {
       onError: (ref, error) => onError('informer', ref.resource, error),
     }),
   );
-  for (const { name, account = `${name}-controller`, asManager, start } of entries(options)) {
+  for (const { name, account = `${name}-controller`, component = account, asManager, start } of entries(options)) {
     if (options.only !== undefined && !options.only.includes(name)) continue;
     const client = createClient(options.transportFor(asManager === true ? managerUser : serviceAccountUser(account)));
-    const recorder = disposables.add(createEventRecorder({ client, clock, component: account }));
+    const recorder = disposables.add(createEventRecorder({ client, clock, component }));
     disposables.add(
       start({ client, informers, recorder, clock, random, onError: (key, error) => onError(name, key, error) }),
     );
@@ -147,6 +159,13 @@ function entries(options: ControllersOptions): readonly Entry[] {
     { name: 'deployment', start: startDeploymentController },
     { name: 'replicaset', start: startReplicaSetController },
     { name: 'replicationcontroller', account: 'replication-controller', start: startReplicationController },
+    {
+      name: 'daemonset',
+      account: 'daemon-set-controller',
+      component: 'daemonset-controller',
+      start: whenNeeded(daemonSets, startDaemonSetController),
+    },
+    { name: 'statefulset', start: whenNeeded(statefulSets, startStatefulSetController) },
     { name: 'endpoints', account: 'endpoint-controller', start: startEndpointsController },
     { name: 'endpointslice', start: startEndpointSliceController },
     { name: 'endpointslicemirroring', start: startEndpointSliceMirroringController },

@@ -286,6 +286,7 @@ class ClusterNetwork implements Network {
         const namespace = new NetNamespace(ip, node.name, { namespace: sandbox.namespace, name: sandbox.name });
         sandboxes.set(sandbox.sandboxId, namespace);
         this.namespaces.set(ip, namespace);
+        if (sandbox.fullName !== undefined) aliases.set(sandbox.fullName, ip);
         return this.podNetwork(node, namespace, {
           owner: sandbox.sandboxId,
           hostname: sandbox.hostname,

@@ -56,6 +56,8 @@ export interface Cni {
     readonly namespace: string;
     readonly name: string;
     readonly hostname: string;
+    /** The hostname with its domain. The pod knows this name even if the DNS does not. */
+    readonly fullName?: string | undefined;
     readonly hostNetwork: boolean;
     readonly dnsSearches: readonly string[];
     readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];

@@ -37,7 +37,7 @@ import { intOrPercentAmount, validateIntOrPercent, validateNotMoreThan100Percent
 import { isEmptySelector, selectsTemplate } from './template-for-selector.ts';
 
 /** Counts the changes of the template. It was a field of the spec; now it is an annotation that the server sets. */
-const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
+export const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
 
 const initialStatus: DaemonSetStatus = Object.freeze({
   currentNumberScheduled: 0,

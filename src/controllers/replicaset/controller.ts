@@ -1,13 +1,5 @@
 import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
-import {
-  controllerOf,
-  hasReason,
-  isPodReady,
-  parseOptionalTime,
-  type Pod,
-  podCondition,
-  pods,
-} from '../../api/index.ts';
+import { controllerOf, hasReason, type Pod, pods } from '../../api/index.ts';
 import {
   byControllerUid,
   objectKey,
@@ -22,7 +14,7 @@ import {
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
-import { isPodActive, isPodAvailable } from '../shared/pods.ts';
+import { availableInMs, isPodActive } from '../shared/pods.ts';
 import { slowStartBatch } from '../shared/slow-start.ts';
 import type { ReplicaKind, ReplicaOwner } from './kind.ts';
 import { createPodControl } from '../shared/pod-control.ts';
@@ -146,7 +138,8 @@ export function startReplicaController<T extends ReplicaOwner>(
     const status = calculateStatus(owner, replicas, failure, nowMs);
     if (status !== owner.status) await updateStatus(owner, status);
     if (error !== undefined) return retryLater(error);
-    return availabilityWait(owner, replicas, nowMs);
+    const waitMs = availableInMs(replicas, owner.spec.minReadySeconds ?? 0, nowMs);
+    return waitMs === undefined ? reconciled : { requeueAfterMs: waitMs };
   }
 
   async function updateStatus(owner: T, status: T['status'] & object): Promise<void> {
@@ -196,18 +189,5 @@ export function startReplicaController<T extends ReplicaOwner>(
       for (const pod of podInformer.lister.byIndex(byControllerUid, member.metadata.uid))
         if (isPodActive(pod)) yield pod;
     }
-  }
-
-  /** Plans the next pass for the time when the next ready pod has been ready for minReadySeconds. */
-  function availabilityWait(owner: T, replicas: readonly Pod[], nowMs: number): ReconcileResult {
-    const minReadySeconds = owner.spec.minReadySeconds ?? 0;
-    if (minReadySeconds === 0) return reconciled;
-    let waitMs = Number.POSITIVE_INFINITY;
-    for (const pod of replicas) {
-      if (!isPodReady(pod) || isPodAvailable(pod, minReadySeconds, nowMs)) continue;
-      const since = parseOptionalTime(podCondition(pod, 'Ready')?.lastTransitionTime) ?? nowMs;
-      waitMs = Math.min(waitMs, since + minReadySeconds * 1000 - nowMs);
-    }
-    return waitMs === Number.POSITIVE_INFINITY ? reconciled : { requeueAfterMs: waitMs };
   }
 }

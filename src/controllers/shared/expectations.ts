@@ -8,7 +8,7 @@ interface Expectation {
 }
 
 /** After this time the caches count as correct, whatever was expected. Kubernetes: ExpectationsTimeout. */
-const timeoutMs = 300_000;
+export const expectationsTimeoutMs = 300_000;
 
 /**
  * Remembers what a controller has created and deleted until its caches show it. Before that, the controller must not
@@ -28,16 +28,21 @@ export class Expectations {
     if (expectation === undefined) return true;
     return (
       (expectation.adds <= 0 && expectation.deletes.size === 0) ||
-      this.clock.elapsedMs() - expectation.sinceMs > timeoutMs
+      this.clock.elapsedMs() - expectation.sinceMs >= expectationsTimeoutMs
     );
   }
 
+  /** Replaces all that was expected for key. */
+  expect(key: string, creations: number, deletedKeys: readonly string[]): void {
+    this.byKey.set(key, { adds: creations, deletes: new Set(deletedKeys), sinceMs: this.clock.elapsedMs() });
+  }
+
   expectCreations(key: string, count: number): void {
-    this.byKey.set(key, { adds: count, deletes: new Set(), sinceMs: this.clock.elapsedMs() });
+    this.expect(key, count, []);
   }
 
   expectDeletions(key: string, objectKeys: readonly string[]): void {
-    this.byKey.set(key, { adds: 0, deletes: new Set(objectKeys), sinceMs: this.clock.elapsedMs() });
+    this.expect(key, 0, objectKeys);
   }
 
   /** Says that count creations were seen, or that they failed and will never be seen. */

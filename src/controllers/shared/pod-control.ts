@@ -50,7 +50,7 @@ export function createPodControl<T extends KubernetesObject>(
 }
 
 /** The pod for a template. It shares the template's frozen parts. Kubernetes: controller.GetPodFromTemplate. */
-function podFromTemplate<T extends KubernetesObject>(
+export function podFromTemplate<T extends KubernetesObject>(
   ref: ResourceRef<T>,
   owner: T,
   template: PodTemplateSpec,

@@ -32,7 +32,8 @@ const littleEndian = (value: number) => [
   (value >>> 24) & 0xff,
 ];
 
-function sortedJson(value: unknown): string {
+/** JSON with sorted keys, and without fields that are null. */
+export function sortedJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';
   if (Array.isArray(value)) return `[${value.map(sortedJson).join(',')}]`;
   const parts: string[] = [];

@@ -1,4 +1,4 @@
-import { isPodTerminal, parseOptionalTime, type Pod, podCondition } from '../../api/index.ts';
+import { isPodReady, isPodTerminal, parseOptionalTime, type Pod, podCondition } from '../../api/index.ts';
 
 /** True if the pod has been ready for at least minReadySeconds. Kubernetes: podutil.IsPodAvailable. */
 export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number): boolean {
@@ -12,4 +12,16 @@ export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number)
 /** True if a pod counts as a replica: it has not ended and is not being deleted. Kubernetes: controller.IsPodActive. */
 export function isPodActive(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp === undefined && !isPodTerminal(pod);
+}
+
+/** When the next of these pods will have been ready for minReadySeconds. Undefined if no pod waits for that. */
+export function availableInMs(pods: readonly Pod[], minReadySeconds: number, nowMs: number): number | undefined {
+  if (minReadySeconds === 0) return undefined;
+  let waitMs: number | undefined;
+  for (const pod of pods) {
+    if (!isPodReady(pod) || isPodAvailable(pod, minReadySeconds, nowMs)) continue;
+    const since = parseOptionalTime(podCondition(pod, 'Ready')?.lastTransitionTime) ?? nowMs;
+    waitMs = Math.min(waitMs ?? Number.POSITIVE_INFINITY, since + minReadySeconds * 1000 - nowMs);
+  }
+  return waitMs;
 }

@@ -14,12 +14,17 @@ export interface DnsSettings {
 export function podSandboxConfig(pod: Pod, nodeName: string, dns: DnsSettings): PodSandboxConfig {
   const { metadata, spec } = pod;
   const hostNetwork = spec.hostNetwork ?? false;
-  const hostname = spec.hostname !== undefined && spec.hostname !== '' ? spec.hostname : metadata.name;
+  const hostname = (spec.hostname || metadata.name).slice(0, 63).replace(/[-.]+$/, '');
+  const fullName =
+    spec.subdomain && !hostNetwork
+      ? `${hostname}.${spec.subdomain}.${metadata.namespace}.svc.${dns.clusterDomain}`
+      : undefined;
   return {
     namespace: metadata.namespace ?? '',
     name: metadata.name,
     uid: metadata.uid,
-    hostname: hostNetwork ? nodeName : hostname.slice(0, 63).replace(/[-.]+$/, ''),
+    hostname: hostNetwork ? nodeName : (spec.setHostnameAsFQDN === true && fullName) || hostname,
+    ...(fullName === undefined ? {} : { fullName }),
     hostNetwork,
     labels: metadata.labels ?? {},
     dnsSearches: dnsLines(pod, hostNetwork, dns),

@@ -133,12 +133,19 @@ export const printenv: Program = async (process) => {
 };
 
 export const hostname: Program = async (process) => {
-  const option = process.args[1];
-  const { system } = process;
-  await printText(
-    process,
-    `${option === '-i' || option === '-I' ? system.network.ip : option === '-s' ? (system.hostname.split('.')[0] ?? '') : system.hostname}\n`,
-  );
+  const { hostname: name, network, files } = process.system;
+  const fullName = () => {
+    const hosts = files.find('/etc/hosts')?.node.kind === 'file' ? decodeText(files.readFile('/etc/hosts')) : '';
+    const lines = hosts.split('\n').map((line) => line.split(/\s+/).slice(1));
+    return lines.find((names) => names.includes(name))?.[0] ?? name;
+  };
+  const option = process.args[1] ?? '';
+  let answer = name;
+  if (option === '-i' || option === '-I') answer = network.ip;
+  else if (option === '-s') answer = name.split('.')[0] ?? '';
+  else if (option === '-f' || option === '--fqdn') answer = fullName();
+  else if (option === '-d') answer = fullName().split('.').slice(1).join('.');
+  await printText(process, `${answer}\n`);
   return 0;
 };
 

@@ -1,0 +1,78 @@
+import {
+  type PersistentVolumeClaim,
+  persistentVolumeClaims,
+  pods,
+  splitOrdinal,
+  type StatefulSet,
+  statefulSets,
+} from '../../api/index.ts';
+import { type Disposable, DisposableStore } from '../../base/index.ts';
+import { keyOf, objectKey } from '../../client/index.ts';
+import type { ControllerContext } from '../shared/context.ts';
+import { deleteRevisions } from '../shared/history.ts';
+import { type SetKind, type SetPass, startSetController } from '../shared/set-controller.ts';
+import { claimName, revisionOf } from './identity.ts';
+import { keepsCurrentRevision, planStatefulSet, statefulSetStatus } from './plan.ts';
+import { createStatefulPodControl } from './pod-control.ts';
+
+const kind: SetKind<StatefulSet> = {
+  ref: statefulSets,
+  hashLabel: 'controller.kubernetes.io/hash',
+  alsoReads: persistentVolumeClaims,
+  mayOwnPod: (setName, podName) => splitOrdinal(podName)?.set === setName,
+};
+
+/** Keeps one pod for each ordinal of each StatefulSet, with its own claims. Kubernetes: controller/statefulset. */
+export function startStatefulSetController(context: ControllerContext): Disposable {
+  const { client, clock, informers } = context;
+  const disposables = new DisposableStore();
+
+  const controller = disposables.add(startSetController(context, kind, pass));
+  disposables.add(
+    informers.informer(persistentVolumeClaims).addEventHandler({ onAdd: claimChanged, onDelete: claimChanged }),
+  );
+  disposables.add(
+    informers.informer(pods).addEventHandler({
+      // Somebody else's pod may have had the name that the set needs.
+      onDelete: ({ metadata }) => controller.enqueue(keyOf(metadata.namespace, splitOrdinal(metadata.name)?.set ?? '')),
+    }),
+  );
+  return disposables;
+
+  function claimChanged({ metadata }: PersistentVolumeClaim): void {
+    const prefix = splitOrdinal(metadata.name)?.set;
+    for (const set of controller.sets.listNamespace(metadata.namespace ?? ''))
+      if (set.spec.volumeClaimTemplates?.some((template) => claimName(template, set.metadata.name) === prefix))
+        controller.enqueue(objectKey(set));
+  }
+
+  async function pass({ set, pods: ownPods, history, changePods, writeStatus }: SetPass<StatefulSet>): Promise<void> {
+    const { newest, older } = history;
+    const current = older.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? newest;
+    const state = {
+      set,
+      pods: ownPods,
+      currentRevision: current.metadata.name,
+      updateRevision: newest.metadata.name,
+      nowMs: clock.nowMs(),
+    };
+    const plan = planStatefulSet(state);
+    const podControl = createStatefulPodControl(context, set);
+    try {
+      for (const pod of ownPods) await podControl.mend(pod); // a claim must have its owner before its pod is deleted
+      await changePods(
+        plan.create
+          .filter(podControl.mayCreate)
+          .map((ordinal) => () => podControl.create(keepsCurrentRevision(set, ordinal) ? current : newest, ordinal)),
+        plan.delete,
+        podControl.delete,
+      );
+    } finally {
+      await writeStatus(statefulSetStatus(state, history.collisionCount));
+    }
+    const used = new Set([state.currentRevision, ...ownPods.map(revisionOf)]);
+    const unused = older.filter(({ metadata }) => !used.has(metadata.name));
+    const limit = set.spec.revisionHistoryLimit ?? 10;
+    if (limit >= 0 && unused.length > limit) await deleteRevisions(client, unused.slice(0, unused.length - limit));
+  }
+}
