@@ -101,10 +101,8 @@ export async function openScriptShell(fixture: ConformanceCluster): Promise<Scri
   return {
     async run(lines) {
       let output = '';
-      for (const [, line = '', , input = ''] of podNames
-        .toReal(lines)
-        .matchAll(/^([^#\n].*?)(?: <<'?(\w+)'?\n([^]*?)^\2)?$/gm)) {
-        const words = line.match(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g) ?? [];
+      for (const [, line = '', , input = ''] of lines.matchAll(/^([^#\n].*?)(?: <<'?(\w+)'?\n([^]*?)^\2)?$/gm)) {
+        const words = podNames.toReal(line).match(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g) ?? [];
         output += await runOne(
           words.map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2')),
           input,
