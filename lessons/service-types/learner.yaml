@@ -4,7 +4,6 @@ node-port:
 load-balancer:
   wrong:
     - { do: [kubectl create service clusterip shop --tcp=80], meets: type, undo: [kubectl delete service shop] }
-  sees: [<pending>]
 external-name:
   wrong:
     - { do: ["kubectl exec client -- curl -s -m 1 http://front"], meets: type }

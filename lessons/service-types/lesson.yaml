@@ -37,12 +37,14 @@ steps:
   - id: load-balancer
     type: observe
     commands:
-      - kubectl expose deployment web --name=shop --type=LoadBalancer --port=80 --target-port=8080
+      - kubectl expose deployment web --name=shop --type=LoadBalancer --port=8090 --target-port=8080
       - { run: kubectl get services, shown: "" }
+      - { run: "curl http://127.0.0.1:8090", shown: "curl http://___:8090" }
     options: [dns, scheduler, cloud]
     right: cloud
     checks:
       - { id: type, object: services/shop, equals: { spec.type: LoadBalancer } }
+      - { id: asked, logs: app=web, contains: Received request, grows: true }
     covers: [clusterip-nodeport-loadbalancer-ip, clusterip-nodeport-loadbalancer, loadbalancer-nodeport-externalname]
   - id: external-name
     type: do

@@ -19,7 +19,14 @@ import {
 import { type ClusterDialer, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
 import { type CertificateSigner, startControllers } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
-import { createNetwork, createServiceCatalog, type Network, startDns, Troubles } from '../network/index.ts';
+import {
+  createNetwork,
+  createServiceCatalog,
+  LoadBalancers,
+  type Network,
+  startDns,
+  Troubles,
+} from '../network/index.ts';
 import { type Scheduler, startScheduler } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type Disk, type World } from '../world/index.ts';
 import { createComponentLog } from './component-log.ts';
@@ -133,6 +140,7 @@ export async function startCluster({
     proxy: log('kube-proxy'),
   };
   const network = components.add(createNetwork({ world, clusterCidr: clusterCidr, serviceCidr: serviceCidr }));
+  const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);
   const health = new Map<string, ComponentHealth>(
     ['scheduler', 'controller-manager'].map((name) => [name, unreachable]),
@@ -195,6 +203,7 @@ export async function startCluster({
             world,
             rootCertificatePem: spec.authorityPem ?? '',
             resources: apiServer.resources,
+            loadBalancers,
             ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
             ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
             // Another writer was quicker. This is normal: the controller tries again.

@@ -6,6 +6,10 @@ import {
   persistentVolumes,
   pods,
   statefulSets,
+  ingresses,
+  secrets,
+  serviceCidrs,
+  services,
 } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
@@ -32,6 +36,7 @@ import { startEndpointSliceController } from './endpointslice/index.ts';
 import { startEndpointSliceMirroringController } from './endpointslicemirroring/index.ts';
 import { garbageCollector } from './garbagecollector/index.ts';
 import { isTracked, startFinalizerCleaner, startJobController } from './job/index.ts';
+import { gatewayController, startIngressController } from './ingress/index.ts';
 import { namespaceController } from './namespace/index.ts';
 import { startNodeLifecycleController, startTaintEvictionController } from './nodelifecycle/index.ts';
 import { startPodGarbageCollector } from './podgc/index.ts';
@@ -39,11 +44,16 @@ import { startClaimProtectionController } from './pvcprotection/index.ts';
 import { startVolumeProtectionController } from './pvprotection/index.ts';
 import { startReplicaSetController } from './replicaset/index.ts';
 import { startReplicationController } from './replicationcontroller/index.ts';
+import { startResourceClaimController, usesClaimTemplate } from './resourceclaim/index.ts';
 import { resourceQuotaController } from './resourcequota/index.ts';
 import { rootCaCertificatePublisher } from './root-ca-certificate-publisher/index.ts';
+import { involvesLoadBalancer, type LoadBalancerProvider, serviceController } from './service/index.ts';
+import { startServiceCidrController } from './servicecidrs/index.ts';
 import { type SecretTokens, serviceAccountTokens, startServiceAccountController } from './serviceaccount/index.ts';
 import { startTtlAfterFinishedController } from './ttlafterfinished/index.ts';
 import { startStatefulSetController } from './statefulset/index.ts';
+import { startLegacyTokenCleaner } from './serviceaccount/token-cleaner.ts';
+import { isTokenSecret } from './serviceaccount/tokens.ts';
 import { startAttributesClassProtectionController } from './vacprotection/index.ts';
 import { policyStatusController } from './validatingadmissionpolicystatus/index.ts';
 import type { StartController } from './shared/context.ts';
@@ -70,6 +80,8 @@ export interface ControllersOptions {
   readonly certificateSigner?: CertificateSigner;
   /** Signs the tokens of Secrets. Without it, such Secrets stay empty. */
   readonly signToken?: SecretTokens['sign'];
+  /** The cloud. Without it, Services of type LoadBalancer get no address. */
+  readonly loadBalancers?: LoadBalancerProvider;
   /** All resources that can have owners or a namespace, for the garbage and the namespace controller. */
   readonly resources: ServedResources;
   /** The controllers work only while this identity leads in the Lease kube-system/kube-controller-manager. */
@@ -152,6 +164,11 @@ function entries(options: ControllersOptions): readonly Entry[] {
           } as const,
         ]),
     {
+      name: 'legacy-serviceaccount-token-cleaner',
+      account: 'legacy-service-account-token-cleaner',
+      start: whenNeeded(secrets, startLegacyTokenCleaner, isTokenSecret),
+    },
+    {
       name: 'root-ca-certificate-publisher',
       account: 'root-ca-cert-publisher',
       start: rootCaCertificatePublisher(options.rootCertificatePem),
@@ -174,6 +191,27 @@ function entries(options: ControllersOptions): readonly Entry[] {
     { name: 'job', start: whenNeeded(pods, startFinalizerCleaner, isTracked) },
     { name: 'cronjob', start: whenNeeded(cronJobs, startCronJobController) },
     { name: 'ttl-after-finished', start: whenNeeded(jobs, startTtlAfterFinishedController) },
+    ...(options.loadBalancers === undefined
+      ? []
+      : [
+          {
+            name: 'service-lb',
+            account: 'service-controller',
+            start: whenNeeded(services, serviceController(options.loadBalancers), involvesLoadBalancer),
+          },
+        ]),
+    {
+      name: 'service-cidr',
+      account: 'service-cidrs-controller',
+      start: whenNeeded(serviceCidrs, startServiceCidrController, ({ metadata }) => metadata.name !== 'kubernetes'),
+    },
+    { name: 'ingress', account: 'lab-ingress', start: whenNeeded(ingresses, startIngressController) },
+    { name: 'gateway', account: 'lab-ingress', start: gatewayController(options.resources) },
+    {
+      name: 'resourceclaim',
+      account: 'resource-claim-controller',
+      start: whenNeeded(pods, startResourceClaimController, usesClaimTemplate),
+    },
     { name: 'namespace', start: namespaceController(options.resources) },
     { name: 'garbage-collector', account: 'generic-garbage-collector', start: garbageCollector(options.resources) },
     { name: 'node-lifecycle', account: 'node-controller', start: startNodeLifecycleController },

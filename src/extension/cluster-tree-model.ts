@@ -7,7 +7,7 @@ import {
   type Pod,
   refKey,
 } from '../api/index.ts';
-import { type Health, type Reason, stateOf, untrustedFoldersOf } from '../health/index.ts';
+import { type Health, outsideAddresses, type Reason, stateOf, untrustedFoldersOf } from '../health/index.ts';
 import type { ServedResource } from './discovery.ts';
 import { say, sayAll } from './say.ts';
 
@@ -406,6 +406,7 @@ function objectEntry(
     ...(scalable.has(kind) ? ['scalable'] : []),
     ...(withPods.has(kind) ? ['logs'] : []),
     ...(kind === 'Pod' || kind === 'Service' || kind === 'Deployment' ? ['forward'] : []),
+    ...(outsideAddresses(object, kind).length > 0 ? ['browsable'] : []),
     ...(kind === 'Pod' && untrustedFoldersOf(object as Pod) !== undefined ? ['waitsForTrust'] : []),
   ];
   return {

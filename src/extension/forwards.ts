@@ -90,7 +90,11 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
       if (running.size === 0) return tell(t('No port-forward is running.'));
       const picked = await vscode.window.showQuickPick(
         [...running].flatMap((one) => [
-          { label: t('Open in Browser'), description: one.title, run: () => openInBrowser(one) },
+          {
+            label: t('Open in Browser'),
+            description: one.title,
+            run: () => openInBrowser(`127.0.0.1:${one.forward.localPort}`),
+          },
           { label: t('Stop'), description: one.title, run: () => end(one) },
         ]),
         { placeHolder: t('Port-forward') },
@@ -102,9 +106,9 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
   };
 }
 
-async function openInBrowser({ forward }: Running): Promise<void> {
-  const address = vscode.Uri.parse(`http://127.0.0.1:${forward.localPort}/`);
-  await vscode.env.openExternal(await vscode.env.asExternalUri(address));
+/** Opens a host and port of the computer on which the cluster runs, also from a remote window. */
+export async function openInBrowser(address: string): Promise<void> {
+  await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(`http://${address}/`)));
 }
 
 /** Finds the port in the pod. If there are several, the user picks or types one. */

@@ -315,6 +315,8 @@ export function createMain(shell: Shell): Main {
     'drydock.describe': (args) => withObject(args, (session, ref) => objects.describe(session, ref)),
     'drydock.logs': (args) => withObject(args, (session, ref) => objects.logs(session, ref), 'Pod'),
     'drydock.shell': (args) => withObject(args, (session, ref) => objects.shell(session, ref), 'Pod'),
+    'drydock.openInBrowser': (args) =>
+      withObject(args, (session, ref) => objects.openInBrowser(session, ref), 'Service'),
     'drydock.portForward': (args) => withObject(args, (session, ref) => objects.portForward(session, ref), 'Pod'),
     'drydock.stopPortForward': () => forwards.stop(),
     'drydock.scale': (args) => withObject(args, (session, ref) => objects.scale(session, ref), 'Deployment'),

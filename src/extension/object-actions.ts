@@ -4,9 +4,9 @@ import { describeObject } from '../kubectl/index.ts';
 import type { ObjectRef } from '../api/index.ts';
 import { ask, askText } from './ask.ts';
 import { editorColumn } from './editor-column.ts';
-import type { Reason } from '../health/index.ts';
+import { outsideAddresses, type Reason } from '../health/index.ts';
 import { followObject } from './follow-object.ts';
-import type { Forwards } from './forwards.ts';
+import { type Forwards, openInBrowser } from './forwards.ts';
 import { t } from './l10n.ts';
 import { liveUri } from './live-files.ts';
 import { pickContainer } from './pod-picker.ts';
@@ -14,6 +14,7 @@ import { openShell } from './pod-shell.ts';
 import { openLogs } from './pod-logs.ts';
 import { sayAll } from './say.ts';
 import type { ClusterSession } from './session.ts';
+import { tell } from './tell.ts';
 import type { Texts } from './texts.ts';
 
 /** The actions for one object, from the tree, the graph or a command. */
@@ -23,6 +24,7 @@ export interface ObjectActions {
   logs(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
   shell(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
   portForward(session: ClusterSession, ref: ObjectRef): Promise<void>;
+  openInBrowser(session: ClusterSession, ref: ObjectRef): Promise<void>;
   scale(session: ClusterSession, ref: ObjectRef): Promise<void>;
   remove(session: ClusterSession, ref: ObjectRef): Promise<void>;
 }
@@ -83,6 +85,13 @@ export function createObjectActions(
       if (target !== undefined) openShell(session, target);
     },
     portForward: (session, ref) => forwards.start(session, ref),
+    async openInBrowser(session, ref) {
+      const addresses = outsideAddresses(await session.get(ref), ref.kind);
+      if (addresses.length === 0)
+        return tell(t('{0} has no address on this computer. Use Port-forward, or the type LoadBalancer.', ref.name));
+      const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
+      if (address !== undefined) await openInBrowser(address);
+    },
     async scale(session, ref) {
       const resource = await session.resourceOf(ref);
       const place = {

@@ -7,3 +7,4 @@ export * from './log-facts.ts';
 export * from './trust.ts';
 export * from './viewed-objects.ts';
 export * from './with-changes.ts';
+export { outsideAddresses } from './outside-address.ts';

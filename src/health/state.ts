@@ -8,6 +8,7 @@ import {
   podSummary,
   type Service,
 } from '../api/index.ts';
+import { outsideAddresses } from './outside-address.ts';
 import type { ObjectState } from './reason.ts';
 
 /**
@@ -40,6 +41,8 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
       return phaseState(textOf(status['phase']));
     case 'Service':
       return serviceState(object as Service);
+    case 'Ingress':
+      return { health: 'none', text: outsideAddresses(object, kind).join(', ') };
     case 'HorizontalPodAutoscaler':
       return {
         health: 'none',
@@ -128,7 +131,10 @@ function phaseState(text: string): ObjectState {
 }
 
 /** Whether a Service leads to a pod can't be seen from the Service alone: see reasons. */
-function serviceState({ spec }: Service): ObjectState {
+function serviceState(service: Service): ObjectState {
+  const { spec, status } = service;
+  if (status?.loadBalancer?.ingress?.[0]?.ports !== undefined)
+    return { health: 'none', text: `LoadBalancer ${outsideAddresses(service, 'Service').join(', ')}`.trimEnd() };
   const address = spec.type === 'ExternalName' ? spec.externalName : spec.clusterIP;
   const ports = (spec.ports ?? [])
     .map(({ port, nodePort }) => (nodePort === undefined ? String(port) : `${port}:${nodePort}`))

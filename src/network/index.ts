@@ -1,6 +1,7 @@
 export * from './address.ts';
 export * from './dns.ts';
 export * from './ipam.ts';
+export { LoadBalancers } from './load-balancers.ts';
 export * from './network.ts';
 export type { NodePortProblem } from './node-port-gateway.ts';
 export * from './pod-network.ts';

@@ -47,6 +47,8 @@ export interface Network extends ClusterDialer, Disposable {
   readonly nodes: readonly NetworkNode[];
   /** Opens a connection from the first node; host is an IP or a fully qualified name of the cluster's DNS. */
   dial(host: string, port: number): Promise<ByteDuplex>;
+  /** Connects to a node port like a client outside of the cluster. */
+  dialNodePort(port: number): Promise<ByteDuplex>;
   /** Sets where the cluster DNS reads Services. undefined stops the DNS, and every name fails. Kubernetes: CoreDNS. */
   serveDns(view: ServiceView | undefined): void;
   /** Asks the cluster DNS one question. */
@@ -162,7 +164,7 @@ class ClusterNetwork implements Network {
       this.gateway = this.store.add(
         createNodePortGateway({
           sockets: options.world.sockets,
-          connect: (port) => this.connectNodePort(port),
+          connect: (port) => this.dialNodePort(port),
           onProblem: (problem) => this.nodePortProblems.fire(problem),
         }),
       );
@@ -364,7 +366,7 @@ class ClusterNetwork implements Network {
     return this.deliver(origin, ip, port, { ip, port });
   }
 
-  private connectNodePort(port: number): Promise<ByteDuplex> {
+  dialNodePort(port: number): Promise<ByteDuplex> {
     // The machine acts as the load balancer in front of the nodes: it picks a node that has an endpoint.
     const candidates = [...this.nodeStates.values()].filter((node) => node.rules.byNodePort.has(port));
     const node =

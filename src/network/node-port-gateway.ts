@@ -41,7 +41,7 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
     ports.set(port, entry);
     sockets
       .listen(port, (outside) => {
-        void serve(outside, port);
+        void forwardConnection(outside, connect(port));
       })
       .then(
         (listener) => {
@@ -56,15 +56,6 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
             message: `can't open port "nodePort for ${servicePortName}" (127.0.0.1:${port}/tcp4), skipping it: ${messageOf(error)}`,
           }),
       );
-  };
-  const serve = async (outside: ByteDuplex, port: number) => {
-    try {
-      await joinDuplexes(outside, await connect(port));
-    } catch (error) {
-      // The machine has already accepted the connection, so the client sees a refusal as a reset.
-      outside.reader.cancel();
-      outside.writer.abort(error instanceof Error ? error : new Error(String(error)));
-    }
   };
   const close = (port: number, entry: OpenPort) => {
     ports.delete(port);
@@ -93,4 +84,15 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
       for (const [port, entry] of [...ports]) close(port, entry);
     },
   };
+}
+
+/** Joins a connection of the real machine with one inside the cluster. Never rejects. */
+export async function forwardConnection(outside: ByteDuplex, inside: Promise<ByteDuplex>): Promise<void> {
+  try {
+    await joinDuplexes(outside, await inside);
+  } catch (error) {
+    // The machine has already accepted the connection, so the client sees a refusal as a reset.
+    outside.reader.cancel();
+    outside.writer.abort(error instanceof Error ? error : new Error(String(error)));
+  }
 }

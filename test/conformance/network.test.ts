@@ -228,7 +228,13 @@ it('[sig-network] Services should delete a collection of services [Conformance]'
 it('[sig-network] Services should complete a service status lifecycle [Conformance]', async () => {
   await start();
   const watch = services.watch({ labelSelector: 'e2e-service=yes' });
-  await services.create(service('lifecycle', { type: 'LoadBalancer', allocateLoadBalancerNodePorts: false }));
+  await services.create(
+    service('lifecycle', {
+      type: 'LoadBalancer',
+      allocateLoadBalancerNodePorts: false,
+      loadBalancerClass: 'example.com/internal-vip',
+    }),
+  );
   const status = services.sub('status');
   expect((await status.get('lifecycle'))['status']).toEqual({ loadBalancer: {} });
   const patched = await status.patch('lifecycle', {

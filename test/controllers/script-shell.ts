@@ -4,6 +4,7 @@ import { duplexPair } from 'node:stream';
 import { vi } from 'vitest';
 import { parseDuration } from '../../src/api/index.ts';
 import { startHttpServer } from '../../src/apiserver/http/index.ts';
+import { decodeText, encodeText, messageOf } from '../../src/base/index.ts';
 import { version } from '../../src/cluster/version.ts';
 import { createHttpClient } from '../../src/kubectl/node/http-client.ts';
 import { runKubectl } from '../../src/kubectl/run.ts';
@@ -87,9 +88,28 @@ export async function openScriptShell(fixture: ConformanceCluster): Promise<Scri
     return machine.printed.output.replace(/(?<=[^\n])$/, '\n') + end;
   }
 
+  /** Asks from the machine. Prints the status and the first line of the body, or a page's title. */
+  async function curl(url: string): Promise<string> {
+    const [, host, port, path = '/'] = /^([^:]+):(\d+)(\/.*)?$/.exec(url) ?? [];
+    let answer: string | undefined;
+    const ask = async () => {
+      const { reader, writer } = await world.sockets.connect(Number(port));
+      await writer.write(encodeText(`GET ${path} HTTP/1.0\r\nHost: ${host}\r\n\r\n`));
+      let text = '';
+      for (let chunk = await reader.read(); chunk !== undefined; chunk = await reader.read()) text += decodeText(chunk);
+      return `${text.split(' ')[1]} ${(/<title>(.*)<\/title>/.exec(text) ?? /\r\n\r\n(.*)/.exec(text))?.[1]}`;
+    };
+    void ask()
+      .catch(messageOf)
+      .then((text) => (answer = text));
+    await pass(commandMsMax, () => answer !== undefined);
+    return `${url} → ${answer}\n`;
+  }
+
   async function runOne([name, ...args]: readonly string[], input: string): Promise<string> {
     const [first = ''] = args;
     if (name === 'kubectl') return kubectl(args, input);
+    if (name === 'curl') return curl(first);
     if (name === 'events') return events.take(args);
     if (name === 'sleep') await pass(parseDuration(first));
     else if (name === 'stop-node') await cluster.stopNode(first);

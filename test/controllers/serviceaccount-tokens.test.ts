@@ -7,13 +7,14 @@ import { adminUser, type Loose, refusal, startServer } from '../apiserver/harnes
 import { testCertificates } from '../apiserver/http/harness.ts';
 
 const type = 'kubernetes.io/service-account-token';
+const dayMs = 86_400_000;
 const secret = (name: string, account: string) => ({
   metadata: { name, annotations: { 'kubernetes.io/service-account.name': account } },
   type: type,
 });
 const text = (data: Record<string, string>, key: string) => Buffer.from(data[key] ?? '', 'base64').toString();
 
-async function start() {
+async function start(...more: readonly string[]) {
   const tokenSigner = createTokenSigner((await testCertificates()).tokenKeyPem);
   const harness = await startServer({ tokenSigner });
   const { server, world, admin } = harness;
@@ -22,7 +23,7 @@ async function start() {
     world,
     rootCertificatePem: 'PEM',
     signToken: tokenSigner.sign,
-    only: ['serviceaccount-token'],
+    only: ['serviceaccount-token', ...more],
     resources: server.resources,
     onError: (_controller, key, error) => {
       throw new Error(`${key}: ${String(error)}`);
@@ -33,6 +34,26 @@ async function start() {
 }
 
 describe('tokens in Secrets', () => {
+  it('that their account lists become invalid after a year without use, and go after another', async () => {
+    const { admin, world, running } = await start('legacy-serviceaccount-token-cleaner');
+    await admin.create('serviceaccounts', { metadata: { name: 'old' }, secrets: [{ name: 'listed' }] });
+    for (const name of ['listed', 'by-hand']) await admin.create('secrets', secret(name, 'old'));
+    const { clock } = world;
+    const nowMs = clock.nowMs.bind(clock);
+    let skippedDays = 0;
+    clock.nowMs = () => nowMs() + skippedDays * dayMs;
+    const secretsAfter = async (days: number) => {
+      skippedDays += days - 1; // living through a year would take minutes
+      await world.clock.advance(dayMs);
+      const { items } = await admin.list('secrets');
+      return items.map(({ metadata }: Loose) => [metadata.name, ...Object.keys(metadata.labels ?? {})].join(' '));
+    };
+    expect(await secretsAfter(364)).toEqual(['by-hand', 'listed']);
+    expect(await secretsAfter(3)).toEqual(['by-hand', 'listed kubernetes.io/legacy-token-invalid-since']);
+    expect(await secretsAfter(367)).toEqual(['by-hand']);
+    running.dispose();
+  });
+
   it('are filled in, log in for good, say when they were last used, and go with their account', async () => {
     const { admin, world, server, running } = await start();
     await admin.create('secrets', secret('mine', 'robot'));

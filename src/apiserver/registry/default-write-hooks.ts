@@ -46,7 +46,16 @@ export function defaultWriteHooks({
       policyBindingHook(policySources, cacheOf(admission, 'mutatingadmissionpolicies'), true),
     ],
     [cacheOf('lab.drydock.dev', 'faults').prefix, faultHook(cacheOf('', 'nodes'), cacheOf('', 'pods'))],
-    [services.prefix, serviceHook(services, cacheOf('networking.k8s.io', 'ipaddresses'), random, serviceCidr)],
+    [
+      services.prefix,
+      serviceHook(
+        services,
+        cacheOf('networking.k8s.io', 'ipaddresses'),
+        cacheOf('networking.k8s.io', 'servicecidrs'),
+        random,
+        serviceCidr,
+      ),
+    ],
     [rbacSources.roles.prefix, roleHook(rbacHookSources)],
     [rbacSources.clusterRoles.prefix, roleHook(rbacHookSources)],
     [rbacSources.roleBindings.prefix, bindingHook(rbacHookSources)],

@@ -38,7 +38,7 @@ export function serviceAccountTokens({ sign, rootCertificatePem }: SecretTokens)
     const secretInformer = informers.informer(secrets);
     const accountInformer = informers.informer(serviceAccounts);
     const addSecret = (secret: Secret) => {
-      if (secret.type === type) queue.add(JSON.stringify(keyOf(secret)));
+      if (isTokenSecret(secret)) queue.add(JSON.stringify(keyOf(secret)));
     };
     disposables.add(
       secretInformer.addEventHandler({
@@ -132,6 +132,11 @@ export function serviceAccountTokens({ sign, rootCertificatePem }: SecretTokens)
       );
     }
   };
+}
+
+/** True if the Secret holds the token of a ServiceAccount. */
+export function isTokenSecret(secret: Secret): boolean {
+  return secret.type === type;
 }
 
 function keyOf({ metadata: { namespace = '', name, annotations = {} } }: Secret): SecretKey {

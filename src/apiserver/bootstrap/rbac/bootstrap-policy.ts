@@ -42,21 +42,33 @@ const clusterBindings: readonly (readonly [role: string, subjects: readonly Subj
 ];
 
 /** Drydock's own roles and their subjects. They are not part of the bootstrap policy. */
-const labRoleBindings: readonly (readonly [role: string, rule: PolicyRule, subject: Subject])[] = [
+const labRoleBindings: readonly (readonly [role: string, rules: readonly PolicyRule[], subject: Subject])[] = [
   // Every authenticated user may ask why they may not do something.
   [
     'system:lab.drydock.dev:basic-user',
-    rule('create', 'lab.drydock.dev', 'accessexplanations'),
+    [rule('create', 'lab.drydock.dev', 'accessexplanations')],
     group('system:authenticated'),
   ],
   // Kubelets read folders to find out which programs they must hold back.
-  ['system:lab.drydock.dev:node', rule(read, 'lab.drydock.dev', 'folders'), group('system:nodes')],
+  ['system:lab.drydock.dev:node', [rule(read, 'lab.drydock.dev', 'folders')], group('system:nodes')],
+  // The controllers for Ingresses and Gateways run an nginx, and write its address into their status.
+  [
+    'system:lab.drydock.dev:ingress',
+    [
+      rule('create delete patch', 'core', 'configmaps services'),
+      rule('create delete patch', 'apps', 'deployments'),
+      rule('update', 'networking.k8s.io', 'ingresses/status'),
+      rule('update', 'gateway.networking.k8s.io', 'gatewayclasses/status gateways/status httproutes/status'),
+      eventsRule,
+    ],
+    serviceAccount('lab-ingress'),
+  ],
 ];
 
 /** Drydock's own roles and their bindings. */
 export function labRoles(): readonly (readonly [NewObject<ClusterRole>, NewObject<ClusterRoleBinding>])[] {
-  return labRoleBindings.map(([name, only, subject]) => [
-    { apiVersion: apiVersion, kind: 'ClusterRole', metadata: { name }, rules: [only] },
+  return labRoleBindings.map(([name, rules, subject]) => [
+    { apiVersion: apiVersion, kind: 'ClusterRole', metadata: { name }, rules },
     {
       apiVersion: apiVersion,
       kind: 'ClusterRoleBinding',

@@ -1,5 +1,8 @@
 import type { Random } from '../../../world/index.ts';
 
+/** Both ends are included. */
+export type NumberRange = readonly [first: number, last: number];
+
 /** The numbers of a range that are in use: by stored objects, or reserved for writes that are not finished. */
 export class Allocator {
   private readonly first: number;
@@ -10,9 +13,14 @@ export class Allocator {
   /** How many objects use each number. A Service may use one node port for two protocols. */
   private readonly held = new Map<number, number>();
   private readonly reserved = new Set<number>();
+  private readonly moreRanges: () => readonly NumberRange[];
 
-  /** Both ends are included. Kubernetes: ipallocator and portallocator, with their static band at the low end. */
-  constructor(first: number, last: number, random: Random) {
+  /**
+   * Both ends are included. moreRanges are used by those who choose a number, and when the first range is full.
+   * Kubernetes: ipallocator and portallocator, with their static band at the low end.
+   */
+  constructor(first: number, last: number, random: Random, moreRanges: () => readonly NumberRange[] = () => []) {
+    this.moreRanges = moreRanges;
     this.first = first;
     this.last = last;
     this.random = random;
@@ -21,7 +29,8 @@ export class Allocator {
   }
 
   contains(number: number): boolean {
-    return Number.isInteger(number) && number >= this.first && number <= this.last;
+    const has = ([first, last]: NumberRange) => number >= first && number <= last;
+    return Number.isInteger(number) && (has([this.first, this.last]) || this.moreRanges().some(has));
   }
 
   isFree(number: number): boolean {
@@ -49,7 +58,8 @@ export class Allocator {
 
   /** Reserves a random free number. Returns undefined if there is none. */
   reserveNext(): number | undefined {
-    const number = this.nextFree(this.dynamicFirst, this.last) ?? this.nextFree(this.first, this.dynamicFirst - 1);
+    let number = this.nextFree(this.dynamicFirst, this.last) ?? this.nextFree(this.first, this.dynamicFirst - 1);
+    if (number === undefined) for (const [first, last] of this.moreRanges()) number ??= this.nextFree(first, last);
     if (number !== undefined) this.reserved.add(number);
     return number;
   }

@@ -3,6 +3,7 @@ import {
   type KubernetesObject,
   newInvalidError,
   type Service,
+  type ServiceCIDR,
   type ServicePort,
   type ServiceSpec,
 } from '../../../api/index.ts';
@@ -11,7 +12,7 @@ import { newInternalError } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Hooked, WriteHook } from '../write-hooks.ts';
 import { isAllocated } from './address-keeper.ts';
-import { Allocator } from './allocator.ts';
+import { Allocator, type NumberRange } from './allocator.ts';
 import { ipToNumber, numberToIp, parseIpRange } from './ip-range.ts';
 import { withFamilies } from './ip-families.ts';
 
@@ -24,11 +25,18 @@ const none = 'None';
 export function serviceHook(
   services: ResourceCache,
   addresses: ResourceCache,
+  ranges: ResourceCache,
   random: Random,
   cidr: string,
 ): WriteHook {
-  const range = parseIpRange(cidr);
-  const ips = new Allocator(range.base + 1, range.base + range.size - 2, random);
+  const added = new Map<string, readonly NumberRange[]>();
+  const ips = new Allocator(...hostsOf(cidr), random, () => [...added.values()].flat());
+  ranges.onChange((object, previous) => {
+    added.delete(previous?.metadata.name ?? '');
+    if (object === undefined || object.metadata.deletionTimestamp !== undefined) return;
+    const ipv4 = ((object as ServiceCIDR).spec?.cidrs ?? []).filter((each) => !each.includes(':'));
+    added.set(object.metadata.name, ipv4.map(hostsOf));
+  });
   const ports = new Allocator(nodePortFirst, nodePortLast, random);
   services.onChange((object, previous) => {
     if (previous !== undefined) {
@@ -68,6 +76,12 @@ export function serviceHook(
     update: (next, old) =>
       allocate(withFamilies(keepAllocated(normalized(next as Service), old as Service)), old as Service),
   };
+}
+
+/** All addresses of a range but the first and the last. */
+function hostsOf(cidr: string): NumberRange {
+  const { base, size } = parseIpRange(cidr);
+  return [base + 1, base + size - 2];
 }
 
 type Take = (allocator: Allocator, number: number) => void;

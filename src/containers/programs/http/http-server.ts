@@ -80,6 +80,8 @@ async function serveConnection(process: Process, connection: PodConnection, opti
         response = options.errorResponse(error.status);
         keepAlive = false;
       }
+      // HTTP/1.0 has no chunks: the end of the connection is the end of the body.
+      if (response.stream !== undefined && request?.version === '1.0') keepAlive = false;
       const bodyBytes = await sendResponse(connection, request, response, keepAlive, options);
       options.onServed?.(request, response, bodyBytes, connection.remoteIp);
       again = keepAlive;
@@ -163,8 +165,9 @@ async function sendResponse(
   const hasNoBody = response.status === 204 || response.status === 304;
   const body = typeof response.body === 'string' ? encodeText(response.body) : (response.body ?? new Uint8Array(0));
   const headers: (readonly [string, string])[] = [...options.commonHeaders(response)];
-  if (response.stream !== undefined) headers.push(['Transfer-Encoding', 'chunked']);
-  else if (!hasNoBody) headers.push(['Content-Length', String(body.length)]);
+  const isChunked = response.stream !== undefined && request?.version !== '1.0';
+  if (isChunked) headers.push(['Transfer-Encoding', 'chunked']);
+  else if (!hasNoBody && response.stream === undefined) headers.push(['Content-Length', String(body.length)]);
   headers.push(['Connection', keepAlive ? 'keep-alive' : 'close'], ...(response.headers ?? []));
   const head = encodeHead(`HTTP/1.1 ${response.status} ${statusTexts.get(response.status) ?? ''}`.trimEnd(), headers);
   if (isHead || hasNoBody) {
@@ -176,9 +179,9 @@ async function sendResponse(
     let size = 0;
     for await (const chunk of response.stream) {
       size += chunk.length;
-      if (chunk.length > 0) await writeChunk(connection.writer, chunk);
+      if (chunk.length > 0) await (isChunked ? writeChunk(connection.writer, chunk) : connection.writer.write(chunk));
     }
-    await writeChunk(connection.writer, new Uint8Array(0));
+    if (isChunked) await writeChunk(connection.writer, new Uint8Array(0));
     return size;
   }
   await connection.writer.write(concatBytes([head, body]));

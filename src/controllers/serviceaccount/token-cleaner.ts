@@ -1,0 +1,56 @@
+import { formatTime, type Pod, pods, type Secret, secrets, serviceAccounts } from '../../api/index.ts';
+import { DisposableStore } from '../../base/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import type { StartController } from '../shared/context.ts';
+import { unlessGone } from '../shared/retry.ts';
+import { isTokenSecret } from './tokens.ts';
+
+const dayMs = 24 * 60 * 60 * 1000;
+/** Kubernetes: --legacy-service-account-token-clean-up-period. */
+const unusedMs = 365 * dayMs;
+const lastUsedLabel = 'kubernetes.io/legacy-token-last-used';
+const invalidSinceLabel = 'kubernetes.io/legacy-token-invalid-since';
+
+/**
+ * Looks once a day at the token Secrets that their ServiceAccount lists. One that nobody has used for a year is marked
+ * invalid, and deleted after another year. Kubernetes: LegacySATokenCleaner.
+ */
+export const startLegacyTokenCleaner: StartController = ({ client, clock, informers, onError }) => {
+  const disposables = new DisposableStore();
+  const queue = new RateLimitedQueue<string>(clock);
+  const informer = informers.informer(secrets);
+  const accounts = informers.informer(serviceAccounts).lister;
+  const podLister = informers.informer(pods).lister;
+  disposables.add(
+    informer.addEventHandler({ onAdd: (secret) => isTokenSecret(secret) && queue.add(objectKey(secret)) }),
+  );
+  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  return disposables;
+
+  async function reconcile(key: string): Promise<ReconcileResult> {
+    const secret = informer.lister.getByKey(key);
+    if (secret === undefined) return reconciled;
+    const { metadata } = secret;
+    const invalidSince = metadata.labels?.[invalidSinceLabel];
+    if (!isAbandoned(secret)) return { requeueAfterMs: dayMs };
+    if (invalidSince === undefined) {
+      const labels = { [invalidSinceLabel]: formatTime(clock.nowMs()).slice(0, 10) };
+      await unlessGone(client.resource(secrets).patch(metadata, { metadata: { uid: metadata.uid, labels } }));
+    } else if (isLongAgo(invalidSince))
+      await unlessGone(client.resource(secrets).delete(metadata, { preconditions: { uid: metadata.uid } }));
+    return { requeueAfterMs: dayMs };
+  }
+
+  function isAbandoned({ metadata }: Secret): boolean {
+    const { namespace = '', name, labels, annotations, creationTimestamp = '' } = metadata;
+    if (!isLongAgo(creationTimestamp) || !isLongAgo(labels?.[lastUsedLabel] ?? creationTimestamp)) return false;
+    const account = accounts.get(namespace, annotations?.['kubernetes.io/service-account.name'] ?? '');
+    const mounts = (pod: Pod) => pod.spec.volumes?.some(({ secret }) => secret?.secretName === name) === true;
+    const isListed = account?.secrets?.some((each) => each.name === name) === true;
+    return isListed && [...podLister.listNamespace(namespace, mounts)].length === 0;
+  }
+
+  function isLongAgo(time: string): boolean {
+    return clock.nowMs() - Date.parse(time) > unusedMs;
+  }
+};
