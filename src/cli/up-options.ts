@@ -3,8 +3,8 @@ import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { messageOf } from '../base/index.ts';
 import { defaultDataFolder } from './data-folder.ts';
 
-/** A laptop's lab needs fewer nodes than this, and each node costs a kubelet. */
-const nodesMax = 100;
+/** The largest cluster that Kubernetes supports. */
+const nodesMax = 5000;
 const portMax = 65_535;
 
 /** The options of `drydock up`. */
@@ -22,6 +22,8 @@ export interface UpOptions {
   /** Whether packages and versions of Node.js may be fetched from the npm registry. */
   readonly downloads: boolean;
   readonly unknownImages: 'error' | 'placeholder';
+  /** Whether the default scheduler fills nodes one after another. */
+  readonly binPacking: boolean;
   /** Says which requests to the API server are recorded. Undefined: none. */
   readonly auditPolicyFile: string | undefined;
   /** Undefined: the log is in the data folder. */
@@ -37,7 +39,7 @@ export class UsageError extends Error {}
 
 export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--wait] [--salvage] [--no-downloads]
-           [--unknown-images error|placeholder]
+           [--unknown-images error|placeholder] [--bin-packing]
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
 
@@ -53,6 +55,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
                       no packages for npm install (or set DRYDOCK_DOWNLOADS=off)
   --unknown-images    what a pod with an image that the lab does not have gets:
                       an error as from a registry, or a named placeholder
+  --bin-packing       the scheduler prefers the fullest node (MostAllocated),
+                      not the emptiest
   --audit-policy-file what to record of requests to the API server (default: nothing)
   --audit-log-path    where to (default: audit/audit.log in the data folder)
   --token-auth-file FILE
@@ -103,6 +107,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     salvage: { type: 'boolean' },
     'no-downloads': { type: 'boolean' },
     'unknown-images': { type: 'string' },
+    'bin-packing': { type: 'boolean' },
     'audit-policy-file': { type: 'string' },
     'audit-log-path': { type: 'string' },
   });
@@ -122,6 +127,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     salvage: values.salvage === true,
     downloads: values['no-downloads'] !== true && process.env['DRYDOCK_DOWNLOADS'] !== 'off',
     unknownImages,
+    binPacking: values['bin-packing'] === true,
     auditPolicyFile: optionalPath(values['audit-policy-file']),
     auditLogFile: optionalPath(values['audit-log-path']),
     tokenFile: fileOf(values['token-auth-file']),

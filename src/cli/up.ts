@@ -44,6 +44,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       salvage: options.salvage,
       port: options.port,
       nodes: options.nodes,
+      binPacking: options.binPacking,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       programsFolder: path.join(scratchFolder, 'programs'),

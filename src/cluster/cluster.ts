@@ -35,10 +35,9 @@ import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
 import { createDockerLists, type DockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
-import { apiAddress, controlPlaneNode, createMachines, type MachinesSpec } from './machines.ts';
+import { apiAddress, clusterCidrFor, controlPlaneNode, createMachines, type MachinesSpec } from './machines.ts';
 import { createSwitch, type Switch } from './switch.ts';
 
-const clusterCidr = '10.244.0.0/16';
 const serviceCidr = '10.96.0.0/12';
 const authenticated = 'system:authenticated';
 /** The answer of a component's /healthz. */
@@ -49,6 +48,8 @@ const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 export interface ClusterSpec extends MachinesSpec {
   /** The certificate authority of the API server, as PEM, for pods. Default: none. */
   readonly authorityPem?: string;
+  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
+  readonly binPacking?: boolean;
   /** What Docker has. Default: nothing. */
   readonly docker?: DockerLists;
   readonly tokenSigner?: TokenSigner;
@@ -139,7 +140,8 @@ export async function startCluster({
     dns: log('coredns'),
     proxy: log('kube-proxy'),
   };
-  const network = components.add(createNetwork({ world, clusterCidr: clusterCidr, serviceCidr: serviceCidr }));
+  const clusterCidr = clusterCidrFor(spec.nodes);
+  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);
   const health = new Map<string, ComponentHealth>(
@@ -164,6 +166,8 @@ export async function startCluster({
     ...(spec.frontProxyCa === undefined ? {} : { frontProxyCa: spec.frontProxyCa }),
     address: apiAddress,
     serviceRange: serviceCidr,
+    // Courses are written for kind and minikube, where pods get no zone label. `kubectl expose pod` would select by it.
+    admission: { podTopologyLabels: false },
     ...spec.authentication,
     ...(spec.tokenSigner === undefined ? {} : { tokenSigner: spec.tokenSigner }),
     ...(spec.verifySignature === undefined ? {} : { verifySignature: spec.verifySignature }),
@@ -204,6 +208,7 @@ export async function startCluster({
             rootCertificatePem: spec.authorityPem ?? '',
             resources: apiServer.resources,
             loadBalancers,
+            clusterCidr,
             ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
             ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
             // Another writer was quicker. This is normal: the controller tries again.
@@ -224,6 +229,7 @@ export async function startCluster({
           const started = startScheduler({
             transport: transportAs('system:kube-scheduler'),
             world,
+            strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated',
             onError: (error) => logs.scheduler.error(String(error)),
           });
           logs.scheduler.info('scheduler started');

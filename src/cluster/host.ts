@@ -37,6 +37,8 @@ export interface HostOptions {
   readonly salvage?: boolean;
   readonly port: number;
   readonly nodes: number;
+  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
+  readonly binPacking?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
   readonly preloadPath: string;
   /** A folder on the real machine for the files of pods' Node.js programs. */
@@ -129,6 +131,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
     store,
     spec: {
       nodes: options.nodes,
+      binPacking: options.binPacking === true,
       authorityPem: certificates.authority.certificatePem,
       tokenSigner: createTokenSigner(certificates.tokenKeyPem),
       apiPort: () => port,

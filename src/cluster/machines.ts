@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { nodeNumber, type Pod } from '../api/index.ts';
+import { labelZone, nodeNumber, type Pod } from '../api/index.ts';
 import type { KubeletConnector, Transport } from '../client/index.ts';
 import {
   createImageStore,
@@ -17,6 +17,8 @@ import { type Damage, lost, noDamage } from './lab/damage.ts';
 import { createSwitch, type Switch } from './switch.ts';
 import { drydockVersion, type SystemLogs, systemPods } from './system-pods.ts';
 
+/** The nodes take turns. A zone is only a label: all nodes run on this machine. */
+const zones = ['zone-a', 'zone-b', 'zone-c'];
 const nodeCpu = 4;
 const nodeMemoryBytes = 8 * 1024 ** 3;
 /** Where pods reach the API server: on the first node. Kubernetes: --secure-port 6443. */
@@ -25,7 +27,7 @@ export const controlPlaneNode = nodeName(0);
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
-  /** From 1 to 250. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
+  /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
   readonly nodes: number;
   readonly runtime?: RuntimeOptions;
   /** Shows the components of the control plane as pods in kube-system. Default true. */
@@ -207,6 +209,11 @@ export function createMachines(options: MachinesOptions): Machines {
   };
 }
 
+/** The range of all pods' addresses, with a /24 for each node. Kubernetes: --cluster-cidr. */
+export function clusterCidrFor(nodeCount: number): string {
+  return nodeCount <= 200 ? '10.244.0.0/16' : '10.224.0.0/11';
+}
+
 function nodeName(index: number): string {
   return `node-${index + 1}`;
 }
@@ -215,7 +222,9 @@ function nodeSettings(index: number): NodeSettings {
   return {
     name: nodeName(index),
     internalIp: nodeIp(index),
-    podCidr: `10.244.${index}.0/24`,
+    // From 10.244.0.0 up. After 10.255 it goes on at 10.224.
+    podCidr: `10.${224 + ((20 + (index >> 8)) % 32)}.${index % 256}.0/24`,
+    labels: { [labelZone]: zones[index % zones.length] as string },
     cpu: nodeCpu,
     memoryBytes: nodeMemoryBytes,
   };
@@ -223,7 +232,7 @@ function nodeSettings(index: number): NodeSettings {
 
 /** The real machine has the address .1, like the gateway of a container network. */
 function nodeIp(index: number): string {
-  return `172.18.0.${index + 2}`;
+  return `172.18.${Math.floor(index / 250)}.${(index % 250) + 2}`;
 }
 
 /** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */

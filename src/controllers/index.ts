@@ -38,6 +38,7 @@ import { garbageCollector } from './garbagecollector/index.ts';
 import { isTracked, startFinalizerCleaner, startJobController } from './job/index.ts';
 import { gatewayController, startIngressController } from './ingress/index.ts';
 import { namespaceController } from './namespace/index.ts';
+import { nodeIpamController } from './nodeipam/index.ts';
 import { startNodeLifecycleController, startTaintEvictionController } from './nodelifecycle/index.ts';
 import { startPodGarbageCollector } from './podgc/index.ts';
 import { startClaimProtectionController } from './pvcprotection/index.ts';
@@ -84,6 +85,8 @@ export interface ControllersOptions {
   readonly loadBalancers?: LoadBalancerProvider;
   /** All resources that can have owners or a namespace, for the garbage and the namespace controller. */
   readonly resources: ServedResources;
+  /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
+  readonly clusterCidr?: string;
   /** The controllers work only while this identity leads in the Lease kube-system/kube-controller-manager. */
   readonly leaderIdentity?: string;
   /** The names of the controllers that run, for example deployment. Default: all. */
@@ -214,6 +217,9 @@ function entries(options: ControllersOptions): readonly Entry[] {
     },
     { name: 'namespace', start: namespaceController(options.resources) },
     { name: 'garbage-collector', account: 'generic-garbage-collector', start: garbageCollector(options.resources) },
+    ...(options.clusterCidr === undefined
+      ? []
+      : [{ name: 'node-ipam', account: 'node-controller', start: nodeIpamController(options.clusterCidr) }]),
     { name: 'node-lifecycle', account: 'node-controller', start: startNodeLifecycleController },
     { name: 'taint-eviction', account: 'node-controller', start: startTaintEvictionController },
     { name: 'clusterrole-aggregation', start: startClusterRoleAggregationController },

@@ -12,6 +12,7 @@ export interface ClusterProcessOptions {
   readonly kubeconfigPath: string;
   readonly nodes: number;
   readonly unknownImages: 'error' | 'placeholder';
+  readonly binPacking?: boolean;
   /** If false, the host fetches nothing from the npm registry. */
   readonly downloads?: boolean;
   /** If the cluster's data is damaged, start with everything that can be read. */
@@ -76,6 +77,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     options.unknownImages,
     '--wait',
     ...(options.downloads === false ? ['--no-downloads'] : []),
+    ...(options.binPacking === true ? ['--bin-packing'] : []),
     ...(options.salvage === true ? ['--salvage'] : []),
   ];
   // The cluster host ends when the message channel closes. This also works if this process crashes, and on Windows,

@@ -7,6 +7,8 @@ export interface Settings {
   /** The folder for the lab's data. Empty: the extension's own storage. */
   readonly dataDir: string;
   readonly unknownImages: 'error' | 'placeholder';
+  /** Whether the scheduler prefers the fullest node. */
+  readonly binPacking: boolean;
   /** Whether the lab may fetch packages and versions of Node.js. */
   readonly downloads: boolean;
   readonly language: 'auto' | 'en' | 'ko';
@@ -18,7 +20,7 @@ export interface Settings {
   readonly lessonButtons: 'known' | 'all';
 }
 
-/** The cluster host accepts no more nodes than this. */
+/** A lab on a laptop needs fewer nodes than this. `drydock up` takes more. */
 const nodesMax = 100;
 
 /**
@@ -36,6 +38,7 @@ export function readSettings(): Settings {
     nodes: typeof nodes === 'number' && Number.isInteger(nodes) ? Math.min(nodesMax, Math.max(1, nodes)) : 3,
     dataDir: typeof dataDir === 'string' ? dataDir : '',
     unknownImages: unknownImages === 'placeholder' ? 'placeholder' : 'error',
+    binPacking: config.get('binPacking') === true,
     downloads: config.get('downloads') !== false,
     language: language === 'en' || language === 'ko' ? language : 'auto',
     kubectl: kubectl === 'builtin' || kubectl === 'path' ? kubectl : 'auto',

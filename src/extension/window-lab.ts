@@ -45,9 +45,9 @@ export async function openWindowLab(
   places: WindowPlaces,
   onStart: (started: ClusterProcess) => void,
 ): Promise<OpenLab> {
-  const { nodes, unknownImages, downloads } = readSettings();
+  const { nodes, unknownImages, binPacking, downloads } = readSettings();
   await mkdir(places.dataDir, { recursive: true, mode: 0o700 });
-  const lab = await openOrSalvageLab({ ...places, nodes, unknownImages, downloads }, onStart, askToSalvage);
+  const lab = await openOrSalvageLab({ ...places, nodes, unknownImages, binPacking, downloads }, onStart, askToSalvage);
   try {
     return { ...lab, session: await withWindowRights(lab.session, places) };
   } catch (error) {

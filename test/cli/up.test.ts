@@ -127,8 +127,8 @@ describe('drydock up', () => {
   });
 
   it.each([
-    [['up', '--nodes', 'many'], '--nodes takes a number from 1 to 100, not "many"'],
-    [['up', '--nodes', '0'], '--nodes takes a number from 1 to 100, not "0"'],
+    [['up', '--nodes', 'many'], '--nodes takes a number from 1 to 5000, not "many"'],
+    [['up', '--nodes', '0'], '--nodes takes a number from 1 to 5000, not "0"'],
     [['up', '--port', '70000'], '--port takes a number from 0 to 65535, not "70000"'],
     [['up', '--colour'], "Unknown option '--colour'"],
     [['up', 'now'], expect.stringMatching(/^Unexpected argument 'now'/) as string],

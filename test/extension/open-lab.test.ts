@@ -78,7 +78,7 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
 
   it('are told in the words of the cluster host why it cannot start', async () => {
     const opening = openLab({ ...optionsOf('refused'), nodes: 0 }, (child) => started.push(child));
-    await expect(opening).rejects.toThrow('--nodes takes a number from 1 to 100, not "0"');
+    await expect(opening).rejects.toThrow('--nodes takes a number from 1 to 5000, not "0"');
   });
 
   it('open damaged data with what can be read, once the user wants it', async () => {

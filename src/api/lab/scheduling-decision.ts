@@ -8,9 +8,7 @@ export const defaultScheduler = 'default-scheduler';
 /** The lab's second profile, which always scores with MostAllocated. A pod chooses it with spec.schedulerName. */
 export const binPackingScheduler = 'bin-packing-scheduler';
 /** Which node the scheduler prefers: the emptiest, or the fullest (bin packing). */
-const scoringStrategies = ['LeastAllocated', 'MostAllocated'] as const;
-/** One of scoringStrategies. */
-export type ScoringStrategy = (typeof scoringStrategies)[number];
+export type ScoringStrategy = 'LeastAllocated' | 'MostAllocated';
 
 /** The answers of one filter. Nodes that an earlier filter had refused are missing. */
 export interface SchedulingFilter {

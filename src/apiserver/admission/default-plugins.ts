@@ -36,6 +36,8 @@ import type { ConvertTo } from './webhook/versions.ts';
 export interface AdmissionConfiguration {
   /** Default: if a namespace does not set a level, it is privileged. There are no exemptions. */
   readonly podSecurity?: PodSecurityConfiguration;
+  /** False turns off the plugin that copies a node's zone to the labels of its pods. Default: true. */
+  readonly podTopologyLabels?: boolean;
   /** Resources that may be used only if a quota covers them. Default: none. */
   readonly limitedResources?: readonly LimitedResource[];
 }
@@ -93,7 +95,7 @@ export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin
     certificateSigningPlugin(authorize),
     certificateSubjectRestriction(),
     defaultIngressClass(cacheOf('networking.k8s.io', 'ingressclasses')),
-    podTopologyLabels(nodes),
+    ...(configuration.podTopologyLabels === false ? [] : [podTopologyLabels(nodes)]),
     podResize(nodes),
     mutatingAdmissionPolicy({ ...sources, namespaces }),
     mutatingAdmissionWebhook({ ...sources, namespaces }),
