@@ -1,6 +1,7 @@
 import { isPodRunning, nodeIsReady } from './conditions.ts';
-import { deployments, nodes, pods, type KubernetesObject, type ResourceRef } from '../../src/api/index.ts';
-import { createClient, createInformerFactory, type InformerFactory } from '../../src/client/index.ts';
+import { count } from './count.ts';
+import { deployments, nodes, pods } from '../../src/api/index.ts';
+import { createClient, createInformerFactory } from '../../src/client/index.ts';
 import { keysWithoutPast, reviveStoredValue } from '../../src/apiserver/index.ts';
 import { createCertificates, createTokenSigner } from '../../src/apiserver/http/index.ts';
 import { startCluster } from '../../src/cluster/index.ts';
@@ -51,20 +52,3 @@ async function run(): Promise<void> {
   report(stop());
 }
 
-/** Resolves when this many objects meet the condition. An informer counts them. */
-function count<T extends KubernetesObject>(
-  informers: InformerFactory,
-  ref: ResourceRef<T>,
-  wanted: number,
-  holds: (object: T) => boolean,
-): Promise<void> {
-  return new Promise((resolve) => {
-    const names = new Set<string>();
-    const look = (object: T) => {
-      if (holds(object)) names.add(object.metadata.name);
-      if (names.size === wanted) resolve();
-    };
-    informers.informer(ref).addEventHandler({ onAdd: look, onUpdate: (_, object) => look(object) });
-    informers.start();
-  });
-}

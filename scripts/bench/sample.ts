@@ -2,6 +2,9 @@
 export interface Sample {
   readonly wallMs: number;
   readonly cpuMs: number;
+  /** The living objects at the end, and the most memory that the process has had. */
+  readonly heapBytes?: number;
+  readonly peakBytes?: number;
 }
 
 /** The task of one run: start nodes. If pods is not 0: measure how long a Deployment with this many pods takes. */
@@ -26,15 +29,15 @@ export function readScenario(): Scenario {
 }
 
 /** A Deployment whose pods do nothing but run. */
-export function pauseDeployment(pods: number, image: string) {
+export function pauseDeployment(pods: number, image: string, app = 'web') {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: { name: 'web', namespace: 'default' },
+    metadata: { name: app, namespace: 'default' },
     spec: {
       replicas: pods,
-      selector: { matchLabels: { app: 'web' } },
-      template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'pause', image }] } },
+      selector: { matchLabels: { app } },
+      template: { metadata: { labels: { app } }, spec: { containers: [{ name: 'pause', image }] } },
     },
   };
 }

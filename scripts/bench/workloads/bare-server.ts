@@ -1,0 +1,27 @@
+import { type Node, type Pod, serviceAccounts } from '../../../src/api/index.ts';
+import { createApiServer } from '../../../src/apiserver/index.ts';
+import { type Client, createClient, type Transport } from '../../../src/client/index.ts';
+import { openMemoryStore } from '../../../src/etcd/index.ts';
+import type { World } from '../../../src/world/index.ts';
+
+/** The real API server without any component, in this process. */
+export async function startBareServer(world: World): Promise<{ transport: Transport; client: Client }> {
+  const server = createApiServer({ world, store: openMemoryStore(), address: { ip: '172.18.0.2', port: 6443 } });
+  await server.start();
+  const transport = server.transportFor({ name: 'bench', groups: ['system:masters', 'system:authenticated'] });
+  const client = createClient(transport);
+  await client.resource(serviceAccounts).create({ metadata: { name: 'default', namespace: 'default' } } as never);
+  return { transport, client };
+}
+
+/** Runs a task for each number below count, 500 at a time. */
+export async function inBatches(count: number, task: (index: number) => Promise<unknown>): Promise<void> {
+  for (let start = 0; start < count; start += 500)
+    await Promise.all(Array.from({ length: Math.min(500, count - start) }, (_, index) => task(start + index)));
+}
+
+/** The request that gives a pod its node. */
+export function bind(pods: ReturnType<Client['resource']>, { metadata }: Pod, node: Node['metadata']['name']) {
+  const body = { apiVersion: 'v1', kind: 'Binding', metadata: { name: metadata.name }, target: { kind: 'Node', name: node } };
+  return pods.createSubresource(metadata, 'binding', body);
+}
