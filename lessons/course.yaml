@@ -109,7 +109,7 @@ explains:
     reasons: [refused-manifest]
   - lesson: scheduler
     title: { en: How a node is chosen, ko: 노드를 고르는 방법 }
-    reasons: [pending-cordon, pending-selector]
+    reasons: [pending-cordon, pending-selector, pending-port, pending-spread, pending-affinity, pending-anti-affinity]
   - lesson: node-down
     title: { en: When a node dies, ko: 노드가 죽으면 }
     reasons: [node-silent, node-not-ready, pod-lost]

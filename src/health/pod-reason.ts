@@ -7,6 +7,7 @@ import { imageReason } from './rules/image.ts';
 import { lostReason } from './rules/node.ts';
 import { otherReason, trustReason } from './rules/other.ts';
 import { pendingReason } from './rules/pending.ts';
+import { gatedReason } from './rules/placement.ts';
 import { probeReason } from './rules/probe.ts';
 import { initReason, schedulerReason } from './rules/waiting.ts';
 import { sourceOf } from './template-of.ts';
@@ -20,6 +21,7 @@ const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
   configReason,
   probeReason,
   crashReason,
+  gatedReason,
   pendingReason,
   schedulerReason,
   initReason,

@@ -378,6 +378,31 @@ describe('a pod without a node', () => {
       (Open node-1 again) Node node-1: spec.unschedulable = undefined"
     `);
   });
+  const nginx = 'containers: [{name: main, image: nginx}]';
+  const term = (side: string, app: string) =>
+    `affinity: {${side}: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: ${app}}}}]}}\n${nginx}`;
+  const beside = (first: string, second: string) => `${pod('db', `nodeName: node-1\n${first}`)}---${pod('web', second)}`;
+  it('whose host port is taken', async () => {
+    const spec = 'containers: [{name: main, image: nginx, ports: [{containerPort: 80, hostPort: 8080}]}]';
+    expect(await told('pending-port', beside(spec, spec))).toMatchInlineSnapshot();
+  });
+  it('that must run beside a pod that is not there', async () => {
+    expect(await told('pending-affinity', pod('web', term('podAffinity', 'db')))).toMatchInlineSnapshot();
+  });
+  it('that must run apart from another', async () => {
+    expect(await told('pending-anti-affinity', beside(nginx, term('podAntiAffinity', 'db')))).toMatchInlineSnapshot();
+  });
+  it('that another keeps away', async () => {
+    expect(await told('pending-repelled', beside(term('podAntiAffinity', 'web'), nginx))).toMatchInlineSnapshot();
+  });
+  it('that is spread by a label that no node has', async () => {
+    const spec = `topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]\n${nginx}`;
+    expect(await told('pending-spread', pod('web', spec))).toMatchInlineSnapshot();
+  });
+  it('that has a gate', async () => {
+    const spec = `schedulingGates: [{name: example.com/approval}]\n${nginx}`;
+    expect(await told('pending-gate', pod('web', spec))).toMatchInlineSnapshot();
+  });
   it('that asks for a label with a wrong letter', async () => {
     await clinic.patch('Node', 'node-1', { metadata: { labels: { disk: 'ssd' } } });
     expect(

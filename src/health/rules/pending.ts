@@ -19,6 +19,7 @@ import { message } from '../message.ts';
 import type { Fix, Proof, Reason } from '../reason.ts';
 import { refOf, sourceOf } from '../template-of.ts';
 import type { HealthView } from '../viewed-objects.ts';
+import { placementReason } from './placement.ts';
 
 /** Free CPU and memory is computed for clusters up to this size. Otherwise it would take too long. */
 const nodesMax = 20;
@@ -33,6 +34,9 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   const about = { health: 'warning' as const, object: refOf(pod, 'Pod'), proof: asItIs };
   const source = sourceOf(pod, view);
   const open = source === undefined ? [] : [openManifest(source.ref)];
+  // These filters run late: the nodes that they refused have passed the checks of taints and labels.
+  const placement = placementReason(pod, said, nodes, view);
+  if (placement !== undefined) return { ...about, ...placement, fixes: [...placement.fixes, ...open] };
   if (said.includes('untolerated taint')) {
     const taint = taintToTolerate(pod, nodes);
     if (taint !== undefined)

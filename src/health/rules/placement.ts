@@ -1,0 +1,106 @@
+import { type Node, type Pod, type PodAffinityTerm, podCondition, selectorOf } from '../../api/index.ts';
+import { changeField, openManifest } from '../fixes.ts';
+import { type Message, message } from '../message.ts';
+import type { Fix, Reason } from '../reason.ts';
+import { refOf, sourceOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+const required = 'requiredDuringSchedulingIgnoredDuringExecution';
+const preferred = 'preferredDuringSchedulingIgnoredDuringExecution';
+
+/** A pod that the scheduler does not look at, because it has scheduling gates. */
+export function gatedReason(pod: Pod, view: HealthView): Reason | undefined {
+  const gates = pod.spec.schedulingGates ?? [];
+  if (gates.length === 0 || podCondition(pod, 'PodScheduled')?.reason !== 'SchedulingGated') return undefined;
+  const source = sourceOf(pod, view);
+  return {
+    id: 'pending-gate',
+    health: 'warning',
+    object: refOf(pod, 'Pod'),
+    sentence: message('This pod waits behind a scheduling gate.'),
+    more: message('The scheduler looks for a node only after all gates are removed.'),
+    short: message('held by a gate'),
+    proof: { label: message('Its gates'), parts: [{ text: gates.map(({ name }) => name).join(', ') }] },
+    fixes: [
+      ...changeField(message('Remove the gates'), source?.ref, source && [...source.path, 'schedulingGates'], undefined),
+      ...(source === undefined ? [] : [openManifest(source.ref)]),
+    ],
+  };
+}
+
+type Placement = Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'fixes'>;
+type Change = (title: Message, path: readonly (string | number)[], value: unknown) => readonly Fix[];
+
+/** A pod whose rules about other pods leave it no node. said: the scheduler's message. */
+export function placementReason(pod: Pod, said: string, nodes: readonly Node[], view: HealthView): Placement | undefined {
+  const source = sourceOf(pod, view);
+  const change: Change = (title, path, value) => changeField(title, source?.ref, source && [...source.path, ...path], value);
+  if (said.includes("didn't have free ports")) return portReason(pod, change);
+  if (said.includes('pod topology spread constraints')) return spreadReason(pod, nodes, change);
+  if (said.includes('match pod affinity rules')) return affinityReason(pod, 'podAffinity', change);
+  if (said.includes('match pod anti-affinity rules')) return affinityReason(pod, 'podAntiAffinity', change);
+  if (!said.includes('existing pods anti-affinity rules')) return undefined;
+  return {
+    id: 'pending-repelled',
+    sentence: message('Other pods refuse to run beside this one.'),
+    more: message('Their anti-affinity selects the labels of this pod.'),
+    short: message('kept away by other pods'),
+    fixes: [],
+  };
+}
+
+function portReason(pod: Pod, change: Change): Placement {
+  const ports = pod.spec.containers.flatMap((container, index) =>
+    (container.ports ?? []).flatMap(({ hostPort }, at) => (hostPort ? { hostPort, path: ['containers', index, 'ports', at] } : [])),
+  );
+  // With hostNetwork each port is a port of the node. Among several ports, it is not known which one is taken.
+  const only = ports.length === 1 && pod.spec.hostNetwork !== true ? ports[0] : undefined;
+  return {
+    id: 'pending-port',
+    sentence: message('The port that this pod needs on its node is taken.'),
+    more: message('Only one pod on each node can have the host port {0}.', ports.map(({ hostPort }) => hostPort).join(', ')),
+    short: message('host port is taken'),
+    fixes: only === undefined ? [] : change(message('Remove the host port'), [...only.path, 'hostPort'], undefined),
+  };
+}
+
+function spreadReason(pod: Pod, nodes: readonly Node[], change: Change): Placement {
+  const all = pod.spec.topologySpreadConstraints ?? [];
+  const hard = all.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
+  const unknown = hard.find(({ topologyKey }) => nodes.every(({ metadata }) => metadata.labels?.[topologyKey] === undefined));
+  const relaxed = all.map(({ minDomains: _onlyIfHard, ...one }) => ({ ...one, whenUnsatisfiable: 'ScheduleAnyway' }));
+  return {
+    id: 'pending-spread',
+    sentence: message('No node keeps these pods as evenly spread as they ask.'),
+    more:
+      unknown === undefined || nodes.length === 0
+        ? message('They are spread by {0}, and the place with the fewest pods cannot take this one.', hard.map(({ topologyKey }) => topologyKey).join(', '))
+        : message('They are spread by the label {0}, which no node has.', unknown.topologyKey),
+    short: message('cannot be spread'),
+    fixes: change(message('Make it a preference'), ['topologySpreadConstraints'], relaxed),
+  };
+}
+
+function affinityReason(pod: Pod, side: 'podAffinity' | 'podAntiAffinity', change: Change): Placement {
+  const { [required]: terms = [], [preferred]: wishes = [] } = pod.spec.affinity?.[side] ?? {};
+  const list = (text: (term: PodAffinityTerm) => string) => [...new Set(terms.map(text))].join(', ');
+  const [key, labels] = [list((term) => term.topologyKey), list((term) => selectorOf(term.labelSelector).toString())];
+  const fixes = change(message('Make it a preference'), ['affinity', side], {
+    [preferred]: [...wishes, ...terms.map((podAffinityTerm) => ({ weight: 100, podAffinityTerm }))],
+  });
+  return side === 'podAffinity'
+    ? {
+        id: 'pending-affinity',
+        sentence: message('This pod must run beside another one, and finds no such place.'),
+        more: message('It needs a pod with {0} in the same {1}.', labels, key),
+        short: message('no pod to run beside'),
+        fixes,
+      }
+    : {
+        id: 'pending-anti-affinity',
+        sentence: message('This pod must run apart from others, and no such place is left.'),
+        more: message('It may not be in the same {1} as a pod with {0}.', labels, key),
+        short: message('no place apart'),
+        fixes,
+      };
+}
