@@ -51,4 +51,3 @@ async function run(): Promise<void> {
   }
   report(stop());
 }
-

@@ -381,27 +381,63 @@ describe('a pod without a node', () => {
   const nginx = 'containers: [{name: main, image: nginx}]';
   const term = (side: string, app: string) =>
     `affinity: {${side}: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: ${app}}}}]}}\n${nginx}`;
-  const beside = (first: string, second: string) => `${pod('db', `nodeName: node-1\n${first}`)}---${pod('web', second)}`;
+  const beside = (first: string, second: string) =>
+    `${pod('db', `nodeName: node-1\n${first}`)}---${pod('web', second)}`;
   it('whose host port is taken', async () => {
     const spec = 'containers: [{name: main, image: nginx, ports: [{containerPort: 80, hostPort: 8080}]}]';
-    expect(await told('pending-port', beside(spec, spec))).toMatchInlineSnapshot();
+    expect(await told('pending-port', beside(spec, spec))).toMatchInlineSnapshot(`
+      "warning Pod web (host port is taken)
+      The port that this pod needs on its node is taken. Only one pod on each node can have the host port 8080.
+      The scheduler says: 0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+      (Remove the host port) Pod web: spec.containers.0.ports.0.hostPort = undefined
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that must run beside a pod that is not there', async () => {
-    expect(await told('pending-affinity', pod('web', term('podAffinity', 'db')))).toMatchInlineSnapshot();
+    expect(await told('pending-affinity', pod('web', term('podAffinity', 'db')))).toMatchInlineSnapshot(`
+      "warning Pod web (no pod to run beside)
+      This pod must run beside another one, and finds no such place. It needs a pod with app=db in the same kubernetes.io/hostname.
+      The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod affinity rules. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
+      (Make it a preference) Pod web: spec.affinity.podAffinity = {"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"db"}}}}]}
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that must run apart from another', async () => {
-    expect(await told('pending-anti-affinity', beside(nginx, term('podAntiAffinity', 'db')))).toMatchInlineSnapshot();
+    expect(await told('pending-anti-affinity', beside(nginx, term('podAntiAffinity', 'db')))).toMatchInlineSnapshot(`
+      "warning Pod web (no place apart)
+      This pod must run apart from others, and no such place is left. It may not be in the same kubernetes.io/hostname as a pod with app=db.
+      The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+      (Make it a preference) Pod web: spec.affinity.podAntiAffinity = {"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":100,"podAffinityTerm":{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"db"}}}}]}
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that another keeps away', async () => {
-    expect(await told('pending-repelled', beside(term('podAntiAffinity', 'web'), nginx))).toMatchInlineSnapshot();
+    expect(await told('pending-repelled', beside(term('podAntiAffinity', 'web'), nginx))).toMatchInlineSnapshot(`
+      "warning Pod web (kept away by other pods)
+      Other pods refuse to run beside this one. Their anti-affinity selects the labels of this pod.
+      The scheduler says: 0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that is spread by a label that no node has', async () => {
     const spec = `topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule}]\n${nginx}`;
-    expect(await told('pending-spread', pod('web', spec))).toMatchInlineSnapshot();
+    expect(await told('pending-spread', pod('web', spec))).toMatchInlineSnapshot(`
+      "warning Pod web (cannot be spread)
+      No node keeps these pods as evenly spread as they ask. They are spread by the label rack, which no node has.
+      The scheduler says: 0/1 nodes are available: 1 node(s) didn't match pod topology spread constraints (missing required label). preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
+      (Make it a preference) Pod web: spec.topologySpreadConstraints = [{"maxSkew":1,"topologyKey":"rack","whenUnsatisfiable":"ScheduleAnyway"}]
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that has a gate', async () => {
     const spec = `schedulingGates: [{name: example.com/approval}]\n${nginx}`;
-    expect(await told('pending-gate', pod('web', spec))).toMatchInlineSnapshot();
+    expect(await told('pending-gate', pod('web', spec))).toMatchInlineSnapshot(`
+      "warning Pod web (held by a gate)
+      This pod waits behind a scheduling gate. The scheduler looks for a node only after all gates are removed.
+      Its gates: example.com/approval
+      (Remove the gates) Pod web: spec.schedulingGates = undefined
+      (Open manifest) manifest of Pod"
+    `);
   });
   it('that asks for a label with a wrong letter', async () => {
     await clinic.patch('Node', 'node-1', { metadata: { labels: { disk: 'ssd' } } });

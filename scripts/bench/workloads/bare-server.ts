@@ -22,6 +22,11 @@ export async function inBatches(count: number, task: (index: number) => Promise<
 
 /** The request that gives a pod its node. */
 export function bind(pods: ReturnType<Client['resource']>, { metadata }: Pod, node: Node['metadata']['name']) {
-  const body = { apiVersion: 'v1', kind: 'Binding', metadata: { name: metadata.name }, target: { kind: 'Node', name: node } };
+  const body = {
+    apiVersion: 'v1',
+    kind: 'Binding',
+    metadata: { name: metadata.name },
+    target: { kind: 'Node', name: node },
+  };
   return pods.createSubresource(metadata, 'binding', body);
 }

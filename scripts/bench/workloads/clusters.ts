@@ -1,4 +1,13 @@
-import { deployments, endpointSlices, events, formatMicroTime, leases, nodes, pods, services } from '../../../src/api/index.ts';
+import {
+  deployments,
+  endpointSlices,
+  events,
+  formatMicroTime,
+  leases,
+  nodes,
+  pods,
+  services,
+} from '../../../src/api/index.ts';
 import { createCertificates, createTokenSigner } from '../../../src/apiserver/http/index.ts';
 import { type Client, createClient, createInformerFactory, objectReference } from '../../../src/client/index.ts';
 import { startCluster } from '../../../src/cluster/index.ts';
@@ -40,21 +49,33 @@ async function prepare(world: World) {
   };
 }
 
-async function rollOut({ client, informers }: Awaited<ReturnType<Awaited<ReturnType<typeof prepare>>>>, rollout: Rollout) {
-  const running = count(informers, pods, rollout.pods, (pod) => pod.status?.phase === 'Running' && pod.metadata.namespace === 'default');
+async function rollOut(
+  { client, informers }: Awaited<ReturnType<Awaited<ReturnType<typeof prepare>>>>,
+  rollout: Rollout,
+) {
+  const running = count(
+    informers,
+    pods,
+    rollout.pods,
+    (pod) => pod.status?.phase === 'Running' && pod.metadata.namespace === 'default',
+  );
   for (let index = 0; index < rollout.deployments; index++) {
     const app = `web-${index}`;
     if (rollout.hasServices) await createService(client, app);
     await client.resource(deployments).create(pauseDeployment(rollout.pods / rollout.deployments, image, app) as never);
   }
   await running;
-  while (rollout.hasServices && (await readyEndpoints(client)) < rollout.pods) await new Promise((go) => setTimeout(go, 100));
+  while (rollout.hasServices && (await readyEndpoints(client)) < rollout.pods)
+    await new Promise((go) => setTimeout(go, 100));
 }
 
 const createService = (client: Client, app: string) =>
   client
     .resource(services)
-    .create({ metadata: { name: app, namespace: 'default' }, spec: { selector: { app }, ports: [{ port: 80 }] } } as never);
+    .create({
+      metadata: { name: app, namespace: 'default' },
+      spec: { selector: { app }, ports: [{ port: 80 }] },
+    } as never);
 
 async function readyEndpoints(client: Client): Promise<number> {
   const { items } = await client.resource(endpointSlices).list({ namespace: 'default' });
@@ -84,7 +105,11 @@ export async function measureWrites(podCount: number): Promise<Sample> {
     const pod = await podClient.create({ ...template, metadata } as never);
     await bind(podClient, pod, 'node-1');
     const status = { phase: 'Running', podIP: '10.244.0.2', conditions: [{ type: 'Ready', status: 'True' }] };
-    await podClient.patch(metadata, { status }, { type: 'application/strategic-merge-patch+json', subresource: 'status' });
+    await podClient.patch(
+      metadata,
+      { status },
+      { type: 'application/strategic-merge-patch+json', subresource: 'status' },
+    );
     for (const reason of ['SuccessfulCreate', 'Scheduled', 'Pulled', 'Created', 'Started'])
       await client.resource(events).create({
         metadata: { namespace: 'default', name: `${metadata.name}.${reason.toLowerCase()}` },

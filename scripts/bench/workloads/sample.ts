@@ -7,7 +7,8 @@ const [name = '', ...words] = process.argv.slice(2);
 const [first = 0, second = 0, third = 1] = words.map(Number);
 const measurements: Readonly<Record<string, () => Promise<Sample>>> = {
   scheduler: () => measureScheduler(words[0] ?? ''),
-  rollout: () => measureRollout({ nodes: first, pods: second, deployments: third, hasServices: words[3] === 'services' }),
+  rollout: () =>
+    measureRollout({ nodes: first, pods: second, deployments: third, hasServices: words[3] === 'services' }),
   writes: () => measureWrites(first),
   day: () => measureDay(first),
   leases: () => measureLeases(first),

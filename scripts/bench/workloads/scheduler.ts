@@ -1,5 +1,5 @@
 import { labelHostname, labelZone, nodes, type Pod, pods, replicaSets } from '../../../src/api/index.ts';
-import { createInformerFactory } from '../../../src/client/index.ts';
+import { createInformerFactory, type Transport } from '../../../src/client/index.ts';
 import { startScheduler } from '../../../src/scheduler/index.ts';
 import { createRealWorld } from '../../../src/world/real/index.ts';
 import { count } from '../count.ts';
@@ -20,7 +20,9 @@ const requiredBy = (terms: unknown) => ({ requiredDuringSchedulingIgnoredDuringE
 const specs: Readonly<Record<string, (app: string, index: number) => object>> = {
   plain: () => ({}),
   apart: (app) => ({
-    affinity: { podAntiAffinity: requiredBy([{ topologyKey: labelHostname, labelSelector: { matchLabels: { app } } }]) },
+    affinity: {
+      podAntiAffinity: requiredBy([{ topologyKey: labelHostname, labelSelector: { matchLabels: { app } } }]),
+    },
   }),
   spread: (app) => ({ topologySpreadConstraints: [spreadBy(labelZone, app)] }),
   daemon: (_app, index) => ({
@@ -33,7 +35,7 @@ const specs: Readonly<Record<string, (app: string, index: number) => object>> = 
 };
 
 /**
- * Measures the scheduler with the real API server and 5,000 Node objects: from its start until a ReplicaSet's waiting
+ * Measures the scheduler with the real API server and 5,000 Node objects: from its first binding until a ReplicaSet's waiting
  * pods are bound. kind: one of `specs`; `beside` for plain pods after pods with anti-affinity; `floor` for bindings
  * without a scheduler.
  */
@@ -52,19 +54,35 @@ export async function measureScheduler(kind: string): Promise<Sample> {
   const informers = createInformerFactory({ client, clock: world.clock });
   const place = async (app: string, podKind: string) => {
     const { spec } = pauseDeployment(0, 'registry.k8s.io/pause:3.10', app);
-    const owner = await client.resource(replicaSets).create({ metadata: { name: app, namespace: 'default' }, spec } as never);
-    const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: app, uid: owner.metadata.uid, controller: true }];
-    const containers = [{ ...spec.template.spec.containers[0], resources: { requests: { cpu: '100m', memory: '100Mi' } } }];
+    const owner = await client
+      .resource(replicaSets)
+      .create({ metadata: { name: app, namespace: 'default' }, spec } as never);
+    const ownerReferences = [
+      { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: app, uid: owner.metadata.uid, controller: true },
+    ];
+    const containers = [
+      { ...spec.template.spec.containers[0], resources: { requests: { cpu: '100m', memory: '100Mi' } } },
+    ];
     const waiting: Pod[] = [];
     await inBatches(scheduledPods, async (index) => {
       const metadata = { name: `${app}-${index}`, namespace: 'default', labels: { app }, ownerReferences };
-      waiting.push(await podClient.create({ metadata, spec: { containers, ...specs[podKind]?.(app, index) } } as never));
+      waiting.push(
+        await podClient.create({ metadata, spec: { containers, ...specs[podKind]?.(app, index) } } as never),
+      );
     });
     const isBound = (pod: Pod) => pod.spec.nodeName !== undefined && pod.metadata.labels?.['app'] === app;
     const bound = count(informers, pods, scheduledPods, isBound);
     await informers.waitForSync();
-    const stop = startStopwatch();
-    const scheduler = kind === 'floor' ? undefined : startScheduler({ transport, world });
+    let stop = startStopwatch();
+    let isFirst = true;
+    const timed: Transport = {
+      ...transport,
+      request(request) {
+        if (isFirst && request.subresource === 'binding') [isFirst, stop] = [false, startStopwatch()];
+        return transport.request(request);
+      },
+    };
+    const scheduler = kind === 'floor' ? undefined : startScheduler({ transport: timed, world });
     if (kind === 'floor') await inBatches(scheduledPods, (at) => bind(podClient, waiting[at] as Pod, `node-${at}`));
     await bound;
     const sample = stop();

@@ -22,7 +22,12 @@ export function gatedReason(pod: Pod, view: HealthView): Reason | undefined {
     short: message('held by a gate'),
     proof: { label: message('Its gates'), parts: [{ text: gates.map(({ name }) => name).join(', ') }] },
     fixes: [
-      ...changeField(message('Remove the gates'), source?.ref, source && [...source.path, 'schedulingGates'], undefined),
+      ...changeField(
+        message('Remove the gates'),
+        source?.ref,
+        source && [...source.path, 'schedulingGates'],
+        undefined,
+      ),
       ...(source === undefined ? [] : [openManifest(source.ref)]),
     ],
   };
@@ -32,9 +37,15 @@ type Placement = Pick<Reason, 'id' | 'sentence' | 'more' | 'short' | 'fixes'>;
 type Change = (title: Message, path: readonly (string | number)[], value: unknown) => readonly Fix[];
 
 /** A pod whose rules about other pods leave it no node. said: the scheduler's message. */
-export function placementReason(pod: Pod, said: string, nodes: readonly Node[], view: HealthView): Placement | undefined {
+export function placementReason(
+  pod: Pod,
+  said: string,
+  nodes: readonly Node[],
+  view: HealthView,
+): Placement | undefined {
   const source = sourceOf(pod, view);
-  const change: Change = (title, path, value) => changeField(title, source?.ref, source && [...source.path, ...path], value);
+  const change: Change = (title, path, value) =>
+    changeField(title, source?.ref, source && [...source.path, ...path], value);
   if (said.includes("didn't have free ports")) return portReason(pod, change);
   if (said.includes('pod topology spread constraints')) return spreadReason(pod, nodes, change);
   if (said.includes('match pod affinity rules')) return affinityReason(pod, 'podAffinity', change);
@@ -51,14 +62,19 @@ export function placementReason(pod: Pod, said: string, nodes: readonly Node[], 
 
 function portReason(pod: Pod, change: Change): Placement {
   const ports = pod.spec.containers.flatMap((container, index) =>
-    (container.ports ?? []).flatMap(({ hostPort }, at) => (hostPort ? { hostPort, path: ['containers', index, 'ports', at] } : [])),
+    (container.ports ?? []).flatMap(({ hostPort }, at) =>
+      hostPort ? { hostPort, path: ['containers', index, 'ports', at] } : [],
+    ),
   );
   // With hostNetwork each port is a port of the node. Among several ports, it is not known which one is taken.
   const only = ports.length === 1 && pod.spec.hostNetwork !== true ? ports[0] : undefined;
   return {
     id: 'pending-port',
     sentence: message('The port that this pod needs on its node is taken.'),
-    more: message('Only one pod on each node can have the host port {0}.', ports.map(({ hostPort }) => hostPort).join(', ')),
+    more: message(
+      'Only one pod on each node can have the host port {0}.',
+      ports.map(({ hostPort }) => hostPort).join(', '),
+    ),
     short: message('host port is taken'),
     fixes: only === undefined ? [] : change(message('Remove the host port'), [...only.path, 'hostPort'], undefined),
   };
@@ -67,14 +83,19 @@ function portReason(pod: Pod, change: Change): Placement {
 function spreadReason(pod: Pod, nodes: readonly Node[], change: Change): Placement {
   const all = pod.spec.topologySpreadConstraints ?? [];
   const hard = all.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'DoNotSchedule');
-  const unknown = hard.find(({ topologyKey }) => nodes.every(({ metadata }) => metadata.labels?.[topologyKey] === undefined));
+  const unknown = hard.find(({ topologyKey }) =>
+    nodes.every(({ metadata }) => metadata.labels?.[topologyKey] === undefined),
+  );
   const relaxed = all.map(({ minDomains: _onlyIfHard, ...one }) => ({ ...one, whenUnsatisfiable: 'ScheduleAnyway' }));
   return {
     id: 'pending-spread',
     sentence: message('No node keeps these pods as evenly spread as they ask.'),
     more:
       unknown === undefined || nodes.length === 0
-        ? message('They are spread by {0}, and the place with the fewest pods cannot take this one.', hard.map(({ topologyKey }) => topologyKey).join(', '))
+        ? message(
+            'They are spread by {0}, and the place with the fewest pods cannot take this one.',
+            hard.map(({ topologyKey }) => topologyKey).join(', '),
+          )
         : message('They are spread by the label {0}, which no node has.', unknown.topologyKey),
     short: message('cannot be spread'),
     fixes: change(message('Make it a preference'), ['topologySpreadConstraints'], relaxed),
