@@ -19,3 +19,5 @@ export * from './particles.ts';
 export * from './sorted-map.ts';
 export * from './text.ts';
 export { createTurns } from './turns.ts';
+export * from './digest.ts';
+export * from './sha256.ts';

@@ -17,6 +17,8 @@ import {
   type UserInfo,
 } from '../apiserver/index.ts';
 import { type ClusterDialer, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
+import { Disks } from '../containers/index.ts';
+import { installStorage } from './storage-addon.ts';
 import { type CertificateSigner, startControllers } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
 import {
@@ -61,6 +63,8 @@ export interface ClusterSpec extends MachinesSpec {
   readonly verifySignature?: SignatureVerifier;
   /** The folder where the moments of the cluster's past are kept. Default: they end with the cluster. */
   readonly momentsDisk?: Disk;
+  /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */
+  readonly volumesDisk?: Disk;
   /**
    * The folder with the file that says how far the cluster's time is ahead. Default: each start begins with the
    * machine's time.
@@ -178,6 +182,12 @@ export async function startCluster({
   logs.apiServer.info('serving the API');
   const labClient = createClient(apiServer.transportFor(labUser));
 
+  const onDiskError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
+  const disks = new Disks(
+    spec.volumesDisk && { disk: spec.volumesDisk, clock: machineWorld.clock, onError: onDiskError },
+  );
+  await installStorage(labClient);
+
   const transportFor = (user: UserInfo) =>
     spec.overTransport?.(apiServer.transportFor(user), user) ?? apiServer.transportFor(user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
@@ -209,6 +219,7 @@ export async function startCluster({
             resources: apiServer.resources,
             loadBalancers,
             clusterCidr,
+            disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
             ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
             ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
             // Another writer was quicker. This is normal: the controller tries again.
@@ -246,6 +257,7 @@ export async function startCluster({
     machineClock: machineWorld.clock,
     spec,
     network,
+    disks,
     catalog,
     troubles,
     logs,
@@ -292,6 +304,7 @@ export async function startCluster({
       isStopping = true;
       await machines.stopAll();
       components.dispose();
+      await disks.close();
       apiServer.stop();
     },
   };

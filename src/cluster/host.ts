@@ -20,6 +20,7 @@ import { version } from './version.ts';
 
 const dockerFolder = 'docker';
 const storeFolder = 'etcd';
+const volumesFolder = 'volumes';
 const pastFolder = `${storeFolder}/past`;
 
 /** This file in the lab's folder keeps the port of the last start. */
@@ -136,6 +137,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       tokenSigner: createTokenSigner(certificates.tokenKeyPem),
       apiPort: () => port,
       ...(options.persistent ? { momentsDisk: subDisk(world.disk, pastFolder), clockDisk: world.disk } : {}),
+      ...(options.persistent ? { volumesDisk: subDisk(world.disk, volumesFolder) } : {}),
       log: options.log,
       certificateSigner: createCertificateSigner(certificates.authority, world),
       verifySignature,

@@ -5,6 +5,7 @@ import {
   createImageStore,
   createRegistry,
   createRuntime,
+  type Disks,
   type ImageStore,
   imageCatalog,
   type RuntimeOptions,
@@ -59,6 +60,7 @@ export interface MachinesOptions {
   readonly machineClock: Clock;
   readonly spec: MachinesSpec;
   readonly network: Network;
+  readonly disks: Disks;
   readonly catalog: ServiceCatalog;
   readonly troubles: Troubles<Damage>;
   readonly logs: SystemLogs;
@@ -136,6 +138,7 @@ export function createMachines(options: MachinesOptions): Machines {
         node: settings,
         runtime,
         images,
+        disks: options.disks,
         dialer: node.dialer,
         runtimeVersion: drydockVersion,
         staticPods: spec.systemPods === false ? [] : systemPods(machine.index, logs),
@@ -195,6 +198,7 @@ export function createMachines(options: MachinesOptions): Machines {
     async remove(name) {
       if ((machines.get(name)?.index ?? 0) < spec.nodes) return false;
       await stopNode(name);
+      await options.disks.remove('node', name);
       return machines.delete(name);
     },
     applyDamage(next) {

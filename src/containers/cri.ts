@@ -153,6 +153,8 @@ export interface Mount {
   readonly sharedFolder?: string;
   /** Or a folder that outlives the pod. */
   readonly volume?: Volume;
+  /** The device that `df` shows for that folder. */
+  readonly source?: string;
   /**
    * Or files with their content (configMap, secret, downwardAPI, projected), by their path below containerPath. The
    * kubelet changes this map when a mounted object changes, so read it each time a file is opened or listed.

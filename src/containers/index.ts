@@ -14,6 +14,7 @@ export { type ImageRegistry, createRegistry } from './images/image-registry.ts';
 export { type ImageStore, createImageStore } from './images/node-images.ts';
 export { catalog as imageCatalog } from './images/catalog/catalog.ts';
 export { imageNameLengthMax, type ImageReference, parseImageReference } from './images/reference.ts';
+export { diskBytesMax, Disks, type LabDisk } from './disks/disks.ts';
 // What Docker needs besides the CRI.
 export type { Container } from './container.ts';
 export { FileSystem } from './files/file-system.ts';

@@ -2,6 +2,7 @@ import {
   cronJobs,
   daemonSets,
   jobs,
+  labDriver,
   persistentVolumeClaims,
   persistentVolumes,
   pods,
@@ -26,6 +27,11 @@ import {
   startCertificateApprover,
   startCertificateCleaner,
 } from './certificates/index.ts';
+import { startAttachDetachController } from './attachdetach/index.ts';
+import { hasEphemeralVolume, startEphemeralVolumeController } from './ephemeral/index.ts';
+import { startExpandController } from './expand/index.ts';
+import { type DiskService, labDriverControllers } from './labdriver/index.ts';
+import { startClaimBinder, startVolumeReclaimer } from './persistentvolume/index.ts';
 import { startClusterRoleAggregationController } from './clusterroleaggregation/index.ts';
 import { startCronJobController } from './cronjob/index.ts';
 import { startDaemonSetController } from './daemonset/index.ts';
@@ -65,6 +71,9 @@ export type { ControllerContext, StartController } from './shared/context.ts';
 export type { CertificateSigner } from './certificates/index.ts';
 export type { ServedResource, ServedResources } from './shared/served-resources.ts';
 
+/** The ServiceAccount of the lab's CSI driver, in kube-system. */
+export const labDriverAccount = 'lab-disk-driver';
+
 /** The user that a controller is for the API server. */
 export interface ControllerUser {
   readonly name: string;
@@ -83,6 +92,8 @@ export interface ControllersOptions {
   readonly signToken?: SecretTokens['sign'];
   /** The cloud. Without it, Services of type LoadBalancer get no address. */
   readonly loadBalancers?: LoadBalancerProvider;
+  /** The storage behind the lab's CSI driver. Without it, the driver does not run. */
+  readonly disks?: DiskService;
   /** All resources that can have owners or a namespace, for the garbage and the namespace controller. */
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
@@ -225,6 +236,7 @@ function entries(options: ControllersOptions): readonly Entry[] {
     { name: 'clusterrole-aggregation', start: startClusterRoleAggregationController },
     { name: 'disruption', start: disruptionController(options.resources) },
     { name: 'resourcequota', start: resourceQuotaController(options.resources) },
+    ...storageEntries(options),
     {
       name: 'persistentvolumeclaim-protection',
       account: 'pvc-protection-controller',
@@ -257,5 +269,35 @@ function entries(options: ControllersOptions): readonly Entry[] {
             start: certificateSigning(options.certificateSigner),
           },
         ]),
+  ];
+}
+
+function storageEntries({ disks }: ControllersOptions): readonly Entry[] {
+  const binder = {
+    name: 'persistentvolume-binder',
+    account: 'persistent-volume-binder',
+    component: 'persistentvolume-controller',
+  };
+  const driver = { name: 'lab-disk-driver', account: labDriverAccount, component: labDriver };
+  return [
+    { ...binder, start: whenNeeded(persistentVolumeClaims, startClaimBinder) },
+    { ...binder, start: whenNeeded(persistentVolumes, startVolumeReclaimer) },
+    {
+      name: 'persistentvolume-attach-detach',
+      account: 'attachdetach-controller',
+      start: whenNeeded(persistentVolumes, startAttachDetachController),
+    },
+    {
+      name: 'persistentvolume-expander',
+      account: 'expand-controller',
+      component: 'volume_expand',
+      start: whenNeeded(persistentVolumeClaims, startExpandController),
+    },
+    {
+      name: 'ephemeral-volume',
+      component: 'ephemeral_volume',
+      start: whenNeeded(pods, startEphemeralVolumeController, hasEphemeralVolume),
+    },
+    ...(disks === undefined ? [] : labDriverControllers(disks).map((start) => ({ ...driver, start }))),
   ];
 }

@@ -19,7 +19,7 @@ import {
   type PodName,
   type Transport,
 } from '../client/index.ts';
-import type { ImageService, RuntimeService } from '../containers/index.ts';
+import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../world/index.ts';
 import { admitPod } from './admission.ts';
 import { createFolderTrust } from './folder-trust.ts';
@@ -35,6 +35,7 @@ import { podRequests } from './pod/qos.ts';
 import { createStatusManager } from './pod/status-manager.ts';
 import { createServiceEnvironment } from './service-environment.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
+import { AttachedDisks } from './volumes/attached-disks.ts';
 import { createTokenManager } from './volumes/token-manager.ts';
 
 export interface KubeletOptions {
@@ -46,6 +47,8 @@ export interface KubeletOptions {
   readonly node: NodeSettings;
   readonly runtime: RuntimeService;
   readonly images: ImageService;
+  /** Where the files of claims, of the node and of NFS servers are. Default: in memory, for this kubelet alone. */
+  readonly disks?: Disks;
   /** Connects from the node to the pod network, for probes and hooks. */
   readonly dialer: ClusterDialer;
   /** The node's status shows it as drydock://<version>. */
@@ -109,7 +112,13 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     }),
   );
 
+  const storage = { client, clock, recorder, nodeName: settings.name, disks: options.disks ?? new Disks() };
+  const attached = store.add(
+    new AttachedDisks({ ...storage, informers: factory, onUseChanged: () => nodeManager.reportSoon(), onError }),
+  );
+
   const context: NodeContext = {
+    storage: { ...storage, attached },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,
@@ -226,6 +235,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
         runtimeVersion: options.runtimeVersion,
         images: options.images.listImages(),
         hasMemoryPressure: memoryPressure.isReported,
+        volumesInUse: attached.inUse,
       }),
     }),
   );

@@ -4,6 +4,7 @@ import { createClient, createInformerFactory, runLeaderElection, type Transport 
 import type { World } from '../world/index.ts';
 import { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
+import { VolumeCache } from './cache/volume-cache.ts';
 import { decide } from './decide.ts';
 import { Decisions } from './decisions.ts';
 import { createDefaultSelector } from './default-selector.ts';
@@ -72,8 +73,10 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
   const table = new NodeTable();
   const namespaceLister = informers.informer(namespaces).lister;
   const budgetLister = informers.informer(podDisruptionBudgets).lister;
+  const volumes = disposables.add(new VolumeCache(informers, client, clock));
   const profiles = createProfiles(
     {
+      volumes,
       defaultSelector: createDefaultSelector(informers),
       namespaceLabels: (namespace) => namespaceLister.getByKey(namespace)?.metadata.labels,
     },
@@ -94,6 +97,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
   );
   const state = { table, queue, nominated, assumed };
   disposables.add(watchCluster(informers, state, (pod) => profiles.has(schedulerNameOf(pod))));
+  disposables.add(volumes.changes.event(() => queue.move('Storage')));
   disposables.add({ dispose: () => turn?.dispose() });
   informers.start();
   void informers.waitForSync().then(() => {
@@ -132,6 +136,11 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     const { info } = queued;
     if (info.pod.metadata.deletionTimestamp !== undefined) {
       queue.delete(info.key);
+      return 0;
+    }
+    const loading = volumes.loadFor(info.pod);
+    if (loading !== undefined) {
+      void loading.then(() => queue.get(info.key) === queued && scheduleOne(queued));
       return 0;
     }
     const decision = decide(table, info, profileOf(info), decisionState, random, [...nominated.values()]);

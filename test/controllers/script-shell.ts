@@ -193,6 +193,17 @@ function numberPods({ apiServer }: ConformanceCluster) {
       onClose: () => undefined,
     },
   );
+  /** Volumes and their attachments have random names too. They are numbered when they are first shown. */
+  const numberVolumes = (text: string) =>
+    text.replace(/\b(pvc|csi)-[0-9a-f-]{36,64}\b/g, (name, kind: string) => {
+      if (!numbered.has(name) && !real.has(name)) {
+        counts.set(kind, (counts.get(kind) ?? 0) + 1);
+        const shown = `${kind}-${String(counts.get(kind)).padStart(name.length - 4, '0')}`;
+        numbered.set(name, shown);
+        real.set(shown, name);
+      }
+      return name;
+    });
   const rename = (text: string, names: ReadonlyMap<string, string>) =>
     text.replace(/[a-z0-9-]+/g, (word) => names.get(word) ?? word);
   return {
@@ -200,6 +211,8 @@ function numberPods({ apiServer }: ConformanceCluster) {
     toReal: (text: string) => rename(text, real),
     /** Also sorts the rows of such pods again. */
     toNumbered: (text: string) =>
-      rename(text, numbered).replace(/(^[a-z0-9/-]+-\d{5}\b.*\n)+/gm, (rows) => rows.split(/^/m).sort().join('')),
+      rename(numberVolumes(text), numbered).replace(/(^[a-z0-9/-]+-\d{5}\b.*\n)+/gm, (rows) =>
+        rows.split(/^/m).sort().join(''),
+      ),
   };
 }

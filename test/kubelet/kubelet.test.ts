@@ -602,12 +602,12 @@ describe('Configuration', () => {
   it('that is missing from a volume is FailedMount, and the pod waits', async () => {
     const lab = await new Harness().start();
     await lab.bind('web', { volumes: volumes.slice(0, 1) });
-    await lab.bind('disk', { volumes: [{ name: 'data', hostPath: { path: '/data' } }] });
+    await lab.bind('disk', { volumes: [{ name: 'data', gcePersistentDisk: { pdName: '/data' } }] });
     expect([lab.states('web'), lab.events('web'), lab.events('disk')]).toEqual([
       { c: 'waiting ContainerCreating' },
       ['FailedMount MountVolume.SetUp failed for volume "config" : configmap "settings" not found'],
       [
-        'FailedMount MountVolume.SetUp failed for volume "data" : volumes of kind hostPath are not available in this lab yet',
+        'FailedMount MountVolume.SetUp failed for volume "data" : volumes of kind gcePersistentDisk are not available in this lab',
       ],
     ]);
     lab.api.put('configmaps', configMap({ a: '1' }));

@@ -65,6 +65,10 @@ describe('a scheduling decision', () => {
           { plugin: 'NodeAffinity', skipped: true },
           { plugin: 'NodePorts', skipped: true },
           { plugin: 'NodeResourcesFit', nodes: { n1: 'Insufficient cpu', n2: 'ok', n3: 'ok' } },
+          ...['VolumeRestrictions', 'NodeVolumeLimits', 'VolumeBinding', 'VolumeZone'].map((plugin) => ({
+            plugin,
+            skipped: true,
+          })),
           { plugin: 'PodTopologySpread', skipped: true },
           { plugin: 'InterPodAffinity', skipped: true },
         ],

@@ -1,4 +1,5 @@
 import {
+  claimNamesOf,
   parseFieldSelector,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -10,7 +11,7 @@ import {
 import { nodeRules } from '../bootstrap/rbac/cluster-roles.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
-import { claimNamesOf, podRefersTo, type ReferredResource, volumeRefersTo } from './pod-references.ts';
+import { podRefersTo, type ReferredResource, volumeRefersTo } from './pod-references.ts';
 import { allowsResource } from './rule-allows.ts';
 
 const nodesGroup = 'system:nodes';

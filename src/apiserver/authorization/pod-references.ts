@@ -1,4 +1,4 @@
-import type { Container, PersistentVolume, Pod, Volume } from '../../api/index.ts';
+import { claimNamesOf, type Container, type PersistentVolume, type Pod, type Volume } from '../../api/index.ts';
 
 /** The kinds of objects in its namespace that a pod can refer to. */
 export type ReferredResource =
@@ -40,17 +40,6 @@ export function podRefersTo(pod: Pod, resource: ReferredResource, name: string):
         )
       );
   }
-}
-
-/** The claims that a pod mounts, including those that are created for it. */
-export function claimNamesOf({ metadata, spec }: Pod): readonly string[] {
-  return (spec.volumes ?? []).flatMap(({ name, persistentVolumeClaim, ephemeral }) =>
-    persistentVolumeClaim !== undefined
-      ? [persistentVolumeClaim.claimName]
-      : ephemeral !== undefined
-        ? [`${metadata.name}-${name}`]
-        : [],
-  );
 }
 
 /** True if a kubelet needs that Secret to mount the volume. Kubernetes: pvutil.VisitPVSecretNames. */

@@ -213,6 +213,7 @@ export class FileSystem {
     this.checkRemoval(steps);
     const folder = this.ownFolderAt(steps.slice(0, -1));
     folder.entries.delete(last.name);
+    last.volume.watcher?.nodeChanged(folder, last.name);
     last.volume.forgetNode();
     folder.modifiedAtMs = this.nowMs();
     if (last.node.kind === 'file' && last.node.owner === last.volume) last.volume.give(last.node.lengthBytes);
@@ -242,7 +243,9 @@ export class FileSystem {
     });
     const again = this.walk(from, false); // create() may have copied the folder that contains the source
     if (again === undefined) return;
-    this.ownFolderAt(again.slice(0, -1)).entries.delete(last.name);
+    const folder = this.ownFolderAt(again.slice(0, -1));
+    folder.entries.delete(last.name);
+    last.volume.watcher?.nodeChanged(folder, last.name);
     last.volume.forgetNode();
   }
 
@@ -396,6 +399,7 @@ export class FileSystem {
     const node = make(parent.volume, folder);
     parent.volume.countNode();
     folder.entries.set(name, node);
+    parent.volume.watcher?.nodeChanged(folder, name);
     folder.modifiedAtMs = this.nowMs();
     return [
       ...steps,
@@ -435,6 +439,7 @@ export class FileSystem {
       }
       step.node = owned;
     }
+    last.volume.watcher?.nodeChanged(last.node); // the caller is about to change it
     return last.node;
   }
 }

@@ -98,7 +98,7 @@ export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volum
       volume.root.mode |= 0o2000; // everything below gets the same group
     }
     const node = mount.subPath === undefined ? volume.root : ownedSubFolder(volume, mount.subPath, nowMs);
-    return { node, volume, readOnly: mount.readOnly, source: 'tmpfs' };
+    return { node, volume, readOnly: mount.readOnly, source: mount.source ?? 'tmpfs' };
   }
   const root = valueFolder(mount, '', nowMs);
   // upstream: configMap, secret, downwardAPI and projected volumes are always read-only
@@ -110,7 +110,7 @@ export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volum
   return { node, volume: readOnlyVolume, readOnly: true, source: 'tmpfs' };
 }
 
-/** Finds a folder of an emptyDir, and creates it if needed, as the kubelet does for subPath. */
+/** Finds a folder of a volume. A missing one is made like the folder above it, as the kubelet does for subPath. */
 function ownedSubFolder(volume: Volume, path: string, nowMs: number): FileSystemNode {
   let node: FileSystemNode = volume.root;
   for (const part of path.split('/')) {
@@ -118,9 +118,13 @@ function ownedSubFolder(volume: Volume, path: string, nowMs: number): FileSystem
     if (node.kind !== 'folder' || part === '..') throw new FileError('ENOTDIR');
     let next: FileSystemNode | undefined = node.entries.get(part);
     if (next === undefined) {
-      next = createFolderNode(volume, 0o750, nowMs);
+      volume.countNode();
+      next = createFolderNode(volume, node.mode, nowMs);
+      setOwner(next, 0, node.gid ?? 0);
       node.entries.set(part, next);
+      volume.watcher?.nodeChanged(node, part);
     }
+    if (next.kind === 'link') throw new FileError('ELOOP');
     node = next;
   }
   return node;

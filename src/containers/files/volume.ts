@@ -9,6 +9,21 @@ const volumeBytesMax = 64 * 1024 * 1024;
 const layerBytesMax = 256 * 1024 * 1024;
 /** How many files and folders one volume may create. */
 const volumeNodesMax = 50_000;
+/** What a file, folder or link counts in a pool, besides its content. */
+const nodeBytes = 512;
+
+/** A limit that several volumes share. */
+export interface VolumePool {
+  usedBytes: number;
+  readonly bytesMax: number;
+}
+
+/** Is told about each change of a volume, in the same turn of the event loop. */
+export interface VolumeWatcher {
+  /** The owner, mode, time or length has changed. With a name: also that entry of the folder. */
+  nodeChanged(node: FileSystemNode, name?: string): void;
+  bytesChanged(node: FileNode, from: number, to: number): void;
+}
 
 /**
  * A tree of files with one owner. It starts as another tree (an image's), without copying it. Before a node is changed,
@@ -17,14 +32,50 @@ const volumeNodesMax = 50_000;
 export class Volume {
   root: FolderNode;
   readOnly: boolean;
-  readonly bytesMax: number;
+  bytesMax: number;
   usedBytes = 0;
+  watcher: VolumeWatcher | undefined;
+  /** Resolves when all changes so far are on the machine's disk. Undefined: the volume is only in memory. */
+  sync: (() => Promise<void>) | undefined;
   private madeNodes = 0;
+  private pool: VolumePool | undefined;
 
-  constructor(root?: FolderNode, options: { readonly readOnly?: boolean; readonly bytesMax?: number } = {}) {
+  constructor(
+    root?: FolderNode,
+    options: { readonly readOnly?: boolean; readonly bytesMax?: number; readonly pool?: VolumePool } = {},
+  ) {
+    this.pool = options.pool;
     this.root = root ?? createFolderNode(this, 0o777);
     this.readOnly = options.readOnly ?? false;
     this.bytesMax = options.bytesMax ?? (root === undefined ? volumeBytesMax : layerBytesMax);
+  }
+
+  /** What the volume counts in its pool. */
+  get weightBytes(): number {
+    return this.usedBytes + this.madeNodes * nodeBytes;
+  }
+
+  /** Lets `fill` put back earlier files, without limits, and then counts them. */
+  async restore(fill: () => Promise<void>): Promise<void> {
+    const { pool, bytesMax } = this;
+    this.leavePool();
+    this.bytesMax = Number.POSITIVE_INFINITY;
+    await fill();
+    [this.usedBytes, this.madeNodes, this.bytesMax, this.pool] = [0, -1, bytesMax, pool];
+    const todo: FileSystemNode[] = [this.root];
+    for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
+      this.madeNodes++;
+      if (node.kind === 'file') this.usedBytes += node.lengthBytes;
+      if (node.kind === 'folder')
+        for (const name of node.entries.keys()) todo.push(node.entries.get(name) as FileSystemNode);
+    }
+    if (pool !== undefined) pool.usedBytes += this.weightBytes;
+  }
+
+  /** Gives back all that the volume counts in its pool. */
+  leavePool(): void {
+    this.share(-this.weightBytes);
+    this.pool = undefined;
   }
 
   /** Returns a node that this volume may change: the node itself, or a copy. */
@@ -65,19 +116,23 @@ export class Volume {
   /** Counts bytes as used. Throws ENOSPC if the volume is full. */
   take(bytes: number): void {
     if (this.usedBytes + bytes > this.bytesMax) throw new FileError('ENOSPC');
+    this.share(bytes);
     this.usedBytes += bytes;
   }
 
   give(bytes: number): void {
+    this.share(-Math.min(bytes, this.usedBytes));
     this.usedBytes = Math.max(0, this.usedBytes - bytes);
   }
 
   countNode(): void {
     if (this.madeNodes >= volumeNodesMax) throw new FileError('ENOSPC');
+    this.share(nodeBytes);
     this.madeNodes++;
   }
 
   forgetNode(): void {
+    if (this.madeNodes > 0) this.share(-nodeBytes);
     this.madeNodes = Math.max(0, this.madeNodes - 1);
   }
 
@@ -86,6 +141,7 @@ export class Volume {
     const end = position + chunk.length;
     if (end > volumeBytesMax) throw new FileError('ENOSPC');
     if (end > node.lengthBytes) this.take(end - node.lengthBytes);
+    this.watcher?.bytesChanged(node, Math.min(position, node.lengthBytes), end);
     if (end > node.data.length) {
       const grown = new Uint8Array(
         Math.min(Math.max(end, node.data.length * 2, 256), Math.max(end, this.bytesMax), volumeBytesMax),
@@ -109,5 +165,13 @@ export class Volume {
       this.writeAt(node, lengthBytes, new Uint8Array(0), nowMs);
     }
     node.modifiedAtMs = nowMs;
+    this.watcher?.nodeChanged(node);
+  }
+
+  private share(bytes: number): void {
+    const { pool } = this;
+    if (pool === undefined) return;
+    if (bytes > 0 && pool.usedBytes + bytes > pool.bytesMax) throw new FileError('ENOSPC');
+    pool.usedBytes += bytes;
   }
 }

@@ -1,7 +1,7 @@
 import { encodeText } from '../../base/index.ts';
 import { type FolderNode, createFileNode, createFolderNode, fileBytes, setOwner } from '../files/nodes.ts';
 import { programMark } from '../process/system.ts';
-import { sha256 } from './sha256.ts';
+import { sha256 } from '../../base/index.ts';
 
 /** How to run an image. OCI: image-spec, config. */
 export interface ImageConfig {

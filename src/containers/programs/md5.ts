@@ -1,4 +1,4 @@
-import { type Digest, createBlockDigest } from '../images/digest.ts';
+import { type Digest, createBlockDigest } from '../../base/index.ts';
 
 const shifts = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
 const sines = Uint32Array.from({ length: 64 }, (_, index) => Math.floor(Math.abs(Math.sin(index + 1)) * 0x1_0000_0000));

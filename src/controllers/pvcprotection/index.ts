@@ -1,26 +1,19 @@
 import {
+  claimNameOf,
   controllerOf,
   isPodTerminal,
   type PersistentVolumeClaim,
   persistentVolumeClaims,
   type Pod,
   pods,
-  type Volume,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import {
-  keyOf,
-  objectKey,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { claimKeysOf, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { addFinalizer, isDeletionCandidate, needsFinalizer, removeFinalizer } from '../shared/protection.ts';
 
 const finalizer = 'kubernetes.io/pvc-protection';
-const byClaim = 'claim';
 
 /** Lets a deleted claim go when no pod uses it any more. Kubernetes: pkg/controller/volume/pvcprotection. */
 export const startClaimProtectionController: StartController = ({ client, clock, informers, onError }) => {
@@ -29,14 +22,14 @@ export const startClaimProtectionController: StartController = ({ client, clock,
   const claims = client.resource(persistentVolumeClaims);
   const claimInformer = informers.informer(persistentVolumeClaims);
   const podInformer = informers.informer(pods);
-  podInformer.addIndex(byClaim, claimKeysOf);
+  const podsOf = podsByClaim(informers);
 
   const onClaim = (claim: PersistentVolumeClaim): void => {
     if (needsFinalizer(claim, finalizer) || isDeletionCandidate(claim, finalizer)) queue.add(objectKey(claim));
   };
   const onPod = (pod: Pod, isGone: boolean): void => {
     // While a pod runs, its claims stay in use, so they needn't be checked.
-    if (isGone || isPodTerminal(pod) || !pod.spec.nodeName) for (const key of claimKeysOf(pod) ?? []) queue.add(key);
+    if (isGone || isPodTerminal(pod) || !pod.spec.nodeName) for (const key of claimKeysOf(pod)) queue.add(key);
   };
   disposables.add(claimInformer.addEventHandler({ onAdd: onClaim, onUpdate: (_old, claim) => onClaim(claim) }));
   disposables.add(
@@ -62,19 +55,10 @@ export const startClaimProtectionController: StartController = ({ client, clock,
   async function isUsed(claim: PersistentVolumeClaim): Promise<boolean> {
     await podInformer.waitForSync();
     const { namespace = '' } = claim.metadata;
-    for (const pod of podInformer.lister.byIndex(byClaim, objectKey(claim))) if (podUses(pod, claim)) return true;
+    if (podsOf(objectKey(claim)).some((pod) => podUses(pod, claim))) return true;
     return (await client.resource(pods).list({ namespace })).items.some((pod) => podUses(pod, claim));
   }
 };
-
-function claimNameOf(pod: Pod, { name, persistentVolumeClaim, ephemeral }: Volume): string | undefined {
-  return persistentVolumeClaim?.claimName ?? (ephemeral === undefined ? undefined : `${pod.metadata.name}-${name}`);
-}
-
-function claimKeysOf(pod: Pod): readonly string[] | undefined {
-  const names = (pod.spec.volumes ?? []).map((volume) => claimNameOf(pod, volume)).filter((name) => name !== undefined);
-  return names.length === 0 ? undefined : names.map((name) => keyOf(pod.metadata.namespace, name));
-}
 
 /** Only pods on nodes count: kubelets start no pod if its claim is being deleted. Kubernetes: podUsesPVCForDeletion. */
 function podUses(pod: Pod, claim: PersistentVolumeClaim): boolean {

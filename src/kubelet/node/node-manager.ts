@@ -21,6 +21,8 @@ export interface NodeManager extends Disposable {
   readonly ready: Promise<void>;
   /** The newest version of the Node that the API server sent. */
   readonly node: Node | undefined;
+  /** Writes the status now if it has changed, not only at the next period. */
+  reportSoon(): void;
 }
 
 export interface NodeManagerOptions {
@@ -56,6 +58,8 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   let lease: Lease | undefined;
   let reportedMs = 0;
   let isDeleted = false;
+  let extraReport: Disposable | undefined;
+  store.add({ dispose: () => extraReport?.dispose() });
 
   const tell = (reason: string, message: string) => recorder.event(nodeReference(name), 'Normal', reason, message);
   const every = (periodMs: number, run: () => Promise<void>) => {
@@ -184,6 +188,13 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     ready,
     get node() {
       return node;
+    },
+    reportSoon() {
+      if (node === undefined || store.isDisposed) return;
+      extraReport ??= clock.schedule(0, () => {
+        extraReport = undefined;
+        syncStatus().catch((error: unknown) => onError?.(error));
+      });
     },
     dispose: () => store.dispose(),
   };

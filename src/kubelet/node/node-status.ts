@@ -84,6 +84,7 @@ const lowMemory: (typeof healthy)[number] = {
 };
 
 export interface NodeFacts {
+  readonly volumesInUse?: readonly string[];
   readonly hasMemoryPressure: boolean;
   readonly settings: NodeSettings;
   readonly machineId: string;
@@ -128,8 +129,10 @@ export function buildNodeStatus(facts: NodeFacts, before: NodeStatus | undefined
   );
   const capacity = nodeCapacity(facts.settings);
   const others = othersCapacity(before, capacity);
+  const { volumesInUse: _before, ...kept } = before ?? {};
   return {
-    ...before,
+    ...kept,
+    ...(facts.volumesInUse?.length ? { volumesInUse: facts.volumesInUse } : {}),
     capacity: { ...capacity, ...others },
     allocatable: { ...nodeAllocatable(facts.settings), ...others },
     conditions: [...othersConditions, ...conditions],

@@ -17,6 +17,7 @@ import {
   type PodStatus,
   quantityValue,
   type Secret,
+  type Volume,
 } from '../../api/index.ts';
 import { type ClusterDialer, type EventRecorder, objectReference } from '../../client/index.ts';
 import {
@@ -35,6 +36,7 @@ import { runHook } from '../probes/run-probe.ts';
 import { objectTexts } from '../volumes/object-data.ts';
 import type { TokenManager } from '../volumes/token-manager.ts';
 import {
+  MountFailure,
   objectReferences,
   replaceFiles,
   VolumeError,
@@ -42,6 +44,7 @@ import {
   volumesShowMetadata,
   type VolumeSources,
 } from '../volumes/volumes.ts';
+import { isStored, mountStored, type NodeStorage, type StoredVolume } from '../volumes/stored-volumes.ts';
 import { fileMode } from '../volumes/file-modes.ts';
 import type { VolumeFiles } from '../volumes/volume-files.ts';
 import type { PodEffect, PodInput } from './effects.ts';
@@ -65,6 +68,7 @@ export interface NodeContext {
   readonly secrets: ObjectCache<Secret>;
   readonly tokens: TokenManager;
   readonly folderTrust: FolderTrust;
+  readonly storage: NodeStorage;
   readonly nodeName: string;
   readonly hostIp: string;
   readonly allocatable: Readonly<Record<string, string>>;
@@ -100,6 +104,8 @@ export class PodDriver {
   private readonly probers = new Map<string, Disposable>();
   /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
   private readonly volumes = new Map<string, VolumeFiles | undefined>();
+  /** The volumes whose files outlive the pod, by name. Most pods have none. */
+  private stored: Map<string, StoredVolume> | undefined;
   /** Ended containers that are kept for their logs, by container name. */
   private readonly previousIds = new Map<string, string>();
   private readonly terminating: Deferred<undefined> = createDeferred();
@@ -129,7 +135,7 @@ export class PodDriver {
     this.pod = pod;
     this.input({ type: 'updated', pod, byOthers });
     if (metadataChanged && volumesShowMetadata(pod)) this.refreshVolumes();
-    if (metadataChanged) this.input({ type: 'trustChanged' });
+    if (metadataChanged) this.trustChanged();
   }
 
   /** True if programs from the pod, or from its volumes and variables, may run. */
@@ -189,7 +195,26 @@ export class PodDriver {
       ...[...references.configMaps].map((name) => configMaps.peek(namespace, name)),
       ...[...references.secrets].map((name) => secrets.peek(namespace, name)),
     ];
-    return sources.flatMap((object) => (object === undefined ? [] : foldersOf(object)));
+    const writers = [...(this.stored?.values() ?? [])].flatMap(({ disk, path }) => disk.writersAt(path));
+    return [...sources.flatMap((object) => (object === undefined ? [] : foldersOf(object))), ...writers];
+  }
+
+  /** What the pod writes into its volumes comes from the pod's folders, so pods that read it must trust them too. */
+  private noteWriters(): void {
+    if (this.stored === undefined) return;
+    const folders = this.folders();
+    const { initContainers = [], containers, ephemeralContainers = [] } = this.pod.spec;
+    for (const { name, readOnly } of [...initContainers, ...containers, ...ephemeralContainers].flatMap(
+      (one) => one.volumeMounts ?? [],
+    )) {
+      const stored = this.stored.get(name);
+      if (stored !== undefined && !stored.readOnly && !readOnly) stored.disk.noteWriters(stored.path, folders);
+    }
+  }
+
+  private trustChanged(): void {
+    this.noteWriters();
+    this.input({ type: 'trustChanged' });
   }
 
   private run(effect: PodEffect): void {
@@ -217,6 +242,7 @@ export class PodDriver {
       case 'finished':
         this.holds?.dispose();
         this.holds = undefined;
+        this.context.storage.attached.release(this.pod.metadata.uid);
         return this.context.onFinished(this);
       case 'wake':
         return this.wake(effect.atMs);
@@ -263,19 +289,31 @@ export class PodDriver {
     const failed: string[] = [];
     for (const volume of this.pod.spec.volumes ?? []) {
       try {
+        if (isStored(volume)) {
+          await this.mountStored(volume);
+          continue;
+        }
         if (problem !== undefined && volume.emptyDir === undefined) throw new VolumeError(problem);
         const files = volumeFiles(volume, this.volumeSources());
         const live = this.volumes.get(volume.name);
         if (live !== undefined && files !== undefined) replaceFiles(live, files);
         else this.volumes.set(volume.name, files);
       } catch (error) {
-        failed.push(`MountVolume.SetUp failed for volume "${volume.name}" : ${messageOf(error)}`);
+        failed.push(MountFailure.of(volume.name, error).message);
       }
     }
     if (failed.length === 0) return this.input({ type: 'volumesMounted' });
+    if (this.worker.isFinished) return;
     for (const message of failed) this.tell('Warning', 'FailedMount', message);
     this.input({ type: 'volumesFailed', retryMs: this.mountBackoffMs });
     this.mountBackoffMs = Math.min(this.mountBackoffMs * 2, mountBackoffMsMax);
+  }
+
+  private async mountStored(volume: Volume): Promise<void> {
+    if (this.stored?.has(volume.name) || this.worker.isFinished) return;
+    const { storage } = this.context;
+    const stored = await mountStored(this.pod, volume, storage, () => this.worker.isFinished);
+    (this.stored ??= new Map()).set(volume.name, stored);
   }
 
   private volumeSources(): VolumeSources {
@@ -305,7 +343,7 @@ export class PodDriver {
         if (!(error instanceof VolumeError)) throw error;
       }
     }
-    this.input({ type: 'trustChanged' });
+    this.trustChanged();
   }
 
   private async startSandbox(): Promise<void> {
@@ -429,6 +467,7 @@ export class PodDriver {
   ): Promise<ContainerConfig> {
     const { pod, context } = this;
     const { namespace = '' } = pod.metadata;
+    this.noteWriters();
     await context.folderTrust.known(this.folders());
     const variables = await context.serviceVariables(pod);
     const environment = buildEnvironment({
@@ -475,6 +514,15 @@ export class PodDriver {
     mount: NonNullable<Container['volumeMounts']>[number],
     environment: ReadonlyMap<string, string>,
   ): Mount {
+    const stored = this.stored?.get(mount.name);
+    if (stored !== undefined)
+      return {
+        containerPath: mount.mountPath,
+        readOnly: stored.readOnly || (mount.readOnly ?? false),
+        volume: stored.disk.volume,
+        source: stored.source,
+        subPath: `${stored.path}/${resolveSubPath(mount, environment) ?? ''}`,
+      };
     if (!this.volumes.has(mount.name))
       throw new ContainerConfigError(`cannot find volume "${mount.name}" to mount into container`);
     const files = this.volumes.get(mount.name);
@@ -587,6 +635,8 @@ export class PodDriver {
       ).catch(() => '');
       run = { ...run, message: log.slice(-fallbackLogBytes) };
     }
+    // When the API says that a container has ended, its files are on disk. If that fails, the journal tries again.
+    for (const { disk } of this.stored?.values() ?? []) await disk.volume.sync?.().catch(() => undefined);
     this.input({ type: 'exited', container: state.name, run });
   }
 }

@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, messageOf } from '../../base/index.ts';
 import type {
   ConfigMap,
   DownwardAPIVolumeFile,
@@ -14,6 +14,15 @@ import { VolumeFiles } from './volume-files.ts';
 
 /** A volume can't be set up. The message is upstream's text for a FailedMount event. */
 export class VolumeError extends Error {}
+
+/** The whole text of a FailedMount event. */
+export class MountFailure extends Error {
+  /** Says which volume could not be set up, unless the error says so itself. */
+  static of(volumeName: string, error: unknown): MountFailure {
+    if (error instanceof MountFailure) return error;
+    return new MountFailure(`MountVolume.SetUp failed for volume "${volumeName}" : ${messageOf(error)}`);
+  }
+}
 
 /** Where a volume's files come from. */
 export interface VolumeSources {
@@ -91,7 +100,7 @@ export function volumeFiles(volume: Volume, sources: VolumeSources): VolumeFiles
       if (source.clusterTrustBundle !== undefined)
         throw new VolumeError('clusterTrustBundle projections are not available in this lab');
     }
-  } else throw new VolumeError(unavailable(volume));
+  } else throw unavailableError(Object.keys(volume).find((key) => key !== 'name'));
   return files;
 }
 
@@ -153,9 +162,9 @@ function addDownward(
   }
 }
 
-function unavailable(volume: Volume): string {
-  const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'unknown';
-  return `volumes of kind ${kind} are not available in this lab yet`;
+/** The error for the disks of clouds, and other storage that the lab does not have. */
+export function unavailableError(kind = 'unknown'): VolumeError {
+  return new VolumeError(`volumes of kind ${kind} are not available in this lab`);
 }
 
 /**

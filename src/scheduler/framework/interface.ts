@@ -24,7 +24,8 @@ export type ClusterEvent =
   | 'NodeTaint'
   | 'AssignedPodAdd'
   | 'AssignedPodUpdate'
-  | 'AssignedPodDelete';
+  | 'AssignedPodDelete'
+  | 'Storage';
 
 /** An event, with the node or the pod that it is about, if it is about one. */
 export interface ClusterChange {

@@ -17,6 +17,11 @@ import { nodeUnschedulable } from '../plugins/node-unschedulable/node-unschedula
 import { createPodTopologySpread } from '../plugins/pod-topology-spread/pod-topology-spread.ts';
 import { schedulingGates } from '../plugins/scheduling-gates/scheduling-gates.ts';
 import { taintToleration } from '../plugins/taint-toleration/taint-toleration.ts';
+import { createNodeVolumeLimits } from '../plugins/node-volume-limits/node-volume-limits.ts';
+import { createVolumeBinding } from '../plugins/volume-binding/volume-binding.ts';
+import { createVolumeRestrictions } from '../plugins/volume-restrictions/volume-restrictions.ts';
+import { createVolumeZone } from '../plugins/volume-zone/volume-zone.ts';
+import type { VolumeCache } from '../cache/volume-cache.ts';
 import type { Profile } from './interface.ts';
 
 /** Other data that plugins read, besides nodes and pods. */
@@ -24,6 +29,8 @@ export interface ProfileSources {
   /** Selects the pods of the same Services and workload. Returns undefined if the pod belongs to none. */
   readonly defaultSelector: (pod: Pod) => Selector | undefined;
   readonly namespaceLabels: (namespace: string) => Labels;
+  /** Without it, the profile has no plugins for volumes. */
+  readonly volumes?: VolumeCache;
 }
 
 /** The profiles by scheduler name. `strategy` is that of the default scheduler. */
@@ -56,9 +63,15 @@ export function defaultProfile(sources: ProfileSources): Profile {
     { plugin: nodeAffinity, weight: 2 },
     { plugin: nodePorts, weight: 0 },
     { plugin: createNodeResourcesFit('LeastAllocated'), weight: 1 },
+    ...volumePlugins(sources.volumes),
     { plugin: createPodTopologySpread(sources.defaultSelector), weight: 2 },
     { plugin: createInterPodAffinity(sources.namespaceLabels), weight: 2 },
     { plugin: nodeResourcesBalancedAllocation, weight: 1 },
     { plugin: imageLocality, weight: 1 },
   ];
+}
+
+function volumePlugins(volumes: VolumeCache | undefined): Profile {
+  const makers = [createVolumeRestrictions, createNodeVolumeLimits, createVolumeBinding, createVolumeZone];
+  return volumes === undefined ? [] : makers.map((create) => ({ plugin: create(volumes), weight: 0 }));
 }

@@ -1,18 +1,13 @@
-import type { KubernetesObject, PersistentVolumeClaim } from '../../../api/index.ts';
+import { type KubernetesObject, type PersistentVolumeClaim, saysDefaultClass } from '../../../api/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { newestDefault } from '../newest-default.ts';
 
-const isDefault = 'storageclass.kubernetes.io/is-default-class';
-const isDefaultBeta = 'storageclass.beta.kubernetes.io/is-default-class';
 const classBeta = 'volume.beta.kubernetes.io/storage-class';
 
 /** Gives a claim without a class the default class. Kubernetes: admission/storage/storageclass/setdefault. */
 export function defaultStorageClass(classes: ResourceCache): AdmissionPlugin {
-  const defaultClass = newestDefault(
-    classes,
-    (annotations) => annotations[isDefault] === 'true' || annotations[isDefaultBeta] === 'true',
-  );
+  const defaultClass = newestDefault(classes, saysDefaultClass);
   return {
     name: 'DefaultStorageClass',
     handles: (definition, operation, subresource) =>

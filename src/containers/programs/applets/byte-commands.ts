@@ -1,7 +1,7 @@
 import { concatBytes, decodeBase64, encodeBase64 } from '../../../base/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import type { Digest } from '../../images/digest.ts';
-import { createSha256 } from '../../images/sha256.ts';
+import type { Digest } from '../../../base/index.ts';
+import { createSha256 } from '../../../base/index.ts';
 import { printText, chunksOf, complainAbout, hasBusybox, linesOf, readBytes } from '../input.ts';
 import { parseOptions, programName } from '../parse-options.ts';
 import { type Work, doWork } from '../work.ts';

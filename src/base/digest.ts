@@ -1,4 +1,4 @@
-import { concatBytes } from '../../base/index.ts';
+import { concatBytes } from './bytes.ts';
 
 /** Computes a checksum part by part. */
 export interface Digest {

@@ -1,0 +1,43 @@
+import { attachedName, nodes, persistentVolumes, volumeAttachments } from '../../api/index.ts';
+import { DisposableStore, jsonEqual } from '../../base/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { onEveryChange } from '../shared/claims.ts';
+import type { StartController } from '../shared/context.ts';
+import { unlessGone } from '../shared/retry.ts';
+
+/** The index of VolumeAttachments by their node. */
+export const byNode = 'node';
+
+/** Lists the attached volumes in each node's status. The kubelet waits for that. Kubernetes: attachdetach/statusupdater. */
+export const startNodeStatusUpdater: StartController = ({ client, clock, informers, onError }) => {
+  const disposables = new DisposableStore();
+  const queue = new RateLimitedQueue<string>(clock);
+  const attachments = informers.informer(volumeAttachments);
+  const nodeInformer = informers.informer(nodes);
+  const volumes = informers.informer(persistentVolumes).lister;
+  attachments.addIndex(byNode, ({ spec }) => spec.nodeName);
+
+  disposables.add(onEveryChange(attachments, ({ spec }) => queue.add(spec.nodeName)));
+  disposables.add(
+    onEveryChange(nodeInformer, ({ metadata: { name }, status }) => {
+      if (status?.volumesAttached !== undefined || attachments.lister.countByIndex(byNode, name) > 0) queue.add(name);
+    }),
+  );
+  disposables.add(runWorkers({ clock, queue, concurrency: 4, reconcile, onError }));
+  return disposables;
+
+  async function reconcile(name: string): Promise<ReconcileResult> {
+    await attachments.waitForSync();
+    const node = nodeInformer.lister.getByKey(name);
+    const attached = [...attachments.lister.byIndex(byNode, name)]
+      .filter(({ metadata, status }) => status?.attached && metadata.deletionTimestamp === undefined)
+      .flatMap(({ spec }) => volumes.getByKey(spec.source.persistentVolumeName ?? '') ?? [])
+      .flatMap((volume) => attachedName(volume) ?? [])
+      .sort()
+      .map((volume) => ({ name: volume, devicePath: '' }));
+    if (node === undefined || jsonEqual(attached, node.status?.volumesAttached ?? [])) return reconciled;
+    const status = { volumesAttached: attached.length === 0 ? null : attached };
+    await unlessGone(client.resource(nodes).patch({ name }, { status }, { subresource: 'status' }));
+    return reconciled;
+  }
+};

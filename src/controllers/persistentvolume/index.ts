@@ -1,0 +1,2 @@
+export { startClaimBinder } from './claims.ts';
+export { startVolumeReclaimer } from './volumes.ts';
