@@ -51,6 +51,11 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       await welcome.locator('button', { hasText: 'English' }).click();
       await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
       await welcome.locator('button', { hasText: 'I know Docker' }).click();
+      await picture('42-docker-test');
+      for (const answer of ['Only the first container', '8080', 'The image in a registry'])
+        await welcome.locator('button.option', { hasText: answer }).click();
+      await welcome.locator('h1', { hasText: '3 of 3 right' }).waitFor();
+      await welcome.locator('button.start', { hasText: 'Begin with Kubernetes' }).click();
     });
     await step('the whole first lesson can be done with no kubectl on the PATH, whatever the profile says', () =>
       doLesson(page, picture),

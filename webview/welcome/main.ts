@@ -3,6 +3,7 @@ import { openChannel } from '../shared/channel.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { setStrings, translate } from '../shared/translate.ts';
 import { progressRing } from '../shared/toolkit.ts';
+import { DockerTest } from './docker-test.ts';
 import { welcomeStyles } from './styles.ts';
 
 /*
@@ -16,12 +17,15 @@ let app: WelcomeApp = { type: 'app', state: 'none', isClusterEmpty: false, nodeC
 let clusterMessage: string | undefined;
 /** True from the press of the button until the app exists. */
 let isPressed = false;
+/** Set while the learner takes it. */
+let dockerTest: DockerTest | undefined;
 
-const heading = element('h1', {});
+const heading = element('h1', { tabindex: '-1' });
 const text = element('p', {});
 const start = element('button', { class: 'start', onclick: press });
-const skip = element('button', { class: 'link', onclick: () => channel.post({ type: 'skipDocker' }) });
+const skip = element('button', { class: 'link', onclick: beginDockerTest });
 const ring = progressRing();
+const buttons = element('div', { class: 'begin' }, start, ring, skip);
 const news = element('p', { class: 'small', role: 'status' });
 const english = languageButton('en', 'English');
 const korean = languageButton('ko', '한국어');
@@ -31,7 +35,7 @@ document.body.replaceChildren(
     {},
     heading,
     text,
-    element('div', { class: 'begin' }, start, ring, skip),
+    buttons,
     news,
     element(
       'div',
@@ -59,11 +63,32 @@ function onMessage(message: WelcomeHostMessage): void {
       if (app.state !== 'none') isPressed = false;
       break;
   }
-  render();
+  if (dockerTest === undefined || message.type === 'init') render(); // new buttons would take the focus away
   if (message.type === 'init') start.focus();
 }
 
+function beginDockerTest(): void {
+  const show = () => {
+    render();
+    heading.focus(); // a screen reader reads on from here
+  };
+  dockerTest = new DockerTest(show, (skipsDocker) => {
+    channel.post({ type: skipsDocker ? 'skipDocker' : 'next' });
+    dockerTest = undefined;
+    buttons.replaceChildren(start, ring, skip);
+    render();
+  });
+  show();
+}
+
 function render(): void {
+  news.hidden = dockerTest !== undefined;
+  if (dockerTest !== undefined) {
+    const view = dockerTest.view();
+    [heading.textContent, text.textContent] = [view.heading, view.text];
+    buttons.replaceChildren(...view.buttons);
+    return;
+  }
   const runs = app.state === 'running';
   heading.textContent = runs
     ? translate('This is your first app.')
@@ -86,7 +111,7 @@ function render(): void {
       ? translate('Starting …')
       : translate('Start my first app');
   start.setAttribute('aria-disabled', String(isBusy));
-  skip.textContent = translate('I know Docker: begin with Kubernetes');
+  skip.textContent = translate('I know Docker: ask me three questions');
   skip.hidden = !runs;
   ring.hidden = !isBusy;
   news.classList.toggle('trouble', app.state === 'trouble');

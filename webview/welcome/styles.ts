@@ -11,6 +11,9 @@ p { margin: 0; text-wrap: pretty; }
 .start { height: 40px; padding: 0 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }
 .start:hover { background: var(--vscode-button-hoverBackground); }
 .start[aria-disabled=true] { opacity: 0.7; cursor: default; }
+h1:focus { outline: none; }
+.option { flex-basis: 100%; padding: 8px 14px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; text-align: start; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); cursor: pointer; }
+.option:hover { background: var(--vscode-button-secondaryHoverBackground); }
 .small { min-height: 1.6em; font-size: 13px; color: var(--vscode-descriptionForeground); }
 .trouble { color: var(--vscode-errorForeground); }
 .link { padding: 0; border: 0; background: none; font: inherit; color: var(--vscode-textLink-foreground); cursor: pointer; }

@@ -1,0 +1,75 @@
+import { element } from '../shared/dom.ts';
+import { translate } from '../shared/translate.ts';
+
+/** What the first Kubernetes lesson takes for granted. `right` is the index of an option. */
+const questionsNow = () => [
+  {
+    text: translate('You start three containers from one image, and change a file in the first. What has changed?'),
+    options: [translate('The image'), translate('Only the first container'), translate('All three containers')],
+    right: 1,
+    why: translate('An image never changes. Each container writes to files of its own.'),
+  },
+  {
+    text: translate(
+      'You have run {0}. On which port does the app listen inside the container?',
+      'docker run -p 8888:8080 app',
+    ),
+    options: ['8080', '8888', '80'],
+    right: 0,
+    why: translate('The first number is the port of your computer. The second is that of the container.'),
+  },
+  {
+    text: translate('You have built an image. What does another computer need, to run it by its name?'),
+    options: [
+      translate('Nothing more'),
+      translate('A running container on your computer'),
+      translate('The image in a registry'),
+    ],
+    right: 2,
+    why: translate('A built image is only on your computer, until you push it to a registry.'),
+  },
+];
+
+/** Three questions for those who know Docker. The result advises, but the learner chooses where to begin. */
+export class DockerTest {
+  private readonly answers: number[] = [];
+  private readonly onChange: () => void;
+  private readonly begin: (skipsDocker: boolean) => void;
+
+  constructor(onChange: () => void, begin: (skipsDocker: boolean) => void) {
+    this.onChange = onChange;
+    this.begin = begin;
+  }
+
+  /** The next question, or the result. */
+  view(): { readonly heading: string; readonly text: string; readonly buttons: readonly HTMLElement[] } {
+    const questions = questionsNow();
+    const next = questions[this.answers.length];
+    if (next !== undefined) {
+      const answer = (index: number) => () => {
+        this.answers.push(index);
+        this.onChange();
+      };
+      return {
+        heading: translate('Question {0} of {1}', this.answers.length + 1, questions.length),
+        text: next.text,
+        buttons: next.options.map((option, index) =>
+          element('button', { class: 'option', onclick: answer(index) }, option),
+        ),
+      };
+    }
+    const missed = questions.filter(({ right }, index) => this.answers[index] !== right);
+    const knows = missed.length === 0;
+    const way = (skipsDocker: boolean, look: string) =>
+      element(
+        'button',
+        { class: look, onclick: () => this.begin(skipsDocker) },
+        skipsDocker ? translate('Begin with Kubernetes') : translate('Begin with the Docker lessons'),
+      );
+    return {
+      heading: translate('{0} of {1} right', questions.length - missed.length, questions.length),
+      text: knows ? translate('You know all that the next lessons need.') : missed.map(({ why }) => why).join(' '),
+      buttons: [way(knows, 'start'), way(!knows, 'link')],
+    };
+  }
+}
