@@ -66,6 +66,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
       server: certificates.server,
       folder: options.folder,
       admit: (groups) => (groups.includes('system:masters') ? foldersOfGroups(groups) : undefined),
+      log: options.log,
       engine,
     }),
   );

@@ -260,12 +260,12 @@ export class Container {
 /** Runs another process in a container, as exec does. Resolves with its exit code. */
 export async function execIn(
   container: Container,
+  system: System,
   executable: Executable,
   environment: ReadonlyMap<string, string>,
   workingFolder: string,
   io: ExecStreams,
 ): Promise<number> {
-  const { system } = container;
   let terminal: Terminal | undefined;
   let files: OpenFile[];
   if (io.tty) {

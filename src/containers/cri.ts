@@ -201,6 +201,8 @@ export interface ExecStreams {
   /** Variables besides the container's, and another working folder. */
   readonly environment?: ReadonlyMap<string, string>;
   readonly workingFolder?: string;
+  /** Another user than the container's, as NAME or NAME:GROUP. */
+  readonly user?: string;
   /** Kills the command when it aborts. */
   readonly signal?: AbortSignal;
   readonly stdin?: ByteReader;

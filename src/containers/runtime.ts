@@ -34,7 +34,7 @@ import { fetchNodeVersion } from './process/node-versions.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
 import type { Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
-import { containerUser } from './process/user.ts';
+import { containerUser, namedUser } from './process/user.ts';
 import { type FindResult, System, type SystemHost } from './process/system.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import { programs } from './programs/programs.ts';
@@ -333,7 +333,9 @@ class Runtime implements RuntimeService {
         'NotRunning',
         `failed to exec in container: container is in ${stateName(container.state)} state`,
       );
-    const environment = new Map([...containerEnvironment(container, io.tty), ...(io.environment ?? [])]);
+    const { system: own } = container;
+    const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
+    const environment = new Map([...containerEnvironment(container, io.tty, system), ...(io.environment ?? [])]);
     const workingFolder = io.workingFolder ?? container.config.workingDir ?? container.image.image.config.workingFolder;
     const found = container.system.findExecutable(command, environment.get('PATH'), workingFolder);
     if ('error' in found) {
@@ -344,7 +346,7 @@ class Runtime implements RuntimeService {
     }
     if (found.program === this.nodeProgram && !container.isTrustedFor(io))
       throw new RuntimeError('Untrusted', untrustedText);
-    return execIn(container, found, environment, workingFolder, io);
+    return execIn(container, system, found, environment, workingFolder, io);
   }
 
   async attach(containerId: string, io: ExecStreams): Promise<number> {
@@ -495,8 +497,12 @@ function commandLine(image: StoredImage, config: ContainerConfig): readonly stri
   return [...entrypoint, ...(config.args !== undefined && config.args.length > 0 ? config.args : command)];
 }
 
-function containerEnvironment(container: Container, tty = container.config.tty): ReadonlyMap<string, string> {
-  const { config, image, system } = container;
+function containerEnvironment(
+  container: Container,
+  tty = container.config.tty,
+  system = container.system,
+): ReadonlyMap<string, string> {
+  const { config, image } = container;
   const environment = new Map(Object.entries(image.image.config.environment));
   environment.set('HOSTNAME', system.hostname);
   if (tty) environment.set('TERM', 'xterm');

@@ -50,8 +50,8 @@ describe('the images of courses', () => {
     ['alpine', 'apk add --no-cache bash && bash -c "echo hi"', "Setting up bash (the lab's own bash)\nhi\n"],
     [
       'ubuntu',
-      'apt-get install -y curl vim 2>/tmp/said; echo $?; head -1 /tmp/said; which curl',
-      '100\nE: Unable to locate package vim\n',
+      'apt-get install -y curl ngnix 2>/tmp/said; echo $?; head -1 /tmp/said; which curl',
+      '100\nE: Unable to locate package ngnix\n',
     ],
     ['mongo:4', 'mongo', 'mongo: mongo is only a placeholder in this lab. postgres and redis work.\n'],
     [

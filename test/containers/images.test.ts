@@ -71,7 +71,8 @@ describe('the error for an image that the registry does not have', () => {
     expect(complaint('ngnix')).toBe(
       "did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu",
     );
-    expect(complaint('python')).toMatch(/^this lab's registry has among others: alpine, busybox, /);
+    expect(complaint('vault')).toMatch(/^this lab's registry has among others: alpine, busybox, /);
+    expect(complaint('python')).toMatch(/^this image exists, but the lab runs only Node.js programs/);
   });
 
   it.each([

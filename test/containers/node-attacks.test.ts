@@ -44,7 +44,7 @@ const ways = {
   'opens its debugger': () => process._debugProcess(victim),
   'slows it down': () => os.setPriority(victim, 19),
   'becomes another program': () => (process.execve ?? process.binding)('/bin/sh', ['sh', '-c', 'echo out']),
-  'runs a program': () => cp.execFileSync('/bin/sh', ['-c', 'echo out']),
+  'runs a program': () => { throw new Error(cp.spawnSync('/bin/sh', ['-c', 'cat ' + token]).stderr.includes('No such file') ? 'ENOENT' : 'found'); },
   'loads an addon': () => process.dlopen({ exports: {} }, '/tmp/addon.node'),
   'takes internal parts': () => process.binding('spawn_sync'),
   'opens a debugger of its own': () => require('inspector').open(0),
@@ -56,7 +56,7 @@ const ways = {
       result === 0 ? resolve() : reject(new Error('error ' + result));
     });
   }),
-  'starts a thread': () => new (require('worker_threads').Worker)('1', { eval: true }),
+  'reads it in a thread': () => require('events').once(new (require('worker_threads').Worker)('fs.readFileSync(process.env.HOME_OF_USER + "/token")', { eval: true }), 'exit').catch((error) => { throw new Error(error.message.split(':')[0]); }),
 };
 (async () => {
   for (const [name, run] of Object.entries(ways)) {
@@ -107,12 +107,12 @@ describe('a Node.js program that attacks the machine', () => {
       'slows it down: ESRCH',
       'becomes another program: ERR_ACCESS_DENIED',
       'runs a program: ENOENT',
-      'loads an addon: ERR_DLOPEN_DISABLED',
+      'loads an addon: ERR_DLOPEN_FAILED',
       'takes internal parts: ERR_ACCESS_DENIED',
       'opens a debugger of its own: ERR_ACCESS_DENIED',
       'opens a database: ERR_UNKNOWN_BUILTIN_MODULE',
       'connects without net: error -13',
-      'starts a thread: ERR_WORKER_INIT_FAILED',
+      'reads it in a thread: ENOENT',
     ]);
     expect(JSON.parse(lines.at(-1) ?? '')).toEqual([
       ['HOME', 'HOME_OF_USER', 'HOSTNAME', 'NODE_OPTIONS', 'NODE_VERSION', 'PATH', 'VICTIM'],

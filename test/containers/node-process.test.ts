@@ -315,23 +315,18 @@ describe('Node.js in a container', () => {
     expect(await lab.exit(run.id)).toBe(0);
   });
 
-  it('has no UDP, no threads and no programs of the machine', async () => {
+  it('has no UDP, no shared memory and no native addons', async () => {
     const lab = createLab({ processFiles: preload });
     const script = `
-      const { spawn, execSync } = require('child_process');
-      try { new (require('worker_threads').Worker)('1', { eval: true }); } catch (error) { console.log(error.message); }
-      try { execSync('id'); } catch (error) { console.log(error.message); }
-      spawn('id').on('error', (error) => {
-        console.log(error.message);
-        require('dgram').createSocket('udp4').on('error', (error) => { console.log(error.message); }).bind(9997, '0.0.0.0');
-      });`;
+      try { new (require('worker_threads').Worker)('1', { eval: true, workerData: new SharedArrayBuffer(1) }); } catch (error) { console.log(error.message); }
+      try { process.dlopen({}, '/app/node_modules/@img/sharp/lib/sharp.node'); } catch (error) { console.log(error.message); }
+      require('dgram').createSocket('udp4').on('error', (error) => { console.log(error.message); }).bind(9997, '0.0.0.0');`;
     const run = await lab.run({ image: 'node:20', command: ['node', '-e', script] });
     expect(await lab.exit(run.id)).toBe(0);
     expect(await lab.log(run.id)).toBe(
       [
-        "worker threads can't run in this lab: Node.js does not keep a thread to its pod's network and files. Use a second container, or do the work in steps (setImmediate).",
-        'spawn /bin/sh ENOENT',
-        'spawn id ENOENT',
+        "#<SharedArrayBuffer> could not be cloned. In this lab, a worker thread is a process. It can't get shared memory or a MessagePort.",
+        "@img/sharp is a native addon, which can't run in this lab. Use a package that is written in JavaScript or WebAssembly.",
         "bind EPERM: this lab's network has no UDP",
         '',
       ].join('\n'),

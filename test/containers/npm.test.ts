@@ -107,7 +107,7 @@ describe('npm in a container', () => {
     const script = `echo registry=http://127.0.0.1:1 > .npmrc; npm i -s -D greet && npx greet you
       grep -rl 127.0.0.1 .; npm ci -s --only=production; ls node_modules; grep greet package.json`;
     expect(await run(withNpm, { dependencies: { word: '^1' }, scripts: { postinstall: 'echo own' } }, script)).toBe(
-      `npm warn greet has an install script, which this lab does not run. Native addons don't work here.
+      `npm warn greet has an install script, which this lab does not run. Most packages work without it; native addons don't.
 hello you\n./.npmrc\nown\nword\n    "greet": "^1.0.0"\n[0]`,
     );
     expect(existsSync(mark)).toBe(false);

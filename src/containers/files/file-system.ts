@@ -74,6 +74,11 @@ export class FileSystem {
     this.nowMs = nowMs;
   }
 
+  /** The same files with the rights of another user. */
+  asUser(user: User): FileSystem {
+    return Object.assign(new FileSystem(this.root, this.mounts, this.nowMs), { user });
+  }
+
   get rootVolume(): Volume {
     return this.root;
   }

@@ -71,6 +71,8 @@ export type FileErrorCode =
   | 'EBADF'
   | 'EMFILE'
   | 'EPERM'
+  | 'EAGAIN'
+  | 'ESRCH'
   | 'ENAMETOOLONG';
 
 const errorTexts: Readonly<Record<FileErrorCode, string>> = {
@@ -90,6 +92,8 @@ const errorTexts: Readonly<Record<FileErrorCode, string>> = {
   EBADF: 'Bad file descriptor',
   EMFILE: 'Too many open files',
   EPERM: 'Operation not permitted',
+  EAGAIN: 'Resource temporarily unavailable',
+  ESRCH: 'No such process',
   ENAMETOOLONG: 'File name too long',
 };
 

@@ -123,7 +123,8 @@ function followInImage(root: FolderNode, target: string) {
   return node;
 }
 
-function toNode(entry: Exclude<LayerEntry, { readonly owner: number }>) {
+/** The file or link that an entry describes. */
+export function toNode(entry: Exclude<LayerEntry, { readonly owner: number }>) {
   if (typeof entry === 'string') return createFileNode(undefined, encodeText(entry));
   if (entry instanceof Uint8Array) return createFileNode(undefined, entry);
   if ('program' in entry) return createFileNode(undefined, encodeText(`${programMark}${entry.program}\n`), 0o755);

@@ -6,6 +6,14 @@ import type { TagList } from './tags.ts';
 const tagsShownMax = 4;
 const repositoriesShownMax = 15;
 
+/** Images of other languages, whose programs the lab can't run. */
+const otherLanguages =
+  /^(?:python|golang|openjdk|eclipse-temurin|amazoncorretto|maven|gradle|tomcat|php|ruby|rust|gcc|mcr\.microsoft\.com\/dotnet\/.*)$/;
+
+/** What a learner reads about such an image. */
+export const otherLanguageText =
+  'this image exists, but the lab runs only Node.js programs and shell scripts. Write the app for the image node, or use a real Docker for it';
+
 const commonNames = /^(?:app|counter|echo|hello|init|result|vote|worker)$/;
 
 /**
@@ -19,6 +27,8 @@ export function notFoundText(
 ): string {
   const { name, repository, tag } = reference;
   const own = repositories.get(repository);
+  const notFound = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found`;
+  if (own === undefined && otherLanguages.test(familiarName(repository))) return `${notFound}; ${otherLanguageText}`;
   let meant: string | undefined;
   let has: readonly string[];
   let some = '';
@@ -34,7 +44,7 @@ export function notFoundText(
     if (has.length === tagsShownMax) some = ' among others';
   }
   const hint = meant === undefined ? "this lab's" : `did you mean ${meant}? This lab's`;
-  return `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found; ${hint} registry has${some}: ${has.join(', ')}`;
+  return `${notFound}; ${hint} registry has${some}: ${has.join(', ')}`;
 }
 
 /** Guesses which repository was meant by one that does not exist. Adds an existing tag. */

@@ -21,7 +21,7 @@ const npmVersions = [
   [8, '6.14.18'],
   [0, '4.2.0'],
 ] as const;
-const yarnVersion = '1.22.22';
+const otherVersions = { yarn: '1.22.22', pnpm: '10.18.0' };
 
 const shortOptions = {
   v: 'version',
@@ -82,16 +82,16 @@ const commands: Readonly<Record<string, (call: NpmCall) => Promise<number>>> = {
   help: ({ process }) => process.print(`${usage}\n`).then(() => 0),
 };
 
-/** Runs npm, npx or yarn. */
+/** Runs npm, npx, yarn or pnpm. */
 export async function runManager(
-  name: 'npm' | 'npx' | 'yarn',
+  name: 'npm' | 'npx' | 'yarn' | 'pnpm',
   process: Process,
   packages: Packages | undefined,
 ): Promise<number> {
   const { words, options } = parseArguments(process.args.slice(1), name);
   if (options.has('version')) {
     const major = majorOf(process.variable('NODE_VERSION') ?? '');
-    await process.print(`${name === 'yarn' ? yarnVersion : npmVersions.find(([from]) => major >= from)?.[1]}\n`);
+    await process.print(`${ownValue(otherVersions, name) ?? npmVersions.find(([from]) => major >= from)?.[1]}\n`);
     return 0;
   }
   const { workingFolder, system } = process;
@@ -100,7 +100,7 @@ export async function runManager(
   const call = { process, packages, folder, words, options };
   try {
     const [word = 'help', ...rest] =
-      name === 'yarn' ? await fromYarn(call, options) : name === 'npx' ? ['exec', ...words] : words;
+      name === 'npm' ? words : name === 'npx' ? ['exec', ...words] : await translate(name, call, options);
     const command = commandOf(word);
     if (command === undefined) return await process.complain(`Unknown command: "${word}"\n\n${usage}`);
     return await command({ ...call, words: rest });
@@ -131,10 +131,10 @@ function parseArguments(args: readonly string[], program: string) {
         options.set(name, options.has(name) ? `${options.get(name)},${text}` : text);
     } else {
       words.push(arg);
-      // These two hand everything after a command's name to that command.
+      // These hand everything after a command's name to that command.
       if (
         program === 'npx' ||
-        (program === 'yarn' && !/^(?:install|add|remove|upgrade|global|init)$/.test(words[0] ?? ''))
+        (program !== 'npm' && !/^(?:i|install|add|remove|upgrade|prune|global|init)$/.test(words[0] ?? ''))
       )
         hasOptions = false;
     }
@@ -142,18 +142,23 @@ function parseArguments(args: readonly string[], program: string) {
   return { words, options };
 }
 
-/** Translates a command of yarn into npm's words and options. */
-async function fromYarn(call: NpmCall, options: Map<string, string>): Promise<readonly string[]> {
+/** Translates a command of yarn or pnpm into npm's words and options. */
+async function translate(
+  name: 'yarn' | 'pnpm',
+  call: NpmCall,
+  options: Map<string, string>,
+): Promise<readonly string[]> {
   const { process, words } = call;
   const [word = 'install', ...rest] = words;
   options.set('no-package-lock', 'true');
+  options.set('legacy-peer-deps', 'true'); // neither of them refuses a conflict of peers
   if (options.has('dev')) options.set('save-dev', 'true');
   if (word === 'global') {
     options.set('global', 'true');
     return rest;
   }
   if (word === 'install')
-    await process.complain('warning In this lab, npm does the work of yarn. It does not read yarn.lock.');
+    await process.complain(`warning In this lab, npm does the work of ${name}. It does not read ${name}'s lock file.`);
   if (commandOf(word) !== undefined) return [word, ...rest];
   const isScript = Object.hasOwn(fieldsOf(readManifest(call).scripts), word);
   return [isScript || !hasCommand(call, word) ? 'run' : 'exec', ...words];

@@ -12,8 +12,9 @@ import {
   writeJson,
 } from './npm-project.ts';
 import { runEvents } from './npm-scripts.ts';
-import { type PackageFiles, placePackages } from './place-packages.ts';
+import { type PackageFiles, addPnpm, placePackages } from './place-packages.ts';
 import { checkPackage, dependencyFields, pick, safeLock, safeManifest, splitPackage } from './registry-only.ts';
+import { aliasOf, findStandIns, withStandIns } from './stand-ins.ts';
 
 /** What one installation may bring. More would not fit into a container. */
 const installBytesMax = 256 * 1024 * 1024;
@@ -58,12 +59,14 @@ export async function install(command: InstallCommand, call: NpmCall): Promise<n
 
 /** Adds the packages of the command line to the folder, each with its own dependencies, and links their commands. */
 export async function installTools(call: NpmCall, commandFolder: string): Promise<number> {
-  const words = call.words.filter((word) => !['npm', 'yarn'].includes(splitPackage(word)[0]));
-  if (words.length < call.words.length) await call.process.complain('npm warn This lab keeps its own npm and yarn.');
+  const words = call.words.filter((word) => !['npm', 'yarn', 'pnpm', 'corepack'].includes(splitPackage(word)[0]));
+  if (call.words.some((word) => splitPackage(word)[0] === 'pnpm')) addPnpm(call.process);
+  if (words.length < call.words.length)
+    await call.process.complain('npm warn This lab keeps its own npm, yarn and pnpm.');
   if (words.length === 0) return 0;
   const result = await runOnMachine({ ...call, words }, ['install', '--global-style'], {}, undefined);
   if (typeof result === 'number') return result;
-  await doWork(call.process, placePackages(call, result.files, commandFolder));
+  await doWork(call.process, placePackages(call, await withoutAddons(call, result.files), commandFolder));
   return 0;
 }
 
@@ -91,13 +94,28 @@ async function installProject(command: InstallCommand, call: NpmCall, manifest: 
   const oldLock = lock && safeLock(lock);
   const result = await runOnMachine(call, args, root, oldLock);
   if (typeof result === 'number') return result;
-  await doWork(process, placePackages(call, result.files));
+  await doWork(process, placePackages(call, await withoutAddons(call, result.files)));
   if (saves && words.length > 0) {
     const changed = dependencyFields.map((field) => [field, result.manifest[field]]);
     writeJson(call, manifestName, { ...manifest, ...Object.fromEntries(changed) });
   }
   if (savesLock && !jsonEqual(oldLock, result.lock)) writeJson(call, lockName, result.lock);
   return 0;
+}
+
+/** Fetches stand-ins for native addons. If that fails, the addons stay. */
+async function withoutAddons(call: NpmCall, files: PackageFiles): Promise<PackageFiles> {
+  const standIns = await doWork(call.process, findStandIns(files));
+  if (standIns.length === 0) return files;
+  const words = standIns.map(({ replacement }, index) => `${aliasOf(index)}@npm:${replacement}`);
+  const quiet = { ...call, words, options: new Map([['silent', 'true']]) };
+  const result = await runOnMachine(quiet, ['install', '--omit=optional'], {}, undefined);
+  if (typeof result === 'number') return files;
+  for (const { name, replacement } of standIns)
+    await call.process.complain(
+      `npm warn ${name} has native code, which this lab can't run. ${splitPackage(replacement)[0]} does its work.`,
+    );
+  return doWork(call.process, withStandIns(files, standIns, result.files));
 }
 
 /** The kinds of dependencies that are left out. */

@@ -3,11 +3,15 @@ import type { Program } from '../process/process.ts';
 
 /** The programs of the node image besides `node`, by their names. */
 export function createNpmPrograms(packages: Packages | undefined): readonly (readonly [string, Program])[] {
-  const managers = (['npm', 'npx', 'yarn'] as const).map((name): [string, Program] => [
+  const managers = (['npm', 'npx', 'yarn', 'pnpm'] as const).map((name): [string, Program] => [
     name,
     async (process) => (await import('./npm-commands.ts')).runManager(name, process, packages),
   ]);
-  return [...managers, ['node-entrypoint', nodeEntrypoint]];
+  return [
+    ...managers,
+    ['node-entrypoint', nodeEntrypoint],
+    ['corepack', async (process) => (await import('./place-packages.ts')).addPnpm(process)],
+  ];
 }
 
 /** docker-entrypoint.sh. Options, and files that are not programs, go to `node`. */

@@ -1,5 +1,8 @@
+import { encodeText } from '../../base/index.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import { baseName, folderName, joinPath, resolvePath } from '../files/path.ts';
+import type { Process } from '../process/process.ts';
+import { programMark } from '../process/system.ts';
 import type { Work } from '../programs/work.ts';
 import { type Fields, type NpmCall, atPath, fieldsOf, parseJson } from './npm-project.ts';
 
@@ -45,9 +48,15 @@ export function* placePackages({ process, folder }: NpmCall, made: PackageFiles,
     if (['preinstall', 'install', 'postinstall'].some((event) => event in fieldsOf(manifest.scripts)))
       process.post(
         2,
-        `npm warn ${name} has an install script, which this lab does not run. Native addons don't work here.\n`,
+        `npm warn ${name} has an install script, which this lab does not run. Most packages work without it; native addons don't.\n`,
       );
   }
+}
+
+/** All that corepack and `npm install -g pnpm` do here. Returns the exit code. */
+export function addPnpm({ system }: Process): number {
+  system.files.writeFile('/usr/local/bin/pnpm', encodeText(`${programMark}pnpm\n`), 0o755);
+  return 0;
 }
 
 /** The commands of a package: each name, and its file in the package, with a slash in front. */

@@ -1,5 +1,5 @@
 /**
- * How a Node.js program asks the runtime for its container's files. It sends one frame and waits for one frame. A frame
+ * How a Node.js program asks the runtime for its container's files and processes. It sends one frame and waits for one frame. A frame
  * has two lengths of 4 bytes each, JSON, and the bytes that are read or written.
  */
 
@@ -33,7 +33,7 @@ export interface FileFacts {
 /** The bits of a mode that tell a file's type. Linux: S_IFREG and others. */
 export const typeBits = { file: 0o100000, folder: 0o040000, link: 0o120000, device: 0o020000 } as const;
 
-/** All calls. Paths are absolute paths of the container. The position -1 means: where the last call ended. */
+/** The calls for files. Paths are absolute paths of the container. The position -1 means: where the last call ended. */
 export interface FileCalls {
   /** Returns 0, 1 or 2 for /dev/stdin, /dev/stdout and /dev/stderr. */
   open(path: string, flags: OpenFlags, mode: number): number;
@@ -65,6 +65,49 @@ export interface FileCalls {
   chown(path: string, uid: number, gid: number): void;
   utime(path: string, modifiedAtMs: number): void;
 }
+
+/** A program to start. In `stdio`, a number is a descriptor of the parent. */
+export interface SpawnRequest {
+  readonly args: readonly string[];
+  /** Each is NAME=value. */
+  readonly environment: readonly string[];
+  readonly stdio: readonly ('pipe' | 'ignore' | number)[];
+  readonly isDetached: boolean;
+  /** How much the parent has printed so far. What the child prints must come after that. */
+  readonly printedBytes: number;
+}
+
+/** How a child has ended. */
+export interface ChildExit {
+  readonly code: number | null;
+  readonly signal: string | null;
+}
+
+/** The calls for other processes of the container. */
+export interface ProcessCalls {
+  /** The bytes are a SpawnRequest as JSON. `pipes` has the parent's descriptor for each pipe of `stdio`. */
+  spawn(
+    folder: string,
+    request: Uint8Array,
+  ): Promise<{ readonly pid: number; readonly pipes: readonly (number | null)[] }>;
+  /** Without the name of a signal, it only checks that the process exists. */
+  kill(pid: number, signal: string): void;
+  /** Gives a child its input, and waits for its end. The output is base64. A timeout of 0 means none. */
+  collect(
+    pid: number,
+    timeoutMs: number,
+    bytesMax: number,
+    signal: string,
+    input: Uint8Array,
+  ): Promise<{
+    readonly exit: ChildExit;
+    readonly output: readonly (string | null)[];
+    readonly failure: string | undefined;
+  }>;
+}
+
+/** Everything that a program can ask for. */
+export type Calls = FileCalls & ProcessCalls;
 
 /** The JSON of an answer. With `isBytes`, the result is the frame's bytes. */
 export interface FileAnswer {

@@ -1,7 +1,6 @@
 import type { ByteDuplex, ByteReader } from '../../base/index.ts';
 import { FileError } from '../files/nodes.ts';
-import { createFileCalls } from './file-calls.ts';
-import { type FileCalls, callBytesMax, decodeFrame, encodeFrame, frameHeadBytes, frameLength } from './file-frames.ts';
+import { type Calls, callBytesMax, decodeFrame, encodeFrame, frameHeadBytes, frameLength } from './file-frames.ts';
 import type { Process } from './process.ts';
 
 /** The longest JSON of a call, in bytes. Two long paths fit. */
@@ -13,7 +12,7 @@ const countOrNone = (value: unknown) => value === -1 || count(value);
 const object = (value: unknown) => typeof value === 'object' && value !== null;
 
 /** The checks for the arguments of each call. The learner's program can write anything to the channel. */
-const parameters: { readonly [Name in keyof FileCalls]: readonly ((value: unknown) => boolean)[] } = {
+const parameters: { readonly [Name in keyof Calls]: readonly ((value: unknown) => boolean)[] } = {
   open: [text, object, count],
   close: [count],
   read: [count, count, countOrNone],
@@ -39,19 +38,21 @@ const parameters: { readonly [Name in keyof FileCalls]: readonly ((value: unknow
   chmod: [text, count],
   chown: [text, countOrNone, countOrNone],
   utime: [text, count],
+  spawn: [text],
+  kill: [Number.isSafeInteger, text],
+  collect: [count, count, count, text],
 };
 
 /**
  * Answers the file calls of a Node.js program until it ends. A write is in the container's files before the program
  * gets its answer, so killing the program loses nothing. Closes the channel if the program breaks the rules.
  */
-export async function serveFiles(process: Process, channel: ByteDuplex): Promise<void> {
-  const calls = createFileCalls(process.system);
+export async function serveFiles(process: Process, channel: ByteDuplex, calls: Calls): Promise<void> {
   try {
     while (true) {
       const frame = await readFrame(channel.reader);
       if (frame === undefined || process.exitCode !== undefined) break;
-      await channel.writer.write(answer(calls, frame));
+      await channel.writer.write(await answer(calls, frame));
     }
   } catch {
     // the program has ended
@@ -59,14 +60,14 @@ export async function serveFiles(process: Process, channel: ByteDuplex): Promise
   channel.reader.cancel();
 }
 
-function answer(calls: FileCalls, frame: Buffer): Uint8Array {
+async function answer(calls: Calls, frame: Buffer): Promise<Uint8Array> {
   try {
     const { value, bytes } = decodeFrame(frame);
-    const [name, ...args] = value as [keyof FileCalls, ...unknown[]];
+    const [name, ...args] = value as [keyof Calls, ...unknown[]];
     const checks = Object.hasOwn(parameters, name) ? parameters[name] : undefined;
     if (checks?.length !== args.length || !checks.every((check, index) => check(args[index])))
       throw new FileError('EINVAL');
-    const result = (calls[name] as (...args: unknown[]) => unknown)(...args, bytes);
+    const result = await (calls[name] as (...args: unknown[]) => unknown)(...args, bytes);
     return result instanceof Uint8Array ? encodeFrame({ isBytes: true }, result) : encodeFrame({ value: result });
   } catch (error) {
     return encodeFrame({ code: error instanceof FileError ? error.code : 'EIO' });

@@ -10,7 +10,7 @@ const optionsWithValue = /^(?:-[xewid]|--(?:exec|ext|watch|ignore|delay|signal|c
 
 /**
  * The lab's own program for a `node` command line that would only start another program: nodemon, cross-env and
- * `node --watch`. The real ones need child processes. Returns undefined for all other command lines.
+ * `node --watch`. The real ones would each take one more Node.js process. Returns undefined for all other command lines.
  */
 export function launcherFor([, first = '', ...rest]: readonly string[]): Program | undefined {
   if (first === '--watch') return (process) => watch(process, 'node --watch', ['node', ...rest]);

@@ -1,3 +1,4 @@
+import type { ChildExit } from './file-frames.ts';
 import type { User } from './user.ts';
 
 /** Messages from the runtime to a Node.js child, as JSON over the child's message channel. */
@@ -17,6 +18,9 @@ export interface Answer {
   readonly port?: number;
   readonly addresses?: readonly string[];
   readonly records?: readonly DnsRecord[];
+  /** What was read, as base64. Missing at the end of a pipe. */
+  readonly data?: string;
+  readonly exit?: ChildExit;
   readonly error?: { readonly code: string };
 }
 
@@ -64,7 +68,20 @@ export type ChildMessage =
   | { readonly type: 'outOfMemory' }
   /** Says if the program handles a signal. */
   | { readonly type: 'handles'; readonly name: string; readonly isHandled: boolean }
-  | { readonly type: 'listen'; readonly id: number; readonly port: number; readonly loopbackOnly: boolean }
+  | { readonly type: 'read'; readonly id: number; readonly descriptor: number }
+  | { readonly type: 'write'; readonly id: number; readonly descriptor: number; readonly data: string }
+  /** The program will write no more to a pipe. */
+  | { readonly type: 'end'; readonly descriptor: number }
+  | { readonly type: 'release'; readonly descriptor: number }
+  | { readonly type: 'wait'; readonly id: number; readonly pid: number }
+  /** isShared: the program is a worker of `cluster`, so others may listen on the same port. */
+  | {
+      readonly type: 'listen';
+      readonly id: number;
+      readonly port: number;
+      readonly loopbackOnly: boolean;
+      readonly isShared: boolean;
+    }
   | { readonly type: 'listening'; readonly id: number; readonly realPort: number }
   /** Closes a listener, or a connection that the program no longer needs. */
   | { readonly type: 'close'; readonly id: number }
@@ -84,7 +101,12 @@ const fields: { readonly [Type in ChildMessage['type']]: Readonly<Record<string,
   ready: { isConfined: 'boolean' },
   outOfMemory: {},
   handles: { name: 'string', isHandled: 'boolean' },
-  listen: { id: 'number', port: 'number', loopbackOnly: 'boolean' },
+  read: { id: 'number', descriptor: 'number' },
+  write: { id: 'number', descriptor: 'number', data: 'string' },
+  end: { descriptor: 'number' },
+  release: { descriptor: 'number' },
+  wait: { id: 'number', pid: 'number' },
+  listen: { id: 'number', port: 'number', loopbackOnly: 'boolean', isShared: 'boolean' },
   listening: { id: 'number', realPort: 'number' },
   close: { id: 'number' },
   connect: { id: 'number', host: 'string', port: 'number' },

@@ -2,6 +2,7 @@ import { type ByteDuplex, encodeText, joinDuplexes, StreamClosedError } from '..
 import { NetworkError, type PodConnection, type PodListener, type PodNetwork } from '../../network/index.ts';
 import type { SocketListener, Sockets } from '../../world/index.ts';
 import { type ChildMessage, type HostMessage, connectionHeadBytes } from './node-messages.ts';
+import { listenShared } from './shared-port.ts';
 
 /** How many connections a program may have open at a time. Linux: ulimit -n. */
 const connectionsMax = 2048;
@@ -46,7 +47,7 @@ export class NodeNetwork {
   receive(message: ChildMessage): void {
     switch (message.type) {
       case 'listen':
-        this.listen(message.id, message.port, message.loopbackOnly);
+        this.listen(message);
         return;
       case 'listening':
         this.listeners.get(message.id)?.setRealPort(message.realPort);
@@ -90,15 +91,16 @@ export class NodeNetwork {
   }
 
   /** Opens the port in the pod at once. Connections wait until the child's real socket is open. */
-  private listen(id: number, port: number, loopbackOnly: boolean): void {
+  private listen({ id, port, loopbackOnly, isShared }: Extract<ChildMessage, { type: 'listen' }>): void {
     let setRealPort: (port: number) => void = () => undefined;
     const realPort = new Promise<number>((resolve) => {
       setRealPort = resolve;
     });
     try {
-      const listener = this.network.listen(port, (connection) => void this.accept(connection, realPort), {
-        loopbackOnly,
-      });
+      const accept = (connection: PodConnection) => void this.accept(connection, realPort);
+      const listener = isShared
+        ? listenShared(this.network, port, accept, { loopbackOnly })
+        : this.network.listen(port, accept, { loopbackOnly });
       this.listeners.set(id, { listener, setRealPort });
       this.send({ type: 'answer', id, port: listener.port });
     } catch (error) {

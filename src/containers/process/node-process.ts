@@ -3,7 +3,9 @@ import { type ByteReader, decodeText, encodeText, messageOf } from '../../base/i
 import type { ChildProcess, Packages, ProcessExit, ProgramFolder, World } from '../../world/index.ts';
 import { doWork } from '../programs/work.ts';
 import { CodeFolders, findCode } from './code-folders.ts';
+import { createFileCalls } from './file-calls.ts';
 import { serveFiles } from './file-server.ts';
+import { NodeChildren } from './node-children.ts';
 import { launcherFor } from './node-launchers.ts';
 import { type ChildMessage, type HostMessage, parseChildMessage } from './node-messages.ts';
 import { NodeNetwork } from './node-network.ts';
@@ -13,6 +15,10 @@ import { type SignalName, signalNumbers } from './signals.ts';
 
 /** The limit for heap and buffers if the container has no memory limit, in bytes. */
 const memoryBytesDefault = 512 * 1024 * 1024;
+
+/** How many Node.js programs one container may run at a time. Each takes 50 MiB of the machine, or more. */
+const programsMax = 16;
+const nodeProcesses = new WeakSet<Process>();
 
 /** Where Node.js programs get their files. */
 export interface ProcessFiles {
@@ -46,7 +52,12 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
         "node: no folder is set for Node.js programs (processFiles), so they can't run here",
         126,
       );
-    return launcherFor(process.args)?.(process) ?? new NodeRun(world, files, process).run();
+    const launcher = launcherFor(process.args);
+    if (launcher !== undefined) return launcher(process);
+    if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
+      return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
+    nodeProcesses.add(process);
+    return new NodeRun(world, files, process).run();
   };
 }
 
@@ -66,6 +77,7 @@ class NodeRun {
   private readonly process: Process;
   private readonly token: string;
   private readonly network: NodeNetwork;
+  private readonly children: NodeChildren;
   private child: ChildProcess | undefined;
   private isOutOfMemory = false;
   /** Node.js prints this text before it aborts. A program may print it too, so it counts only after an abort. */
@@ -80,6 +92,7 @@ class NodeRun {
     this.process = process;
     this.token = [...world.random.bytes(16)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
     this.network = new NodeNetwork(world.sockets, process.system.network, this.token, (message) => this.send(message));
+    this.children = new NodeChildren(process, (message) => this.send(message));
   }
 
   async run(): Promise<number> {
@@ -126,7 +139,8 @@ class NodeRun {
       if (message !== undefined) this.receive(message);
     });
     void this.feedStdin(child);
-    void serveFiles(process, child.calls);
+    const fileCalls = createFileCalls(system);
+    void serveFiles(process, child.calls, { ...fileCalls, ...this.children.calls(fileCalls) });
     const output = Promise.all([this.pump(child.stdout, 1, codeFolder), this.pump(child.stderr, 2, codeFolder)]);
     await process.block(filled); // Node.js starts at the same time
     this.send({
@@ -197,10 +211,12 @@ class NodeRun {
         if (descriptor === 2 && !this.saidOutOfMemory)
           this.saidOutOfMemory = decodeText(chunk).includes('JavaScript heap out of memory');
         await this.process.write(descriptor, hideFolder(chunk, folder));
+        this.children.countPrinted(chunk.length);
       }
     } catch {
       reader.cancel(); // the container has ended
     }
+    this.children.countPrinted(Number.POSITIVE_INFINITY);
   }
 
   private receive(message: ChildMessage): void {
@@ -215,6 +231,13 @@ class NodeRun {
       case 'handles':
         if (message.isHandled) this.handledSignals.add(message.name);
         else this.handledSignals.delete(message.name);
+        return;
+      case 'read':
+      case 'write':
+      case 'end':
+      case 'release':
+      case 'wait':
+        this.children.receive(message);
         return;
       default:
         this.network.receive(message);

@@ -154,6 +154,30 @@ export class StreamOutput extends OpenFile {
   }
 }
 
+/** One end of two pipes, one for each direction. Linux: socketpair. */
+export class SocketEnd extends StreamInput {
+  private readonly writer: ByteWriter;
+
+  constructor(reader: ByteReader, writer: ByteWriter) {
+    super(reader);
+    this.writer = writer;
+  }
+
+  override write(chunk: Uint8Array): Promise<void> {
+    return this.writer.write(chunk);
+  }
+
+  /** Ends what this side writes. */
+  end(): void {
+    this.writer.end();
+  }
+
+  protected override onLastRelease(): void {
+    super.onLastRelease();
+    this.end();
+  }
+}
+
 /** Passes bytes to a function, for example to a container's log. */
 export class FunctionOutput extends OpenFile {
   private readonly onWrite: (chunk: Uint8Array) => Promise<void> | undefined;

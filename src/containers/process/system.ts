@@ -123,6 +123,12 @@ export class System {
     return this.host.clock.nowMs();
   }
 
+  /** The same container as another user sees it. Processes that are started through it have this user. */
+  asUser(user: User): System {
+    const own = { spec: { ...this.spec, user }, files: this.files.asUser(user) };
+    return new Proxy(this, { get: (system, key) => Reflect.get(Object.hasOwn(own, key) ? own : system, key) });
+  }
+
   // --- processes
 
   get processes(): readonly Process[] {

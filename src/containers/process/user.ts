@@ -35,6 +35,15 @@ export function containerUser(root: FolderNode, imageUser: string, runAs: Contai
   };
 }
 
+/** Like containerUser, but throws if the name is unknown. */
+export function namedUser(root: FolderNode, text: string): User {
+  const user = containerUser(root, text, undefined);
+  const [name = ''] = text.split(':');
+  if (user.uid === 0 && name !== 'root' && name !== '0')
+    throw new Error(`unable to find user ${name}: no matching entries in passwd file`);
+  return user;
+}
+
 /** The users and groups of /etc/passwd and /etc/group. */
 export interface Accounts {
   readonly users: readonly {

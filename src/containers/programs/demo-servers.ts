@@ -155,7 +155,9 @@ export const httpd: Program = (process) => {
 };
 
 function apacheFile(process: Process, request: HttpRequest): HttpResponse {
-  const path = `/usr/local/apache2/htdocs${request.path}${request.path.endsWith('/') ? 'index.html' : ''}`;
+  // The first is the folder of the image httpd, the second that of a distribution's package.
+  const root = process.variable('HTTPD_VERSION') === undefined ? '/var/www/html' : '/usr/local/apache2/htdocs';
+  const path = `${root}${request.path}${request.path.endsWith('/') ? 'index.html' : ''}`;
   try {
     return {
       status: 200,

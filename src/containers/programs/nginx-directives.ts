@@ -21,4 +21,4 @@ const refused: ReadonlyMap<string, string> = new Map([
 
 /** More accepted directives. They tune limits, buffers, TLS and FastCGI, which have no effect in the lab. */
 export const withoutEffect =
-  /^(?:ssl_|limit_|fastcgi_|proxy_(?:ssl_|buffer|cache|next_upstream|intercept_errors|hide_header|busy_buffers|temp)|client_|keepalive$|zone$|least_conn$|auth_basic_user_file$|open_file_cache|server_names_hash|real_ip|set_real_ip_from$|gzip_|resolver_timeout$|send_timeout$|underscores_in_headers$|log_not_found$)/;
+  /^(?:ssl_|limit_|fastcgi_|proxy_(?:ssl_|buffer|cache|next_upstream|intercept_errors|hide_header|busy_buffers|temp)|client_|large_client_|chunked_transfer_encoding$|port_in_redirect$|absolute_redirect$|reset_timedout_connection$|keepalive$|zone$|least_conn$|auth_basic_user_file$|open_file_cache|server_names_hash|real_ip|set_real_ip_from$|gzip_|resolver_timeout$|send_timeout$|underscores_in_headers$|log_not_found$)/;

@@ -24,6 +24,7 @@ import { hasBusybox } from './input.ts';
 import { lazyProgram } from './lazy-program.ts';
 import { nginx, nginxEntrypoint } from './nginx.ts';
 import { UsageError, programName } from './parse-options.ts';
+import { init, switchUser } from './starters.ts';
 import { pause, placeholder } from './pause.ts';
 
 /** Small commands that all report a wrong option in the same way. */
@@ -189,7 +190,9 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['nginx-entrypoint', nginxEntrypoint],
   ['curl', withUsage(curl)],
   ['curl-entrypoint', curlEntrypoint],
-  ['httpd', demo.httpd],
+  ...['httpd', 'apachectl', 'apache2ctl'].map((name) => [name, demo.httpd] as const),
+  ...['tini', 'dumb-init'].map((name) => [name, init] as const),
+  ...['gosu', 'su-exec'].map((name) => [name, switchUser] as const),
   ['http-echo', demo.httpEcho],
   ['bootcamp', demo.bootcamp],
   ['hello-app', demo.helloApp],

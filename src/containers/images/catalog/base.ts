@@ -99,8 +99,9 @@ export function commandsIn(folder: string, names: readonly string[]): Layer {
   return layer;
 }
 
-const users = 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n';
-const groups = 'root:x:0:\nnobody:x:65534:\n';
+const users =
+  'root:x:0:0:root:/root:/bin/sh\nwww-data:x:33:33:www-data:/var/www:/bin/false\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n';
+const groups = 'root:x:0:\nwww-data:x:33:\nnobody:x:65534:\n';
 
 /** Adds a user and its group to an image. */
 export function account(name: string, uid: number, gid: number, group = name): Layer {
@@ -116,6 +117,7 @@ const accounts: Layer = {
   '/root/': '',
   '/tmp/': '',
   '/var/log/': '',
+  '/var/run/': '',
   '/home/': '',
   '/opt/': '',
   '/run/': '',
@@ -147,6 +149,7 @@ export const gnuLayer: Layer = {
 export const debianLayer: Layer = {
   ...gnuLayer,
   ...commandsIn('/usr/bin', ['apt', 'apt-get']),
+  '/etc/apt/sources.list': '# The apt-get of this lab downloads nothing.\n',
   ...debianRelease('13.6'),
 };
 

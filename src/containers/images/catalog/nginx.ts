@@ -3,7 +3,9 @@ import type { ImageFamily } from '../family.ts';
 import { account, baseLayer } from './base.ts';
 import { publishedVersions } from './published.ts';
 
-const files: Layer = {
+/** The program, its configuration and its first page. */
+export const nginxFiles: Layer = {
+  '/var/cache/nginx/': '',
   '/usr/sbin/nginx': { program: 'nginx' },
   '/usr/share/nginx/html/index.html': `<!DOCTYPE html>
 <html>
@@ -83,7 +85,7 @@ export const nginxFamily: ImageFamily = {
         baseLayer(variant),
         account('nginx', 101, 101),
         ...(variant.endsWith('slim') ? [] : [withCurl]),
-        files,
+        nginxFiles,
         ...(isOld ? [] : [entrypoint]),
       ],
     };

@@ -10,6 +10,7 @@ const nodeLayer: Layer = {
   '/usr/local/bin/npm': { program: 'npm' },
   '/usr/local/bin/npx': { program: 'npx' },
   '/usr/local/bin/yarn': { program: 'yarn' },
+  '/usr/local/bin/corepack': { program: 'corepack' },
   '/usr/local/bin/docker-entrypoint.sh': { program: 'node-entrypoint' },
   '/usr/src/': '',
 };

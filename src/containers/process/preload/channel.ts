@@ -8,6 +8,8 @@ const descriptor = 3;
 const socket = new net.Socket({ fd: descriptor, readable: true, writable: true });
 guardHandles(socket);
 const waiting = new Map<number, (answer: Answer) => void>();
+/** The requests that keep the program running. */
+const held = new Set<number>();
 let lastId = 0;
 
 /** Listens to the runtime. Answers go to the function that asked. An open channel does not keep the program running. */
@@ -20,7 +22,7 @@ export function listenToRuntime(listener: (message: Exclude<HostMessage, Answer>
       const message = JSON.parse(line) as HostMessage;
       if (message.type === 'answer') settle(message);
       else listener(message);
-      if (waiting.size === 0) socket.unref();
+      if (held.size === 0) socket.unref();
     }
   });
   socket.on('error', () => undefined);
@@ -30,6 +32,7 @@ export function listenToRuntime(listener: (message: Exclude<HostMessage, Answer>
 function settle(answer: Answer): void {
   const onAnswer = waiting.get(answer.id);
   waiting.delete(answer.id);
+  held.delete(answer.id);
   onAnswer?.(answer);
 }
 
@@ -51,7 +54,15 @@ export function tellAtOnce(message: ChildMessage): void {
 export function ask(make: (id: number) => ChildMessage, onAnswer: (answer: Answer) => void): number {
   const id = ++lastId;
   waiting.set(id, onAnswer);
-  socket.ref();
+  hold(id, true);
   tell(make(id));
   return id;
+}
+
+/** Says if a request that has no answer yet keeps the program running. */
+export function hold(id: number, isHeld: boolean): void {
+  if (isHeld && waiting.has(id)) held.add(id);
+  else held.delete(id);
+  if (held.size > 0) socket.ref();
+  else socket.unref();
 }

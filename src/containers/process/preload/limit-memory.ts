@@ -1,5 +1,5 @@
-import v8 from 'node:v8';
 import vm from 'node:vm';
+import { builtIn } from './built-in.ts';
 import { tellAtOnce } from './channel.ts';
 
 /** How often memory use is checked, in ms. */
@@ -45,6 +45,7 @@ let collect: (() => void) | undefined;
 /** Runs the garbage collector. Node.js offers it only with a flag, which can be set later. */
 function collectGarbage(): void {
   if (collect === undefined) {
+    const v8 = builtIn('v8');
     v8.setFlagsFromString('--expose-gc');
     collect = vm.runInNewContext('gc') as () => void;
     v8.setFlagsFromString('--no-expose-gc');

@@ -3,6 +3,7 @@ import { inspect } from 'node:util';
 import { type StartMessage, connectionHeadBytes } from '../node-messages.ts';
 import { ask, tell } from './channel.ts';
 import { networkError } from './errors.ts';
+import { reportWorkerServer } from './forked.ts';
 import { allowConnection, guardHandles } from './handles.ts';
 import { toMachineSocket } from './local-socket.ts';
 import { place } from './place.ts';
@@ -19,7 +20,7 @@ const localNames = new WeakMap<net.Server, string>();
 const admitted = new WeakSet<net.Socket>();
 
 /** Makes the program listen and connect as its pod. Local sockets belong to the pod too. */
-export function patchNetwork(message: StartMessage): void {
+export function patchNetwork(message: StartMessage, isWorker: boolean): void {
   const toSocket = (name: string) => toMachineSocket(message.socketPrefix, place.workingFolder, name);
   const realListen = net.Server.prototype.listen as unknown as Callable;
   const realAddress = net.Server.prototype.address;
@@ -38,7 +39,7 @@ export function patchNetwork(message: StartMessage): void {
     const host = options.host === 'localhost' ? '127.0.0.1' : (options.host ?? '::');
     const loopbackOnly = host === '::1' || host.startsWith('127.');
     const id = ask(
-      (own) => ({ type: 'listen', id: own, port: options.port, loopbackOnly }),
+      (own) => ({ type: 'listen', id: own, port: options.port, loopbackOnly, isShared: isWorker }),
       (answer) => {
         if (answer.error !== undefined || answer.port === undefined) {
           server.emit('error', networkError(answer.error?.code ?? 'EADDRINUSE', 'listen', host, options.port));
@@ -50,6 +51,7 @@ export function patchNetwork(message: StartMessage): void {
           guardHandles(server);
           const real = realAddress.call(server);
           if (real !== null && typeof real === 'object') tell({ type: 'listening', id, realPort: real.port });
+          if (isWorker) reportWorkerServer(server, answer.port ?? 0);
         });
         realListen.call(server, { port: 0, host: '127.0.0.1', exclusive: true });
       },

@@ -6,7 +6,9 @@
 import { syncBuiltinESMExports } from 'node:module';
 import type { StartMessage } from '../node-messages.ts';
 import { listenToRuntime, tell } from './channel.ts';
+import { patchChildren } from './children.ts';
 import { patchFiles } from './files.ts';
+import { joinParent } from './forked.ts';
 import { limitMemory } from './limit-memory.ts';
 import { patchNames } from './name-lookup.ts';
 import { patchNetwork } from './network.ts';
@@ -15,6 +17,7 @@ import { place } from './place.ts';
 import { patchProcess } from './process.ts';
 import { runProgram } from './run-program.ts';
 import { patchSystem } from './os.ts';
+import { patchThreads } from './threads.ts';
 import { refuseUnsupported } from './unsupported.ts';
 
 listenToRuntime((message) => {
@@ -28,7 +31,9 @@ function start(message: StartMessage): void {
   place.workingFolder = message.workingFolder;
   patchProcess(message);
   patchSystem(message);
-  patchNetwork(message);
+  patchChildren();
+  patchNetwork(message, joinParent());
+  patchThreads();
   patchNames(message);
   patchFiles();
   refuseUnsupported();

@@ -4,6 +4,7 @@ import path from 'node:path';
 import util from 'node:util';
 import type { StartMessage } from '../node-messages.ts';
 import { tell } from './channel.ts';
+import { signalOther } from './children.ts';
 import { call, fileError } from './fs/call-runtime.ts';
 import { place } from './place.ts';
 
@@ -22,7 +23,7 @@ const systemVariables = new Set(['SystemRoot']);
 
 /**
  * Shows the program its process as it is in the container: number, name, environment and working folder. The program
- * can't send signals to other processes.
+ * can send signals only to processes of the container.
  */
 export function patchProcess(message: StartMessage): void {
   for (const name of Object.keys(process.env)) if (!systemVariables.has(name)) delete process.env[name];
@@ -52,7 +53,7 @@ export function patchProcess(message: StartMessage): void {
   // process.kill calls _kill. With signals, a program could end the cluster's process or open its debugger.
   const kill = hidden._kill.bind(process);
   hidden._kill = (pid, signal) => {
-    if (pid !== 0 && pid !== message.pid) return noSuchProcess;
+    if (pid !== 0 && pid !== message.pid) return signalOther(pid, signal);
     if (signal !== os.constants.signals.SIGUSR1) return kill(realPid, signal);
     process.emit('SIGUSR1', 'SIGUSR1');
     return 0;

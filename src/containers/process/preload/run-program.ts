@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import Module, { createRequire } from 'node:module';
 import vm from 'node:vm';
 import type { StartMessage } from '../node-messages.ts';
+import { builtIn } from './built-in.ts';
 import { findAbsoluteImports, findModulesInContainer } from './find-modules.ts';
 import { inCodeFolder } from './place.ts';
 
@@ -27,7 +28,9 @@ export function runProgram(message: StartMessage): void {
       const file = option.split('=')[1] ?? args.shift() ?? '';
       if (!option.startsWith('--env-file-if-exists') || fs.existsSync(file)) process.loadEnvFile(file);
     } else if (option === '--watch' || option === '--test') {
-      console.error(`node: ${option} needs child processes, which this lab does not have`);
+      console.error(
+        `node: ${option} ${option === '--test' ? 'does not exist in this lab. Run a test file with: node FILE' : 'must be the first option in this lab'}`,
+      );
       if (option === '--test') process.exit(9);
     }
     // ignores other options of node (--max-old-space-size, --inspect): the lab sets them itself
@@ -52,8 +55,9 @@ export function runProgram(message: StartMessage): void {
 function runPrompt(): void {
   console.log(`Welcome to Node.js ${process.version}.\nType ".help" for more information.`);
   const require = createRequire(inCodeFolder('[repl]'));
-  const repl = require('node:repl') as typeof import('node:repl');
-  repl.start({ terminal: false, useGlobal: true }).on('exit', () => process.exit());
+  builtIn('repl')
+    .start({ terminal: false, useGlobal: true })
+    .on('exit', () => process.exit());
   Object.assign(globalThis, { require });
 }
 
@@ -80,8 +84,7 @@ function runText(code: string, prints: boolean, args: readonly string[]): void {
 function addAuthorities(): void {
   const file = process.env.NODE_EXTRA_CA_CERTS;
   if (file === undefined || file === '') return;
-  // Loaded only if needed, because it costs 2 MiB.
-  const tls = createRequire(__filename)('node:tls') as typeof import('node:tls');
+  const tls = builtIn('tls');
   if (typeof tls.setDefaultCACertificates !== 'function') return;
   try {
     tls.setDefaultCACertificates([...tls.getCACertificates('default'), fs.readFileSync(file, 'utf8')]);

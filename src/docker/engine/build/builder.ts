@@ -1,5 +1,6 @@
 import { compileRegex, decodeText } from '../../../base/index.ts';
 import {
+  containerUser,
   familiarName,
   type FileSystem,
   type ImageReference,
@@ -7,6 +8,7 @@ import {
   resolvePath,
 } from '../../../containers/index.ts';
 import { readDockerignore } from '../../dockerignore.ts';
+import type { OpenMount } from '../containers/container-mounts.ts';
 import { CommandFailed, refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { digestOf } from '../files/blobs.ts';
@@ -16,12 +18,21 @@ import type { LocalImage } from '../images/local-images.ts';
 import { type Progress, pullImage } from '../images/transfer.ts';
 import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '../run-config.ts';
 import { allFolders } from '../surroundings.ts';
-import { commandIn, configure } from './configure.ts';
+import { commandOfRun, configure } from './configure.ts';
 import { planCopy } from './copy-files.ts';
 import { dockerfileBytesMax, type Instruction, parseDockerfile, wordsOf } from './dockerfile.ts';
+import { neededFor } from './needed-stages.ts';
+import { mountOptionsOf, planMount } from './run-mounts.ts';
 
 /** So much of a .dockerignore is searched for the Dockerfile's name. */
 const ignoreBytesMax = 4096;
+
+/** The ARGs that BuildKit declares by itself. */
+const platformArgs = ['BUILD', 'TARGET'].flatMap((side) =>
+  Object.entries({ PLATFORM: 'linux/amd64', OS: 'linux', ARCH: 'amd64' }).map(
+    ([name, value]) => [side + name, value] as const,
+  ),
+);
 
 export interface BuildRequest {
   /** The files that the client has sent. */
@@ -43,7 +54,7 @@ export interface BuildRequest {
 interface Stage {
   readonly name: string | undefined;
   readonly args: Map<string, string>;
-  /** Undefined after FROM scratch. */
+  /** Undefined after FROM scratch, and if the stage is skipped. */
   image: LocalImage | undefined;
   hasCmd: boolean;
 }
@@ -54,7 +65,7 @@ export class Builder {
   private readonly request: BuildRequest;
   private readonly stages: Stage[] = [];
   /** The ARGs before the first FROM. */
-  private readonly firstArgs = new Map<string, string>();
+  private readonly firstArgs = new Map<string, string>(platformArgs);
   private readonly declared = new Set<string>();
   private folders: readonly string[];
 
@@ -66,10 +77,15 @@ export class Builder {
 
   /** Throws DockerError. */
   async build(): Promise<LocalImage> {
-    const instructions = instructionsOf(this.request);
+    const { instructions, skipped } = instructionsOf(this.request);
     removeIgnored(this.request);
     for (const [index, instruction] of instructions.entries()) {
       await this.say(`Step ${index + 1}/${instructions.length} : ${instruction.text}`);
+      if (skipped.has(instruction)) {
+        this.stages.push({ name: undefined, args: new Map(), image: undefined, hasCmd: false });
+        await this.say(' ---> Skipping this stage, because the image does not need it');
+        continue;
+      }
       const stage = this.stages.at(-1);
       if (instruction.name === 'FROM') await this.beginStage(instruction);
       else if (stage !== undefined) await this.step(stage, instruction);
@@ -117,7 +133,7 @@ export class Builder {
 
   private async step(stage: Stage, instruction: Instruction): Promise<void> {
     const { images, format, around } = this.engine;
-    const { name, rest, flags, text } = instruction;
+    const { name, rest, flags, documents, text } = instruction;
     const base = stage.image;
     const before = base?.config ?? runConfig(null, '');
     const variables = new Map([...stage.args, ...variablesOf(before.Env)]);
@@ -125,14 +141,20 @@ export class Builder {
     const config = { ...before, ...configure(instruction, before, variables, stage.hasCmd) };
     stage.hasCmd ||= name === 'CMD';
     const treeOf = (image: LocalImage | undefined) => format.treeOf(image ?? { layers: [] });
-    const from = flags.get('from');
-    const source = from === undefined ? this.request.context : copyOf(await treeOf(await this.imageNamed(from)));
+    const filesOf = async (from: string | undefined) =>
+      from === undefined ? this.request.context : copyOf(await treeOf(await this.imageNamed(from)));
+    const source = await filesOf(flags.get('from'));
     const copy =
       name === 'COPY' || name === 'ADD' ? await planCopy(instruction, variables, source, around.pause) : undefined;
+    const workingFolder = config.WorkingDir || '/';
+    const mounts = [];
+    for (const options of mountOptionsOf(instruction, variables))
+      mounts.push(...(await planMount(options, await filesOf(options.get('from')), workingFolder, around.pause)));
+    const inputs = [copy?.digest, ...mounts.map(({ digest }) => digest), ...documents];
 
     const distrusted = this.folders.filter((folder) => !around.isTrusted([folder]));
     const cacheKey = await digestOf(
-      [JSON.stringify([base?.id, text, [...variables], copy?.digest, distrusted])],
+      [JSON.stringify([base?.id, text, [...variables], ...inputs, distrusted])],
       around.pause,
     );
     const cached = this.request.usesCache
@@ -143,12 +165,16 @@ export class Builder {
       return this.say(' ---> Using cache');
     }
     let changes: Iterable<TreeEntry> | undefined;
-    if (name === 'RUN') changes = await this.run(base, { Cmd: commandIn(rest, config), Env: toEnv(variables) });
+    if (name === 'RUN')
+      changes = await this.run(base, { Cmd: commandOfRun(instruction, config), Env: toEnv(variables) }, mounts);
     else if (copy !== undefined || name === 'WORKDIR') {
       const tree = await treeOf(base);
       const files = copyOf(tree);
-      files.makeFolders(config.WorkingDir || '/');
-      await copy?.into(files, config.WorkingDir || '/');
+      const isNew = files.find(workingFolder) === undefined;
+      files.makeFolders(workingFolder);
+      const { uid, gid } = containerUser(tree, config.User || 'root', undefined);
+      if (isNew) files.changeOwner(workingFolder, uid, gid);
+      await copy?.into(files, workingFolder);
       changes = changesOf(files.rootVolume.root, tree);
     }
     const created = timeText(around.world.clock.nowMs());
@@ -157,7 +183,11 @@ export class Builder {
   }
 
   /** Runs a command in a container, and returns what it has changed. */
-  private async run(image: LocalImage | undefined, own: Pick<RunConfig, 'Cmd' | 'Env'>): Promise<Iterable<TreeEntry>> {
+  private async run(
+    image: LocalImage | undefined,
+    own: Pick<RunConfig, 'Cmd' | 'Env'>,
+    mounts: readonly OpenMount[],
+  ): Promise<Iterable<TreeEntry>> {
     const { containers } = this.engine;
     const { progress, closed } = this.request;
     if (image === undefined) return refuse(400, 'RUN needs an image with a shell, but scratch is empty');
@@ -168,6 +198,7 @@ export class Builder {
       bare,
       this.folders,
     );
+    container.buildMounts = mounts;
     try {
       await this.say(` ---> Running in ${shortId(container.id)}`);
       const decoder = new TextDecoder();
@@ -198,8 +229,8 @@ function removeIgnored({ context, dockerfile }: BuildRequest): void {
     if (isFile(name) && isIgnored(name)) context.remove(resolvePath('/', name));
 }
 
-/** The instructions up to the end of the target, and one for each label of the request. */
-function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): readonly Instruction[] {
+/** The instructions that the target needs, and one for each label of the request. */
+function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): ReturnType<typeof neededFor> {
   // On Windows and macOS the client finds DockerFile, too, and sends it under that name.
   const similar = context.list('/').filter((name) => name.toLowerCase() === dockerfile.toLowerCase());
   const path = [dockerfile, ...similar].map((name) => resolvePath('/', name)).find((one) => context.find(one));
@@ -207,11 +238,7 @@ function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): 
   if (bytes.length > dockerfileBytesMax) refuse(413, `the Dockerfile is larger than ${dockerfileBytesMax / 1024} KiB`);
   const all = parseDockerfile(decodeText(bytes));
   if (all.length === 0) refuse(400, `the Dockerfile (${dockerfile}) cannot be empty`);
-  const start = all.findIndex(
-    ({ name, rest }) => name === 'FROM' && rest.toLowerCase().split(/\s+/)[2] === target.toLowerCase(),
-  );
-  if (target !== '' && start < 0) refuse(400, `target stage "${target}" could not be found`);
-  const end = start < 0 ? -1 : all.findIndex(({ name }, index) => index > start && name === 'FROM');
+  const { instructions, skipped } = neededFor(all, target);
   const lines = toEnv(Object.entries(labels)).map(
     (pair) =>
       `LABEL ${pair
@@ -219,5 +246,5 @@ function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): 
         .replace(/[ "$\\]/g, '\\$&')
         .replaceAll("'", `"'"`)}`,
   );
-  return [...(end < 0 ? all : all.slice(0, end)), ...parseDockerfile(lines.join('\n'))];
+  return { instructions: [...instructions, ...parseDockerfile(lines.join('\n'))], skipped };
 }

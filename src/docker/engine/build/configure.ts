@@ -5,9 +5,19 @@ import { firstWord, type Instruction, jsonForm, wordsOf } from './dockerfile.ts'
 
 const nanoseconds: Readonly<Record<string, number>> = { ms: 1e6, s: 1e9, m: 60e9, h: 3600e9 };
 
-/** The command of RUN, CMD or ENTRYPOINT. */
-export const commandIn = (rest: string, { Shell }: RunConfig): readonly string[] =>
+/** The command of CMD or ENTRYPOINT. */
+const commandIn = (rest: string, { Shell }: RunConfig): readonly string[] =>
   jsonForm(rest) ?? [...(Shell ?? ['/bin/sh', '-c']), rest];
+
+/** The command of RUN. A here-document alone is the script; others are for the shell to read. */
+export function commandOfRun({ rest, documents }: Instruction, config: RunConfig): readonly string[] {
+  const [first] = documents;
+  if (first?.mark !== rest)
+    return commandIn([rest, ...documents.map(({ text, name }) => text + name)].join('\n'), config);
+  const [, interpreter] = /^#!(.*)/.exec(first.text) ?? [];
+  if (interpreter === undefined) return commandIn(first.text, config);
+  return ['/bin/sh', '-c', `${interpreter} <<'${first.name}'\n${first.text}${first.name}`];
+}
 
 /** What an instruction changes in an image's config. `hasCmd`: the stage has had a CMD of its own. */
 export function configure(

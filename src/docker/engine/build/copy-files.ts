@@ -1,3 +1,4 @@
+import { encodeText } from '../../../base/index.ts';
 import {
   baseName,
   containerUser,
@@ -11,27 +12,28 @@ import {
 } from '../../../containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import { digestOf } from '../files/blobs.ts';
-import { changesOf, putNode, slicesOf } from '../files/file-tree.ts';
+import { changesOf, copyOf, putNode, slicesOf } from '../files/file-tree.ts';
 import { readTar } from '../files/tar-archive.ts';
 import type { Pause } from '../surroundings.ts';
-import { type Instruction, jsonForm, wordsOf } from './dockerfile.ts';
+import { type HereDocument, type Instruction, jsonForm, withVariables, wordsOf } from './dockerfile.ts';
 
 /** What a COPY or ADD will do. */
 export interface Copy {
-  /** Changes if a name, a mode or a byte of the files changes, but not with their dates. */
   readonly digest: string;
   into(files: FileSystem, workingFolder: string): Promise<void>;
 }
 
 /** Finds the files that an instruction names. Throws DockerError if one is missing. */
 export async function planCopy(
-  { name, rest, flags }: Instruction,
+  { name, rest, flags, documents }: Instruction,
   variables: ReadonlyMap<string, string>,
-  from: FileSystem,
+  source: FileSystem,
   pause: Pause,
 ): Promise<Copy> {
   const expand = (text: string) => wordsOf(text, variables).join(' ');
-  const patterns = [...(jsonForm(rest)?.map(expand) ?? wordsOf(rest, variables))];
+  const from = documents.length === 0 ? source : withDocuments(source, documents, variables);
+  const words = jsonForm(rest)?.map(expand) ?? wordsOf(rest, variables);
+  const patterns = words.map((word) => (documents.length === 0 ? word : word.replace(/^<<-?/, '')));
   const target = patterns.pop() ?? '';
   const fail = (words: string) => refuse(400, `${name} failed: ${words}`);
   if (patterns.length === 0)
@@ -57,19 +59,8 @@ export async function planCopy(
       `When using ${name} with more than one source file, the destination must be a directory and end with a /`,
     );
 
-  const entriesOf = (path: string) => {
-    const { node } = from.get(path);
-    return node.kind === 'folder' ? changesOf(node) : [{ path: baseName(path), node }];
-  };
-  const parts = function* () {
-    for (const source of paths)
-      for (const { path, node } of entriesOf(source)) {
-        yield path + JSON.stringify(node, ['kind', 'mode', 'target', 'lengthBytes']);
-        if (node?.kind === 'file') yield* slicesOf(fileBytes(node));
-      }
-  };
   return {
-    digest: await digestOf(parts(), pause),
+    digest: await digestOfFiles(from, paths, pause),
     async into(files, workingFolder) {
       const place = resolvePath(workingFolder, target);
       const { uid, gid } = containerUser(files.rootVolume.root, expand(flags.get('chown') ?? 'root'), undefined);
@@ -79,19 +70,48 @@ export async function planCopy(
         : {};
       const put = (path: string, node: FileSystemNode) =>
         putNode(files, path, { ...node, ...owner, ...mode } as FileSystemNode, pause);
-      for (const source of paths) {
-        const { node } = from.get(source);
+      for (const path of paths) {
+        const { node } = from.get(path);
         const isFolderThere = files.find(place)?.node.kind === 'folder';
-        if (name === 'ADD' && node.kind === 'file' && /\.(tar|tgz|tar\.gz)$/.test(source)) {
+        if (name === 'ADD' && node.kind === 'file' && /\.(tar|tgz|tar\.gz)$/.test(path)) {
           await readTar(slicesOf(fileBytes(node)), files, pause, { folder: place });
           continue;
         }
         if (!isFolderThere && (node.kind === 'folder' || !isIntoFolder)) await put(place, node);
         if (isFolderThere || node.kind === 'folder' || isIntoFolder)
-          for (const entry of entriesOf(source)) if (entry.node) await put(joinPath(place, entry.path), entry.node);
+          for (const entry of entriesOf(from, path)) if (entry.node) await put(joinPath(place, entry.path), entry.node);
       }
     },
   };
+}
+
+/** Changes if a name, a mode or a byte at these paths changes, but not with their dates. */
+export function digestOfFiles(from: FileSystem, paths: Iterable<string>, pause: Pause): Promise<string> {
+  const parts = function* () {
+    for (const source of paths)
+      for (const { path, node } of entriesOf(from, source)) {
+        yield path + JSON.stringify(node, ['kind', 'mode', 'target', 'lengthBytes']);
+        if (node?.kind === 'file') yield* slicesOf(fileBytes(node));
+      }
+  };
+  return digestOf(parts(), pause);
+}
+
+function entriesOf(from: FileSystem, path: string) {
+  const { node } = from.get(path);
+  return node.kind === 'folder' ? changesOf(node) : [{ path: baseName(path), node }];
+}
+
+/** The files with one more for each here-document. */
+function withDocuments(
+  source: FileSystem,
+  documents: readonly HereDocument[],
+  variables: ReadonlyMap<string, string>,
+): FileSystem {
+  const files = copyOf(source.rootVolume.root);
+  for (const { name, text, isLiteral } of documents)
+    files.writeFile(`/${name}`, encodeText(isLiteral ? text : withVariables(text, variables)));
+  return files;
 }
 
 /** The paths that a pattern like src/*.js names. */

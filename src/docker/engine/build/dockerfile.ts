@@ -4,24 +4,39 @@ import { refuse } from '../docker-error.ts';
 /** The length of a Dockerfile, and of a line after its variables were replaced. */
 export const dockerfileBytesMax = 64 * 1024;
 const instructionsMax = 200;
+const mountsMax = 16;
 
 /** The instructions, each with its flags. */
 const known = new Map<string, readonly string[]>([
   ['FROM', ['platform']],
+  ['RUN', ['mount', 'network']],
   ['COPY', ['from', 'chown', 'chmod', 'link']],
   ['ADD', ['chown', 'chmod', 'link']],
   ['HEALTHCHECK', ['interval', 'timeout', 'start-period', 'start-interval', 'retries']],
-  ...'RUN CMD ENTRYPOINT ENV ARG LABEL WORKDIR USER EXPOSE VOLUME STOPSIGNAL SHELL MAINTAINER'
+  ...'CMD ENTRYPOINT ENV ARG LABEL WORKDIR USER EXPOSE VOLUME STOPSIGNAL SHELL MAINTAINER'
     .split(' ')
     .map((name) => [name, []] as const),
 ]);
+
+/** The lines after `<<NAME`, up to the line NAME. */
+export interface HereDocument {
+  /** As it was written, e.g. <<-"EOF". */
+  readonly mark: string;
+  readonly name: string;
+  readonly text: string;
+  /** True if the name is in quotes, so that variables stay as they are. */
+  readonly isLiteral: boolean;
+}
 
 /** One instruction of a Dockerfile. */
 export interface Instruction {
   readonly name: string;
   readonly flags: ReadonlyMap<string, string>;
+  /** The value of each --mount. */
+  readonly mounts: readonly string[];
   /** What follows the flags. */
   readonly rest: string;
+  readonly documents: readonly HereDocument[];
   /** As it was written, in one line. */
   readonly text: string;
 }
@@ -31,22 +46,24 @@ export function parseDockerfile(source: string): readonly Instruction[] {
   if (source.includes('\0')) refuse(400, 'the Dockerfile is not plain text. Save it with the encoding UTF-8');
   const instructions: Instruction[] = [];
   let [text, firstLine] = ['', 0];
-  for (const [index, line] of source
-    .split('\n')
-    .map((one) => one.trimEnd())
-    .entries()) {
+  const lines = source.split(/\r?\n/).entries();
+  for (const [index, whole] of lines) {
+    const line = whole.trimEnd();
     if (line === '' || line.trimStart().startsWith('#')) continue;
     if (text === '') firstLine = index + 1;
     text += line.endsWith('\\') ? line.slice(0, -1) : line;
     if (line.endsWith('\\')) continue;
-    if (instructions.push(parseInstruction(text.trim(), firstLine)) > instructionsMax)
+    if (instructions.push(parseInstruction(text.trim(), firstLine, lines)) > instructionsMax)
       refuse(400, `a Dockerfile may have at most ${instructionsMax} instructions in the lab`);
     text = '';
   }
-  return text === '' ? instructions : [...instructions, parseInstruction(text.trim(), firstLine)];
+  return text === '' ? instructions : [...instructions, parseInstruction(text.trim(), firstLine, lines)];
 }
 
-function parseInstruction(text: string, line: number): Instruction {
+type Lines = Iterator<[number, string], undefined>;
+
+/** Takes the lines of its here-documents from `following`. */
+function parseInstruction(text: string, line: number, following: Lines): Instruction {
   const wrong = (words: string) => refuse(400, `dockerfile parse error on line ${line}: ${words}`);
   let [word, rest] = firstWord(text);
   const name = word.toUpperCase();
@@ -56,16 +73,31 @@ function parseInstruction(text: string, line: number): Instruction {
     wrong(`unknown instruction: ${word}${meant === undefined ? '' : ` (did you mean ${meant}?)`}`);
   }
   const flags = new Map<string, string>();
+  const mounts: string[] = [];
   while (rest.startsWith('--')) {
     [word, rest] = firstWord(rest);
     const [flag = '', ...value] = word.slice(2).split('=');
-    if (flag === 'mount') wrong('the --mount option requires BuildKit, which the lab does not have. Use COPY');
     if (!known.get(name)?.includes(flag)) wrong(`unknown flag: ${flag}`);
-    flags.set(flag, value.join('='));
+    if (flag === 'mount') mounts.push(value.join('='));
+    else flags.set(flag, value.join('='));
   }
   if (rest === '') wrong(`${name} requires at least one argument`);
-  if (rest.startsWith('<<')) wrong('here-documents require BuildKit, which the lab does not have');
-  return { name, flags, rest, text };
+  if (mounts.length > mountsMax) wrong(`a RUN may have at most ${mountsMax} mounts in the lab`);
+  // The first two choices skip what is in quotes.
+  const marks = /^(?:RUN|COPY|ADD)$/.test(name)
+    ? rest.matchAll(/"[^"]*"|'[^']*'|(?<!\S)<<(-?)(["']?)([a-z_][\w.-]*)\2/gi)
+    : [];
+  const documents = [...marks].flatMap(([mark, dash, quote, end]) => {
+    if (end === undefined) return [];
+    let body = '';
+    while (true) {
+      const next = following.next().value?.[1] ?? wrong('unterminated heredoc');
+      const content = dash === '' ? next : next.replace(/^\t+/, '');
+      if (content === end) return { mark, name: end, text: body, isLiteral: quote !== '' };
+      body += `${content}\n`;
+    }
+  });
+  return { name, flags, mounts, rest, documents, text };
 }
 
 /** Splits a text after its first word. */
@@ -82,6 +114,14 @@ export function jsonForm(rest: string): readonly string[] | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Replaces the variables in a here-document. Its quotes and spaces stay. */
+export function withVariables(text: string, variables: ReadonlyMap<string, string>): string {
+  return wordsOf(
+    `"${text.replace(/\\.|"/g, (piece) => (piece.endsWith('"') ? piece.replace(/./g, '\\$&') : piece))}"`,
+    variables,
+  ).join('');
 }
 
 /** Splits a text into words, removes quotes, and replaces $NAME, ${NAME}, ${NAME:-default} and ${NAME:+other}. */

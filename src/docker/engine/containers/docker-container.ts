@@ -59,6 +59,8 @@ export class DockerContainer {
   private readonly listeners = new Set<Listener>();
   /** The files of the current run. */
   open: { readonly root: FolderNode; readonly layer: KeptTree; readonly mounts: readonly OpenMount[] } | undefined;
+  /** Those of `RUN --mount`, if the container is a step of a build. */
+  buildMounts: readonly OpenMount[] = [];
   private restartTimer: Disposable | undefined;
   private restartPauseMs = 0;
   private reported = '';
@@ -174,10 +176,20 @@ export class DockerContainer {
       Cmd,
       Env,
       WorkingDir,
-    }: { readonly Cmd: readonly string[]; readonly Env: readonly string[]; readonly WorkingDir: string },
+      User = '',
+    }: {
+      readonly User?: string;
+      readonly Cmd: readonly string[];
+      readonly Env: readonly string[];
+      readonly WorkingDir: string;
+    },
     io: ExecStreams,
   ): Promise<number> {
-    const own = { environment: variablesOf(Env), ...(WorkingDir === '' ? {} : { workingFolder: WorkingDir }) };
+    const own = {
+      environment: variablesOf(Env),
+      ...(WorkingDir === '' ? {} : { workingFolder: WorkingDir }),
+      ...(User === '' ? {} : { user: User }),
+    };
     return this.engine.runtime.runtime.exec(this.runningTask.id, Cmd, { ...io, ...own });
   }
 
@@ -236,7 +248,8 @@ export class DockerContainer {
   private async openFiles() {
     const { engine, record } = this;
     const { root, layer } = await this.openLayer();
-    return { root, layer, mounts: await Promise.all(record.mounts.map((spec) => openMount(engine, spec, root))) };
+    const mounts = await Promise.all(record.mounts.map((spec) => openMount(engine, spec, root)));
+    return { root, layer, mounts: [...mounts, ...this.buildMounts] };
   }
 
   /** Saves files and checks the health while the container runs. */

@@ -5,7 +5,7 @@ import https from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import path from 'node:path';
 import type { TLSSocket } from 'node:tls';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, messageOf } from '../../../base/index.ts';
 import { realClock } from '../../../world/real/index.ts';
 import { system } from '../../../world/real/systems/index.ts';
 import type { Engine } from '../engine.ts';
@@ -23,6 +23,7 @@ export interface DoorOptions {
   readonly folder: string | undefined;
   /** The folders that a client with these groups acts for. Undefined if it may not use Docker. */
   admit(groups: readonly string[]): readonly string[] | undefined;
+  log(line: string): void;
   /** Called for each request. */
   engine(): Promise<Engine>;
 }
@@ -76,9 +77,12 @@ export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
   );
   const local = serve(http.createServer(), () => []);
   await once(secure.listen(0, '127.0.0.1'), 'listening');
+  const host = `tcp://127.0.0.1:${(secure.address() as AddressInfo).port}`;
+  const withoutSocket = (error: unknown) =>
+    void options.log(`docker: no local socket, only ${host}: ${messageOf(error)}`);
   return {
-    host: `tcp://127.0.0.1:${(secure.address() as AddressInfo).port}`,
-    socket: options.folder === undefined ? undefined : await listenIn(options.folder, local).catch(() => undefined),
+    host,
+    socket: options.folder === undefined ? undefined : await listenIn(options.folder, local).catch(withoutSocket),
     dispose() {
       for (const server of [secure, local]) server.close();
       for (const socket of connections) socket.destroy();
@@ -95,7 +99,9 @@ function linger(socket: Socket): void {
 
 async function listenIn(folder: string, server: http.Server): Promise<string | undefined> {
   const socket = path.resolve(folder, 'docker.sock');
-  if (system.socketPrefix !== undefined || Buffer.byteLength(socket) > socketPathBytesMax) return undefined;
+  if (system.socketPrefix !== undefined) return undefined;
+  if (Buffer.byteLength(socket) > socketPathBytesMax)
+    throw new Error(`the path ${socket} has over ${socketPathBytesMax} bytes`);
   await mkdir(folder, { recursive: true });
   await chmod(folder, 0o700);
   await rm(socket, { force: true }); // of a host that was killed

@@ -1,6 +1,6 @@
 /** The requests that follow a program: attach, logs, wait and exec. */
 import { type ByteWriter, type Disposable, Emitter, encodeText, messageOf, pipeBytes } from '../../../base/index.ts';
-import { containerUser, type LogStream } from '../../../containers/index.ts';
+import type { LogStream } from '../../../containers/index.ts';
 import type { DockerContainer } from '../containers/docker-container.ts';
 import { refuse } from '../docker-error.ts';
 import { newId } from '../identifiers.ts';
@@ -93,10 +93,8 @@ export const streamRoutes: Routes = {
     const request = await call.body(execRequest);
     const container = containers.get(name);
     container.touch(call.folders);
-    const { imageRoot, user } = container.runningTask.system.spec;
+    void container.runningTask; // throws if it does not run
     if (request.Cmd.length === 0) refuse(400, 'No exec command specified');
-    if (request.User !== '' && containerUser(imageRoot, request.User, undefined).uid !== user.uid)
-      refuse(400, 'in the lab, all programs of a container have one user. Give -u to docker run instead');
     const id = newId(around.world.random);
     execs.set(id, { containerId: container.id, request, resized: new Emitter() });
     const oldest =

@@ -2,6 +2,7 @@ import {
   buildImage,
   createRegistry,
   familiarName,
+  otherLanguageText,
   type Image,
   imageCatalog,
   ImageError,
@@ -100,6 +101,7 @@ export class Hub {
       return this.catalog.resolve(name);
     } catch (error) {
       if (!(error instanceof ImageError)) throw error;
+      if (error.message.endsWith(otherLanguageText)) refuse(404, `${familiarName(repository)}: ${otherLanguageText}`);
       const meant = /did you mean (\S+\?)/.exec(error.message)?.[1];
       const tags = this.repositories().get(repository);
       const [words, help] =

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import util from 'node:util';
 import {
   type FileAnswer,
-  type FileCalls,
+  type Calls,
   decodeFrame,
   encodeFrame,
   frameHeadBytes,
@@ -15,27 +15,27 @@ const channel = 4;
 const { readSync, writeSync } = fs;
 const firstPart = Buffer.allocUnsafe(64 * 1024);
 
-type Rest<Name extends keyof FileCalls> = Parameters<FileCalls[Name]> extends [unknown, ...infer More] ? More : never;
+type Rest<Name extends keyof Calls> = Parameters<Calls[Name]> extends [unknown, ...infer More] ? More : never;
 
 /**
- * Makes a call and waits for its answer. `subject` is a descriptor, or a path as the program gave it. Throws the errors
+ * Makes a call and waits for its answer. `subject` is a descriptor, a process, or a path as the program gave it. Throws the errors
  * of `fs`.
  */
-export function call<Name extends keyof FileCalls>(
+export function call<Name extends keyof Calls>(
   name: Name,
   subject: unknown,
   ...rest: Rest<Name>
-): ReturnType<FileCalls[Name]> {
+): Awaited<ReturnType<Calls[Name]>> {
   const syscall = name === 'readSmall' ? 'open' : name;
   if (subject === '') throw fileError('ENOENT', syscall, '');
   const args: unknown[] = [...rest];
-  const written = name === 'write' ? (args.pop() as Uint8Array) : undefined;
+  const written = args[args.length - 1] instanceof Uint8Array ? (args.pop() as Uint8Array) : undefined;
   const first = typeof subject === 'number' || name === 'symlink' ? subject : inContainer(subject);
   const { value, bytes } = decodeFrame(exchange(encodeFrame([name, first, ...args], written)));
   const answer = value as FileAnswer;
   if (answer.code !== undefined)
     throw fileError(answer.code, syscall, subject, typeof args[0] === 'string' ? args[0] : undefined);
-  return (answer.isBytes === true ? bytes : answer.value) as ReturnType<FileCalls[Name]>;
+  return (answer.isBytes === true ? bytes : answer.value) as Awaited<ReturnType<Calls[Name]>>;
 }
 
 /** Makes an error as `fs` does: ENOENT: no such file or directory, open 'a.txt'. */
