@@ -85,7 +85,10 @@ path:
 explains:
   - lesson: pods
     title: { en: When a container dies, ko: 컨테이너가 죽으면 }
-    reasons: [crash, crash-done, crash-killed, crash-stopped, crash-segfault]
+    reasons: [crash, crash-killed, crash-stopped, crash-segfault]
+  - lesson: jobs
+    title: { en: Work that ends, ko: "끝나는 일, 반복되는 일" }
+    reasons: [crash-done, job-failed, job-deadline, cron-missed, cron-never]
   - lesson: requests
     title: { en: Requests and limits, ko: 요청과 한도 }
     reasons: [pending-cpu, pending-memory, crash-memory]
@@ -117,10 +120,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  jobs:
-    title: { en: Work that ends, ko: "끝나는 일, 반복되는 일" }
-    needs: { en: The controllers for Job and CronJob are missing., ko: 잡과 크론잡 컨트롤러가 아직 없습니다. }
-    covers: [job, job-2, batch-more-pods, set-times]
   daemonset:
     title: { en: One on each node, ko: 노드마다 하나 }
     needs: { en: The controller for DaemonSet is missing., ko: 데몬셋 컨트롤러가 아직 없습니다. }

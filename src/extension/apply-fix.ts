@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
-import { hasReason, type KubernetesObject, type ObjectRef } from '../api/index.ts';
-import { type FieldChange, type Fix, withChanges } from '../health/index.ts';
+import { hasReason, type ObjectRef } from '../api/index.ts';
+import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../health/index.ts';
 import type { LineEdit } from '../language/index.ts';
 import { editorColumn } from './editor-column.ts';
 import { findManifest } from './find-manifest.ts';
@@ -79,7 +79,7 @@ async function change(
   const file = isWritten ? await findManifest(language, ref, session.credentials.namespace) : undefined;
   const changed = file && (await changeFile(language, file, changes));
   if (changed === undefined) return changeLive(session, ref, changes);
-  const isNew = needsNewPod(ref, changes);
+  const isNew = needsNewObject(ref, changes);
   if (isNew) await removeAndWait(session, ref);
   // The user has just asked for this change, also if kubectl owns the field.
   const [outcome] = await manifests.apply(session, [changed], { force: true });
@@ -134,7 +134,7 @@ async function changeLive(session: ClusterSession, ref: ObjectRef, changes: read
   for (let tries = 1; ; tries++)
     try {
       const changed = withChanges(await session.get(ref), changes);
-      if (needsNewPod(ref, changes)) {
+      if (needsNewObject(ref, changes)) {
         await removeAndWait(session, ref);
         await client.create(asNew(changed));
       } else await client.update(changed, { fieldManager: 'drydock' });
@@ -144,16 +144,12 @@ async function changeLive(session: ClusterSession, ref: ObjectRef, changes: read
     }
 }
 
-/** A pod can only change its images. For any other change, a new pod takes its place. */
-const needsNewPod = ({ kind }: ObjectRef, changes: readonly FieldChange[]) =>
-  kind === 'Pod' && changes.some(({ path }) => path[0] === 'spec' && path.at(-1) !== 'image');
-
 const goneMsMax = 10_000;
 
 async function removeAndWait(session: ClusterSession, ref: ObjectRef): Promise<void> {
   const client = session.client.resource(await session.resourceOf(ref));
   const name = { name: ref.name, namespace: ref.namespace ?? session.credentials.namespace };
-  await client.delete(name, { gracePeriodSeconds: 1 });
+  await client.delete(name, { gracePeriodSeconds: 1, propagationPolicy: 'Background' });
   for (const startMs = Date.now(); Date.now() - startMs < goneMsMax; ) {
     const isGone = await client.get(name).then(
       () => false,
@@ -162,25 +158,4 @@ async function removeAndWait(session: ClusterSession, ref: ObjectRef): Promise<v
     if (isGone) return;
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-}
-
-/** Leaves out what the server and the scheduler have added. */
-function asNew(object: KubernetesObject): KubernetesObject {
-  const { name, namespace, labels, annotations } = object.metadata;
-  const {
-    status: _status,
-    spec,
-    ...rest
-  } = object as KubernetesObject & {
-    readonly status?: unknown;
-    readonly spec?: { readonly nodeName?: string };
-  };
-  const { nodeName: _nodeName, ...newSpec } = spec ?? {};
-  const metadata = {
-    name,
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(labels === undefined ? {} : { labels }),
-    ...(annotations === undefined ? {} : { annotations }),
-  };
-  return { ...rest, metadata, spec: newSpec } as unknown as KubernetesObject;
 }

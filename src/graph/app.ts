@@ -1,4 +1,4 @@
-import type { Labels, ServiceItem } from './graph-item.ts';
+import type { Labels, ServiceItem, Task } from './graph-item.ts';
 import type { PodSet } from './pod-set.ts';
 
 /** One row of the graph: a workload with its pods, and the Services that lead to them. */
@@ -33,6 +33,7 @@ export interface Workload {
   readonly labels: Labels;
   readonly wanted?: number;
   readonly partOf?: string;
+  readonly task?: Task;
 }
 
 /** Pods of one workload that were made from one template. */

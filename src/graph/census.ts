@@ -271,7 +271,7 @@ export class Census {
   }
 
   private count({ item, isDeleted }: Pod, by: 1 | -1): void {
-    if (isDeleted === true || item.state === 'done') return;
+    if (isDeleted === true || item.state === 'done' || item.isFailedTry) return;
     const node = item.node ?? '';
     let load = this.loads.get(node);
     if (load === undefined) this.loads.set(node, (load = { pods: 0, cpuMilli: 0 }));

@@ -22,7 +22,7 @@ export function countApp(app: App, isLost: IsLost): AppCount {
   for (const set of app.sets) {
     for (const [node, cell] of set.pods.cells) {
       done += cell.done;
-      pods += cell.count - cell.leaving - cell.done;
+      pods += cell.count - cell.leaving - cell.done - cell.failedTries;
       if (isLost(node)) continue;
       ready += cell.ready;
       broken += cell.broken;

@@ -49,6 +49,8 @@ export interface PodItem extends ItemBase {
   /** What Kubernetes says about a pod that does not run. */
   readonly message?: string;
   readonly restarts: number;
+  /** A failed pod of a Job. It stays for its log, but uses nothing, and nobody waits for it to be ready. */
+  readonly isFailedTry?: true;
   readonly node?: string;
   readonly image: string;
   readonly labels: Labels;
@@ -92,6 +94,16 @@ export interface WorkloadItem extends ItemBase {
   readonly revision?: number;
   /** The larger whole that it belongs to: the label `app.kubernetes.io/part-of`. */
   readonly partOf?: string;
+  readonly task?: Task;
+}
+
+/** What a Job or CronJob shows in place of a number of ready pods. */
+export interface Task {
+  readonly state?: 'failed' | 'suspended';
+  /** For Jobs. Without completions, one success is enough. */
+  readonly progress?: readonly [succeeded: number, completions: number];
+  /** For CronJobs. */
+  readonly schedule?: string;
 }
 
 export interface ServiceItem extends ItemBase {

@@ -101,7 +101,7 @@ class Workloads {
       if (owner === undefined || !isWorkload(owner)) return this.named(top.owner, top);
       top = owner;
     }
-    const { uid, apiVersion, kind, namespace = '', name, createdAt, labels, wanted, partOf } = top;
+    const { uid, apiVersion, kind, namespace = '', name, createdAt, labels, wanted, partOf, task } = top;
     return this.keep({
       uid,
       apiVersion,
@@ -112,6 +112,7 @@ class Workloads {
       labels,
       ...(wanted === undefined ? {} : { wanted }),
       ...(partOf === undefined ? {} : { partOf }),
+      ...(task === undefined ? {} : { task }),
     });
   }
 

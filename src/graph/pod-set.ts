@@ -21,6 +21,8 @@ export interface Cell {
   leaving: number;
   /** Pods that have finished their work. */
   done: number;
+  /** Those of the broken pods that are failed tries of a Job. */
+  failedTries: number;
 }
 
 /** Pods that were made from one template: a ReplicaSet's, or those of one revision of a StatefulSet. */
@@ -86,7 +88,10 @@ export class PodSet {
     const node = item.node ?? '';
     let cell = this.cells.get(node);
     if (cell === undefined)
-      this.cells.set(node, (cell = { slots: [], count: 0, ready: 0, broken: 0, starting: 0, leaving: 0, done: 0 }));
+      this.cells.set(
+        node,
+        (cell = { slots: [], count: 0, ready: 0, broken: 0, starting: 0, leaving: 0, done: 0, failedTries: 0 }),
+      );
     return cell;
   }
 
@@ -103,6 +108,7 @@ export class PodSet {
     else if (item.state === 'ready') cell.ready += by;
     else if (item.state === 'broken') cell.broken += by;
     else if (item.state === 'starting' || item.state === 'waiting') cell.starting += by;
+    if (item.isFailedTry && isDeleted !== true) cell.failedTries += by;
     this.version++;
     this.changedAtMs = nowMs;
   }

@@ -93,7 +93,7 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   const hasPods = app.sets.some(({ pods }) => pods.count > 0);
   const live = together(app.sets.filter(({ pods }) => pods.count > 0));
   const bands: Band[] = [];
-  if (grid.isWide && !isTight) nameY = y + (level === 'card' && live.length < 2 ? 9 : 3);
+  if (grid.isWide && !isTight) nameY = y + (level === 'card' && live.length === 1 ? 9 : 3);
   live.forEach((sets, index) => {
     const isOld = live.some((others, at) => at < index && others[0]?.workload === sets[0]?.workload);
     const height = heightOf(sets, level, grid);
@@ -128,11 +128,12 @@ function inOrder(
   return [...(working === undefined ? [] : [working]), ...dead].slice(0, linesMax);
 }
 
-/** Joins pods that stand alone. Each of them is a set of its own. */
+/** Joins pods that stand alone, each a set of its own. Joins the Jobs of CronJobs too: they are no old and new version. */
 function together(sets: readonly AppSet[]): readonly (readonly AppSet[])[] {
-  const alone = sets.filter(({ workload }) => workload.kind === 'Pod');
-  const others = sets.filter(({ workload }) => workload.kind !== 'Pod').map((set) => [set]);
-  return alone.length === 0 ? others : [...others, alone];
+  const isJoined = ({ workload }: AppSet) => workload.kind === 'Pod' || workload.kind === 'CronJob';
+  const joined = sets.filter(isJoined);
+  const others = sets.filter((set) => !isJoined(set)).map((set) => [set]);
+  return joined.length === 0 ? others : [...others, joined];
 }
 
 function heightOf(sets: readonly AppSet[], level: Exclude<Level, 'cell'>, { columns }: Grid): number {

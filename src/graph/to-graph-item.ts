@@ -1,7 +1,11 @@
 import {
   annotationDeploymentRevision,
+  controllerOf,
+  type CronJob,
   type EndpointSlice,
+  hasJobCondition,
   type Ingress,
+  type Job,
   type KubernetesObject,
   labelServiceName,
   type Node,
@@ -17,6 +21,7 @@ import {
   type Labels,
   type NodeItem,
   type PodItem,
+  type Task,
   type WorkloadItem,
   workloadKinds,
 } from './graph-item.ts';
@@ -95,6 +100,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
   const message = state === 'ready' || state === 'ending' ? '' : messageOf(pod);
   const revision = metadata.labels?.['controller-revision-hash'];
   const uses = usesOf(pod);
+  const isFailedTry = state === 'broken' && pod.status?.phase === 'Failed' && controllerOf(pod)?.kind === 'Job';
   return {
     state,
     status,
@@ -105,6 +111,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
     ...(message === '' ? {} : { message: cut(message) }),
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
+    ...(isFailedTry ? { isFailedTry } : {}),
     ...(uses.length === 0 ? {} : { uses }),
   };
 }
@@ -163,7 +170,7 @@ interface AnyWorkload {
 function workloadParts(
   object: KubernetesObject,
   kind: WorkloadItem['kind'],
-): Pick<WorkloadItem, 'wanted' | 'labels' | 'revision' | 'partOf'> {
+): Pick<WorkloadItem, 'wanted' | 'labels' | 'revision' | 'partOf' | 'task'> {
   const spec = (object as KubernetesObject & { readonly spec?: AnyWorkload }).spec ?? {};
   const template = spec.template ?? spec.jobTemplate?.spec?.template;
   const { labels, annotations } = object.metadata;
@@ -175,6 +182,18 @@ function workloadParts(
     ...(countsPods ? { wanted: spec.replicas ?? 1 } : {}),
     ...(revision === 0 ? {} : { revision }),
     ...(partOf === undefined ? {} : { partOf }),
+    ...(kind === 'Job' || kind === 'CronJob' ? { task: taskOf(object as Job | CronJob) } : {}),
+  };
+}
+
+function taskOf(object: Job | CronJob): Task {
+  const suspension = object.spec.suspend === true ? ({ state: 'suspended' } as const) : {};
+  if ('schedule' in object.spec) return { ...suspension, schedule: cut(object.spec.schedule) };
+  const job = object as Job;
+  const completions = job.spec.completions ?? 1;
+  return {
+    ...(hasJobCondition(job, 'FailureTarget') || hasJobCondition(job, 'Failed') ? { state: 'failed' } : suspension),
+    progress: [Math.min(job.status?.succeeded ?? 0, completions), completions],
   };
 }
 

@@ -1,7 +1,9 @@
 import {
   controllerOf,
+  type CronJob,
   type DaemonSet,
   type Deployment,
+  type Job,
   type KubernetesObject,
   type Node,
   type ObjectRef,
@@ -12,8 +14,10 @@ import {
 import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
 import { claimReason } from './rules/claim.ts';
+import { cronJobReason } from './rules/cron-job.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { idleReason } from './rules/idle.ts';
+import { failedJobReason } from './rules/job.ts';
 import { nodeReason } from './rules/node.ts';
 import { refusedReason } from './rules/refused.ts';
 import { rolloutReason } from './rules/rollout.ts';
@@ -24,6 +28,7 @@ import type { HealthView, ViewedKinds } from './viewed-objects.ts';
 /** The kinds whose objects can have a reason. */
 export const explainedKinds = [
   'ConfigMap',
+  'CronJob',
   'DaemonSet',
   'Deployment',
   'Job',
@@ -41,6 +46,7 @@ export type ExplainedKind = (typeof explainedKinds)[number];
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
   if (kind === 'Service') return true;
+  if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
   if (kind === 'DaemonSet' && (object as DaemonSet).status?.observedGeneration === undefined) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
@@ -54,6 +60,12 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
     case 'ConfigMap':
     case 'Namespace':
       return undefined;
+    case 'CronJob':
+      return cronJobReason(object as CronJob, view);
+    case 'Job':
+      return (
+        failedJobReason(object as Job, view) ?? refusedReason(object, kind, view) ?? idleReason(object, kind, view)
+      );
     case 'Deployment':
       return rolloutReason(object as Deployment, view) ?? idleReason(object, kind, view);
     case 'Node':

@@ -8,3 +8,4 @@ export * from './trust.ts';
 export * from './viewed-objects.ts';
 export * from './with-changes.ts';
 export { outsideAddresses } from './outside-address.ts';
+export * from './new-object.ts';

@@ -1,16 +1,17 @@
-import { controllerOf, type Pod } from '../api/index.ts';
+import type { Pod } from '../api/index.ts';
 import type { Reason } from './reason.ts';
 import { configReason } from './rules/missing-config.ts';
 import { crashReason } from './rules/crash.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { imageReason } from './rules/image.ts';
+import { failureOf, isHistory, jobOf } from './rules/job.ts';
 import { lostReason } from './rules/node.ts';
 import { otherReason, trustReason } from './rules/other.ts';
 import { pendingReason } from './rules/pending.ts';
 import { gatedReason } from './rules/placement.ts';
 import { probeReason } from './rules/probe.ts';
 import { initReason, schedulerReason } from './rules/waiting.ts';
-import { sourceOf } from './template-of.ts';
+import { refOf, sourceOf } from './template-of.ts';
 import type { HealthView } from './viewed-objects.ts';
 
 /** The first rule that knows the reason decides. A failed check comes before the crash that it causes. */
@@ -31,21 +32,17 @@ const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
 /** Why a pod is not as it should be. */
 export function podReason(pod: Pod, view: HealthView): Reason | undefined {
   if (pod.metadata.deletionTimestamp !== undefined) return deletionReason(pod, 'Pod', view);
-  if (belongsToDoneJob(pod, view)) return undefined;
+  const job = jobOf(pod, view);
+  if (job !== undefined && isHistory(job, view)) return undefined;
+  // Once a Job has given up, that is the problem, and its pods only show why.
+  const cause = job !== undefined && failureOf(job) !== undefined ? { cause: refOf(job, 'Job') } : {};
   for (const rule of rules) {
     const reason = rule(pod, view);
     if (reason === undefined) continue;
     const source = sourceOf(pod, view);
-    return source === undefined || source.object === pod ? reason : { ...reason, writtenAs: source.ref };
+    return source === undefined || source.object === pod ? reason : { ...reason, ...cause, writtenAs: source.ref };
   }
   return undefined;
-}
-
-/** A Job may need several tries. Once it is complete, the failed ones are history. */
-function belongsToDoneJob(pod: Pod, view: HealthView): boolean {
-  const owner = controllerOf(pod);
-  const job = owner?.kind === 'Job' ? view.get('Job', pod.metadata.namespace, owner.name) : undefined;
-  return job?.status?.conditions?.some(({ type, status }) => type === 'Complete' && status === 'True') === true;
 }
 
 /** The reason of the first of some pods that has one. Looks only at a few, because pods of one kind fail alike. */

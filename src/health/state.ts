@@ -110,10 +110,11 @@ function replicaState(object: KubernetesObject, readyCount: unknown, wantedCount
 }
 
 function jobState(spec: Fields, status: Fields): ObjectState {
-  if (conditionOf(status, 'Failed') === 'True') return { health: 'error', text: 'Failed' };
+  if (['Failed', 'FailureTarget'].some((type) => conditionOf(status, type) === 'True'))
+    return { health: 'error', text: 'Failed' };
   const text = `${textOf(status['succeeded'] ?? 0)}/${textOf(spec['completions'] ?? 1)}`;
   if (conditionOf(status, 'Complete') === 'True') return { health: 'ok', text: `${text} Complete` };
-  return spec['suspend'] === true ? { health: 'none', text: 'Suspended' } : { health: 'busy', text };
+  return spec['suspend'] === true ? { health: 'none', text: 'Suspended' } : { health: 'busy', text: `${text} done` };
 }
 
 /** A cordoned node is as its user wants it. Kubernetes: pkg/printers/internalversion, printNode. */

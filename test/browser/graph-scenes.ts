@@ -120,7 +120,7 @@ class Draft {
   }
 }
 
-interface AppOptions {
+interface AppOptions extends Pick<WorkloadItem, 'task' | 'owner'> {
   readonly port?: number;
   readonly image?: string;
   readonly wanted?: number;
@@ -476,6 +476,22 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
     for (const [at, pod] of on(1, 2, 3).entries())
       draft.pod(`report-x7k${at}p`, { ...pod, owner, state: 'done', status: 'Completed' });
     draft.fault('stop', { type: 'ComponentStopped', component: 'kube-scheduler' });
+    return draft;
+  },
+  /** Jobs that run, have failed and are suspended, and a CronJob with three Jobs. */
+  jobs() {
+    const draft = new Draft();
+    draft.nodes(3);
+    const done = (...nodes: number[]) =>
+      on(...nodes).map((pod) => ({ ...pod, state: 'done', status: 'Completed' }) as const);
+    const failed = on(1, 2).map((pod) => ({ ...pod, state: 'broken', status: 'Error', isFailedTry: true }) as const);
+    draft.app('render', 'Job', [...done(1, 2, 3, 1), ...on(2, 3)], { task: { progress: [4, 6] } });
+    draft.app('backup', 'Job', failed, { task: { progress: [0, 1], state: 'failed' } });
+    draft.app('later', 'Job', [], { task: { progress: [0, 1], state: 'suspended' } });
+    draft.app('tick', 'CronJob', [], { task: { schedule: '*/1 * * * *' } });
+    const owner = { uid: draft.items.at(-1)?.uid ?? '', kind: 'CronJob', name: 'tick' };
+    for (const [at, pod] of [...done(1, 2), ...on(1)].entries())
+      draft.app(`tick-2945376${at}`, 'Job', [pod], { owner });
     return draft;
   },
   namespaces() {

@@ -46,7 +46,7 @@ export const commands: readonly string[] = [
   `yes | grep -v y`,
   `cat /dev/zero | head -c 100000000 | sed s/a/b/ | wc -c`,
   `while :; do :; done`,
-  `perl -Mbignum=bpi -wle 'print bpi(10000)'`,
+  `perl -Mbignum=bpi -wle 'print bpi(20000)'`,
   `while :; do x=$(echo a); done`,
   `seq 1 100000 | while read x; do y=$x; done`,
   `seq 1 100000 | xargs echo | wc; seq 1 2000 | xargs -n 1 echo | tail -n 1`,

@@ -240,9 +240,16 @@ describe("the lab's registry", () => {
     expect(
       await get('registry.k8s.io/e2e-test-images/agnhost:2.39', 9000, '/hostname', ['netexec', '--http-port=9000']),
     ).toBe('pod-x');
-    const pi = await lab.run({ image: 'perl:5.34.0', command: ['perl', '-Mbignum=bpi', '-wle', 'print bpi(20)'] });
-    await lab.exit(pi.id);
-    expect(await lab.log(pi.id)).toBe('3.1415926535897932385\n');
+    const perl = async (program: string) => {
+      const { id } = await lab.run({ image: 'perl:5.34.0', command: ['perl', '-Mbignum=bpi', '-wle', program] });
+      await lab.exit(id);
+      return lab.log(id);
+    };
+    expect([await perl('print bpi(1)'), await perl('print bpi(20)')]).toEqual(['3\n', '3.1415926535897932385\n']);
+    // It ends as the output in Kubernetes' own tutorial does.
+    expect(await perl('print bpi(2000)')).toMatch(/^3\.14159\d{1984}4780275901\n$/);
+    expect(await perl('print bpi(99999999)')).toBe('perl: the lab computes at most 20000 digits of pi\n');
+    expect(await perl('print bpi(20) + 1')).toMatch(/^perl: this is not Perl\./);
     const hog = await lab.run({
       image: 'polinux/stress',
       command: ['stress'],

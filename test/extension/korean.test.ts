@@ -12,8 +12,9 @@ const english = new Set(
   Drydock Kubernetes VS Code Node.js npm YAML JSON HTTP HTTPS TCP DNS IP API URL TLS CPU ID OK PATH Git Helm Docker Linux
   kubectl kubelet kubeconfig containerd etcd etcdctl docker helm k9s curl nginx kube-system kube-proxy kubia hello describe
   ClusterIP NodePort LoadBalancer ExternalName ReplicationController ReplicaSet Deployment Service EndpointSlice Pod
-  ConfigMap Secret Namespace Job kind apiVersion metadata.name imagePullPolicy emptyDir nodePort requests limits status cordon Never ErrImagePull OOMKilled NotReady drain uncordon liveness readiness probe SIGKILL SIGTERM true false app
+  ConfigMap Secret Namespace Job CronJob kind apiVersion metadata.name imagePullPolicy emptyDir nodePort requests limits status cordon Never ErrImagePull OOMKilled NotReady drain uncordon liveness readiness probe SIGKILL SIGTERM true false app
   activeDeadlineSeconds postStart PodSecurityPolicy PodPreset CustomResourceDefinition ThirdPartyResource
+  backoffLimit podFailurePolicy restartPolicy concurrencyPolicy Forbid startingDeadlineSeconds
   Dockerfile Debian Alpine logs rm f CRI CNI NAT REST RBAC EKS AKS GKE
   AWS GCP Enter Ctrl-C A B MB Gi Mi m
   `

@@ -96,6 +96,17 @@ describe('the rows', () => {
     expect(shape?.bands).toHaveLength(1);
     expect(new Set(placePods(shape as never, plan.grid).map(({ y }) => y)).size).toBe(1);
   });
+  it('show a CronJob with all its Jobs as one row, the newest pod first', () => {
+    const plan = planRows(scene('jobs'), wishes());
+    expect(plan.rows.map(({ app }) => app.name)).toEqual(['render', 'backup', 'later', 'tick']);
+    const shape = plan.rows[3]?.shape;
+    expect(shape?.bands.map(({ sets, isOld }) => [sets.length, isOld])).toEqual([[3, false]]);
+    expect(placePods(shape as never, plan.grid)[0]?.pod.item.state).toBe('ready');
+  });
+  it('count no pod that has ended, well or badly', () => {
+    const counts = planRows(scene('jobs'), wishes()).rows.map(({ count }) => count.pods);
+    expect(counts).toEqual([2, 0, 0, 1]);
+  });
   it('open in place, with smaller marks in narrow columns', () => {
     const levelOf = (name: string) => {
       const plan = planRows(scene(name), wishes({ isUnfolded: (app) => app.name === 'payments' }));

@@ -45,6 +45,14 @@ describe('what the graph knows of an object', () => {
     };
     expect(pod({}, spec)).toMatchObject({ uses: ['ConfigMap settings', 'PersistentVolumeClaim data'] });
   });
+  it.each([
+    ['Job', { spec: { completions: 6 }, status: { succeeded: 4 } }, { progress: [4, 6] }],
+    ['Job', { spec: { parallelism: 3 }, status: { succeeded: 3 } }, { progress: [1, 1] }],
+    ['Job', { spec: {}, status: { conditions: [{ type: 'Failed', status: 'True' }] } }, { state: 'failed' }],
+    ['CronJob', { spec: { schedule: '@daily', suspend: true } }, { state: 'suspended', schedule: '@daily' }],
+  ])('a %s says how far its work is', (kind, object, task) => {
+    expect(item('batch/v1', kind, object)).toMatchObject({ task });
+  });
   it('a node is lost when nobody hears from it', () => {
     const status = { conditions: [{ type: 'Ready', status: 'Unknown', lastHeartbeatTime: '2026-01-05T10:00:00Z' }] };
     expect(item('v1', 'Node', { status })).toMatchObject({ state: 'lost', heardAt: '2026-01-05T10:00:00Z' });

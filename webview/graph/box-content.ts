@@ -3,7 +3,7 @@ import type { ProofPart } from '../../src/health/index.ts';
 import type { GraphAction, GraphReason, ObjectRef } from '../../src/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { podRef, type Scene } from './scene.ts';
-import { countText, stateWord } from './state-words.ts';
+import { countText, stateWord, taskOf } from './state-words.ts';
 
 /** A button of a box. It changes something, or opens something to read, or opens a menu. */
 export interface BoxButton {
@@ -183,7 +183,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
             app,
             countApp(app, (node) => scene.census.isLost(node)),
             true,
-          )} ${translate('ready')}`,
+          )}${taskOf(app) === undefined ? ` ${translate('ready')}` : ''}`,
     proofs: [
       ...(workload === undefined ? [] : [code(translate('Labels'), labelText(workload.labels))]),
       ...(service?.selector === undefined

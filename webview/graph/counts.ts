@@ -1,6 +1,7 @@
 import type { App, Plan } from '../../src/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
+import { progressText } from './state-words.ts';
 
 /** How many pods some apps have on each node. */
 export function podsByNode(apps: Iterable<App>): (node: string) => number {
@@ -8,7 +9,7 @@ export function podsByNode(apps: Iterable<App>): (node: string) => number {
   for (const app of apps)
     for (const { pods } of app.sets)
       for (const [node, cell] of pods.cells)
-        counts.set(node, (counts.get(node) ?? 0) + cell.count - cell.leaving - cell.done);
+        counts.set(node, (counts.get(node) ?? 0) + cell.count - cell.leaving - cell.done - cell.failedTries);
   return (node) => counts.get(node) ?? 0;
 }
 
@@ -30,7 +31,7 @@ export function speakOfChanges(plan: Plan, readyByApp: Map<string, number>, anno
     const before = readyByApp.get(app.id);
     if (before === count.ready) continue;
     readyByApp.set(app.id, count.ready);
-    const text = translate('{0} of {1} ready', count.ready, app.wanted ?? count.pods);
+    const text = progressText(app, count);
     if (before !== undefined) announcer.say(app.id, `${app.name}: ${text}`, summary);
   }
 }

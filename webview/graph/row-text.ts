@@ -2,7 +2,7 @@ import type { App, Grid, PlannedRow, ServiceItem, ServiceLine } from '../../src/
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { objectKey, type Scene } from './scene.ts';
-import { countText } from './state-words.ts';
+import { countText, taskOf } from './state-words.ts';
 
 /** The texts of a row: its Services, its name, what it uses, and during an update what is new and what is old. */
 export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
@@ -68,7 +68,9 @@ export function usesText({ sets }: App): string {
 
 function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reasons }: Scene): readonly Node[] {
   const isTight = shape.level === 'mark';
-  const isShort = count.broken > 0 && count.ready < (app.wanted ?? count.pods);
+  const task = taskOf(app);
+  const isShort =
+    task === undefined ? count.broken > 0 && count.ready < (app.wanted ?? count.pods) : task.state === 'failed';
   const refused = reasons.ofMissingPods(app);
   const hasKind = grid.isWide && !isTight && refused === undefined && hasRoomForKind(app, grid);
   const words = [reasons.ofOwnRow(app)?.short ?? countText(app, count, hasKind), refused?.short ?? ''];

@@ -13,6 +13,7 @@ import { createPodView, type PodView } from './pod-view.ts';
 import { isQuiet, podAt, squaresOf } from './quiet-marks.ts';
 import { nowhereText, rowText, usesText } from './row-text.ts';
 import { objectKey, type Scene } from './scene.ts';
+import { progressText } from './state-words.ts';
 import { cellText } from './speech.ts';
 
 /** With more columns, only the cell that has the focus is an element. */
@@ -157,7 +158,7 @@ export function createRowView(): RowView {
         [
           app.name,
           app.kind === '' ? 'Service' : app.kind,
-          ownReason?.short ?? translate('{0} of {1} ready', row.count.ready, app.wanted ?? row.count.pods),
+          ownReason?.short ?? progressText(app, row.count),
           scene.reasons.ofMissingPods(app)?.short ?? [],
           shape.usesY === undefined ? [] : usesText(app),
         ]

@@ -1,4 +1,4 @@
-import type { App, AppCount, FaultItem, PodItem, PodLook } from '../../src/graph/index.ts';
+import type { App, AppCount, FaultItem, PodItem, PodLook, Task } from '../../src/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 
 /** Controllers that give their pods a name of their own and five letters. The other names are short and are shown whole. */
@@ -67,11 +67,28 @@ export const podsText = (count: number): string =>
 /** What a row says beside its name: `Deployment · 2/3`. */
 export function countText(app: App, { ready, pods, done }: AppCount, withKind: boolean): string {
   if (app.workloads.length === 0) return '';
+  const task = taskOf(app);
+  if (task !== undefined) return withKind ? `${app.kind} · ${taskText(task)}` : taskText(task);
   const wanted = app.wanted ?? pods;
   const count = app.wanted === undefined && pods === 0 ? '' : `${ready}/${wanted}`;
   return [withKind ? app.kind : '', count, done > 0 ? translate('{0} done', done) : '']
     .filter((text) => text !== '')
     .join(' · ');
+}
+
+/** The task of a row that is one Job or CronJob. */
+export const taskOf = ({ workloads }: App): Task | undefined =>
+  workloads.length === 1 ? workloads[0]?.task : undefined;
+
+/** How far a row is, for a screen reader: `2 of 3 ready`, `4/6 done`. */
+export function progressText(app: App, { ready, pods }: AppCount): string {
+  const task = taskOf(app);
+  return task === undefined ? translate('{0} of {1} ready', ready, app.wanted ?? pods) : taskText(task);
+}
+
+function taskText({ state, progress, schedule = '' }: Task): string {
+  if (state !== undefined) return state === 'failed' ? translate('gave up') : translate('suspended');
+  return progress === undefined ? schedule : translate('{0}/{1} done', ...progress);
 }
 
 /** How long something lasts: `12 s`, `3 min`. */

@@ -129,7 +129,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .pod.waiting { border: 1px dashed var(--yellow); background: none; }
 .pod.waiting i { border-color: var(--yellow); background: none; }
 .pod.done i { border-radius: 1px; background: none; border-width: 0 1.5px 1.5px 0; width: 5px; height: 9px; rotate: 45deg; margin: 0 2px 2px 1px; }
-.pod.done { background: none; color: var(--muted); }
+.pod.done { --app: var(--muted); background: none; color: var(--muted); }
 .pod.old { border-color: color-mix(in srgb, var(--app) 30%, var(--page)); background: var(--page); color: var(--muted); }
 .pod.broken { border-color: var(--red); background: color-mix(in srgb, var(--red) 9%, var(--page)); }
 .pod.broken i { width: 9px; height: 9px; border: 0; border-radius: 0; background: var(--red); clip-path: polygon(20% 0, 50% 30%, 80% 0, 100% 20%, 70% 50%, 100% 80%, 80% 100%, 50% 70%, 20% 100%, 0 80%, 30% 50%, 0 20%); }

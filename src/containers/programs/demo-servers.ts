@@ -6,7 +6,6 @@ import { contentType } from './http/content-type.ts';
 import { type HttpRequest, type HttpResponse, serveHttp } from './http/http-server.ts';
 import { statusTexts } from './http/http-message.ts';
 import { parseSize } from './applets/file-commands.ts';
-import { type Work, doWork } from './work.ts';
 
 /** Serves HTTP. If stopCode is given, TERM and INT end the program with this exit code. */
 export function serve(
@@ -197,28 +196,5 @@ export const stress: Program = async (process) => {
   if (seconds === null) await process.block(new Promise<never>(() => undefined));
   else await process.sleep(Number(seconds[1]) * ({ s: 1000, m: 60_000, h: 3_600_000 }[seconds[2] ?? ''] ?? 1000));
   await process.write(1, `stress: info: [${process.pid}] successful run completed in ${seconds?.[1] ?? 0}s\n`);
-  return 0;
-};
-
-/** perl, only for the program of Kubernetes' Job tutorial: it computes pi to n digits with bignum's bpi. */
-export const perl: Program = async (process) => {
-  const digits = /print (?:bpi|bignum::bpi)\((\d+)\)/.exec(process.args.join(' '))?.[1];
-  if (digits === undefined)
-    return process.complain("perl: this lab's perl can do one thing: perl -Mbignum=bpi -wle 'print bpi(2000)'", 2);
-  const count = Math.min(10_000, Number(digits));
-  const scale = 10n ** BigInt(count + 9);
-  function* arctan(x: bigint): Work<bigint> {
-    let sum = 0n;
-    for (let power = scale / x, n = 1n, sign = 1n; power !== 0n; power /= x * x, n += 2n, sign = -sign) {
-      sum += (sign * power) / n;
-      yield;
-    }
-    return sum;
-  }
-  // Machin's formula, with nine more digits than requested
-  const [fifth, rest] = [await doWork(process, arctan(5n)), await doWork(process, arctan(239n))];
-  const value = (4n * (4n * fifth - rest)).toString();
-  const rounded = ((BigInt(value) + 5n * 10n ** 9n) / 10n ** 10n).toString();
-  await process.print(`${rounded[0]}.${rounded.slice(1)}\n`);
   return 0;
 };

@@ -200,7 +200,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['echoserver', demo.echoserver],
   ['agnhost', agnhost],
   ['stress', demo.stress],
-  ['perl', demo.perl],
+  ['perl', lazyProgram(async () => (await import('./perl.ts')).perl)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],
   ['psql', lazyProgram(async () => (await import('./postgres/psql.ts')).psql)],

@@ -1,4 +1,4 @@
-import { controllerOf, type KubernetesObject, quantityValue } from '../../api/index.ts';
+import { controllerOf, isJobFinished, type Job, type KubernetesObject, quantityValue } from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
 import { type Message, message } from '../message.ts';
 import type { Fix, Reason } from '../reason.ts';
@@ -15,8 +15,7 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
   const said = view.warningsOf(workload).find(({ reason }) => reason === 'FailedCreate')?.message;
   if (said === undefined) return undefined;
   const { spec, status } = workload as Workload;
-  const count = status?.replicas ?? 0;
-  const wanted = spec?.replicas ?? 1;
+  const [count, wanted] = kind === 'Job' ? podsOfJob(workload as Job) : [status?.replicas ?? 0, spec?.replicas ?? 1];
   if (count >= wanted) return undefined;
   const [object, ref] = personsObject(workload, kind, view);
   const text = said.replace(/^Error creating: /, '').replace(/^pods "[^"]*" is forbidden: /, '');
@@ -70,6 +69,13 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     proof: { label: message('Quota “{0}”', name), parts: [{ text: `${resource} ${has} / ${limit}` }] },
     fixes,
   };
+}
+
+/** How many pods a Job runs, and how many it wants now. */
+function podsOfJob(job: Job): readonly [count: number, wanted: number] {
+  const { active = 0, succeeded = 0 } = job.status ?? {};
+  const { parallelism = 1, completions = succeeded > 0 ? 0 : parallelism } = job.spec;
+  return [active, isJobFinished(job) ? 0 : Math.min(parallelism, completions - succeeded)];
 }
 
 /** The object that a person has written: the Deployment of a ReplicaSet. */

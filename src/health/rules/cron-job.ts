@@ -1,0 +1,61 @@
+import { type CronJob, cronJobSchedule, parseTime } from '../../api/index.ts';
+import { openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import type { Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+/** The controller makes a start within moments. */
+const quietMs = 10_000;
+/** The next start of each version of a CronJob. Time zones make it too slow to compute at each look. */
+const nextStarts = new WeakMap<CronJob, number | undefined>();
+
+/** A CronJob that makes no Job although it should, if the cause is known. */
+export function cronJobReason(cronJob: CronJob, view: HealthView): Reason | undefined {
+  const { spec, status } = cronJob;
+  const object = refOf(cronJob, 'CronJob');
+  const about = { health: 'warning' as const, object, fixes: [openManifest(object)] };
+  const dueMs = nextStartMs(cronJob);
+  if (dueMs === undefined)
+    return {
+      ...about,
+      id: 'cron-never',
+      sentence: message('The time of this schedule never comes.'),
+      more: message('The five fields are minute, hour, day of the month, month and day of the week.'),
+      short: message('never starts'),
+      proof: { label: message('Schedule'), parts: [{ text: spec.schedule, isWrong: true }] },
+    };
+  if (!view.isPast(dueMs + quietMs)) return undefined;
+  const missed = {
+    ...about,
+    id: 'cron-missed',
+    sentence: message('This CronJob has missed a start.'),
+    short: message('missed a start'),
+  };
+  const running = status?.active?.[0]?.name;
+  if (spec.concurrencyPolicy === 'Forbid' && running !== undefined)
+    return { ...missed, more: message('The Job {0} still runs, and concurrencyPolicy is Forbid.', running) };
+  const warning = view.warningsOf(cronJob).find(({ reason }) => reason === 'MissSchedule' || reason === 'FailedCreate');
+  if (warning === undefined || parseTime(warning.lastTimestamp ?? '') < dueMs) return undefined;
+  return {
+    ...missed,
+    more:
+      warning.reason === 'FailedCreate'
+        ? message('The API server has refused its Job.')
+        : message(
+            'Its startingDeadlineSeconds is {0}. It waits for the next start.',
+            spec.startingDeadlineSeconds ?? 0,
+          ),
+    proof: { label: message('Kubernetes says'), parts: [{ text: warning.message ?? '' }] },
+  };
+}
+
+function nextStartMs(cronJob: CronJob): number | undefined {
+  if (!nextStarts.has(cronJob)) {
+    const parsed = cronJobSchedule(cronJob.spec);
+    const sinceMs = parseTime(cronJob.status?.lastScheduleTime ?? cronJob.metadata.creationTimestamp);
+    // A real cluster may know a time zone that this machine does not. Then nothing is known.
+    nextStarts.set(cronJob, 'error' in parsed ? Number.POSITIVE_INFINITY : parsed.schedule.next(sinceMs));
+  }
+  return nextStarts.get(cronJob);
+}

@@ -1,0 +1,83 @@
+import { controllerOf, type Job, type JobCondition, jobCondition, type Pod } from '../../api/index.ts';
+import { openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import type { Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+import { crashReason } from './crash.ts';
+
+/** A Job that has given up. Its last failed pod usually tells why. */
+export function failedJobReason(job: Job, view: HealthView): Reason | undefined {
+  const failure = failureOf(job);
+  if (failure === undefined || isHistory(job, view)) return undefined;
+  const object = refOf(job, 'Job');
+  const cronJob = cronJobOf(job, view);
+  const source = cronJob === undefined ? object : refOf(cronJob, 'CronJob');
+  const about = {
+    health: 'error' as const,
+    object,
+    ...(cronJob === undefined ? {} : { writtenAs: source }),
+    proof: { label: message('Kubernetes says'), parts: [{ text: `${failure.reason}: ${failure.message}` }] },
+    fixes: [openManifest(source)],
+  };
+  if (failure.reason === 'DeadlineExceeded')
+    return {
+      ...about,
+      id: 'job-deadline',
+      sentence: message('This Job was not done in time, so it was stopped.'),
+      more: message('Its activeDeadlineSeconds is {0}.', job.spec.activeDeadlineSeconds ?? 0),
+      short: message('time is up'),
+    };
+  const last = lastFailedPod(job, view);
+  const crash = last && crashReason(last, view);
+  return {
+    ...about,
+    id: 'job-failed',
+    sentence: message('This Job has failed, and does not try again.'),
+    more: whyOf(job, failure, last !== undefined),
+    short: message('gave up'),
+    ...(crash?.proof === undefined ? {} : { proof: crash.proof }),
+    fixes: [...(crash?.fixes ?? []), ...about.fixes],
+  };
+}
+
+/** The Job of a pod, if it has one. */
+export function jobOf(pod: Pod, view: HealthView): Job | undefined {
+  const owner = controllerOf(pod);
+  return owner?.kind === 'Job' ? view.get('Job', pod.metadata.namespace, owner.name) : undefined;
+}
+
+/** The condition that says why a Job has failed, or is about to. */
+export function failureOf(job: Job): JobCondition | undefined {
+  return jobCondition(job, 'Failed') ?? jobCondition(job, 'FailureTarget');
+}
+
+/** True if failures no longer matter: the Job is complete, or a later Job of its CronJob is. */
+export function isHistory(job: Job, view: HealthView): boolean {
+  if (jobCondition(job, 'Complete') !== undefined) return true;
+  const failedAt = failureOf(job)?.lastTransitionTime;
+  return failedAt !== undefined && (cronJobOf(job, view)?.status?.lastSuccessfulTime ?? '') > failedAt;
+}
+
+function cronJobOf(job: Job, view: HealthView) {
+  const owner = controllerOf(job);
+  return owner?.kind === 'CronJob' ? view.get('CronJob', job.metadata.namespace, owner.name) : undefined;
+}
+
+function whyOf({ spec, status }: Job, failure: JobCondition, hasPod: boolean) {
+  if (failure.reason === 'PodFailurePolicy') return message('A rule of its podFailurePolicy says so.');
+  if (status?.failedIndexes) return message('These indexes have failed: {0}.', status.failedIndexes);
+  if (!hasPod && spec.template.spec?.restartPolicy === 'OnFailure')
+    return message('Its pod was deleted with the log. With restartPolicy: Never, failed pods stay.');
+  return message('Its backoffLimit is {0}, and it has used up these retries.', spec.backoffLimit ?? 0);
+}
+
+/** Leaves out the pods that the Job itself has stopped. */
+function lastFailedPod(job: Job, view: HealthView): Pod | undefined {
+  let last: Pod | undefined;
+  for (const pod of view.podsOf(job.metadata.uid)) {
+    if (pod.status?.phase !== 'Failed' || pod.metadata.deletionTimestamp !== undefined) continue;
+    if (pod.metadata.creationTimestamp >= (last?.metadata.creationTimestamp ?? '')) last = pod;
+  }
+  return last;
+}
