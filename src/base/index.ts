@@ -16,6 +16,7 @@ export * from './own-value.ts';
 export { RegexError } from './regexp/syntax-tree.ts';
 export { type Regex, compileRegex } from './regexp/regex.ts';
 export * from './particles.ts';
+export * from './rate-window.ts';
 export * from './sorted-map.ts';
 export * from './text.ts';
 export { createTurns } from './turns.ts';

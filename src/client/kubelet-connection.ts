@@ -1,6 +1,6 @@
 import type { ByteDuplex, ByteReader, ByteWriter } from '../base/index.ts';
 
-/** What the API server requests from a kubelet: logs and streams of pods. Kubernetes: the kubelet's HTTPS server. */
+/** What the API server requests from a kubelet: logs, streams and usage of pods. Kubernetes: the kubelet's HTTPS server. */
 export interface KubeletConnection {
   /** Reads a container's log as text. Rejects with StatusError; with 400 and upstream's text if no log exists yet. */
   readLog(pod: PodName, container: string, options: LogOptions): Promise<ByteReader>;
@@ -10,6 +10,16 @@ export interface KubeletConnection {
   attach(pod: PodName, container: string, streams: ProcessStreams): Promise<ExitResult>;
   /** Connects to a port on the pod's own loopback. Rejects if nothing listens there. */
   portForward(pod: PodName, port: number): Promise<ByteDuplex>;
+  /** What the running containers of a pod use. Kubernetes: /metrics/resource. */
+  usage(pod: PodName): readonly ContainerUsage[];
+}
+
+export interface ContainerUsage {
+  readonly name: string;
+  /** How many processors were busy on average in the last `windowMs`. */
+  readonly cores: number;
+  readonly windowMs: number;
+  readonly memoryBytes: number;
 }
 
 export interface PodName {

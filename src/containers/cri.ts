@@ -21,6 +21,8 @@ export interface RuntimeService {
   stopContainer(containerId: string, graceMs: number): Promise<void>;
   removeContainer(containerId: string): Promise<void>;
   containerStatus(containerId: string): ContainerState | undefined;
+  /** What a container uses. Undefined if it does not run. */
+  containerStats(containerId: string): ContainerStats | undefined;
   listContainers(sandboxId: string): readonly ContainerState[];
   /**
    * Calls the listener for each start and end of a container, in order, after its state has changed. Kubernetes: PLEG,
@@ -124,6 +126,8 @@ export interface ContainerConfig {
   /** The user and the groups of the container's processes. Default: those of the image. */
   readonly runAs?: { readonly uid?: number; readonly gid?: number; readonly groups: readonly number[] };
   readonly memoryLimitBytes?: number;
+  /** It slows down the lab's own programs, but not Node.js. */
+  readonly cpuLimitCores?: number;
   /** Says if Node.js programs that are not part of the image may run. Default: they may. */
   readonly trust?: ContainerTrust;
   /** For Docker: the image's files with the changes of earlier runs. Default: a new layer. */
@@ -187,6 +191,15 @@ export interface ContainerState {
   readonly reason?: string;
   /** The termination message, with at most 4,096 bytes. */
   readonly message?: string;
+}
+
+export interface ContainerStats {
+  /** The processor time since the container was created. */
+  readonly cpuMs: number;
+  /** How many processors were busy on average in the last `windowMs`: 15 to 20 seconds, or the container's age. */
+  readonly cores: number;
+  readonly windowMs: number;
+  readonly memoryBytes: number;
 }
 
 export interface ContainerEvent {

@@ -7,6 +7,7 @@ import {
   type ContainerEvent,
   type ContainerLogOptions,
   type ContainerState,
+  type ContainerStats,
   type ExecStreams,
   type ImageService,
   type PodSandbox,
@@ -229,6 +230,7 @@ class Runtime implements RuntimeService {
       network: sandbox.network,
       user: containerUser(image.image.root, image.image.config.user, config.runAs),
       memoryLimitBytes: config.memoryLimitBytes,
+      coresMax: Math.min(config.cpuLimitCores || Number.POSITIVE_INFINITY, this.spec.machine.cpus),
       imageRoot: image.image.root,
       // Programs know the files of the lab's own images by heart. In other images, every file may differ.
       mountPaths:
@@ -307,6 +309,11 @@ class Runtime implements RuntimeService {
 
   containerStatus(containerId: string): ContainerState | undefined {
     return this.containers.get(containerId)?.state;
+  }
+
+  containerStats(containerId: string): ContainerStats | undefined {
+    const container = this.containers.get(containerId);
+    return container?.isRunning === true ? container.system.stats() : undefined;
   }
 
   listContainers(sandboxId: string): readonly ContainerState[] {

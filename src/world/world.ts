@@ -12,6 +12,8 @@ export interface World {
 
 /** The clock of the lab. All times are in milliseconds. */
 export interface Clock {
+  /** How many of its seconds pass in one second of the machine. Default: 1. */
+  readonly speed?: number;
   /** Milliseconds since 1970 UTC. */
   nowMs(): number;
   /** Milliseconds since some fixed moment, with fractions. Never goes back, so use it to measure durations. */

@@ -95,6 +95,10 @@ export class FakeRuntime implements RuntimeService, ImageService {
   containerStatus(id: string) {
     return this.containers.get(id)?.state;
   }
+  containerStats() {
+    return undefined;
+  }
+
   listContainers(sandboxId: string) {
     return [...this.containers.values()]
       .filter((container) => container.sandboxId === sandboxId)

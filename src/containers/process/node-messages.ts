@@ -66,6 +66,8 @@ export type ChildMessage =
   /** isConfined: Node.js keeps the program inside its folder. */
   | { readonly type: 'ready'; readonly isConfined: boolean }
   | { readonly type: 'outOfMemory' }
+  /** How many processors were busy since the last report, and the size of the process. */
+  | { readonly type: 'usage'; readonly cores: number; readonly memoryBytes: number }
   /** Says if the program handles a signal. */
   | { readonly type: 'handles'; readonly name: string; readonly isHandled: boolean }
   | { readonly type: 'read'; readonly id: number; readonly descriptor: number }
@@ -97,9 +99,13 @@ export type ChildMessage =
  */
 export const connectionHeadBytes = 96;
 
+/** How often a child reports what it uses, in the machine's time. */
+export const usagePeriodMs = 1000;
+
 const fields: { readonly [Type in ChildMessage['type']]: Readonly<Record<string, 'number' | 'string' | 'boolean'>> } = {
   ready: { isConfined: 'boolean' },
   outOfMemory: {},
+  usage: { cores: 'number', memoryBytes: 'number' },
   handles: { name: 'string', isHandled: 'boolean' },
   read: { id: 'number', descriptor: 'number' },
   write: { id: 'number', descriptor: 'number', data: 'string' },

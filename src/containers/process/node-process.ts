@@ -9,6 +9,7 @@ import { NodeChildren } from './node-children.ts';
 import { launcherFor } from './node-launchers.ts';
 import { type ChildMessage, type HostMessage, parseChildMessage } from './node-messages.ts';
 import { NodeNetwork } from './node-network.ts';
+import { followUsage } from './node-usage.ts';
 import { chooseNode } from './node-versions.ts';
 import type { Process, Program } from './process.ts';
 import { type SignalName, signalNumbers } from './signals.ts';
@@ -134,9 +135,11 @@ class NodeRun {
       this.network.dispose();
     });
     this.forwardSignals(child);
+    const onUsage = followUsage(process);
     child.onMessage((value) => {
       const message = parseChildMessage(value);
-      if (message !== undefined) this.receive(message);
+      if (message?.type === 'usage') onUsage(message);
+      else if (message !== undefined) this.receive(message);
     });
     void this.feedStdin(child);
     const fileCalls = createFileCalls(system);

@@ -4,12 +4,16 @@ import { resolvePath } from '../files/path.ts';
 import { type OpenFile, isBrokenPipe } from './open-file.ts';
 import { type SignalName, endsProcess, signalNumbers } from './signals.ts';
 import type { System } from './system.ts';
+import type { SteadyUse } from './usage.ts';
 
 /** After so many steps (commands, reads, writes), a container's processes pause. */
 export const stepsPerSlice = 512;
 /** After so many bytes, they pause too. */
 export const bytesPerSlice = 1024 * 1024;
-/** The length of this pause, in lab time. So a busy loop leaves most of the machine to the cluster. */
+/**
+ * The length of this pause, in the machine's time. So a busy loop leaves most of the machine to the cluster. It is also
+ * the processor time that the slice is reckoned with, so such a loop uses one processor.
+ */
 export const slicePauseMs = 5;
 /** How many processes one container may have at a time. Kubernetes: podPidsLimit. */
 export const processesMax = 1024;
@@ -210,7 +214,19 @@ export class Process {
    */
   step(bytes = 0): Promise<void> | undefined {
     if (this.exitCode !== undefined) throw new ProcessKilled();
-    return this.system.takeStep(bytes) ? this.sleep(slicePauseMs) : undefined;
+    const pauseMs = this.system.takeStep(bytes);
+    return pauseMs > 0 ? this.sleep(pauseMs) : undefined;
+  }
+
+  /** Counts work that has a fixed price, and lets its time pass. Very short times are not worth a timer. */
+  compute(cpuMs: number): Promise<void> | undefined {
+    const takesMs = this.system.usage.charge(cpuMs, this.system.nowMs());
+    return takesMs >= slicePauseMs ? this.sleep(takesMs) : undefined;
+  }
+
+  /** Says what this process uses from now on. */
+  use(use: SteadyUse): void {
+    if (this.exitCode === undefined) this.system.usage.setSteady(this.pid, use, this.system.nowMs());
   }
 
   // --- descriptors

@@ -1,6 +1,7 @@
 import type { Clock, Processes, Random } from '../../world/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
+import type { ContainerStats } from '../cri.ts';
 import {
   type DeviceName,
   type DeviceNode,
@@ -23,6 +24,7 @@ import {
   stepsPerSlice,
 } from './process.ts';
 import type { SignalName } from './signals.ts';
+import { Usage } from './usage.ts';
 import type { User } from './user.ts';
 
 /**
@@ -30,6 +32,9 @@ import type { User } from './user.ts';
  * renamed.
  */
 export const programMark = '#!drydock ';
+
+/** Each process is reckoned with this much memory, besides what it reports. */
+const processBytes = 1024 * 1024;
 
 /** What all containers of one runtime share. */
 export interface SystemHost {
@@ -50,6 +55,8 @@ export interface SystemSpec {
   readonly network: PodNetwork;
   readonly user: User;
   readonly memoryLimitBytes: number | undefined;
+  /** The CPU limit, or else the processors of the machine. */
+  readonly coresMax: number;
   /** Makes the container's files. Called once, when they are first needed. */
   readonly makeFiles: (system: System) => FileSystem;
   /** The image's own files. They are enough until makeFiles is needed. */
@@ -76,13 +83,15 @@ export class System {
   private table: Map<number, Process> | undefined;
   private nextPid = 1;
   private fileSystem: FileSystem | undefined;
-  private stepsLeft = stepsPerSlice;
+  private sliceLeft = 1;
   private pausedUntilMs = 0;
-  private bytesLeft = bytesPerSlice;
+  private readonly createdAtMs: number;
+  private usageIfMade: Usage | undefined;
 
   constructor(host: SystemHost, spec: SystemSpec) {
     this.host = host;
     this.spec = spec;
+    this.createdAtMs = host.clock.nowMs();
   }
 
   get clock(): Clock {
@@ -129,6 +138,17 @@ export class System {
     return new Proxy(this, { get: (system, key) => Reflect.get(Object.hasOwn(own, key) ? own : system, key) });
   }
 
+  /** It is made when the container first uses something. */
+  get usage(): Usage {
+    this.usageIfMade ??= new Usage(this.createdAtMs, this.spec.coresMax);
+    return this.usageIfMade;
+  }
+
+  stats(): ContainerStats {
+    const stats = (this.usageIfMade ?? new Usage(this.createdAtMs, this.spec.coresMax)).stats(this.nowMs());
+    return { ...stats, memoryBytes: stats.memoryBytes + (this.table?.size ?? 0) * processBytes };
+  }
+
   // --- processes
 
   get processes(): readonly Process[] {
@@ -161,6 +181,7 @@ export class System {
   /** Call this when a process has ended. If it was the first one, the container and all its processes end. */
   forget(process: Process): void {
     this.table?.delete(process.pid);
+    this.usageIfMade?.setSteady(process.pid, undefined, this.nowMs());
     if (process.pid === 1) for (const other of this.processes) other.signal('KILL');
   }
 
@@ -173,17 +194,20 @@ export class System {
     if (process.pid === 1) this.ranOutOfMemory = true;
   }
 
-  /** Counts one step. Returns true if the caller must pause. */
-  takeStep(bytes: number): boolean {
+  /** Counts one step as processor time. Returns how long the caller must pause: mostly 0. */
+  takeStep(bytes: number): number {
+    const nowMs = this.nowMs();
     // All processes pause; otherwise a fork bomb would block the machine.
-    if (this.pausedUntilMs > this.nowMs()) return true;
-    this.stepsLeft--;
-    this.bytesLeft -= bytes;
-    if (this.stepsLeft > 0 && this.bytesLeft > 0) return false;
-    this.pausedUntilMs = this.nowMs() + slicePauseMs;
-    this.stepsLeft = stepsPerSlice;
-    this.bytesLeft = bytesPerSlice;
-    return true;
+    if (this.pausedUntilMs > nowMs) return Math.max(slicePauseMs, this.pausedUntilMs - nowMs);
+    // The machine does not get faster with the lab's clock.
+    const sliceMs = slicePauseMs * (this.clock.speed ?? 1);
+    const share = Math.min(this.sliceLeft, 1 / stepsPerSlice + bytes / bytesPerSlice);
+    const takesMs = this.usage.charge(share * sliceMs, nowMs);
+    this.sliceLeft -= share;
+    if (this.sliceLeft > 0) return 0;
+    this.sliceLeft = 1;
+    this.pausedUntilMs = nowMs + Math.max(sliceMs, takesMs);
+    return this.pausedUntilMs - nowMs;
   }
 
   // --- executables

@@ -4,7 +4,6 @@ import { flag, serve, text } from './demo-servers.ts';
 import { sendRequest } from './http/http-client.ts';
 import { type App, escapeHtml, htmlPage } from './http/html-page.ts';
 import { countVotes, storingApps } from './storing-apps.ts';
-import { giveWay } from './work.ts';
 
 const petFile = '/var/data/kubia.txt';
 const colors = new Map(
@@ -96,13 +95,9 @@ const apps = new Map(
         );
       };
     },
-    // Each request costs some processor time.
+    // The original computes a million square roots for each request. Here that is only reckoned.
     'hpa-example': (process) => async () => {
-      let sum = 0.0001;
-      for (let part = 0; part < 100; part++) {
-        for (let step = 0; step < 10_000; step++) sum += Math.sqrt(sum);
-        await giveWay(process);
-      }
+      await process.compute(100);
       return text('OK!');
     },
   }),

@@ -174,7 +174,8 @@ function apacheFile(process: Process, request: HttpRequest): HttpResponse {
 }
 
 /**
- * polinux/stress: only pretends to use memory, to demonstrate limits. Above the container's limit it ends as OOMKilled.
+ * polinux/stress: only pretends to use processors and memory, to demonstrate limits. Above the container's memory limit
+ * it ends as OOMKilled.
  */
 export const stress: Program = async (process) => {
   const workers = Number(flag(process, 'vm') ?? '0');
@@ -193,6 +194,8 @@ export const stress: Program = async (process) => {
     process.system.noteOutOfMemory(process);
     return 1;
   }
+  const cores = Math.min(Number(flag(process, 'cpu') ?? flag(process, 'c')), process.system.spec.coresMax);
+  process.use({ cores: cores > 0 ? cores : 0, memoryBytes: bytes > 0 ? Math.min(bytes, 2 ** 40) : 0 });
   if (seconds === null) await process.block(new Promise<never>(() => undefined));
   else await process.sleep(Number(seconds[1]) * ({ s: 1000, m: 60_000, h: 3_600_000 }[seconds[2] ?? ''] ?? 1000));
   await process.write(1, `stress: info: [${process.pid}] successful run completed in ${seconds?.[1] ?? 0}s\n`);

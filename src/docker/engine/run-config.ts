@@ -62,7 +62,6 @@ export type CreateRequest = ReturnType<typeof createRequest>;
 /** Warnings about the options of a request that the lab accepts, but does not act on. */
 export function warningsOf({ HostConfig: host, NetworkingConfig }: CreateRequest): readonly string[] {
   const asked = {
-    'A CPU limit': host.NanoCpus > 0,
     'Privileged mode': host.Privileged,
     'A list of capabilities': host.CapAdd.length + host.CapDrop.length > 0,
     'A DNS server': host.Dns.length > 0,

@@ -15,6 +15,7 @@ import {
   type Pod,
   pods,
   type PodStatus,
+  quantityMilliValue,
   quantityValue,
   type Secret,
   type Volume,
@@ -487,7 +488,7 @@ export class PodDriver {
     const record: Record<string, string> = Object.create(null) as Record<string, string>;
     for (const [name, value] of environment) record[name] = value;
     const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
-    const memory = spec.resources?.limits?.['memory'];
+    const { cpu, memory } = spec.resources?.limits ?? {};
     verifyRunAsNonRoot(pod, spec, imageUser);
     const user = runAs(pod, spec);
     return {
@@ -507,6 +508,7 @@ export class PodDriver {
       ...(user === undefined ? {} : { runAs: user }),
       trust: { isGiven: () => this.isTrusted(), ...ownPrograms(spec) },
       ...(memory === undefined ? {} : { memoryLimitBytes: quantityValue(memory) }),
+      ...(cpu === undefined ? {} : { cpuLimitCores: quantityMilliValue(cpu) / 1000 }),
     };
   }
 

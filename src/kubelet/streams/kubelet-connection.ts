@@ -100,6 +100,14 @@ export function createKubeletConnection({
             );
       });
     },
+    usage(name) {
+      const sandboxId = findPod(name)?.sandboxId;
+      if (sandboxId === undefined) return [];
+      return runtime.listContainers(sandboxId).flatMap(({ id, name }) => {
+        const stats = runtime.containerStats(id);
+        return stats === undefined ? [] : { ...stats, name };
+      });
+    },
   };
 }
 

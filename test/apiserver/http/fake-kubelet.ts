@@ -74,6 +74,7 @@ export function createFakeKubelet(): FakeKubelet {
         kubelet.open--;
       }
     },
+    usage: () => [],
     async portForward(_pod, port) {
       if (port === 81) throw new Error('failed to connect to localhost:81: connection refused');
       const [near, far] = createDuplexPair();

@@ -15,6 +15,7 @@ import { patchNetwork } from './network.ts';
 import { waitForReaders } from './output.ts';
 import { place } from './place.ts';
 import { patchProcess } from './process.ts';
+import { reportUsage } from './report-usage.ts';
 import { runProgram } from './run-program.ts';
 import { patchSystem } from './os.ts';
 import { patchThreads } from './threads.ts';
@@ -39,6 +40,7 @@ function start(message: StartMessage): void {
   refuseUnsupported();
   waitForReaders();
   limitMemory(message.memoryBytesMax);
+  reportUsage();
   syncBuiltinESMExports();
   runProgram(message);
 }

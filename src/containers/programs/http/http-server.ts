@@ -9,6 +9,8 @@ const targetBytesMax = 8 * 1024;
 const requestBodyBytesMax = 1024 * 1024;
 /** How long an idle connection stays open. nginx: keepalive_timeout is 75s by default and 65s in its image's config. */
 const keepAliveMs = 65_000;
+/** The processor time that one request is reckoned with. */
+const requestCpuMs = 0.5;
 
 export interface HttpRequest {
   readonly method: string;
@@ -97,6 +99,7 @@ async function serveConnection(process: Process, connection: PodConnection, opti
 /** Answers a request. If the handler fails, the server writes why to its standard error, and answers 500. */
 async function handle(process: Process, request: HttpRequest, options: HttpServerOptions): Promise<HttpResponse> {
   try {
+    await process.compute(requestCpuMs);
     return await options.handle(request);
   } catch (error) {
     if (process.exitCode !== undefined || error instanceof HttpProtocolError) throw error;

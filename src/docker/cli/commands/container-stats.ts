@@ -69,7 +69,7 @@ export const statsCommand = dockerCommand({
 async function rowOf({ engine }: Docker, name: string, isWhole: boolean): Promise<ListRow> {
   const sample = await engine.get<Sample>(`/containers/${name}/stats`, { stream: 0 });
   const { cpu_stats: now = {}, precpu_stats: before = {}, memory_stats: { usage, limit = 0 } = {} } = sample;
-  const used = (now.cpu_usage?.total_usage ?? 0) - (before.cpu_usage?.total_usage ?? 0);
+  const used = Math.max(0, (now.cpu_usage?.total_usage ?? 0) - (before.cpu_usage?.total_usage ?? 0));
   const percent = (part: number, whole: number) => `${(whole > 0 ? (100 * part) / whole : 0).toFixed(2)}%`;
   const total = (sizes: readonly number[]) => decimalSize(sizes.reduce((sum, size) => sum + size, 0));
   const network = (way: 'rx_bytes' | 'tx_bytes') =>

@@ -57,6 +57,7 @@ export async function createTask(
       terminationMessagePath: '/dev/termination-log',
       readOnlyRootFilesystem: host.ReadonlyRootfs,
       ...(host.Memory > 0 ? { memoryLimitBytes: host.Memory } : {}),
+      cpuLimitCores: Math.max(0, host.NanoCpus) / 1e9,
       trust: { isGiven, runsImageAsIs: record.runsImageAsIs, commands: [] },
     }),
   );

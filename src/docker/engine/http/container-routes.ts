@@ -79,16 +79,34 @@ export const containerRoutes: Routes = {
     );
     return { Titles: ['UID', 'PID', 'PPID', 'CMD'], Processes: rows };
   },
-  async 'GET /containers/*/stats'({ containers, around }, call, name) {
-    for (const container = containers.get(name); ; await around.world.clock.sleep(statsMs)) {
+  async 'GET /containers/*/stats'({ containers, around: { world } }, call, name) {
+    const container = containers.get(name);
+    const isStream = !call.query.has('stream') || call.flag('stream');
+    const cpuStats = () => ({
+      cpu_usage: { total_usage: Math.round((container.task?.system.stats().cpuMs ?? 0) * 1e6) },
+      system_cpu_usage: Math.round(world.clock.elapsedMs() * 1e6 * engineMachine.cpus),
+      online_cpus: engineMachine.cpus,
+    });
+    let before = cpuStats();
+    // A rate needs two samples.
+    if (!isStream && !call.flag('one-shot') && container.task !== undefined) await world.clock.sleep(statsMs);
+    for (; ; await world.clock.sleep(statsMs)) {
+      const { system } = container.task ?? {};
+      const now = cpuStats();
       await call.progress({
         id: container.id,
         name: `/${container.record.name}`,
-        read: timeText(around.world.clock.nowMs()),
-        pids_stats: { current: container.task?.system.processes.length ?? 0 },
-        memory_stats: { limit: container.record.host.Memory || engineMachine.memoryBytes },
+        read: timeText(world.clock.nowMs()),
+        pids_stats: { current: system?.processes.length ?? 0 },
+        cpu_stats: now,
+        precpu_stats: before,
+        memory_stats: {
+          usage: system?.stats().memoryBytes ?? 0,
+          limit: container.record.host.Memory || engineMachine.memoryBytes,
+        },
       });
-      if (call.query.has('stream') && !call.flag('stream')) return;
+      if (!isStream) return;
+      before = now;
     }
   },
   async 'GET /containers/*/changes'({ containers, images, format, around }, _, name) {

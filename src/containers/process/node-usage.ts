@@ -1,0 +1,22 @@
+import { usagePeriodMs } from './node-messages.ts';
+import type { Process } from './process.ts';
+import type { SteadyUse } from './usage.ts';
+
+/** A report may be wrong, because the learner's program can send it too. */
+const useMax: SteadyUse = { cores: 64, memoryBytes: 2 ** 40 };
+
+/**
+ * Returns the function that takes the reports of a Node.js program. A program that computes without a break can't
+ * report, so silence counts as one busy processor. The program lives in the machine's time, and so does the timer.
+ */
+export function followUsage(process: Process): (report: SteadyUse) => void {
+  let memoryBytes = 0;
+  const silence = setTimeout(() => process.use({ cores: 1, memoryBytes }), 2 * usagePeriodMs).unref();
+  process.onExit(() => clearTimeout(silence));
+  return (report) => {
+    const within = (part: keyof SteadyUse) => Math.min(Math.max(report[part], 0), useMax[part]);
+    memoryBytes = within('memoryBytes');
+    process.use({ cores: within('cores'), memoryBytes });
+    silence.refresh();
+  };
+}
