@@ -31,6 +31,7 @@ export * from './discovery/index.ts';
 export * from './events/index.ts';
 export * from './flowcontrol/index.ts';
 export * from './lab/index.ts';
+export * from './metrics/index.ts';
 export * from './networking/index.ts';
 export * from './node/index.ts';
 export * from './policy/index.ts';

@@ -58,6 +58,7 @@ import {
   trafficFlows,
 } from './lab/index.ts';
 import type { KubernetesObject } from './meta.ts';
+import { nodeMetrics, podMetrics } from './metrics/index.ts';
 import { ingressClasses, ingresses, ipAddresses, networkPolicies, serviceCidrs } from './networking/index.ts';
 import { runtimeClasses } from './node/index.ts';
 import { podDisruptionBudgets } from './policy/index.ts';
@@ -148,6 +149,8 @@ export const builtinResources: readonly ResourceDefinition[] = [
   untyped(certificateSigningRequests),
   untyped(flowSchemas),
   untyped(priorityLevelConfigurations),
+  untyped(nodeMetrics),
+  untyped(podMetrics),
   untyped(requestTraces),
   untyped(moments),
   untyped(schedulingDecisions),

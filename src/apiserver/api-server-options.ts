@@ -1,7 +1,9 @@
 import type { ComponentHealth, ResourceDefinition } from '../api/index.ts';
+import type { KubeletConnector } from '../client/index.ts';
 import type { Store } from '../etcd/index.ts';
 import type { Clock, Disk, World } from '../world/index.ts';
 import type { AdmissionConfiguration } from './admission/index.ts';
+import type { BuiltInServer } from './aggregator/index.ts';
 import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from './authentication/index.ts';
 import type { AdvertisedAddress } from './bootstrap/index.ts';
 import type { Outbound } from './outbound.ts';
@@ -44,6 +46,10 @@ export interface ApiServerOptions {
   readonly components?: () => ReadonlyMap<string, ComponentHealth>;
   /** The lab's resources whose objects other parts make: traffic flows, and what Docker has. Default: none. */
   readonly labResources?: ComputedResources;
+  /** The kubelets that the metrics server asks. Default: none. */
+  readonly kubelets?: KubeletConnector;
+  /** The servers of the custom and the external metrics API, by group/version. Default: none. */
+  readonly metricsServers?: ReadonlyMap<string, BuiltInServer>;
   /** The folder where the moments of the cluster's past are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk;
   /** Called with one line if a part of what is on the disk is lost. Default: nobody is told. */

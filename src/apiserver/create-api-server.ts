@@ -12,6 +12,7 @@ import { bootstrap, keepKubernetesService } from './bootstrap/index.ts';
 import { startCompaction } from './compaction.ts';
 import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
+import { metricsServer } from './metricsserver/index.ts';
 import { Journal, Moments } from './moments/index.ts';
 import { noOutbound } from './outbound.ts';
 import { admitConnection } from './registry/admit-connection.ts';
@@ -95,7 +96,14 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const impersonator = new Impersonator(authorize);
 
   const webhooks = createWebhookClient(outbound, services);
-  const aggregator = createAggregator({ clock, outbound, resources: endpoints, cacheOf, transport });
+  const aggregator = createAggregator({
+    clock,
+    outbound,
+    resources: endpoints,
+    cacheOf,
+    transport,
+    builtIn: options.metricsServers ?? new Map(),
+  });
   const registry: RegistryDeps = {
     store,
     clock,
@@ -139,6 +147,12 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const special = specialHandlers({
     traces,
     labResources: options.labResources ?? new Map(),
+    metrics: metricsServer({
+      clock,
+      pods,
+      nodes: cacheOf('', 'nodes'),
+      kubelets: options.kubelets ?? { connect: () => undefined },
+    }),
     moments,
     decisions: options.schedulingDecisions ?? (() => undefined),
     askComponents: () => new Map([['etcd-0', healthOf(writeFailureOf(store))], ...(options.components?.() ?? [])]),
@@ -154,7 +168,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
         ? undefined
         : { signer: tokenSigner, pods, secrets: cacheOf('', 'secrets'), nodes: cacheOf('', 'nodes'), audiences },
   });
-  const path = createEntrance({ registry, endpoints, special, checkAllowed, traces, moments });
+  const path = createEntrance({ registry, endpoints, special, aggregator, checkAllowed, traces, moments });
 
   const definitions = endpoints.find('apiextensions.k8s.io', 'v1', 'customresourcedefinitions');
   const customResources =

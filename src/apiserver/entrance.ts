@@ -1,6 +1,7 @@
 import { type Disposable, messageOf } from '../base/index.ts';
 import { newStatusError, StatusError } from '../api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../client/index.ts';
+import type { Aggregator } from './aggregator/index.ts';
 import type { Authorizers } from './authorizers.ts';
 import { newBadRequest, newInternalError, newUnknownResource } from './errors.ts';
 import type { Moments } from './moments/index.ts';
@@ -17,6 +18,7 @@ interface EntranceDeps {
   readonly registry: RegistryDeps;
   readonly endpoints: Endpoints;
   readonly special: SpecialHandlers;
+  readonly aggregator: Aggregator;
   readonly checkAllowed: Authorizers['checkAllowed'];
   readonly traces: RequestTraces;
   readonly moments: Moments;
@@ -27,6 +29,7 @@ export function createEntrance({
   registry,
   endpoints,
   special,
+  aggregator,
   checkAllowed,
   traces,
   moments,
@@ -119,10 +122,7 @@ export function createEntrance({
 
   /** Uses as few promises as possible, so that a read is answered at once. */
   const requestInProcess = (user: UserInfo, apiRequest: ApiRequest): Promise<unknown> => {
-    const note =
-      apiRequest.verb === 'get' || apiRequest.verb === 'list'
-        ? traces.beginRead(user, apiRequest)
-        : traces.begin(user, apiRequest);
+    const note = isRead(apiRequest) ? traces.beginRead(user, apiRequest) : traces.begin(user, apiRequest);
     try {
       const call = newCall(user, apiRequest, false, note);
       const result = handle(registry, special, call);
@@ -140,12 +140,21 @@ export function createEntrance({
       return Promise.reject(error);
     }
   };
+  const readMetrics = async (user: UserInfo, apiRequest: ApiRequest, read: (user: UserInfo) => Promise<object>) => {
+    checkAllowed(user, attributesOf(apiRequest, apiRequest.namespace ?? ''));
+    return read(user);
+  };
   const transportFor = (user: UserInfo): Transport => ({
-    request: (apiRequest) => requestInProcess(user, apiRequest),
+    request(apiRequest) {
+      const read = isRead(apiRequest) ? aggregator.metricsReader(apiRequest) : undefined;
+      return read === undefined ? requestInProcess(user, apiRequest) : readMetrics(user, apiRequest, read);
+    },
     watch: (apiRequest, sink) => watch(user, apiRequest, sink),
   });
   return { request, watch, transportFor };
 }
+
+const isRead = ({ verb }: ApiRequest) => verb === 'get' || verb === 'list';
 
 /** If Drydock has a bug, the client gets a 500 error. */
 function asStatusError(error: unknown): StatusError {

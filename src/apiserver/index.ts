@@ -1,3 +1,4 @@
+export type { BuiltInServer } from './aggregator/index.ts';
 export { type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
 export {
   type Authenticated,

@@ -31,6 +31,8 @@ export interface ApiRequest extends ResourceName {
 export interface RequestQuery {
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
+  /** Only for the custom metrics API. */
+  readonly metricLabelSelector?: string;
   readonly limit?: number;
   readonly continue?: string;
   readonly resourceVersion?: string;

@@ -32,6 +32,7 @@ import {
 import { type Scheduler, startScheduler } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type Disk, type World } from '../world/index.ts';
 import { createComponentLog } from './component-log.ts';
+import { connectionMetrics } from './lab/connection-metrics.ts';
 import { type Damage, noDamage } from './lab/damage.ts';
 import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
@@ -152,7 +153,7 @@ export async function startCluster({
     ['scheduler', 'controller-manager'].map((name) => [name, unreachable]),
   );
   let scheduler: Scheduler | undefined;
-  const apiServer = createApiServer({
+  const apiServer: ApiServer = createApiServer({
     world,
     machineClock: machineWorld.clock,
     labResources: new Map<string, ComputedResource>([
@@ -161,6 +162,8 @@ export async function startCluster({
         ([name, list]) => [`${name}.lab.drydock.dev`, list] as const,
       ),
     ]),
+    kubelets: { connect: (name) => machines.kubelets.connect(name) },
+    metricsServers: connectionMetrics(network, clock, () => labClient),
     store,
     onProblem: (line) => logs.apiServer.error(line),
     components: () => health,

@@ -1,6 +1,7 @@
 import {
   cronJobs,
   daemonSets,
+  horizontalPodAutoscalers,
   jobs,
   labDriver,
   persistentVolumeClaims,
@@ -46,6 +47,7 @@ import { gatewayController, startIngressController } from './ingress/index.ts';
 import { namespaceController } from './namespace/index.ts';
 import { nodeIpamController } from './nodeipam/index.ts';
 import { startNodeLifecycleController, startTaintEvictionController } from './nodelifecycle/index.ts';
+import { podAutoscaler } from './podautoscaler/index.ts';
 import { startPodGarbageCollector } from './podgc/index.ts';
 import { startClaimProtectionController } from './pvcprotection/index.ts';
 import { startVolumeProtectionController } from './pvprotection/index.ts';
@@ -235,6 +237,11 @@ function entries(options: ControllersOptions): readonly Entry[] {
     { name: 'taint-eviction', account: 'node-controller', start: startTaintEvictionController },
     { name: 'clusterrole-aggregation', start: startClusterRoleAggregationController },
     { name: 'disruption', start: disruptionController(options.resources) },
+    {
+      name: 'horizontal-pod-autoscaler',
+      account: 'horizontal-pod-autoscaler',
+      start: whenNeeded(horizontalPodAutoscalers, podAutoscaler(options.resources)),
+    },
     { name: 'resourcequota', start: resourceQuotaController(options.resources) },
     ...storageEntries(options),
     {

@@ -111,6 +111,7 @@ describe('a Node.js pod behind a Service', () => {
   it("can be an API server behind the cluster's own", async () => {
     const name = 'v1beta1.metrics.k8s.io';
     const services = config.makeApiClient(ApiregistrationV1Api);
+    await services.deleteAPIService({ name }); // that of the lab's own metrics server
     await services.createAPIService({
       body: {
         metadata: { name },

@@ -1,11 +1,12 @@
 import { type Disposable, DisposableStore, type Listen } from '../../base/index.ts';
-import type { Transport } from '../../client/index.ts';
+import type { ApiRequest, Transport } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 import type { Outbound } from '../outbound.ts';
-import type { ResourceTable } from '../server.ts';
+import type { ResourceTable, UserInfo } from '../server.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { startAutoRegistration } from './auto-registration.ts';
 import { startAvailability } from './availability.ts';
+import { type BuiltInServer, readRemote } from './metrics-servers.ts';
 import { RemoteApiServices, type RemoteGroupVersion } from './remote-api-services.ts';
 import { createRemoteCaller, type RemoteTarget, targetOf } from './remote-caller.ts';
 
@@ -19,6 +20,10 @@ export interface Aggregator {
   readonly isUsed: boolean;
   /** Returns undefined if this server serves the group version itself. */
   route(group: string, version: string): AggregatedRoute | undefined;
+  /** Ask `route` first: an APIService replaces a built-in server. */
+  builtIn(group: string, version: string): BuiltInServer | undefined;
+  /** How a component in this process reads a metrics API. Undefined for resources that this server serves itself. */
+  metricsReader(request: ApiRequest): ((user: UserInfo) => Promise<object>) | undefined;
   all(): readonly RemoteGroupVersion[];
   readonly onChange: Listen<void>;
 }
@@ -28,6 +33,8 @@ export interface AggregatorOptions {
   readonly outbound: Outbound;
   readonly resources: ResourceTable;
   readonly transport: () => Transport;
+  /** By group/version. */
+  readonly builtIn: ReadonlyMap<string, BuiltInServer>;
   cacheOf(group: string, resource: string): ResourceCache;
 }
 
@@ -42,6 +49,7 @@ export function createAggregator({
   outbound,
   resources,
   transport,
+  builtIn,
   cacheOf,
 }: AggregatorOptions): RunningAggregator {
   const apiServices = cacheOf('apiregistration.k8s.io', 'apiservices');
@@ -58,6 +66,16 @@ export function createAggregator({
       if (!remote.isAvailable) return { type: 'unavailable' };
       const target = targetOf(remote.apiService, services);
       return 'message' in target ? { type: 'unavailable' } : { type: 'proxy', target };
+    },
+    builtIn: (group, version) => builtIn.get(`${group}/${version}`),
+    metricsReader(request) {
+      const { group, version } = request;
+      if (!group.endsWith('metrics.k8s.io')) return undefined;
+      const route = this.route(group, version);
+      if (route !== undefined)
+        return (user) => readRemote(outbound, route.type === 'proxy' ? route.target : undefined, user, request);
+      const server = this.builtIn(group, version);
+      return server && (() => server.read(request));
     },
     all: () => remotes.all(),
     onChange: remotes.onChange,

@@ -1,6 +1,7 @@
 import { decodeBase64, decodeText } from '../../base/index.ts';
 import { apiPathOf, type APIResource, type APIService } from '../../api/index.ts';
 import type { ClusterAddress, Outbound, OutboundResult } from '../outbound.ts';
+import type { UserInfo } from '../server.ts';
 import { resolveService } from '../service-resolver.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import type { RemoteDiscovery } from './remote-api-services.ts';
@@ -44,25 +45,35 @@ export function targetOf({ spec }: APIService, services: ResourceCache): RemoteT
   };
 }
 
+/** Sends a GET to an aggregated server in the name of a user, with the user's first group. */
+export function getFrom(
+  outbound: Outbound,
+  target: RemoteTarget,
+  path: string,
+  { name, groups: [group = ''] }: UserInfo,
+): Promise<OutboundResult> {
+  return outbound.send({
+    method: 'GET',
+    url: `${target.origin}${path}`,
+    at: target.at,
+    asFrontProxy: true,
+    timeoutMs: discoveryTimeoutMs,
+    answerBytesMax: answerBytesMax,
+    headers: {
+      accept: 'application/json',
+      'x-remote-user': name,
+      'x-remote-group': group,
+      host: `${target.at.ip}:${target.at.port}`,
+    },
+    ...(target.caBundle === undefined ? {} : { caBundle: target.caBundle }),
+    ...(target.skipsVerification ? { skipsVerification: true as const } : {}),
+  });
+}
+
 /** Makes a caller that sends its requests through outbound. */
 export function createRemoteCaller(outbound: Outbound, services: ResourceCache): RemoteCaller {
-  const get = (target: RemoteTarget, path: string): Promise<OutboundResult> =>
-    outbound.send({
-      method: 'GET',
-      url: `${target.origin}${path}`,
-      at: target.at,
-      asFrontProxy: true,
-      timeoutMs: discoveryTimeoutMs,
-      answerBytesMax: answerBytesMax,
-      headers: {
-        accept: 'application/json',
-        'x-remote-user': 'system:kube-aggregator',
-        'x-remote-group': 'system:masters',
-        host: `${target.at.ip}:${target.at.port}`,
-      },
-      ...(target.caBundle === undefined ? {} : { caBundle: target.caBundle }),
-      ...(target.skipsVerification ? { skipsVerification: true as const } : {}),
-    });
+  const get = (target: RemoteTarget, path: string) =>
+    getFrom(outbound, target, path, { name: 'system:kube-aggregator', groups: ['system:masters'] });
   return {
     async discover(apiService) {
       const target = targetOf(apiService, services);

@@ -13,7 +13,8 @@ export interface ComputedResource {
   readonly revision: number;
   /** namespace: '' if the resource has no namespaces. */
   get(name: string, namespace: string): KubernetesObject | undefined;
-  list(): readonly KubernetesObject[];
+  /** It may leave out the objects that are not selected. */
+  list(selection?: Selection): readonly KubernetesObject[];
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */
   delete?(name: string): Promise<void>;
   /** Calls listener for every later change, until disposed. If missing, the resource can't be watched. */
@@ -38,7 +39,7 @@ export function listComputed(resource: ComputedResource, call: Call): Kubernetes
     kind: definition.listKind,
     apiVersion,
     metadata: { resourceVersion: resource.revision === 0 ? '' : String(resource.revision) },
-    items: resource.list().filter((object) => selects(selection, object)),
+    items: resource.list(selection).filter((object) => selects(selection, object)),
   };
 }
 

@@ -32,6 +32,7 @@ export interface SpecialOptions {
   readonly disruptionBudgets: DisruptionBudgetSources;
   readonly traces: ComputedResource;
   readonly labResources: ComputedResources;
+  readonly metrics: ComputedResources;
   readonly moments: ComputedResource;
   readonly decisions: () => SchedulingDecisions | undefined;
   readonly askComponents: AskComponents;
@@ -70,6 +71,7 @@ export function specialHandlers(options: SpecialOptions): SpecialHandlers {
     computed: new Map([
       ['requesttraces.lab.drydock.dev', options.traces],
       ...options.labResources,
+      ...options.metrics,
       ['moments.lab.drydock.dev', options.moments],
       ['schedulingdecisions.lab.drydock.dev', schedulingDecisionsOf(options.decisions)],
       ['componentstatuses.', componentStatusesOf(options.askComponents)],

@@ -22,6 +22,7 @@ import {
   runWorkers,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
+import { goSelectorText } from '../shared/selector-text.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { type ExpectedScale, ScaleFinder } from './scale.ts';
@@ -179,23 +180,7 @@ function staleAfterMs(pod: Pod, nowMs: number): number | undefined {
 
 function unmanagedText(selector: LabelSelector | undefined): string {
   return (
-    `Pods selected by this PodDisruptionBudget (selector: ${selectorText(selector)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, ` +
+    `Pods selected by this PodDisruptionBudget (selector: ${goSelectorText(selector)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, ` +
     'which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
   );
-}
-
-/** The selector's text, as Go prints it. */
-function selectorText(selector: LabelSelector | undefined): string {
-  if (selector === undefined) return 'nil';
-  const labels = Object.entries(selector.matchLabels ?? {})
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, value]) => `${key}: ${value},`)
-    .join('');
-  const expressions = (selector.matchExpressions ?? [])
-    .map(
-      ({ key, operator, values = [] }) =>
-        `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
-    )
-    .join('');
-  return `&LabelSelector{MatchLabels:map[string]string{${labels}},MatchExpressions:[]LabelSelectorRequirement{${expressions}},}`;
 }

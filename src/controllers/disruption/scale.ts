@@ -12,7 +12,7 @@ import {
   statefulSets,
 } from '../../api/index.ts';
 import type { Client, Informer, InformerFactory } from '../../client/index.ts';
-import { preferredResources, type ServedResources } from '../shared/served-resources.ts';
+import { resourceOfKind, type ServedResources } from '../shared/served-resources.ts';
 
 interface ControllerScale {
   readonly uid: string;
@@ -100,7 +100,7 @@ export class ScaleFinder {
     namespace: string,
   ): Promise<ControllerScale | undefined> {
     const group = splitApiVersion(apiVersion).group;
-    const resource = preferredResources(this.resources).find((each) => each.group === group && each.kind === kind);
+    const resource = resourceOfKind(this.resources, apiVersion, kind);
     if (resource === undefined)
       throw new Error(`no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}`);
     if (resource.subresources?.some((subresource) => subresource.name === 'scale') !== true) {

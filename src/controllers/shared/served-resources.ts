@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/index.ts';
-import type { KubernetesObject, ResourceRef } from '../../api/index.ts';
+import { type KubernetesObject, type ResourceRef, splitApiVersion } from '../../api/index.ts';
 
 /** A resource that the API serves, and its verbs. */
 export interface ServedResource extends ResourceRef<KubernetesObject> {
@@ -23,4 +23,14 @@ export function preferredResources(resources: ServedResources): readonly ServedR
     seen.add(key);
     return true;
   });
+}
+
+/** The resource of a kind, in any version of the group. Kubernetes: RESTMapper. */
+export function resourceOfKind(
+  resources: ServedResources,
+  apiVersion: string,
+  kind: string,
+): ServedResource | undefined {
+  const { group } = splitApiVersion(apiVersion);
+  return resources.all().find((each) => each.group === group && each.kind === kind);
 }

@@ -1,24 +1,11 @@
-import {
-  addQuantities,
-  formatQuantity,
-  parseOptionalTime,
-  parseQuantity,
-  quantityMilliValue,
-  quantityValue,
-} from '../../api/index.ts';
-import type { KubernetesObject, Node, Pod } from '../../api/index.ts';
+import { parseOptionalTime, podUsage, quantityMilliValue, quantityValue, totalUsage } from '../../api/index.ts';
+import type { KubernetesObject, Node, NodeMetrics, Pod, PodMetrics, ResourceUsage } from '../../api/index.ts';
 import { type Command, command } from '../command/command.ts';
 import { boolean, text } from '../command/flag.ts';
 import { selectorFlag } from '../command/object-flags.ts';
 import { usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { tableColumns, TabWriter } from '../printers/tab-writer.ts';
-
-type Usage = Readonly<Record<string, string>>;
-type NodeMetrics = KubernetesObject & { readonly usage: Usage };
-type PodMetrics = KubernetesObject & {
-  readonly containers: readonly { readonly name: string; readonly usage: Usage }[];
-};
 
 const common = {
   ...selectorFlag,
@@ -116,9 +103,8 @@ const topPod = command({
       await kubectl.tell(scope === '' ? 'No resources found' : `No resources found in ${kubectl.namespace} namespace.`);
       return 0;
     }
-    const totalOf = ({ containers }: PodMetrics) => addUp(containers.map(({ usage }) => usage));
     const lead = ({ metadata }: PodMetrics) => (scope === '' ? [metadata.namespace] : []);
-    const rows = sorted(metrics, totalOf, flags['sort-by']).flatMap((pod) =>
+    const rows = sorted(metrics, podUsage, flags['sort-by']).flatMap((pod) =>
       flags.containers
         ? sorted(pod.containers, ({ usage }) => usage, flags['sort-by']).map((container) => [
             ...lead(pod),
@@ -126,13 +112,13 @@ const topPod = command({
             container.name,
             ...cellsOf(container.usage),
           ])
-        : [[...lead(pod), pod.metadata.name, ...cellsOf(totalOf(pod))]],
+        : [[...lead(pod), pod.metadata.name, ...cellsOf(podUsage(pod))]],
     );
     const before = [...(scope === '' ? ['NAMESPACE'] : []), ...(flags.containers ? ['POD'] : [])];
     if (!flags['no-headers']) rows.unshift([...before, 'NAME', 'CPU(cores)', 'MEMORY(bytes)']);
     if (flags.sum) {
       const gap = (flags['no-headers'] ? [] : before).map(() => '');
-      rows.push([...gap, '', '________', '________'], [...gap, '', ...cellsOf(addUp(metrics.map(totalOf)))]);
+      rows.push([...gap, '', '________', '________'], [...gap, '', ...cellsOf(totalUsage(metrics.map(podUsage)))]);
     }
     await printRows(kubectl, rows);
     return 0;
@@ -182,24 +168,14 @@ function checkAge({ metadata }: Pod, nowMs: number): void {
   throw new Error(`Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${age}`);
 }
 
-const addUp = (usages: readonly Usage[]): Usage =>
-  Object.fromEntries(
-    ['cpu', 'memory'].map((resource) => [
-      resource,
-      formatQuantity(
-        usages.map((usage) => parseQuantity(usage[resource] ?? '0')).reduce(addQuantities, parseQuantity('0')),
-      ),
-    ]),
-  );
-
-const cellsOf = ({ cpu = '0', memory = '0' }: Usage) => [
+const cellsOf = ({ cpu = '0', memory = '0' }: ResourceUsage) => [
   `${quantityMilliValue(cpu)}m`,
   `${Math.floor(quantityValue(memory) / 1024 ** 2)}Mi`,
 ];
 
 function sorted<T extends { readonly name?: string; readonly metadata?: KubernetesObject['metadata'] }>(
   items: readonly T[],
-  usageOf: (item: T) => Usage,
+  usageOf: (item: T) => ResourceUsage,
   by: string,
 ): readonly T[] {
   const title = ({ name, metadata }: T) => name ?? `${metadata?.namespace ?? ''}/${metadata?.name}`;

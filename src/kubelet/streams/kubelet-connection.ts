@@ -101,6 +101,9 @@ export function createKubeletConnection({
       });
     },
     usage(name) {
+      const staticPod = findStaticPod(name);
+      // It is a part of the lab's own process, which is not measured.
+      if (staticPod !== undefined) return [{ name: staticPod.name, cores: 0, windowMs: 15_000, memoryBytes: 0 }];
       const sandboxId = findPod(name)?.sandboxId;
       if (sandboxId === undefined) return [];
       return runtime.listContainers(sandboxId).flatMap(({ id, name }) => {

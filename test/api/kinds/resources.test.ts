@@ -69,7 +69,7 @@ describe('the table of resources', () => {
   });
 
   // discovery.txt: what Kubernetes v1.36.1 publishes in api/discovery
-  it.each(builtinResources.filter((item) => !item.group.endsWith('drydock.dev')))(
+  it.each(builtinResources.filter(({ group }) => !group.endsWith('drydock.dev') && group !== 'metrics.k8s.io'))(
     'announces $group/$version $resource as upstream does',
     (item) => {
       const path = new URL('./discovery.txt', import.meta.url);

@@ -191,6 +191,8 @@ export function createFakeApiServer(): FakeApiServer {
     aggregator: {
       isUsed: false,
       route: () => undefined,
+      builtIn: () => undefined,
+      metricsReader: () => undefined,
       all: () => [],
       onChange: () => ({ dispose: () => undefined }),
     },

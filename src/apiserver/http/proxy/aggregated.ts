@@ -1,14 +1,16 @@
 import type { ClientRequest, IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { AggregatedRoute, RemoteTarget } from '../../aggregator/index.ts';
+import type { AggregatedRoute, BuiltInServer, RemoteTarget } from '../../aggregator/index.ts';
 import type { UserInfo } from '../../server.ts';
 import { authorizeOrThrow } from '../authorization.ts';
 import type { HttpDeps } from '../deps.ts';
+import { methodNotAllowed } from '../errors.ts';
 import type { Exchange } from '../exchange.ts';
 import { describeFailure } from '../outbound/failure.ts';
 import type { HttpOutbound } from '../outbound/outbound.ts';
 import { isWatch, verbOf } from '../resource-request.ts';
-import type { QueryParameters } from '../query.ts';
+import { type QueryParameters, textParameter } from '../query.ts';
+import { respondObject } from '../respond.ts';
 import type { ParsedPath } from '../parse-path.ts';
 import { hopByHop, joinUpgraded, responseHeaders } from './forward.ts';
 
@@ -16,12 +18,19 @@ const aggregatedPath = /^\/(?:openapi\/v3\/)?apis\/([^/]+)\/([^/?]+)/;
 /** Every client needs discovery, so a slow server must not stop it. Kubernetes: aggregatedDiscoveryTimeout. */
 const discoveryTimeoutMs = 5000;
 
+type Route =
+  AggregatedRoute | { readonly type: 'builtIn'; readonly server: BuiltInServer; readonly groupVersion: string };
+
 /** The server for a path, if another server serves it. */
-export function aggregatedRoute(deps: HttpDeps, path: string): AggregatedRoute | undefined {
+export function aggregatedRoute(deps: HttpDeps, path: string): Route | undefined {
   const { aggregator } = deps.apiServer;
-  if (!aggregator.isUsed) return undefined;
-  const match = aggregatedPath.exec(path);
-  return match?.[1] === undefined || match[2] === undefined ? undefined : aggregator.route(match[1], match[2]);
+  if (!aggregator.isUsed && !path.includes('.metrics.k8s.io/')) return undefined;
+  const [, group, version] = aggregatedPath.exec(path) ?? [];
+  if (group === undefined || version === undefined) return undefined;
+  const server = path.startsWith('/apis/') ? aggregator.builtIn(group, version) : undefined;
+  return (
+    aggregator.route(group, version) ?? (server && { type: 'builtIn', server, groupVersion: `${group}/${version}` })
+  );
 }
 
 /** Authorizes a request, and sends it to an APIService's server. Kubernetes: kube-aggregator, proxyHandler. */
@@ -29,7 +38,7 @@ export async function serveAggregated(
   deps: HttpDeps,
   exchange: Exchange,
   user: UserInfo,
-  route: AggregatedRoute,
+  route: Route,
   path: string,
   parsed: ParsedPath,
   parameters: QueryParameters,
@@ -46,6 +55,15 @@ export async function serveAggregated(
     });
   } else {
     authorizeOrThrow(deps.apiServer, user, { verb: exchange.method.toLowerCase(), path });
+  }
+  if (route.type === 'builtIn') {
+    if (exchange.method !== 'GET') throw methodNotAllowed();
+    const { server, groupVersion } = route;
+    const query = { labelSelector: textParameter(parameters, 'labelSelector') ?? '' };
+    const answer = parsed.isResource
+      ? await server.read({ ...parsed, verb: 'get', query })
+      : { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: server.resources };
+    return respondObject(exchange, 200, answer, { encoding: 'json', as: 'object', asVersion: '', pretty: false });
   }
   const { outbound } = deps;
   if (route.type === 'unavailable' || outbound === undefined) return respondPlain(exchange, 'service unavailable');

@@ -1,0 +1,2 @@
+export * from './custom-metrics.ts';
+export * from './resource-metrics.ts';
