@@ -46,6 +46,7 @@ import { flowSchemas, priorityLevelConfigurations } from './flowcontrol/index.ts
 import {
   accessExplanations,
   clocks,
+  clusterAutoscalers,
   faults,
   folders,
   machines,
@@ -157,6 +158,7 @@ export const builtinResources: readonly ResourceDefinition[] = [
   untyped(accessExplanations),
   untyped(folders),
   untyped(clocks),
+  untyped(clusterAutoscalers),
   untyped(faults),
   untyped(machines),
   untyped(trafficFlows),

@@ -38,7 +38,14 @@ import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
 import { createDockerLists, type DockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
-import { apiAddress, clusterCidrFor, controlPlaneNode, createMachines, type MachinesSpec } from './machines.ts';
+import {
+  apiAddress,
+  clusterCidrFor,
+  controlPlaneNode,
+  createMachines,
+  type MachinesSpec,
+  nodeSourceAfter,
+} from './machines.ts';
 import { createSwitch, type Switch } from './switch.ts';
 
 const serviceCidr = '10.96.0.0/12';
@@ -290,6 +297,7 @@ export async function startCluster({
         fillMemory: machines.fillMemory,
         add: machines.add,
         remove: machines.remove,
+        nodeSource: nodeSourceAfter(spec.nodes),
         onError: (error) => spec.log?.(`lab: ${String(error)}`),
       }),
     );

@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { labelZone, nodeNumber, type Pod } from '../api/index.ts';
+import { labelZone, type Node, nodeNumber, type Pod } from '../api/index.ts';
 import type { KubeletConnector, Transport } from '../client/index.ts';
 import {
   createImageStore,
@@ -10,9 +10,10 @@ import {
   imageCatalog,
   type RuntimeOptions,
 } from '../containers/index.ts';
-import { type Kubelet, type NodeSettings, startKubelet } from '../kubelet/index.ts';
+import { type Kubelet, nodeAllocatable, nodeLabels, type NodeSettings, startKubelet } from '../kubelet/index.ts';
 import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type Troubles } from '../network/index.ts';
 import type { Clock, World } from '../world/index.ts';
+import type { NodeSource } from './lab/autoscaler/index.ts';
 import { overControlWire } from './lab/control-wire.ts';
 import { type Damage, lost, noDamage } from './lab/damage.ts';
 import { createSwitch, type Switch } from './switch.ts';
@@ -216,6 +217,23 @@ export function createMachines(options: MachinesOptions): Machines {
 /** The range of all pods' addresses, with a /24 for each node. Kubernetes: --cluster-cidr. */
 export function clusterCidrFor(nodeCount: number): string {
   return nodeCount <= 200 ? '10.244.0.0/16' : '10.224.0.0/11';
+}
+
+/** The nodes that can be added to a cluster that has started with so many. */
+export function nodeSourceAfter(firstIndex: number): NodeSource {
+  return {
+    zoneCount: zones.length,
+    next(count, taken) {
+      const found: Node[] = [];
+      for (let index = firstIndex; found.length < count && nodeNumber(nodeName(index)) !== undefined; index++) {
+        const settings = nodeSettings(index);
+        const metadata = { name: settings.name, labels: nodeLabels(settings) };
+        if (!taken.has(settings.name))
+          found.push({ metadata, spec: {}, status: { allocatable: nodeAllocatable(settings) } } as Node);
+      }
+      return found;
+    },
+  };
 }
 
 function nodeName(index: number): string {

@@ -70,6 +70,7 @@ import type { ServedResources } from './shared/served-resources.ts';
 import { whenNeeded } from './shared/when-needed.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
+export { swapTaints } from './shared/taints.ts';
 export type { CertificateSigner } from './certificates/index.ts';
 export type { ServedResource, ServedResources } from './shared/served-resources.ts';
 

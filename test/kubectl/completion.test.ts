@@ -44,7 +44,7 @@ echo "\${COMPREPLY[@]}"`;
 
   it.each([
     ['kubectl ge', 'get'],
-    ['kubectl get nod', 'nodes'],
+    ['kubectl get nod', 'nodes nodes.metrics.k8s.io'],
     ['kubectl get nodes ', 'node-1 node-2'],
     ['kubectl describe node/', 'node/node-1 node/node-2'],
     ['kubectl get pods --all', '--all-namespaces --allow-missing-template-keys'],

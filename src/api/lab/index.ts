@@ -1,5 +1,6 @@
 export * from './access-explanation.ts';
 export * from './clock.ts';
+export * from './cluster-autoscaler.ts';
 export * from './fault.ts';
 export * from './folder.ts';
 export * from './machine.ts';

@@ -30,7 +30,7 @@ describe('the table of lists that patches merge', () => {
     let places = 0;
     for (const { group, version, kind } of builtinResources) {
       const schema = schemaOfKind(group, version, kind);
-      if (schema === undefined || group.includes('drydock')) continue;
+      if (schema === undefined || group.includes('drydock') || group === 'metrics.k8s.io') continue;
       const expected = strategies(schema, schema, kind);
       places += expected.length;
       const apiVersion = group === '' ? version : `${group}/${version}`;
