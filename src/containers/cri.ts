@@ -157,6 +157,8 @@ export interface Mount {
   readonly sharedFolder?: string;
   /** Or a folder that outlives the pod. */
   readonly volume?: Volume;
+  /** Or the logs of the node's containers, in the folders `pods` and `containers`. */
+  readonly isNodeLogs?: true;
   /** The device that `df` shows for that folder. */
   readonly source?: string;
   /**

@@ -16,6 +16,7 @@ export { catalog as imageCatalog } from './images/catalog/catalog.ts';
 export { imageNameLengthMax, type ImageReference, parseImageReference } from './images/reference.ts';
 export { diskBytesMax, Disks, type LabDisk } from './disks/disks.ts';
 // What Docker needs besides the CRI.
+export { Journal } from './disks/journal.ts';
 export type { Container } from './container.ts';
 export { FileSystem } from './files/file-system.ts';
 export { toMountPoint } from './files/mounts.ts';

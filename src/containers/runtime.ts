@@ -19,6 +19,7 @@ import { deviceMount, fileMount, toMountPoint } from './files/mounts.ts';
 import { type MountPoint, FileSystem } from './files/file-system.ts';
 import { FileError } from './files/nodes.ts';
 import { type Machine, procMount } from './files/proc.ts';
+import { LogFiles } from './logs/log-files.ts';
 import { Volume } from './files/volume.ts';
 import {
   type ImageStore,
@@ -125,6 +126,7 @@ class Runtime implements RuntimeService {
   private readonly sandboxes = new Map<string, Sandbox>();
   private readonly containers = new Map<string, Container>();
   private readonly events = new Emitter<ContainerEvent>();
+  private logFiles: LogFiles | undefined;
   private nodeNetwork: PodNetwork | undefined;
   private readonly nodeProgram: Program;
 
@@ -205,7 +207,10 @@ class Runtime implements RuntimeService {
     const sandbox = this.sandboxes.get(sandboxId);
     if (sandbox === undefined) return;
     await this.stopPodSandbox(sandboxId);
-    for (const container of sandbox.containers) this.containers.delete(container.id);
+    for (const { id } of sandbox.containers) {
+      this.containers.delete(id);
+      this.logFiles?.remove(id);
+    }
     this.sandboxes.delete(sandboxId);
   }
 
@@ -250,6 +255,7 @@ class Runtime implements RuntimeService {
     if (this.waitsForTrust(container)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
     sandbox.containers.add(container);
+    this.logFiles?.add(sandbox.config, container.state, container.log);
     return id;
   }
 
@@ -304,6 +310,7 @@ class Runtime implements RuntimeService {
     if (container === undefined) return;
     container.signal('KILL');
     this.containers.delete(containerId);
+    this.logFiles?.remove(containerId);
     this.sandboxes.get(container.sandboxId)?.containers.delete(container);
   }
 
@@ -412,6 +419,14 @@ class Runtime implements RuntimeService {
     return container;
   }
 
+  private openLogFiles(): Volume {
+    if (this.logFiles !== undefined) return this.logFiles.volume;
+    const files = new LogFiles(() => this.spec.world.clock.nowMs());
+    for (const { config, containers } of this.sandboxes.values())
+      for (const { state, log } of containers) files.add(config, state, log);
+    return (this.logFiles = files).volume;
+  }
+
   private makeFiles(system: System, sandbox: Sandbox, image: StoredImage, config: ContainerConfig): FileSystem {
     const nowMs = system.nowMs();
     sandbox.hostsFile ??= fileMount(hostsText(sandbox), { readOnly: false, source: 'hosts' });
@@ -427,7 +442,11 @@ class Runtime implements RuntimeService {
       const path = mount.containerPath.replace(/\/+$/, '') || '/';
       mounts.set(
         path,
-        toMountPoint(mount, (name) => sharedFolder(sandbox, name), nowMs),
+        toMountPoint(
+          mount.isNodeLogs ? { ...mount, volume: this.openLogFiles() } : mount,
+          (name) => sharedFolder(sandbox, name),
+          nowMs,
+        ),
       );
     }
     const root = config.layer ?? new Volume(image.image.root);

@@ -263,6 +263,14 @@ export class FileSystem {
     setOwner(node, uid ?? node.uid ?? 0, gid ?? node.gid ?? 0);
   }
 
+  /** Resolves when the volumes that are kept on the machine's disk have been saved. Rejects with FileError EIO. */
+  async sync(volumes: readonly Volume[] = [...this.mounts.values()].map(({ volume }) => volume)): Promise<void> {
+    for (const volume of new Set(volumes))
+      await volume.sync?.().catch(() => {
+        throw new FileError('EIO');
+      });
+  }
+
   /** Does something as root, e.g. what upstream does before a container's process starts. */
   asRoot(work: () => void): void {
     const { user } = this;

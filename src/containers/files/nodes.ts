@@ -71,6 +71,7 @@ export type FileErrorCode =
   | 'EBADF'
   | 'EMFILE'
   | 'EPERM'
+  | 'EIO'
   | 'EAGAIN'
   | 'ESRCH'
   | 'ENAMETOOLONG';
@@ -91,6 +92,7 @@ const errorTexts: Readonly<Record<FileErrorCode, string>> = {
   EBUSY: 'Resource busy',
   EBADF: 'Bad file descriptor',
   EMFILE: 'Too many open files',
+  EIO: 'Input/output error',
   EPERM: 'Operation not permitted',
   EAGAIN: 'Resource temporarily unavailable',
   ESRCH: 'No such process',

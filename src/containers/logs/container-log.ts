@@ -16,7 +16,8 @@ const newline = 10;
 
 export type LogStream = 'stdout' | 'stderr';
 
-interface LogRecord {
+/** What a container has written at one moment. */
+export interface LogRecord {
   readonly timeMs: number;
   readonly stream: LogStream;
   /** One or more complete lines with their line ends, or a part of a long line. */
@@ -34,6 +35,7 @@ export class ContainerLog {
   private totalBytes = 0;
   private openLines: { stdout?: Uint8Array; stderr?: Uint8Array } | undefined;
   private ended = false;
+  private follower: ((record: LogRecord) => void) | undefined;
   private waiting: Deferred<void> | undefined;
 
   append(stream: LogStream, chunk: Uint8Array, timeMs: number): void {
@@ -62,6 +64,14 @@ export class ContainerLog {
   /** Call this when a container of Docker starts again. */
   reopen(): void {
     this.ended = false;
+  }
+
+  /** Gives the newest records, up to a size, and then every new one to one follower. */
+  follow(bytesMax: number, follower: (record: LogRecord) => void): void {
+    let size = 0;
+    const older = this.records.findLastIndex(({ bytes }) => (size += recordBytes + bytes.length) > bytesMax);
+    this.records.slice(older + 1).forEach(follower);
+    this.follower = follower;
   }
 
   /** `wrap` changes each piece, to tell the streams apart. */
@@ -141,6 +151,7 @@ export class ContainerLog {
 
   private add(record: LogRecord): void {
     this.records.push(record);
+    this.follower?.(record);
     this.totalBytes += recordBytes + record.bytes.length;
     if (this.totalBytes > logBytesMax) this.rotate();
     this.wake();

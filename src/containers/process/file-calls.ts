@@ -23,7 +23,7 @@ interface Opened {
   position: number;
 }
 
-type DescriptorCall = 'open' | 'close' | 'read' | 'write' | 'ftruncate' | 'fstat' | 'pathOf';
+type DescriptorCall = 'open' | 'close' | 'read' | 'write' | 'ftruncate' | 'fsync' | 'fstat' | 'pathOf';
 
 /** The system calls of one Node.js program, on its container's files and with its user's rights. They throw FileError. */
 export function createFileCalls(system: System): FileCalls {
@@ -88,6 +88,7 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       checkRoom(node, length);
       volume.truncate(node, length, system.nowMs());
     },
+    fsync: (descriptor) => system.files.sync([get(descriptor).volume]),
     fstat: (descriptor) => factsOf(get(descriptor)),
     pathOf: (descriptor) => get(descriptor).path,
   };

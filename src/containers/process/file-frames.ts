@@ -41,6 +41,8 @@ export interface FileCalls {
   read(descriptor: number, length: number, position: number): Uint8Array;
   write(descriptor: number, position: number, bytes: Uint8Array): void;
   ftruncate(descriptor: number, length: number): void;
+  /** The only call whose answer takes time. */
+  fsync(descriptor: number): Promise<void>;
   fstat(descriptor: number): FileFacts;
   /** The path at which a file was opened. */
   pathOf(descriptor: number): string;

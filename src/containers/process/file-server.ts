@@ -18,6 +18,7 @@ const parameters: { readonly [Name in keyof Calls]: readonly ((value: unknown) =
   read: [count, count, countOrNone],
   write: [count, countOrNone],
   ftruncate: [count, count],
+  fsync: [count],
   fstat: [count],
   pathOf: [count],
   readSmall: [text],

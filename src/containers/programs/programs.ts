@@ -82,7 +82,7 @@ const applets: Readonly<Record<string, Program>> = {
   truncate: files.truncate,
   true: system.succeed,
   false: system.fail,
-  sync: system.succeed,
+  sync: (process) => process.block(process.system.files.sync()).then(() => 0),
   test: system.test,
   '[': system.test,
   sleep: system.sleep,

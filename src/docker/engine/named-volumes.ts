@@ -1,4 +1,6 @@
 import { refuse } from './docker-error.ts';
+import { Journal, Volume } from '../../containers/index.ts';
+import { treeBytesMax } from './files/file-tree.ts';
 import { type KeptTree, openKeptTree } from './files/kept-tree.ts';
 import { checkName, newId, timeText } from './identifiers.ts';
 import type { KeptMap } from './kept-map.ts';
@@ -22,6 +24,7 @@ export class NamedVolumes {
   readonly byName: KeptMap<NamedVolume>;
   private readonly around: Surroundings;
   private readonly trees = new Map<string, Promise<KeptTree>>();
+  private readonly journals = new Map<string, Journal>();
 
   constructor(around: Surroundings, byName: KeptMap<NamedVolume>) {
     this.around = around;
@@ -42,7 +45,7 @@ export class NamedVolumes {
       if (this.byName.size >= volumesMax)
         refuse(507, `the lab keeps ${volumesMax} volumes. Make room with: docker volume prune`);
       const Labels = name === '' ? { ...labels, [anonymousLabel]: '' } : labels;
-      volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.tar`, folders };
+      volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.journal`, folders };
       this.around.tell('volume', 'create', volume.Name);
     }
     const own = volume.folders;
@@ -53,7 +56,7 @@ export class NamedVolumes {
   }
 
   open(name: string): Promise<KeptTree> {
-    const tree = this.trees.get(name) ?? openKeptTree(this.around, this.get(name).file);
+    const tree = this.trees.get(name) ?? this.load(this.get(name).file);
     this.trees.set(name, tree);
     tree.catch(() => this.trees.delete(name));
     return tree;
@@ -63,8 +66,22 @@ export class NamedVolumes {
   async remove({ Name, file }: NamedVolume): Promise<void> {
     this.byName.delete(Name);
     this.trees.delete(Name);
+    await this.journals.get(file)?.close();
+    this.journals.delete(file);
     await this.byName.save();
     await this.around.world.disk.remove(file);
     this.around.tell('volume', 'destroy', Name);
+  }
+
+  /** A volume is kept like a claim of the cluster. Those of earlier versions of the lab are archives, like layers. */
+  private async load(file: string): Promise<KeptTree> {
+    if (file.endsWith('.tar')) return openKeptTree(this.around, file);
+    const { world, log } = this.around;
+    const volume = new Volume(undefined, { bytesMax: treeBytesMax });
+    const journal = new Journal(volume, file, { ...world, onError: (error) => log(`${file}: ${String(error)}`) });
+    await journal.load();
+    journal.watch();
+    this.journals.set(file, journal);
+    return { volume, save: () => journal.save() };
   }
 }

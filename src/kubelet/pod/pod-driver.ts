@@ -46,6 +46,7 @@ import {
   type VolumeSources,
 } from '../volumes/volumes.ts';
 import { isStored, mountStored, type NodeStorage, type StoredVolume } from '../volumes/stored-volumes.ts';
+import { storedMounts } from '../volumes/stored-mounts.ts';
 import { fileMode } from '../volumes/file-modes.ts';
 import type { VolumeFiles } from '../volumes/volume-files.ts';
 import type { PodEffect, PodInput } from './effects.ts';
@@ -499,7 +500,7 @@ export class PodDriver {
       ...(spec.args === undefined || spec.args.length === 0 ? {} : { args: expanded(spec.args) }),
       ...(spec.workingDir === undefined || spec.workingDir === '' ? {} : { workingDir: spec.workingDir }),
       environment: record,
-      mounts: (spec.volumeMounts ?? []).map((mount) => this.mount(mount, environment)),
+      mounts: (spec.volumeMounts ?? []).flatMap((mount) => this.mount(mount, environment)),
       stdin: spec.stdin ?? false,
       stdinOnce: spec.stdinOnce ?? false,
       tty: spec.tty ?? false,
@@ -515,16 +516,15 @@ export class PodDriver {
   private mount(
     mount: NonNullable<Container['volumeMounts']>[number],
     environment: ReadonlyMap<string, string>,
-  ): Mount {
+  ): Mount | readonly Mount[] {
     const stored = this.stored?.get(mount.name);
     if (stored !== undefined)
-      return {
-        containerPath: mount.mountPath,
-        readOnly: stored.readOnly || (mount.readOnly ?? false),
-        volume: stored.disk.volume,
-        source: stored.source,
-        subPath: `${stored.path}/${resolveSubPath(mount, environment) ?? ''}`,
-      };
+      return storedMounts(
+        stored,
+        mount.mountPath,
+        resolveSubPath(mount, environment) ?? '',
+        stored.readOnly || (mount.readOnly ?? false),
+      );
     if (!this.volumes.has(mount.name))
       throw new ContainerConfigError(`cannot find volume "${mount.name}" to mount into container`);
     const files = this.volumes.get(mount.name);

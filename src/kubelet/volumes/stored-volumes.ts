@@ -28,6 +28,8 @@ export interface StoredVolume {
   readonly readOnly: boolean;
   /** What `df` shows. */
   readonly source: string;
+  /** True if it is a part of the node's own file system. */
+  readonly isOfNode?: true;
 }
 
 /** What mounting needs from the kubelet. */
@@ -40,8 +42,7 @@ export interface NodeStorage {
   readonly attached: AttachedDisks;
 }
 
-/** The device of the node's own files. */
-const nodeDevice = '/dev/sda1';
+const ofNode = { source: '/dev/sda1', isOfNode: true } as const;
 
 /** True for the kinds of volumes that mountStored handles. */
 export const isStored = (volume: Volume): boolean =>
@@ -109,7 +110,7 @@ async function openBound(
     const { disk, files } = await openNodeDisk(storage);
     const path = files.find(resolvePath('/', local.path))?.path;
     if (path === undefined) throw failure('NewMounter initialization', `path "${local.path}" does not exist`);
-    return { disk, path, readOnly: false, source: nodeDevice };
+    return { disk, path, readOnly: false, ...ofNode };
   }
   if (csi === undefined) return openPlace(pod, volume.spec, storage);
   if (csi.driver !== labDriver) {
@@ -130,7 +131,7 @@ async function openPlace(
   const { hostPath, nfs } = source;
   if (hostPath !== undefined) {
     const { disk, files } = await openNodeDisk(storage);
-    return { disk, path: resolveHostPath(files, hostPath), readOnly: false, source: nodeDevice };
+    return { disk, path: resolveHostPath(files, hostPath), readOnly: false, ...ofNode };
   }
   if (nfs === undefined) throw unavailableError(Object.keys(source).find((key) => !otherFields.has(key)));
   const disk = await storage.disks.open('nfs', nfs.server);

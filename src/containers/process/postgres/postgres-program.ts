@@ -124,13 +124,20 @@ class PostgresRun {
   async receive(): Promise<number> {
     const { process, child } = this;
     const queue = new MessageQueue();
+    const { files } = process.system;
+    const { volume } = files.get(this.data);
     void (async () => {
       for (let chunk = await child.stderr.read(); chunk !== undefined; chunk = await child.stderr.read())
         process.post(2, chunk);
     })().catch(() => undefined);
     for (let chunk = await child.stdout.read(); chunk !== undefined; chunk = await child.stdout.read()) {
       if (process.exitCode !== undefined) break;
-      for (const message of queue.add(chunk)) this.handle(...unpackEvent(message));
+      for (const message of queue.add(chunk)) {
+        const [event, bytes] = unpackEvent(message);
+        // On a claim, a commit is on the machine's disk before its client hears of it.
+        if (event.type === 'data' && volume.sync !== undefined) await files.sync([volume]);
+        if (process.exitCode === undefined) this.handle(event, bytes);
+      }
       await giveWay(process);
     }
     const { code = 137, isOutOfMemory } = await child.exited;

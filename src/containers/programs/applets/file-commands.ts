@@ -534,9 +534,12 @@ export const df: Program = async (process) => {
       `${Math.ceil((used / bytesMax) * 100)}%`,
       path,
     ]);
-  add('overlay', '/', files.rootVolume.bytesMax, files.rootVolume.usedBytes);
-  for (const [path, mount] of files.mounts)
-    if (mount.source === 'tmpfs' && !mount.readOnly) add('tmpfs', path, mount.volume.bytesMax, mount.volume.usedBytes);
+  const asked = options.operands.map((path) => files.get(process.path(path)).volume);
+  const mounts = [['/', { source: 'overlay', volume: files.rootVolume, readOnly: false }] as const, ...files.mounts];
+  for (const [path, { source, volume, readOnly }] of mounts) {
+    const isDisk = source === 'overlay' || (source === 'tmpfs' && !readOnly) || source.includes('/');
+    if (asked.length === 0 ? isDisk : asked.includes(volume)) add(source, path, volume.bytesMax, volume.usedBytes);
+  }
   for (const row of rows)
     await printText(
       process,

@@ -1,5 +1,6 @@
 import type { Disposable } from '../../../base/index.ts';
 import { FileError } from '../../files/nodes.ts';
+import type { Volume } from '../../files/volume.ts';
 import type { Work } from '../work.ts';
 import type { RedisSession, RedisState } from './redis-state.ts';
 import { EndOfInput, RespReader } from './resp-reader.ts';
@@ -17,6 +18,7 @@ export class RedisFiles {
   private savedChanges = 0;
   private grownBytes = 0;
   private isLoaded = false;
+  private unsynced: Volume | undefined;
   private planned: { readonly atMs: number; readonly timer: Disposable } | undefined;
 
   constructor(server: RedisState) {
@@ -27,6 +29,13 @@ export class RedisFiles {
 
   get appends(): boolean {
     return this.server.settings.get('appendonly') === 'yes';
+  }
+
+  /** Resolves when what the last command wrote is on the machine's disk. Undefined: its answer need not wait. */
+  sync(): Promise<void> | undefined {
+    const volume = this.unsynced;
+    this.unsynced = undefined;
+    return volume?.sync === undefined ? undefined : this.server.process.system.files.sync([volume]);
   }
 
   /** Loads the data of the last run. A last command that is cut off is left out. Throws RedisError or FileError. */
@@ -109,6 +118,7 @@ export class RedisFiles {
     const { node, volume } = system.files.open(path, { write: true, create: true });
     if (node.kind !== 'file') return 0;
     const before = node.lengthBytes;
+    if (path.endsWith('.tmp') || this.server.settings.get('appendfsync') === 'always') this.unsynced = volume;
     yield* writeReply(commands, 2, (part) => volume.writeAt(node, node.lengthBytes, part, system.nowMs()));
     yield;
     return node.lengthBytes - before;

@@ -97,6 +97,8 @@ async function answer(
 ): Promise<void> {
   let woken = createDeferred<void>();
   let timer: Disposable | undefined;
+  /** An answer that waits for the disk. */
+  let late: Promise<void> | undefined;
   let [isLate, hasLeft] = [false, false];
   const wake = () => woken.resolve();
   function* attempt(): Work<boolean> {
@@ -104,7 +106,9 @@ async function answer(
     const { waitsMs } = session;
     session.waitsMs = undefined;
     if (waitsMs === undefined || isLate) {
-      yield* session.send(reply);
+      const synced = server.files.sync();
+      if (synced === undefined) yield* session.send(reply);
+      else late = synced.then(() => server.alone(session.send(reply)));
       return true;
     }
     woken = createDeferred();
@@ -126,6 +130,7 @@ async function answer(
       await server.process.block(woken.promise);
       if (hasLeft) return;
     }
+    if (late !== undefined) await server.process.block(late);
   } finally {
     server.waiting.delete(wake);
     timer?.dispose();

@@ -12,6 +12,7 @@ const defaults = {
   dbfilename: 'dump.rdb',
   save: '3600 1 300 100 60 10000',
   appendonly: 'no',
+  appendfsync: 'everysec',
   appendfilename: 'appendonly.aof',
   requirepass: '',
   masterauth: '',

@@ -26,9 +26,8 @@ export const contentFunctions = {
   ftruncate: (descriptor: number, length = 0) => call('ftruncate', descriptor, length),
   truncate: (file: unknown, length = 0) =>
     withFile(file, 'r+', undefined, (descriptor) => call('ftruncate', descriptor, length)),
-  // Every write is complete when it returns.
-  fsync: () => undefined,
-  fdatasync: () => undefined,
+  fsync,
+  fdatasync: fsync,
 };
 
 /** True for standard input and output, and for what Node.js has opened itself. */
@@ -38,6 +37,10 @@ function isOfMachine(descriptor: number): boolean {
 
 function open(path: unknown, flags?: unknown, mode?: unknown): number {
   return call('open', path, flagsOf(flags), modeOf(mode, 0o666));
+}
+
+function fsync(descriptor: number): void {
+  if (!isOfMachine(descriptor)) void call('fsync', descriptor);
 }
 
 function close(descriptor: number): void {
@@ -108,10 +111,11 @@ function readToEnd(descriptor: number): Buffer {
 }
 
 function writeFile(file: unknown, data: unknown, options?: unknown): void {
-  const { encoding, flag = 'w', mode } = optionsOf(options);
+  const { encoding, flag = 'w', mode, flush } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
   withFile(file, flag, mode, (descriptor) => {
     for (let done = 0; done < bytes.length; ) done += write(descriptor, bytes, done);
+    if (flush === true) fsync(descriptor);
   });
 }
 

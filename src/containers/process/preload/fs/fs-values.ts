@@ -16,6 +16,7 @@ export interface Options {
   readonly dereference?: boolean;
   readonly filter?: (from: string, to: string) => unknown;
   readonly persistent?: boolean;
+  readonly flush?: boolean;
   readonly interval?: number;
   readonly signal?: AbortSignal;
 }
