@@ -62,7 +62,7 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
 
 const brokenPod =
   /BackOff|Err|Error|Invalid|OOMKilled|Evicted|Failed|Unknown|NodeLost|DeadlineExceeded|ExitCode|Signal/;
-const refusedByNode = /^(OutOf|NodeAffinity|UnexpectedAdmission|ContainerCannotRun|StartError|Untrusted)/;
+const refusedByNode = /^(OutOf|NodeAffinity|NodePorts|UnexpectedAdmission|ContainerCannotRun|StartError|Untrusted)/;
 
 function podState(pod: Pod): ObjectState {
   const { status: text, readyCount, containerCount } = podSummary(pod);

@@ -1,4 +1,4 @@
-import type { Pod } from '../api/index.ts';
+import type { ContainerPort, Pod } from '../api/index.ts';
 import { podRequests } from './pod/qos.ts';
 
 /** How much of a node its pods use. */
@@ -32,4 +32,22 @@ export function admitPod(pod: Pod, usage: NodeUsage, capacity: NodeUsage): Rejec
         reason: `OutOf${failed.resource}`,
         message: `Node didn't have enough resource: ${failed.resource}, requested: ${failed.requested}, used: ${failed.used}, capacity: ${failed.capacity}`,
       };
+}
+
+/** Refuses a pod if another one has one of its host ports. Kubernetes: AdmissionCheck, nodeports.Fits. */
+export function admitHostPorts(pod: Pod, others: Iterable<{ readonly pod: Pod }>): Rejection | undefined {
+  const wanted = hostPortsOf(pod);
+  if (wanted.length === 0) return undefined;
+  const taken = [...others].flatMap((other) => hostPortsOf(other.pod));
+  if (!wanted.some((one) => taken.some((other) => isSamePort(one, other)))) return undefined;
+  const message = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports";
+  return { reason: 'NodePorts', message };
+}
+
+const hostPortsOf = ({ spec }: Pod) =>
+  spec.containers.flatMap(({ ports = [] }) => ports.filter(({ hostPort = 0 }) => hostPort > 0));
+
+function isSamePort(a: ContainerPort, b: ContainerPort): boolean {
+  const ips = [a.hostIP || '0.0.0.0', b.hostIP || '0.0.0.0'];
+  return a.hostPort === b.hostPort && a.protocol === b.protocol && (ips[0] === ips[1] || ips.includes('0.0.0.0'));
 }

@@ -21,7 +21,7 @@ import {
 } from '../client/index.ts';
 import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../world/index.ts';
-import { admitPod } from './admission.ts';
+import { admitHostPorts, admitPod } from './admission.ts';
 import { createFolderTrust } from './folder-trust.ts';
 import { createImageManager } from './images.ts';
 import { createMemoryPressure } from './node/memory-pressure.ts';
@@ -37,6 +37,9 @@ import { createServiceEnvironment } from './service-environment.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
 import { AttachedDisks } from './volumes/attached-disks.ts';
 import { createTokenManager } from './volumes/token-manager.ts';
+
+/** A pod is refused only after this time. Its controller makes a new one at once, and the two would never rest. */
+const secondLookMs = 1000;
 
 export interface KubeletOptions {
   /** Must connect with the identity system:node:<name>. */
@@ -163,16 +166,26 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       memoryBytes: usage.memoryBytes + sign * requests.memoryBytes,
     };
   };
-  const add = (pod: Pod) => {
+  const secondLooks = new Set<Disposable>();
+  const addAgainLater = ({ metadata }: Pod) => {
+    const timer = clock.schedule(secondLookMs, () => {
+      secondLooks.delete(timer);
+      const pod = podInformer.lister.get(metadata.namespace, metadata.name);
+      if (pod?.metadata.uid === metadata.uid) add(pod, true);
+    });
+    secondLooks.add(timer);
+  };
+  const add = (pod: Pod, isSecondLook = false) => {
     if (isMirrorPod(pod)) return staticPods?.changed(pod.metadata.name, pod);
-    const driver = new PodDriver(pod, context);
-    drivers.set(pod.metadata.uid, driver);
-    driversByName.set(objectKey(pod), driver);
     const isNew = pod.status?.startTime === undefined;
     const rejection =
       isNew && pod.metadata.deletionTimestamp === undefined
-        ? (memoryPressure.refuse(pod) ?? admitPod(pod, usage, capacity))
+        ? (memoryPressure.refuse(pod) ?? admitPod(pod, usage, capacity) ?? admitHostPorts(pod, admitted))
         : undefined;
+    if (rejection !== undefined && !isSecondLook) return addAgainLater(pod);
+    const driver = new PodDriver(pod, context);
+    drivers.set(pod.metadata.uid, driver);
+    driversByName.set(objectKey(pod), driver);
     if (rejection !== undefined) {
       recorder.event(
         {
@@ -217,7 +230,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     if (driver.sandboxId !== undefined) await runtime.removePodSandbox(driver.sandboxId).catch(onError);
   };
 
-  store.add(podInformer.addEventHandler({ onAdd: add, onUpdate: (_old, pod) => update(pod), onDelete: remove }));
+  store.add(
+    podInformer.addEventHandler({ onAdd: (pod) => add(pod), onUpdate: (_old, pod) => update(pod), onDelete: remove }),
+  );
   store.add(
     runtime.onContainerEvent((event) => {
       if (event.type === 'exited') byContainer.get(event.containerId)?.containerExited(event.containerId);
@@ -265,6 +280,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     uid === undefined ? driversByName.get(`${namespace}/${name}`) : drivers.get(uid);
   const dispose = () => {
     store.dispose();
+    for (const timer of secondLooks) timer.dispose();
     for (const driver of drivers.values()) driver.dispose();
   };
   return {

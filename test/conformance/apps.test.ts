@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { openScriptShell } from '../controllers/script-shell.ts';
 import {
   type ConformanceCluster,
   type Loose,
@@ -8,7 +9,7 @@ import {
   startConformanceCluster,
   strategic,
 } from './cluster.ts';
-import { pod, workload } from './objects.ts';
+import { daemonSet, pod, workload } from './objects.ts';
 
 let cluster: ConformanceCluster;
 let namespace: string;
@@ -489,4 +490,53 @@ it('[sig-apps] DisruptionController should block an eviction until the PDB is up
   );
   await budgets.delete('foo');
   expect(await evict('pod-1')).toBe('was not refused');
+});
+
+it('[sig-apps] Daemon set [Serial] should verify changes to a daemon set status [Conformance]', async () => {
+  await start();
+  const sets = cluster.resource('apps/v1', 'daemonsets', namespace);
+  await sets.create(daemonSet('agent'));
+  await status(sets, 'agent', { numberReady: 2 });
+  await statusEndpoints(sets, 'agent');
+});
+
+it('[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should have a working scale subresource [Conformance]', async () => {
+  await start();
+  const sets = cluster.resource('apps/v1', 'statefulsets', namespace);
+  await sets.create(workload('StatefulSet', 'ss', 1));
+  await status(sets, 'ss', { readyReplicas: 1 });
+  await scales(sets, 'ss', {});
+});
+
+it('[sig-apps] StatefulSet Basic StatefulSet functionality [StatefulSetBasic] should validate Statefulset Status endpoints [Conformance]', async () => {
+  await start();
+  const sets = cluster.resource('apps/v1', 'statefulsets', namespace);
+  await sets.create(workload('StatefulSet', 'ss', 1));
+  await status(sets, 'ss', { readyReplicas: 1 });
+  await statusEndpoints(sets, 'ss');
+});
+
+/** Each pod answers with its own name through the API server's proxy. */
+const servesOnEachReplica = async (resource: Resource, kind: 'ReplicaSet' | 'ReplicationController') => {
+  const container = { image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['serve-hostname'] };
+  await resource.create(workload(kind, 'basic', 2, {}, { container }));
+  await status(resource, 'basic', { readyReplicas: 2 });
+  const shell = await openScriptShell(cluster);
+  const answers: string[] = [];
+  for (const name of namesOf(await pods.list()))
+    answers.push(await shell.run(`kubectl get --raw /api/v1/namespaces/${namespace}/pods/${name}:9376/proxy/`));
+  await shell.close();
+  await resource.delete('basic');
+  await cluster.advance(1000);
+  expect(answers.sort()).toEqual(['basic-00001\n', 'basic-00002\n']);
+};
+
+it('[sig-apps] ReplicaSet should serve a basic image on each replica with a public image [Conformance]', async () => {
+  await start();
+  await servesOnEachReplica(replicaSets, 'ReplicaSet');
+});
+
+it('[sig-apps] ReplicationController should serve a basic image on each replica with a public image [Conformance]', async () => {
+  await start();
+  await servesOnEachReplica(controllers, 'ReplicationController');
 });

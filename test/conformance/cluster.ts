@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../src/api/index.ts';
 import type { ApiServer, Outbound, TokenSigner, UserInfo } from '../../src/apiserver/index.ts';
 import type { ApiRequest, RequestQuery, WatchEvent } from '../../src/client/index.ts';
-import { type Cluster, startCluster } from '../../src/cluster/index.ts';
+import { type Cluster, type ClusterSpec, startCluster } from '../../src/cluster/index.ts';
 import { openMemoryStore } from '../../src/etcd/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
 
@@ -79,7 +79,11 @@ export interface ConformanceCluster {
   stop(): Promise<void>;
 }
 
-export async function startConformanceCluster(nodes = 2, outbound?: Outbound): Promise<ConformanceCluster> {
+export async function startConformanceCluster(
+  nodes = 2,
+  outbound?: Outbound,
+  more: Partial<ClusterSpec> = {},
+): Promise<ConformanceCluster> {
   const world = createSimulatedWorld(1);
   const cluster = await startCluster({
     world,
@@ -90,6 +94,7 @@ export async function startConformanceCluster(nodes = 2, outbound?: Outbound): P
       tokenSigner,
       authorityPem: 'the authority',
       ...(outbound === undefined ? {} : { outbound: () => outbound }),
+      ...more,
     },
   });
   const { apiServer } = cluster;

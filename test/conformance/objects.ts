@@ -20,7 +20,7 @@ export const podTemplate = (labels: Readonly<Record<string, string>>, changes: O
 
 /** A workload of apps/v1, or a ReplicationController, whose pods are known by their label app. */
 export const workload = (
-  kind: 'Deployment' | 'ReplicaSet' | 'ReplicationController',
+  kind: 'Deployment' | 'ReplicaSet' | 'ReplicationController' | 'StatefulSet',
   name: string,
   replicas: number,
   more: object = {},
@@ -35,6 +35,14 @@ export const workload = (
     template: podTemplate({ app: name }, changes),
     ...more,
   },
+});
+
+/** A DaemonSet whose pods are known by their label app. */
+export const daemonSet = (name: string, more: object = {}, changes: Omit<PodChanges, 'metadata'> = {}) => ({
+  apiVersion: 'apps/v1',
+  kind: 'DaemonSet',
+  metadata: { name, labels: { app: name } },
+  spec: { selector: { matchLabels: { app: name } }, template: podTemplate({ app: name }, changes), ...more },
 });
 
 export const ownerReference = (

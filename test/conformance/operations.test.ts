@@ -138,15 +138,6 @@ it('[sig-api-machinery] ResourceQuota should manage the lifecycle of a ResourceQ
     patch: { spec: { hard: { memory: '750Mi' } } },
   }));
 
-it('[sig-apps] ControllerRevision [Serial] should manage the lifecycle of a ControllerRevision [Conformance]', () =>
-  operationsOf({
-    groupVersion: 'apps/v1',
-    plural: 'controllerrevisions',
-    kind: 'ControllerRevision',
-    body: { data: { spec: { template: podTemplate } }, revision: 1 },
-    patch: { revision: 2 },
-  }));
-
 it('[sig-apps] CronJob should support CronJob API operations [Conformance]', () =>
   operationsOf({
     groupVersion: 'batch/v1',
