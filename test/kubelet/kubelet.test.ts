@@ -755,6 +755,7 @@ describe('Hooks, deadlines and room', () => {
     });
     await lab.bind('one', {});
     await lab.bind('two', {});
+    await lab.advance(1_000);
     const { phase, reason, message } = lab.pod('two').status ?? {};
     expect([phase, reason, message]).toEqual([
       'Failed',
