@@ -116,22 +116,20 @@ explains:
   - lesson: node-down
     title: { en: When a node dies, ko: 노드가 죽으면 }
     reasons: [node-silent, node-not-ready, pod-lost]
+  - lesson: daemonset
+    title: { en: Which nodes get a pod, ko: 파드를 받는 노드 }
+    reasons: [daemon-no-node, daemon-taint]
+  - lesson: statefulset
+    title: { en: Pods with names, ko: 이름이 있는 파드 }
+    reasons: [set-waits, set-old-pod, set-name-taken, set-no-service]
   - lesson: admission
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  daemonset:
-    title: { en: One on each node, ko: 노드마다 하나 }
-    needs: { en: The controller for DaemonSet is missing., ko: 데몬셋 컨트롤러가 아직 없습니다. }
-    covers: [daemonset, node-monitoring-agents]
   volumes:
     title: { en: Data that outlives pods, ko: 파드보다 오래 사는 데이터 }
     needs: { en: The controllers for volumes are missing., ko: 볼륨 컨트롤러가 아직 없습니다. }
     covers: [storage-set-up, volumes-claim, volumes-made-removed, used-pods, kubelet-mounts-storage]
-  statefulset:
-    title: { en: Pods with names, ko: 이름이 있는 파드 }
-    needs: { en: The controller for StatefulSet is missing., ko: 스테이트풀셋 컨트롤러가 아직 없습니다. }
-    covers: [scaling-placing-uniqueness]
   autoscaling:
     title: { en: By load, ko: 부하에 맞춰 }
     needs: { en: There are no metrics of pods yet., ko: 파드의 메트릭이 아직 없습니다. }

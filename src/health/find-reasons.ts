@@ -10,11 +10,13 @@ import {
   type PersistentVolumeClaim,
   type Pod,
   type Service,
+  type StatefulSet,
 } from '../api/index.ts';
 import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
 import { claimReason } from './rules/claim.ts';
 import { cronJobReason } from './rules/cron-job.ts';
+import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { idleReason } from './rules/idle.ts';
 import { failedJobReason } from './rules/job.ts';
@@ -22,6 +24,7 @@ import { nodeReason } from './rules/node.ts';
 import { refusedReason } from './rules/refused.ts';
 import { rolloutReason } from './rules/rollout.ts';
 import { serviceReason } from './rules/service.ts';
+import { blockedSetReason, missingServiceReason } from './rules/stateful-set.ts';
 import { stateOf } from './state.ts';
 import type { HealthView, ViewedKinds } from './viewed-objects.ts';
 
@@ -45,9 +48,9 @@ export type ExplainedKind = (typeof explainedKinds)[number];
 
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
-  if (kind === 'Service') return true;
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
-  if (kind === 'DaemonSet' && (object as DaemonSet).status?.observedGeneration === undefined) return true;
+  if (kind === 'Service' || kind === 'StatefulSet') return true;
+  if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
 }
@@ -74,6 +77,19 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return claimReason(object as PersistentVolumeClaim, view);
     case 'Service':
       return serviceReason(object as Service, view);
+    case 'DaemonSet':
+      return (
+        refusedReason(object, kind, view) ??
+        daemonSetReason(object as DaemonSet, view) ??
+        idleReason(object, kind, view)
+      );
+    case 'StatefulSet':
+      return (
+        refusedReason(object, kind, view) ??
+        idleReason(object, kind, view) ??
+        blockedSetReason(object as StatefulSet, view) ??
+        missingServiceReason(object as StatefulSet, view)
+      );
     default:
       return refusedReason(object, kind, view) ?? idleReason(object, kind, view);
   }

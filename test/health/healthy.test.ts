@@ -60,7 +60,8 @@ const healthy = [
   workload('ReplicaSet', 'set', 'replicas: 2, '),
   workload('ReplicaSet', 'empty-set', 'replicas: 0, '),
   workload('DaemonSet', 'agent', ''),
-  workload('StatefulSet', 'db', 'serviceName: db, replicas: 0, '),
+  workload('StatefulSet', 'db', 'serviceName: db, replicas: 2, '),
+  core('Service', 'db', 'spec: {clusterIP: None, selector: {app: db}}'),
   core(
     'ReplicationController',
     'old-style',
@@ -109,12 +110,6 @@ it('healthy objects show nothing, neither while they start nor later', async () 
       for (const reason of clinic.keeper.current) told.add(tell(reason));
     });
     await clinic.apply(healthy.join('\n---\n'));
-    // The lab has no controllers for these kinds yet, so their states are written here.
-    await clinic.patchStatus('DaemonSet', 'agent', {
-      observedGeneration: 1,
-      desiredNumberScheduled: 3,
-      numberReady: 3,
-    });
     await clinic.lab.advance(120_000);
     expect([...told]).toEqual([]);
     // The whole machinery has been at work: it does tell of a broken one.

@@ -68,6 +68,13 @@ const allKindsWithPods = (podLabels?: Readonly<Record<string, string>>) =>
     ]),
   );
 
+it('a StatefulSet whose Service is nowhere', () =>
+  check(
+    deployment.replace('Deployment', 'StatefulSet').replace('\nspec:\n', '\nspec:\n  serviceName: peers\n'),
+    ['<peers> There is no Service "peers".'],
+    { live: { Service: [] } },
+  ));
+
 describe('a Service', () => {
   it('that finds its pods is right', () => check(`${deployment}---\n${service('app: web')}`, []));
   it('whose label is off by a letter', () =>

@@ -7,18 +7,23 @@ import type { HealthView } from '../viewed-objects.ts';
 
 interface Workload extends KubernetesObject {
   readonly spec?: { readonly replicas?: number };
-  readonly status?: { readonly replicas?: number };
+  readonly status?: {
+    readonly replicas?: number;
+    readonly currentNumberScheduled?: number;
+    readonly desiredNumberScheduled?: number;
+  };
 }
 
 /** A workload that may not create its pods: a quota, a policy or a missing service account refuses them. */
 export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, view: HealthView): Reason | undefined {
   const said = view.warningsOf(workload).find(({ reason }) => reason === 'FailedCreate')?.message;
   if (said === undefined) return undefined;
-  const { spec, status } = workload as Workload;
-  const [count, wanted] = kind === 'Job' ? podsOfJob(workload as Job) : [status?.replicas ?? 0, spec?.replicas ?? 1];
+  const [count, wanted] = kind === 'Job' ? podsOfJob(workload as Job) : podsOfSet(workload as Workload);
   if (count >= wanted) return undefined;
   const [object, ref] = personsObject(workload, kind, view);
-  const text = said.replace(/^Error creating: /, '').replace(/^pods "[^"]*" is forbidden: /, '');
+  const text = said
+    .replace(/^(Error creating|Create .*? failed error): /, '')
+    .replace(/^pods "[^"]*" is forbidden: /, '');
   const about = {
     health: 'warning' as const,
     object: ref,
@@ -69,6 +74,11 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     proof: { label: message('Quota “{0}”', name), parts: [{ text: `${resource} ${has} / ${limit}` }] },
     fixes,
   };
+}
+
+/** How many pods a set has, and how many it wants. */
+function podsOfSet({ spec, status }: Workload): readonly [count: number, wanted: number] {
+  return [status?.currentNumberScheduled ?? status?.replicas ?? 0, status?.desiredNumberScheduled ?? spec?.replicas ?? 1];
 }
 
 /** How many pods a Job runs, and how many it wants now. */

@@ -20,8 +20,8 @@ function app(names: string, name: string, port: number, files: Layer = {}): Imag
 /** An app that gives the same answer to all paths. */
 const page = (names: string, port: number, text: string) => app(names, 'page', port, { '/pages/index': text });
 
-function loop(name: string, commands: string): ImageSpec {
-  return { names: [name], config: { entrypoint: ['/bin/sh', '-c', commands] }, layers: [busyboxLayer] };
+function loop(names: string, commands: string): ImageSpec {
+  return { names: names.split(' '), config: { entrypoint: ['/bin/sh', '-c', commands] }, layers: [busyboxLayer] };
 }
 
 function nginxAnswering(names: string, text: string): ImageSpec {
@@ -94,10 +94,21 @@ export const courseImages: readonly ImageSpec[] = [
       'registry.k8s.io/nginx-slim:0.8',
       'registry.k8s.io/nginx-slim:0.21',
       'registry.k8s.io/nginx-slim:0.24',
+      'registry.k8s.io/nginx-slim:0.7',
+      'registry.k8s.io/nginx-slim:0.9',
+      'registry.k8s.io/nginx-slim:0.27',
       'k8s.gcr.io/nginx-slim:0.8',
     ],
     ...nginxFamily.image({ version: '1.11.1', variant: '' }),
   },
+  loop(
+    [
+      'quay.io/fluentd_elasticsearch/fluentd:v2.5.2 quay.io/fluentd_elasticsearch/fluentd:v2.6.0',
+      'quay.io/fluentd_elasticsearch/fluentd:v5.0.1 fluent/fluentd',
+      'registry.k8s.io/fluentd-elasticsearch:1.20 k8s.gcr.io/fluentd-elasticsearch:1.20',
+    ].join(' '),
+    'trap exit TERM; echo "This is a placeholder: the lab does not have Fluentd. It collects no logs."; sleep infinity & wait',
+  ),
   nginxAnswering(
     'nginxdemos/hello:plain-text nginxdemos/hello',
     'Server address: $server_addr:80\\nServer name: $hostname\\nURI: $request_uri',

@@ -1,0 +1,60 @@
+id: daemonset
+minutes: 7
+namespace: daemonset
+# The taint goes on a node of the lesson's own, so that it evicts none of the learner's other pods.
+resources: [machines.lab.drydock.dev/node-8]
+steps:
+  - id: guess
+    type: predict
+    options: [scale, again, nothing]
+    right: nothing
+  - id: agent
+    type: do
+    files: [files/agent.yaml]
+    commands:
+      - { run: kubectl apply -f files/agent.yaml, shown: "" }
+      - { run: kubectl get pods -o wide, hasButton: true }
+      - { run: kubectl logs -l app=agent, hasButton: true }
+    options: [replicas, nodes, scheduler]
+    right: nodes
+    checks:
+      - { id: reports, logs: app=agent, contains: is up, inEach: true }
+    covers: [daemonset, node-monitoring-agents]
+  - id: new-node
+    type: do
+    guess: guess
+    files: [files/node.yaml]
+    commands:
+      - { run: kubectl apply -f files/node.yaml, shown: "" }
+      - kubectl get daemonset agent
+    objects:
+      - { id: fresh, new: pods -l app=agent }
+    checks:
+      - { id: there, pods: app=agent, node: node-8, ready: 1 }
+    picture: pictures/nodes.svg
+  - id: skip
+    type: do
+    ask:
+      - { id: key, pattern: "(?!example$)[a-z]{2,12}" }
+    commands:
+      - kubectl taint node node-8 {{key}}:NoExecute
+    checks:
+      - { id: gone, pods: app=agent, node: node-8, none: true }
+    keeps:
+      - { id: node, condition: Ready, of: nodes/node-8 }
+      - { id: set, object: daemonsets.apps/agent }
+    mistakes:
+      - { id: closed, object: nodes/node-8, equals: { spec.unschedulable: true } }
+  - id: tolerate
+    type: repair
+    files: [files/agent.yaml]
+    commands:
+      - { run: kubectl apply -f files/agent.yaml, shown: "" }
+    checks:
+      - { id: back, pods: app=agent, node: node-8, ready: 1 }
+    keeps:
+      - { id: tainted, object: nodes/node-8, has: [spec.taints] }
+  - id: recap
+    type: recap
+    questions:
+      - { id: same, options: [same, differs], right: differs }

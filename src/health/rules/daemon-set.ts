@@ -1,0 +1,79 @@
+import { type DaemonSet, daemonPlacement, isPodReady, type Taint } from '../../api/index.ts';
+import { changeField, openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { firstReason } from '../pod-reason.ts';
+import type { Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+/** A DaemonSet without any node, or whose update is stuck. That it leaves out some nodes is usually wanted. */
+export function daemonSetReason(set: DaemonSet, view: HealthView): Reason | undefined {
+  if (set.status?.observedGeneration !== set.metadata.generation) return undefined;
+  return set.status?.desiredNumberScheduled === 0 ? withoutNodes(set, view) : stuckUpdate(set, view);
+}
+
+function withoutNodes(set: DaemonSet, view: HealthView): Reason | undefined {
+  const placements = [...(view.list('Node') ?? [])].map(daemonPlacement(set));
+  if (placements.length === 0 || placements.some(({ shouldRun }) => shouldRun)) return undefined;
+  const taints = placements.flatMap(({ taint }) => taint ?? []);
+  if (taints.length > 0) {
+    // Kubernetes' own taints are those of nodes in trouble, which have a reason of their own.
+    const taint = taints.find(({ key }) => !key.startsWith('node.kubernetes.io/'));
+    return taint && keptOff(set, taint);
+  }
+  const object = refOf(set, 'DaemonSet');
+  const labels = Object.entries(set.spec.template.spec?.nodeSelector ?? {}).map(([key, value]) => `${key}=${value}`);
+  return {
+    id: 'daemon-no-node',
+    health: 'warning',
+    object,
+    sentence: message('No node is one that this DaemonSet asks for.'),
+    more: message('It has no pods until there is such a node.'),
+    short: message('no such node'),
+    ...(labels.length === 0
+      ? {}
+      : { proof: { label: message('The pod asks for'), parts: [{ text: labels.join(', ') }] } }),
+    fixes: [openManifest(object)],
+  };
+}
+
+function keptOff(set: DaemonSet, { key, effect }: Taint): Reason {
+  const object = refOf(set, 'DaemonSet');
+  const tolerations = [...(set.spec.template.spec?.tolerations ?? []), { key, operator: 'Exists', effect }];
+  return {
+    id: 'daemon-taint',
+    health: 'warning',
+    object,
+    sentence: message('No node lets the pods of this DaemonSet in.'),
+    more: message('The taint {0} keeps away all pods that do not tolerate it.', key),
+    short: message('no node lets it in'),
+    fixes: [
+      ...changeField(message('Tolerate it'), object, ['spec', 'template', 'spec', 'tolerations'], tolerations),
+      openManifest(object),
+    ],
+  };
+}
+
+function stuckUpdate(set: DaemonSet, view: HealthView): Reason | undefined {
+  const { desiredNumberScheduled: wanted = 0, updatedNumberScheduled = 0, numberReady = 0 } = set.status ?? {};
+  if (set.spec.updateStrategy?.type !== 'RollingUpdate' || updatedNumberScheduled >= wanted) return undefined;
+  const troubled = [...view.podsOf(set.metadata.uid)].filter((pod) => !isPodReady(pod));
+  const cause = firstReason(troubled, view)?.object;
+  if (cause === undefined) return undefined;
+  const object = refOf(set, 'DaemonSet');
+  return {
+    id: 'rollout-stuck',
+    health: 'error',
+    object,
+    sentence: message('The update is stuck.'),
+    more: message(
+      '{0} of {1} pods have the new version, and {2} are ready.',
+      updatedNumberScheduled,
+      wanted,
+      numberReady,
+    ),
+    short: message('update stuck'),
+    fixes: [openManifest(object)],
+    cause,
+  };
+}

@@ -1,0 +1,108 @@
+import {
+  controllerOf,
+  isPodReady,
+  labelControllerRevisionHash,
+  ordinalRange,
+  type Pod,
+  type StatefulSet,
+} from '../../api/index.ts';
+import { openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { podReason } from '../pod-reason.ts';
+import type { Fix, Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+/** The Service may be the next document of the same file, and a name may be free again in a moment. */
+const quietMs = 10_000;
+
+/** A StatefulSet that can't go on because of one pod: the first one that is missing or not ready. */
+export function blockedSetReason(set: StatefulSet, view: HealthView): Reason | undefined {
+  const { start, end } = ordinalRange(set);
+  const { replicas = 0, readyReplicas = 0 } = set.status ?? {};
+  if (readyReplicas === replicas && replicas === end - start) return undefined;
+  for (let ordinal = start; ordinal < end; ordinal++) {
+    const pod = view.get('Pod', set.metadata.namespace, `${set.metadata.name}-${ordinal}`);
+    if (pod === undefined) return undefined;
+    if (controllerOf(pod)?.uid !== set.metadata.uid) return nameTaken(set, pod, view);
+    if (!isPodReady(pod) || pod.metadata.deletionTimestamp !== undefined) return waitsFor(set, pod, view);
+  }
+  return undefined;
+}
+
+/** A StatefulSet whose Service does not exist. Its pods run, but have no names in the DNS. */
+export function missingServiceReason(set: StatefulSet, view: HealthView): Reason | undefined {
+  const { serviceName: name, replicas, selector } = set.spec;
+  const { namespace = '' } = set.metadata;
+  if (!name || replicas === 0 || view.list('Service', namespace) === undefined) return undefined;
+  if (view.get('Service', namespace, name) !== undefined || !isSettled(set, view)) return undefined;
+  const object = refOf(set, 'StatefulSet');
+  const spec = { clusterIP: 'None', selector: selector.matchLabels };
+  const manifest = { apiVersion: 'v1', kind: 'Service', metadata: { name, namespace }, spec };
+  const create: Fix = { kind: 'create', title: message('Create {0}', name), manifest };
+  return {
+    id: 'set-no-service',
+    health: 'warning',
+    object,
+    sentence: message('There is no {0} called “{1}”.', 'Service', name),
+    more: message(
+      'Without it, nobody finds these pods by names such as {0}.',
+      `${object.name}-${ordinalRange(set).start}.${name}`,
+    ),
+    short: message('no Service'),
+    fixes: [...(selector.matchLabels === undefined ? [] : [create]), openManifest(object)],
+  };
+}
+
+const isSettled = ({ metadata }: StatefulSet, view: HealthView) =>
+  view.isPast(Date.parse(metadata.creationTimestamp ?? '') + quietMs);
+
+function nameTaken(set: StatefulSet, pod: Pod, view: HealthView): Reason | undefined {
+  if (pod.metadata.deletionTimestamp !== undefined || !isSettled(set, view)) return undefined;
+  return {
+    id: 'set-name-taken',
+    health: 'warning',
+    object: refOf(set, 'StatefulSet'),
+    sentence: message('Another pod has the name {0}.', pod.metadata.name),
+    more: message('This StatefulSet needs exactly this name. It goes on when that pod is deleted.'),
+    short: message('name taken'),
+    fixes: [{ kind: 'open', title: message('Describe'), what: 'description', object: refOf(pod, 'Pod') }],
+  };
+}
+
+function waitsFor(set: StatefulSet, pod: Pod, view: HealthView): Reason | undefined {
+  const cause = podReason(pod, view)?.object;
+  if (cause === undefined) return undefined;
+  const { replicas = 0, updatedReplicas = 0, updateRevision, currentRevision } = set.status ?? {};
+  const { podManagementPolicy, updateStrategy, replicas: wanted = 1 } = set.spec;
+  const { name, labels, deletionTimestamp } = pod.metadata;
+  const object = refOf(set, 'StatefulSet');
+  const isOrdered = podManagementPolicy !== 'Parallel';
+  const isRolling = updateStrategy?.type === 'RollingUpdate';
+  const isUpdated = labels?.[labelControllerRevisionHash] === updateRevision;
+  const isHeldBack =
+    Number(name.slice(object.name.length + 1)) - ordinalRange(set).start <
+    (updateStrategy?.rollingUpdate?.partition ?? 0);
+  const about = { health: 'warning' as const, object, fixes: [openManifest(object)] };
+  if (isOrdered && isRolling && !isUpdated && !isHeldBack && deletionTimestamp === undefined && cause.kind === 'Pod')
+    return {
+      ...about,
+      id: 'set-old-pod',
+      sentence: message('{0} still has the old template.', name),
+      more: message(
+        'A StatefulSet updates a pod only while all pods are ready. Delete this one, and it comes back new.',
+      ),
+      short: message('update stuck'),
+      proof: { label: message('Run'), parts: [{ text: `kubectl delete pod ${name} -n ${object.namespace}` }] },
+    };
+  const isUpdating = isRolling && isUpdated && currentRevision !== updateRevision && updatedReplicas < replicas;
+  if (!isUpdating && !(isOrdered && replicas !== wanted)) return undefined;
+  return {
+    ...about,
+    id: 'set-waits',
+    sentence: message('This StatefulSet waits for {0}.', name),
+    more: message('It changes one pod at a time, and goes on only when that one is ready.'),
+    short: message('waits for {0}', name),
+    cause,
+  };
+}
