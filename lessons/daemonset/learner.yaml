@@ -9,4 +9,4 @@ tolerate:
   wrong:
     - { do: [kubectl apply -f files/agent.yaml], meets: back }
   first:
-    - { file: files/agent.yaml, replace: "key: example", with: "key: gpu" }
+    - { file: files/agent.yaml, replace: "key: other-work", with: "key: gpu" }

@@ -35,7 +35,7 @@ steps:
   - id: skip
     type: do
     ask:
-      - { id: key, pattern: "(?!example$)[a-z]{2,12}" }
+      - { id: key, pattern: "[a-z]{2,12}" }
     commands:
       - kubectl taint node node-8 {{key}}:NoExecute
     checks:

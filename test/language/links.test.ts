@@ -71,7 +71,7 @@ const allKindsWithPods = (podLabels?: Readonly<Record<string, string>>) =>
 it('a StatefulSet whose Service is nowhere', () =>
   check(
     deployment.replace('Deployment', 'StatefulSet').replace('\nspec:\n', '\nspec:\n  serviceName: peers\n'),
-    ['<peers> There is no Service "peers".'],
+    ['<peers> There is no Service "peers"'],
     { live: { Service: [] } },
   ));
 

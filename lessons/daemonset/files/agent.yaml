@@ -12,7 +12,7 @@ spec:
         app: agent
     spec:
       tolerations:
-        - key: example
+        - key: other-work
           operator: Exists
       terminationGracePeriodSeconds: 1
       containers:
