@@ -14,7 +14,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/agent.yaml, shown: "" }
       - { run: kubectl get pods -o wide, hasButton: true }
-      - { run: kubectl logs -l app=agent, hasButton: true }
+      - { run: kubectl logs -l app=agent, shown: kubectl logs ___ app=agent }
     options: [replicas, nodes, scheduler]
     right: nodes
     checks:

@@ -23,8 +23,8 @@ steps:
       - { id: word, pattern: "[a-z]{5,20}" }
     commands:
       - kubectl exec web-1 -- sh -c "echo {{word}} > index.html"
-      - kubectl exec web-0 -- curl -s web-1.web
-      - { run: kubectl exec web-0 -- curl -s web-2.web, shown: kubectl exec web-0 -- curl -s ___ }
+      - { run: kubectl exec web-0 -- curl -s web-1.web, hasButton: true }
+      - { run: kubectl exec web-0 -- curl -s web-2.web, shown: "" }
     options: [word, forbidden]
     right: forbidden
     checks:
@@ -43,8 +43,8 @@ steps:
   - id: down
     type: observe
     commands:
-      - { run: kubectl scale statefulset/web --replicas=1, shown: kubectl scale statefulset/web ___ }
-      - { run: kubectl get pvc, hasButton: true }
+      - { run: kubectl scale statefulset/web --replicas=1, shown: "" }
+      - { run: kubectl get pvc, shown: "" }
     options: [one, three]
     right: three
     checks:
