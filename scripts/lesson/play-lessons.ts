@@ -20,7 +20,16 @@ import { createTerminal } from './terminal.ts';
 const clustersMax = 6;
 const readyMsMax = 30_000;
 /** What a cluster writes down about itself, and images that were pulled. A reset leaves it. */
-const records = ['events', 'leases', 'requesttraces', 'moments', 'schedulingdecisions', 'trafficflows', 'dockerimages'];
+const records = [
+  'events',
+  'leases',
+  'requesttraces',
+  'moments',
+  'schedulingdecisions',
+  'trafficflows',
+  'csinodes',
+  'dockerimages',
+];
 
 export interface PlayOptions {
   readonly program: Program;

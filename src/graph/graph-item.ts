@@ -92,6 +92,8 @@ export interface WorkloadItem extends ItemBase {
   readonly labels: Labels;
   /** For ReplicaSets of a Deployment: the newest has the highest. */
   readonly revision?: number;
+  /** For StatefulSets: the revision of pods with the newest template. Behind a partition, new pods get an old one. */
+  readonly updateRevision?: string;
   /** The larger whole that it belongs to: the label `app.kubernetes.io/part-of`. */
   readonly partOf?: string;
   readonly task?: Task;

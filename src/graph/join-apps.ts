@@ -57,7 +57,9 @@ export function joinApps(
     const owner = items.get(sample.owner?.uid ?? '');
     const known = owner !== undefined && isWorkload(owner) ? owner : undefined;
     const workload = known === undefined ? workloads.ofPod(sample) : workloads.topOf(known);
-    return { pods, workload, revision: known?.revision ?? Date.parse(sample.createdAt) };
+    const isNewest = sample.revision !== undefined && sample.revision === known?.updateRevision;
+    const revision = isNewest ? Number.MAX_SAFE_INTEGER : (known?.revision ?? Date.parse(sample.createdAt));
+    return { pods, workload, revision };
   });
   const workloadOfSet = new Map(sets.map(({ pods, workload }) => [pods.id, workload.uid]));
   const namesItsPods = new Set(

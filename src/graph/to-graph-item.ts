@@ -2,7 +2,9 @@ import {
   annotationDeploymentRevision,
   controllerOf,
   type CronJob,
+  type DaemonSet,
   type EndpointSlice,
+  type FaultType,
   hasJobCondition,
   type Ingress,
   type Job,
@@ -13,7 +15,7 @@ import {
   type PodTemplateSpec,
   quantityMilliValue,
   type Service,
-  type FaultType,
+  type StatefulSet,
 } from '../api/index.ts';
 import {
   type FaultItem,
@@ -62,7 +64,8 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       : { owner: { uid: owner.uid, kind: owner.kind, name: owner.name } }),
   };
   const workload = workloadKinds.find((known) => known === kind);
-  if (workload !== undefined) return { ...base, kind: workload, ...workloadParts(object, workload) };
+  if (workload !== undefined)
+    return { ...base, kind: workload, ...workloadParts(object, workload), ...setParts(object, workload) };
   switch (kind) {
     case 'Pod':
       return { ...base, kind, ...podParts(object as Pod) };
@@ -195,6 +198,13 @@ function taskOf(object: Job | CronJob): Task {
     ...(hasJobCondition(job, 'FailureTarget') || hasJobCondition(job, 'Failed') ? { state: 'failed' } : suspension),
     progress: [Math.min(job.status?.succeeded ?? 0, completions), completions],
   };
+}
+
+/** What only the status of a DaemonSet or StatefulSet knows. */
+function setParts(object: KubernetesObject, kind: string): Pick<WorkloadItem, 'wanted' | 'updateRevision'> {
+  if (kind === 'DaemonSet') return { wanted: (object as DaemonSet).status?.desiredNumberScheduled ?? 0 };
+  const updateRevision = kind === 'StatefulSet' ? (object as StatefulSet).status?.updateRevision : undefined;
+  return updateRevision === undefined ? {} : { updateRevision };
 }
 
 function routesOf({ spec }: Ingress): readonly (readonly [string, string])[] {

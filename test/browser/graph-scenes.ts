@@ -494,6 +494,24 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
       draft.app(`tick-2945376${at}`, 'Job', [pod], { owner });
     return draft;
   },
+  sets() {
+    const draft = new Draft();
+    draft.nodes(3);
+    draft.app('agent', 'DaemonSet', on(1, 2), { wanted: 3 });
+    draft.app('web', 'StatefulSet', [], { wanted: 3 });
+    const owner = { uid: draft.items.at(-1)?.uid ?? '', kind: 'StatefulSet', name: 'web' };
+    const pods = on(1, 2, 3).map((pod, at) =>
+      draft.pod(`web-${at}`, {
+        ...pod,
+        owner,
+        labels: { app: 'web' },
+        uses: [`PersistentVolumeClaim www-web-${at}`],
+        ...(at === 2 ? { revision: 'b', image: 'nginx:1.28' } : { revision: 'a' }),
+      }),
+    );
+    draft.service('web', 80, { app: 'web' }, pods);
+    return draft;
+  },
   namespaces() {
     const draft = small();
     draft.app('shop', 'Deployment', on(1, 2), { namespace: 'team-a', port: 80 });

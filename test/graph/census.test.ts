@@ -27,6 +27,12 @@ describe('an app', () => {
     expect(rows(censusOf(...all))).toEqual(['Deployment web 2/2 <- front']);
     expect(rows(censusOf(...all.toReversed()))).toEqual(['Deployment web 2/2 <- front']);
   });
+  it('shows the pods of a StatefulSet’s update as new, even if one behind the partition is younger', () => {
+    const db = workload('StatefulSet', 'db', { updateRevision: 'b' });
+    const updated = pod('db-1', { ...ownedBy(db), revision: 'b', createdAt: '2026-01-01T00:00:00Z' });
+    const heldBack = pod('db-0', { ...ownedBy(db), revision: 'a', createdAt: '2026-01-02T00:00:00Z' });
+    expect(censusOf(db, updated, heldBack).apps[0]?.sets.map(({ pods }) => pods.id.at(-1))).toEqual(['b', 'a']);
+  });
   it('has the name of its owner before the owner is known', () => {
     expect(rows(censusOf(...webPods))).toEqual(['ReplicaSet web-1 2/2']);
   });

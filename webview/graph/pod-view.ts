@@ -1,4 +1,4 @@
-import type { Level, PlacedPod, PodLook } from '../../src/graph/index.ts';
+import type { Level, PlacedPod, PodItem, PodLook } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { objectKey, type Scene } from './scene.ts';
 import { faultWord, shortName, stateWord } from './state-words.ts';
@@ -44,16 +44,22 @@ export function createPodView(uid: string): PodView {
       const children: Node[] = hasShape ? [element('i', {})] : [];
       if (level !== 'mark') {
         const name = element('span', { class: 'name' }, shortName(item));
+        const claim = look === 'ready' && cause === undefined ? ownClaimOf(item) : undefined;
+        const below = claim === undefined ? element('small', {}, word) : element('small', { class: 'claim' }, claim);
         children.push(
-          level === 'card'
-            ? element('span', { class: 't' }, name, element('small', {}, word))
-            : element('span', { class: 't' }, name),
+          level === 'card' ? element('span', { class: 't' }, name, below) : element('span', { class: 't' }, name),
         );
       }
       if (mark !== undefined) children.push(element('span', { class: 'number' }, String(mark)));
       root.replaceChildren(...children);
     },
   };
+}
+
+/** The first claim that a StatefulSet has made for this pod alone. */
+function ownClaimOf({ name, owner, uses }: PodItem): string | undefined {
+  if (owner?.kind !== 'StatefulSet') return undefined;
+  return uses?.find((used) => used.startsWith('PersistentVolumeClaim ') && used.endsWith(`-${name}`))?.split(' ')[1];
 }
 
 /** A reason knows more than the pod's own state. */

@@ -119,6 +119,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .pod .t { min-width: 0; overflow: hidden; text-overflow: ellipsis; line-height: 16px; }
 .pod .name { font-feature-settings: 'calt' 0; }
 .pod small { display: block; font-size: 11px; line-height: 14px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
+.pod small.claim::before { content: ''; display: inline-block; box-sizing: border-box; width: 8px; height: 9px; margin-right: 4px; vertical-align: -1px; border: 1px solid; border-top-width: 3px; border-radius: 50% / 25%; }
 .pod i { flex: none; width: 8px; height: 8px; border: 1.5px solid var(--app); border-radius: 50%; background: var(--app); }
 .pod.card.slim { padding: 0 5px; }
 .pod.card.slim i { position: absolute; left: 5px; top: 7px; }
