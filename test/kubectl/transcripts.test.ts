@@ -23,7 +23,10 @@ const playedByReal = ['create', 'explain'];
 /** Only in npm run test:long: more for the newest version, and an older one, whose requests differ. */
 const playedAtLength = new Map([
   ['1.31', ['create', 'get', 'programs']],
-  [newest, [...playedByReal, 'apply', 'auth', 'cluster', 'crd', 'describe', 'get', 'kinds', 'programs', 'set-rollouts']],
+  [
+    newest,
+    [...playedByReal, 'apply', 'auth', 'cluster', 'crd', 'describe', 'get', 'kinds', 'programs', 'set-rollouts'],
+  ],
 ]);
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {

@@ -78,7 +78,10 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
 
 /** How many pods a set has, and how many it wants. */
 function podsOfSet({ spec, status }: Workload): readonly [count: number, wanted: number] {
-  return [status?.currentNumberScheduled ?? status?.replicas ?? 0, status?.desiredNumberScheduled ?? spec?.replicas ?? 1];
+  return [
+    status?.currentNumberScheduled ?? status?.replicas ?? 0,
+    status?.desiredNumberScheduled ?? spec?.replicas ?? 1,
+  ];
 }
 
 /** How many pods a Job runs, and how many it wants now. */
