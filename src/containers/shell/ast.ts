@@ -48,6 +48,8 @@ export interface Assignment {
   readonly name: string;
   readonly append: boolean;
   readonly value: Word;
+  /** bash: name=(items). The value is empty then. */
+  readonly items?: readonly Word[];
 }
 
 export type Command =

@@ -7,6 +7,7 @@ import { printText } from '../programs/input.ts';
 import { doWork } from '../programs/work.ts';
 import { decodeText } from '../../base/index.ts';
 import { ShellError, ShellExit, ShellJump } from './errors.ts';
+import { replaceProcess, spawnExternal } from './external-commands.ts';
 import type { Shell } from './shell.ts';
 import { TestError, runTest } from './test-expression.ts';
 
@@ -345,7 +346,7 @@ const command: Builtin = async (shell, args) => {
   if (rest.length === 0) return 0;
   const builtin = builtins.get(rest[0] as string);
   if (builtin !== undefined) return builtin(shell, rest);
-  const child = await shell.spawnExternal(rest, shell.isInteractive ? undefined : shell.process.group);
+  const child = await spawnExternal(shell, rest, shell.isInteractive ? undefined : shell.process.group);
   if (child === undefined) return shell.status;
   return (await shell.waitForeground([child]))[0] ?? 0;
 };
@@ -507,7 +508,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   [
     'exec',
     async (shell, args) => {
-      await shell.replaceProcess(args.slice(1));
+      await replaceProcess(shell, args.slice(1));
       return 0;
     },
   ],

@@ -194,21 +194,24 @@ async function expandParameter(
 ): Promise<readonly Segment[]> {
   const { quoted, operation } = part;
   const name = /^!./.test(part.name) ? (shell.get(part.name.slice(1)) ?? '') : part.name; // bash: ${!name}
-  if ((name === '@' || name === '*') && operation?.kind !== 'length') {
-    const isAbsent = shell.positional.length === 0;
+  const [, array, all] = /^(?:(\w+)\[)?([@*])\]?$/.exec(name) ?? [];
+  const list = array === undefined ? shell.positional : (shell.arrays.get(array) ?? []);
+  if (all !== undefined && operation?.kind !== 'length') {
+    const isAbsent = list.length === 0;
     const fallback = isAbsent && (operation?.kind === 'default' || operation?.kind === 'assign');
     if (!fallback && operation?.kind !== 'alternative') {
-      let values = shell.positional;
-      if (operation?.kind === 'slice') values = await slicePositional(shell, operation);
+      let values = list;
+      if (operation?.kind === 'slice')
+        values = await sliceList(shell, array === undefined ? [shell.name, ...list] : list, operation);
       else if (operation !== undefined)
         values = await Promise.all(values.map((value) => applyOperation(shell, value, operation)));
-      if (name === '*' && quoted)
+      if (all === '*' && quoted)
         return [{ text: values.join((shell.get('IFS') ?? ' ')[0] ?? ''), quoted: true, splits: false }];
       if (isSingle) return [{ text: values.join(' '), quoted, splits: false }];
       return values.map((text, index) => ({ text, quoted, splits: !quoted, ...(index === 0 ? {} : { breaks: true }) }));
     }
   }
-  const value = name === '@' || name === '*' ? shell.positional.join(' ') : shell.parameter(name);
+  const value = all === undefined ? shell.parameter(name) : list.join(' ');
   if (operation === undefined) {
     if (value === undefined && shell.options.has('u')) throw new ShellError(`${name}: parameter not set`);
     return [{ text: value ?? '', quoted, splits: true }];
@@ -217,11 +220,7 @@ async function expandParameter(
     case 'length':
       return [
         {
-          text: String(
-            name === '@' || name === '*'
-              ? shell.positional.length
-              : await doWork(shell.process, countLetters(value ?? '')),
-          ),
+          text: String(all !== undefined ? list.length : await doWork(shell.process, countLetters(value ?? ''))),
           quoted,
           splits: true,
         },
@@ -260,11 +259,11 @@ function markSplitting(segments: readonly Segment[], quoted: boolean): readonly 
   }));
 }
 
-async function slicePositional(
+async function sliceList(
   shell: Shell,
+  all: readonly string[],
   operation: Extract<ParameterOperation, { kind: 'slice' }>,
 ): Promise<readonly string[]> {
-  const all = [shell.name, ...shell.positional];
   const offset = Number(shell.evaluate(await expandText(shell, operation.offset)));
   const length =
     operation.length === undefined ? all.length : Number(shell.evaluate(await expandText(shell, operation.length)));

@@ -338,7 +338,7 @@ export class Lexer {
     this.position += 2;
     const isLength = this.source[this.position] === '#' && this.source[this.position + 1] !== '}';
     if (isLength) this.position++;
-    const name = /^(?:(?:BASH_REMATCH|PIPESTATUS)\[\d+\]|!?[A-Za-z_]\w*|\d+|[@*#?$!-])/.exec(
+    const name = /^(?:[A-Za-z_]\w*\[(?:\$?\w+|[@*])\]|!?[A-Za-z_]\w*|\d+|[@*#?$!-])/.exec(
       this.source.slice(this.position, this.position + 200),
     )?.[0];
     if (name === undefined) throw this.fail('bad substitution');

@@ -328,7 +328,7 @@ class Parser {
       this.take();
       const assignment = words.length === 0 ? toAssignment(token.word) : undefined;
       if (assignment === undefined) words.push(token.word);
-      else assignments.push(assignment);
+      else assignments.push(this.withItems(assignment));
       const after = this.peek();
       if (
         words.length === 1 &&
@@ -347,6 +347,20 @@ class Parser {
     }
     if (words.length === 0 && assignments.length === 0 && redirections.length === 0) throw this.unexpected(this.peek());
     return { kind: 'simple', line, assignments, words, redirections };
+  }
+
+  /** Reads the items of an array, if they follow. */
+  private withItems(assignment: Assignment): Assignment {
+    const next = this.peek();
+    if (assignment.value.parts.length > 0 || next.kind !== 'operator' || next.text !== '(') return assignment;
+    this.take();
+    const items: Word[] = [];
+    for (this.skipNewlines(); this.peek().kind === 'word'; this.skipNewlines()) {
+      const token = this.take();
+      if (token.kind === 'word') items.push(token.word);
+    }
+    this.expectOperator(')');
+    return { ...assignment, items };
   }
 
   private redirections(): readonly Redirection[] {

@@ -8,6 +8,7 @@ import { ShellSyntaxError } from './lexer.ts';
 import { LineEditor, lastWord } from './line-editor.ts';
 import { parseScript } from './parser.ts';
 import { ShellExit, type ShellFlavor, ShellInterrupt, ShellJump } from './errors.ts';
+import { runScriptFile } from './external-commands.ts';
 import { Shell } from './shell.ts';
 
 /** The maximum length of one command that is read line by line, in characters. */
@@ -60,7 +61,7 @@ export function shellProgram(flavor: ShellFlavor): Program {
     if (path !== undefined) {
       shell.positional = args.slice(index + 1);
       try {
-        return await shell.runToEnd(() => shell.runScriptFile(path, args.slice(index + 1)));
+        return await shell.runToEnd(() => runScriptFile(shell, path, args.slice(index + 1)));
       } catch (error) {
         if (!(error instanceof FileError)) throw error;
         return process.complain(`${args[0]}: can't open '${path}': ${error.message}`, flavor === 'bash' ? 127 : 2);

@@ -1,0 +1,194 @@
+import { MemoryLimitError, type Process } from '../process/process.ts';
+import { evaluateArithmetic, ArithmeticError } from './arithmetic.ts';
+import type { Command } from './ast.ts';
+import type { Builtin } from './builtins.ts';
+import { ShellError, type ShellFlavor } from './errors.ts';
+import { valueLengthMax } from './expand.ts';
+
+/** How many variables one shell may have, and how many items in all its arrays. */
+const variablesMax = 10_000;
+
+/** A variable of a shell. One without a value has only been marked. */
+export interface Variable {
+  value: string | undefined;
+  isExported: boolean;
+  isReadOnly: boolean;
+}
+
+export interface Job {
+  readonly number: number;
+  readonly process: Process;
+}
+
+/** What a shell remembers: its variables, functions, options and jobs. */
+export class ShellState {
+  readonly process: Process;
+  readonly flavor: ShellFlavor;
+  readonly builtins: ReadonlyMap<string, Builtin>;
+  name: string;
+  positional: readonly string[] = [];
+  readonly options = new Set<string>();
+  readonly functions = new Map<string, Command>();
+  readonly traps = new Map<string, string>();
+  readonly aliases = new Map<string, string>();
+  /** bash's arrays, also its own: BASH_REMATCH and PIPESTATUS. */
+  readonly arrays = new Map<string, readonly string[]>();
+  status = 0;
+  isInteractive = false;
+  lastBackgroundPid: number | undefined;
+  jobs: Job[] = [];
+  loopDepth = 0;
+  /** The variables that `local` hides, one map for each function call. */
+  readonly localScopes: Map<string, Variable | undefined>[] = [];
+  readonly variables = new Map<string, Variable>();
+  ignoresErrors = 0;
+  line = 1;
+  /** The status of the last $(…). It becomes the status of a command that only assigns. */
+  substitutionStatus = 0;
+  private readonly startedAtMs: number;
+  /** The value of `$$`. A subshell has its parent's value. */
+  protected shellPid: number;
+
+  constructor(process: Process, flavor: ShellFlavor, name: string, builtins: ReadonlyMap<string, Builtin>) {
+    this.process = process;
+    this.builtins = builtins;
+    this.flavor = flavor;
+    this.name = name;
+    this.shellPid = process.pid;
+    this.startedAtMs = process.system.nowMs();
+    for (const [variable, value] of process.environment)
+      this.variables.set(variable, { value, isExported: true, isReadOnly: false });
+    this.variables.set('PWD', { value: process.workingFolder, isExported: true, isReadOnly: false });
+    if (!this.variables.has('PATH'))
+      this.variables.set('PATH', {
+        value: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+        isExported: false,
+        isReadOnly: false,
+      });
+    this.variables.set('IFS', { value: ' \t\n', isExported: false, isReadOnly: false });
+    this.variables.set('OPTIND', { value: '1', isExported: false, isReadOnly: false });
+  }
+
+  get(name: string): string | undefined {
+    return this.variables.get(name)?.value;
+  }
+
+  /** Returns a parameter by its name, number or special character. */
+  parameter(name: string): string | undefined {
+    const variable = this.variables.get(name);
+    if (variable !== undefined) return variable.value;
+    if (/^\d+$/.test(name)) return name === '0' ? this.name : this.positional[Number(name) - 1];
+    switch (name) {
+      case '#':
+        return String(this.positional.length);
+      case '?':
+        return String(this.status);
+      case '$':
+        return String(this.shellPid);
+      case '!':
+        return this.lastBackgroundPid === undefined ? undefined : String(this.lastBackgroundPid);
+      case '-':
+        return [...this.options].filter((option) => option.length === 1).join('') + (this.isInteractive ? 'i' : '');
+      case 'LINENO':
+        return String(this.line);
+      case 'PPID':
+        return String(this.process.parent?.pid ?? 0);
+      case 'RANDOM':
+        return this.flavor === 'dash' ? undefined : String(Math.floor(this.process.system.host.random.next() * 32_768));
+      case 'SECONDS':
+        return this.flavor === 'bash'
+          ? String(Math.floor((this.process.system.nowMs() - this.startedAtMs) / 1000))
+          : undefined;
+      case 'UID':
+      case 'EUID':
+        return this.flavor === 'bash' ? String(this.process.system.spec.user.uid) : undefined;
+      default: {
+        const [array = '', index = '0'] = name.split(/[[\]]/);
+        return this.arrays.get(array)?.[Number(this.get(index.replace('$', '')) ?? index)];
+      }
+    }
+  }
+
+  set(name: string, value: string): void {
+    if (value.length > valueLengthMax) throw new MemoryLimitError(valueLengthMax);
+    const variable = this.variables.get(name);
+    if (variable === undefined) {
+      if (this.variables.size >= variablesMax) throw new ShellError('out of memory: too many variables');
+      this.variables.set(name, { value, isExported: this.options.has('a'), isReadOnly: false });
+      return;
+    }
+    if (variable.isReadOnly) throw new ShellError(`${name}: is read only`, this.flavor === 'bash' ? 1 : 2);
+    variable.value = value;
+    variable.isExported ||= this.options.has('a');
+  }
+
+  setArray(name: string, items: readonly string[]): void {
+    this.unset(name);
+    const all = [...this.arrays, [name, items]].flat(2);
+    if (all.length > variablesMax || all.reduce((sum, { length }) => sum + length, 0) > valueLengthMax)
+      throw new ShellError('out of memory: the arrays are too large');
+    this.arrays.set(name, items);
+  }
+
+  unset(name: string): void {
+    if (this.variables.get(name)?.isReadOnly === true) throw new ShellError(`${name}: is read only`);
+    this.variables.delete(name);
+    this.arrays.delete(name);
+  }
+
+  mark(name: string, mark: 'exported' | 'read-only' | 'not exported'): void {
+    let variable = this.variables.get(name);
+    if (variable === undefined) {
+      variable = { value: undefined, isExported: false, isReadOnly: false };
+      this.variables.set(name, variable);
+    }
+    if (mark === 'read-only') variable.isReadOnly = true;
+    else variable.isExported = mark === 'exported';
+  }
+
+  /** All variables with a value, sorted by name. */
+  list(): readonly {
+    readonly name: string;
+    readonly value: string;
+    readonly isExported: boolean;
+    readonly isReadOnly: boolean;
+  }[] {
+    return [...this.variables]
+      .flatMap(([name, variable]) =>
+        variable.value === undefined
+          ? []
+          : [{ name, value: variable.value, isExported: variable.isExported, isReadOnly: variable.isReadOnly }],
+      )
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
+  /** Makes a variable local until the function returns. */
+  makeLocal(name: string): void {
+    const scope = this.localScopes.at(-1);
+    if (scope === undefined) throw new ShellError('local: not in a function');
+    if (scope.has(name)) return;
+    const variable = this.variables.get(name);
+    scope.set(name, variable);
+    this.variables.set(name, { value: variable?.value, isExported: variable?.isExported ?? false, isReadOnly: false });
+  }
+
+  /** The environment of a command: the exported variables. */
+  environment(): ReadonlyMap<string, string> {
+    const environment = new Map<string, string>();
+    for (const [name, variable] of this.variables)
+      if (variable.isExported && variable.value !== undefined) environment.set(name, variable.value);
+    return environment;
+  }
+
+  evaluate(expression: string): bigint {
+    try {
+      return evaluateArithmetic(expression, {
+        get: (name) => this.parameter(name),
+        set: (name, value) => this.set(name, value),
+      });
+    } catch (error) {
+      if (error instanceof ArithmeticError) throw new ShellError(error.message, this.flavor === 'bash' ? 1 : 2);
+      throw error;
+    }
+  }
+}

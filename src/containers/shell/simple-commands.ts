@@ -1,0 +1,111 @@
+import type { Assignment, Command } from './ast.ts';
+import type { Builtin } from './builtins.ts';
+import { ShellError, ShellJump } from './errors.ts';
+import { expandText, expandWords } from './expand.ts';
+import { spawnExternal } from './external-commands.ts';
+import { redirect, withRedirections } from './redirections.ts';
+import type { Shell } from './shell.ts';
+import type { Variable } from './shell-state.ts';
+
+/** How deeply functions may call each other. */
+const functionDepthMax = 1000;
+
+/** Runs a function, a builtin or a program, with its assignments and redirections. */
+export async function runSimple(shell: Shell, command: Extract<Command, { kind: 'simple' }>): Promise<void> {
+  shell.line = command.line;
+  shell.substitutionStatus = 0;
+  const args = await expandWords(shell, command.words);
+  if (args.length === 0) {
+    for (const assignment of command.assignments) await assign(shell, assignment);
+    shell.status = shell.substitutionStatus;
+    if (command.redirections.length > 0) await withRedirections(shell, command.redirections, async () => undefined);
+    if (shell.options.has('x') && command.assignments.length > 0)
+      await trace(
+        shell,
+        command.assignments.map(({ name }) => `${name}=${shell.get(name) ?? ''}`),
+      );
+    return shell.checkError();
+  }
+  const name = args[0] as string;
+  const body = shell.functions.get(name);
+  const builtin = body === undefined ? shell.builtins.get(name) : undefined;
+  const saved = new Map<string, Variable | undefined>();
+  for (const assignment of command.assignments) {
+    const before = shell.variables.get(assignment.name);
+    saved.set(assignment.name, before === undefined ? undefined : { ...before });
+    await assign(shell, assignment);
+    shell.mark(assignment.name, 'exported');
+  }
+  if (shell.options.has('x'))
+    await trace(shell, [...[...saved.keys()].map((variable) => `${variable}=${shell.get(variable)}`), ...args]);
+  const keepsRedirections = name === 'exec' && args.length === 1;
+  const run = () => {
+    if (body !== undefined) return callFunction(shell, body, args);
+    return builtin === undefined ? runExternal(shell, args) : runBuiltin(shell, builtin, args);
+  };
+  try {
+    if (keepsRedirections) {
+      for (const redirection of command.redirections) await redirect(shell, redirection);
+      shell.status = 0;
+    } else await withRedirections(shell, command.redirections, run);
+  } finally {
+    for (const [variable, before] of saved) {
+      if (before === undefined) shell.variables.delete(variable);
+      else shell.variables.set(variable, before);
+    }
+  }
+  return shell.checkError();
+}
+
+async function runBuiltin(shell: Shell, builtin: Builtin, args: readonly string[]): Promise<void> {
+  shell.status = await builtin(shell, args);
+}
+
+async function runExternal(shell: Shell, args: readonly string[]): Promise<void> {
+  const child = await spawnExternal(shell, args, shell.isInteractive ? undefined : shell.process.group);
+  if (child === undefined) return;
+  const [code = 0] = await shell.waitForeground([child]);
+  shell.status = code;
+}
+
+async function callFunction(shell: Shell, body: Command, args: readonly string[]): Promise<void> {
+  if (shell.localScopes.length >= functionDepthMax)
+    throw new ShellError(`${args[0]}: maximum function nesting level exceeded (${functionDepthMax})`);
+  // Starts with an empty JavaScript stack, so that only the limit above decides how deep calls may go.
+  await undefined;
+  const { positional, loopDepth } = shell;
+  shell.positional = args.slice(1);
+  shell.loopDepth = 0;
+  const scope = new Map<string, Variable | undefined>();
+  shell.localScopes.push(scope);
+  try {
+    await shell.run(body);
+  } catch (error) {
+    if (!(error instanceof ShellJump) || error.kind !== 'return') throw error;
+    shell.status = error.levels;
+  } finally {
+    shell.localScopes.pop();
+    for (const [name, before] of scope) {
+      if (before === undefined) shell.variables.delete(name);
+      else shell.variables.set(name, before);
+    }
+    shell.positional = positional;
+    shell.loopDepth = loopDepth;
+  }
+}
+
+async function assign(shell: Shell, { name, append, value, items }: Assignment): Promise<void> {
+  if (items !== undefined) {
+    const before = append ? (shell.arrays.get(name) ?? []) : [];
+    return shell.setArray(name, before.concat(await expandWords(shell, items)));
+  }
+  const text = await expandText(shell, value);
+  shell.set(name, append ? (shell.get(name) ?? '') + text : text);
+}
+
+async function trace(shell: Shell, words: readonly string[]): Promise<void> {
+  await shell.process.write(
+    2,
+    `${shell.get('PS4') ?? '+ '}${words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ')}\n`,
+  );
+}
