@@ -29,6 +29,7 @@ export class RespReader {
 
   /** Reads an array of strings, or a line that somebody typed. */
   async command(): Promise<string[]> {
+    await giveWay(this.process); // a few bytes may have thousands of commands
     const line = await this.line();
     if (!line.startsWith('*')) {
       const typed = splitLine(line);
