@@ -1,5 +1,5 @@
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generateSchema } from './generate-schema.ts';
@@ -26,6 +26,23 @@ const ownFiles: Plugin = {
   name: 'own-files',
   setup({ onResolve }) {
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
+  },
+};
+
+/**
+ * Turns `import fs from 'node:fs'` into require(). Otherwise each such import copies all properties of the module, which
+ * also loads those that Node.js keeps for later. That is a third of the time that the preload takes.
+ */
+const plainRequire: Plugin = {
+  name: 'plain-require',
+  setup({ onLoad }) {
+    onLoad({ filter: /\.ts$/ }, async ({ path: file }) => ({
+      loader: 'ts',
+      contents: (await readFile(file, 'utf8')).replace(
+        /^import (\w+)(?:, (\{[^}]*\}))? from ('node:\w+');/gm,
+        (_, name, others, from) => `const ${name} = require(${from});${others ? `import ${others} from ${from};` : ''}`,
+      ),
+    }));
   },
 };
 
@@ -59,6 +76,7 @@ export const bundles: readonly BuildOptions[] = [
   {
     ...node,
     target: 'node14',
+    plugins: [plainRequire],
     lineLimit: 80, // Node.js prints the line that has thrown an error
     entryPoints: { 'pod-preload': 'src/containers/process/preload/preload.ts' },
     outdir: 'dist',

@@ -13,8 +13,12 @@ beforeAll(async () => {
 });
 afterAll(() => preload.dispose());
 
-const start = (script: string) =>
-  lab.run({ image: 'node', command: ['node', '/app/main.js'], mounts: [filesMount('/app', { 'main.js': script })] });
+const start = (script: string, files = {}) =>
+  lab.run({
+    image: 'node',
+    command: ['node', '/app/main.js'],
+    mounts: [filesMount('/app', { 'main.js': script, ...files })],
+  });
 
 const tour = `
 const cp = require('child_process'), threads = require('worker_threads'), { once } = require('events');
@@ -82,6 +86,18 @@ describe('the children of a Node.js program', () => {
     expect(answers.stdout).toBe('1\n1\n2\n2\n');
     await lab.runtime.stopContainer(id, 4000);
     expect(await lab.exit(id)).toBe(0);
+  });
+
+  it('can be a build tool that finds style sheets, and imports what it has written', async () => {
+    const { id } = await start(
+      `
+      console.log(require('fs').readFileSync(require.resolve('look'), 'utf8'), require.resolve('look/a.css') === require.resolve('look'));
+      require('fs').writeFileSync('/tmp/config.mjs', 'export default 5');
+      import('../tmp/config.mjs').then((config) => console.log(config.default));`,
+      { 'node_modules/look/package.json': '{"main":"a.css"}', 'node_modules/look/a.css': 'p {}' },
+    );
+    await lab.exit(id);
+    expect(await lab.log(id)).toBe('p {} true\n5\n');
   });
 
   it("can't fill the machine", async () => {

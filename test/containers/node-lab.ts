@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { build } from 'esbuild';
+import { buildParts } from '../kubectl/cluster.ts';
 
 /** The preload as the build makes it, and a folder for the files of Node.js programs. dispose() removes both. */
 export async function buildPreload(): Promise<{
@@ -10,16 +10,8 @@ export async function buildPreload(): Promise<{
   dispose(): void;
 }> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-preload-'));
-  const preloadPath = join(folder, 'pod-preload.cjs');
-  await build({
-    entryPoints: [join(import.meta.dirname, '../../src/containers/process/preload/preload.ts')],
-    outfile: preloadPath,
-    bundle: true,
-    platform: 'node',
-    format: 'cjs',
-    target: 'node14',
-    logLevel: 'silent',
-  });
+  const preloadPath = join(folder, 'pod-preload.js');
+  await buildParts(['pod-preload'], folder);
   return {
     preloadPath,
     rootFolder: join(folder, 'pods'),

@@ -20,7 +20,18 @@ interface Copy {
   readonly folder: Promise<ProgramFolder>;
   /** Resolves when all files are in the folder. */
   readonly filled: Promise<void>;
-  users: number;
+  /** For each program that uses it, the id of its container. */
+  readonly users: string[];
+}
+
+/** One program's use of a copy. */
+export interface CodeFolder extends Omit<Copy, 'users'> {
+  /** Adds a file, unless another container uses the copy too. No later program gets this copy then. */
+  add(path: string, bytes: Uint8Array): Promise<void>;
+  /** The same copy for one more program of the container. */
+  share(): CodeFolder;
+  /** Call it once, when the program has ended. */
+  release(): void;
 }
 
 /**
@@ -36,23 +47,36 @@ export class CodeFolders {
     this.makeFolder = () => processes.makeFolder(parent);
   }
 
-  /** Finds or starts the copy. Call release() once, when the program has ended. */
-  take(code: Code): Omit<Copy, 'users'> & { release(): void } {
+  /** Finds or starts the copy. */
+  take(code: Code, containerId: string): CodeFolder {
     const copy = this.copies.get(code.key) ?? this.copy(code);
     this.copies.delete(code.key);
     this.copies.set(code.key, copy);
-    copy.users++;
+    return this.use(code.key, copy, containerId);
+  }
+
+  private use(key: string, copy: Copy, containerId: string): CodeFolder {
+    copy.users.push(containerId);
     const release = () => {
-      copy.users--;
-      const unused = [...this.copies].filter(([, { users }]) => users === 0);
-      for (const [key, old] of unused.slice(0, -unusedFoldersMax)) void this.remove(key, old);
+      copy.users.splice(copy.users.indexOf(containerId), 1);
+      if (copy.users.length === 0 && this.copies.get(key) !== copy) void this.remove(key, copy);
+      const unused = [...this.copies].filter(([, { users }]) => users.length === 0);
+      for (const old of unused.slice(0, -unusedFoldersMax)) void this.remove(...old);
     };
-    return { folder: copy.folder, filled: copy.filled, release };
+    const add = async (path: string, bytes: Uint8Array) => {
+      if (copy.users.some((user) => user !== containerId)) return;
+      if (this.copies.get(key) === copy) this.copies.delete(key);
+      await (await copy.folder).fill([
+        { kind: 'folder', path: folderName(path) },
+        { kind: 'file', path, bytes },
+      ]);
+    };
+    return { folder: copy.folder, filled: copy.filled, add, share: () => this.use(key, copy, containerId), release };
   }
 
   private copy({ key, files }: Code): Copy {
     const folder = this.makeFolder();
-    const copy = { folder, filled: folder.then((made) => made.fill(files)), users: 0 };
+    const copy = { folder, filled: folder.then((made) => made.fill(files)), users: [] };
     copy.filled.catch(() => this.remove(key, copy)); // the next start tries again
     return copy;
   }

@@ -102,6 +102,9 @@ export const connectionHeadBytes = 96;
 /** How often a child reports what it uses, in the machine's time. */
 export const usagePeriodMs = 1000;
 
+/** Node.js's own variable for the descriptor on which a forked child gets messages. */
+export const pipeVariable = 'NODE_CHANNEL_FD';
+
 const fields: { readonly [Type in ChildMessage['type']]: Readonly<Record<string, 'number' | 'string' | 'boolean'>> } = {
   ready: { isConfined: 'boolean' },
   outOfMemory: {},

@@ -2,12 +2,13 @@ import { pathToFileURL } from 'node:url';
 import { type ByteReader, decodeText, encodeText, messageOf } from '../../base/index.ts';
 import type { ChildProcess, Packages, ProcessExit, ProgramFolder, World } from '../../world/index.ts';
 import { doWork } from '../programs/work.ts';
-import { CodeFolders, findCode } from './code-folders.ts';
+import { type CodeFolder, CodeFolders, findCode } from './code-folders.ts';
 import { createFileCalls } from './file-calls.ts';
 import { serveFiles } from './file-server.ts';
+import { copyingLateModules } from './late-modules.ts';
 import { NodeChildren } from './node-children.ts';
 import { launcherFor } from './node-launchers.ts';
-import { type ChildMessage, type HostMessage, parseChildMessage } from './node-messages.ts';
+import { type ChildMessage, type HostMessage, parseChildMessage, pipeVariable } from './node-messages.ts';
 import { NodeNetwork } from './node-network.ts';
 import { followUsage } from './node-usage.ts';
 import { chooseNode } from './node-versions.ts';
@@ -19,7 +20,8 @@ const memoryBytesDefault = 512 * 1024 * 1024;
 
 /** How many Node.js programs one container may run at a time. Each takes 50 MiB of the machine, or more. */
 const programsMax = 16;
-const nodeProcesses = new WeakSet<Process>();
+/** These programs, each with the copy of its modules while it has one. */
+const nodeProcesses = new WeakMap<Process, CodeFolder | undefined>();
 
 /** Where Node.js programs get their files. */
 export interface ProcessFiles {
@@ -57,7 +59,7 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
     if (launcher !== undefined) return launcher(process);
     if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
       return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
-    nodeProcesses.add(process);
+    nodeProcesses.set(process, undefined);
     return new NodeRun(world, files, process).run();
   };
 }
@@ -101,23 +103,29 @@ class NodeRun {
     const { processes } = this.world;
     const folders = codeFolders.get(files) ?? new CodeFolders(processes, files.rootFolder);
     codeFolders.set(files, folders);
-    const code = folders.take(await doWork(process, findCode(process.system.files)));
+    // A forked child and its parent tell each other paths of modules, so they need the same copy.
+    const parent = process.environment.has(pipeVariable) ? process.parent : undefined;
+    const code =
+      (parent && nodeProcesses.get(parent))?.share() ??
+      folders.take(await doWork(process, findCode(process.system.files)), process.system.spec.containerId);
+    nodeProcesses.set(process, code);
     const making = processes.makeFolder(files.rootFolder);
     try {
       const [folder, codeFolder] = await process.block(Promise.all([making, code.folder]));
-      return await this.runIn(folder, codeFolder.path, code.filled);
+      return await this.runIn(folder, codeFolder.path, code);
     } catch (error) {
       // The container has ended, or the machine refused a folder or a process.
       return await process.complain(`node: can't run here: ${messageOf(error)}`, 126);
     } finally {
       void Promise.allSettled([making, this.child?.exited]).then(([made]) => {
+        nodeProcesses.delete(process);
         code.release();
         if (made.status === 'fulfilled') void made.value.remove();
       });
     }
   }
 
-  private async runIn(folder: ProgramFolder, codeFolder: string, filled: Promise<void>): Promise<number> {
+  private async runIn(folder: ProgramFolder, codeFolder: string, code: CodeFolder): Promise<number> {
     const { process } = this;
     const { system } = process;
     const memoryBytesMax = system.spec.memoryLimitBytes ?? memoryBytesDefault;
@@ -143,9 +151,13 @@ class NodeRun {
     });
     void this.feedStdin(child);
     const fileCalls = createFileCalls(system);
-    void serveFiles(process, child.calls, { ...fileCalls, ...this.children.calls(fileCalls) });
+    void serveFiles(process, child.calls, {
+      ...fileCalls,
+      ...copyingLateModules(fileCalls, code),
+      ...this.children.calls(fileCalls),
+    });
     const output = Promise.all([this.pump(child.stdout, 1, codeFolder), this.pump(child.stderr, 2, codeFolder)]);
-    await process.block(filled); // Node.js starts at the same time
+    await process.block(code.filled); // Node.js starts at the same time
     this.send({
       type: 'start',
       args: process.args.slice(1),

@@ -80,6 +80,7 @@ export const courseImages: readonly ImageSpec[] = [
     '--replicaof redis-master 6379',
   ),
   redis('registry.k8s.io/redis:e2e k8s.gcr.io/redis:e2e'),
+  redis('redislabs/redismod'), // without its modules, which Docker's sample does not use
   page('gcr.io/google-samples/node-hello:1.0', 8080, 'Hello Kubernetes!'),
   page('gcr.io/google-samples/hello-go-gke:1.0', 80, '{"message":"Hello"}\n'),
   page('registry.k8s.io/serve_hostname k8s.gcr.io/serve_hostname', 9376, '{hostname}'),

@@ -2,6 +2,7 @@ import { createRequire } from 'node:module';
 
 interface Modules {
   readonly cluster: typeof import('node:cluster');
+  readonly readline: typeof import('node:readline');
   readonly repl: typeof import('node:repl');
   readonly tls: typeof import('node:tls');
   readonly v8: typeof import('node:v8');

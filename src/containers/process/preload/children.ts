@@ -2,8 +2,9 @@
 import childProcess, { type ChildProcess, type SpawnSyncOptions, type StdioOptions } from 'node:child_process';
 import os from 'node:os';
 import { type SpawnRequest, callBytesMax } from '../file-frames.ts';
+import { pipeVariable } from '../node-messages.ts';
 import { ask, hold } from './channel.ts';
-import { exchangeMessages, formatVariable, pipeVariable } from './forked.ts';
+import { exchangeMessages, formatVariable } from './forked.ts';
 import { call, fileError } from './fs/call-runtime.ts';
 import { bytesOf } from './fs/fs-values.ts';
 import { Pipe } from './pipe.ts';

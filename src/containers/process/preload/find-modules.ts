@@ -16,7 +16,7 @@ const onDisk = { readFile: fs.readFileSync, realpath: fs.realpathSync.native };
 /** Makes Node.js look for modules only in the copy of the container's code. It looks for them without `fs`. */
 export function findModulesInContainer(): void {
   const modules = Module as unknown as HiddenModule;
-  const findPath = withPackagesFromDisk(modules._findPath);
+  const findPath = withUncopiedMain(withPackagesFromDisk(modules._findPath));
   const shared = (process.env.NODE_PATH ?? '').split(':').filter((folder) => folder !== '');
   modules._findPath = (request, given, ...more) => {
     if (path.isAbsolute(request)) return findPath(inCodeFolder(request), given, ...more) || findUncopied(request);
@@ -24,7 +24,9 @@ export function findModulesInContainer(): void {
     const folders = [...(given ?? []), ...(isRelative ? [] : shared)].map((folder) =>
       isInCodeFolder(folder) ? folder : inCodeFolder(folder),
     );
-    return findPath(request, folders, ...more) || (isRelative && findUncopied(path.join(folders[0] ?? '', request)));
+    const found = findPath(request, folders, ...more);
+    if (found || !(isRelative || /\/.*\.\w+$/.test(request))) return found;
+    return folders.reduce<string | false>((file, folder) => file || findUncopied(path.join(folder, request)), false);
   };
 }
 
@@ -74,6 +76,20 @@ function withPackagesFromDisk(findPath: HiddenModule['_findPath']): HiddenModule
       return found;
     } finally {
       isFinding = false;
+    }
+  };
+}
+
+/** The `main` or `exports` of a package may name a file that is not in the copy, such as a style sheet. */
+function withUncopiedMain(findPath: HiddenModule['_findPath']): HiddenModule['_findPath'] {
+  return (...args) => {
+    try {
+      return findPath(...args);
+    } catch (error) {
+      const file = /^Cannot find module '(.+?)'/.exec((error as Error).message)?.[1];
+      const found = file !== undefined && findUncopied(file);
+      if (found === false) throw error;
+      return found;
     }
   };
 }

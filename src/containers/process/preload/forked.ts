@@ -1,12 +1,11 @@
 /** What fork() and `cluster` add to a child process: messages between it and its parent. */
 import type { EventEmitter } from 'node:events';
 import type net from 'node:net';
+import { pipeVariable } from '../node-messages.ts';
 import { builtIn } from './built-in.ts';
 import { Pipe } from './pipe.ts';
 
-/** Node.js's own variables for the pipe of messages. */
-export const pipeVariable = 'NODE_CHANNEL_FD';
-/** `json` or `advanced`. */
+/** Node.js's own variable for the format of messages: `json` or `advanced`. */
 export const formatVariable = 'NODE_CHANNEL_SERIALIZATION_MODE';
 
 /** Gives a process `send`, `disconnect` and their events. Each message is one line. */

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
+import { builtIn } from '../built-in.ts';
 import { pathText, wrongType } from '../place.ts';
 import { contentFunctions } from './content-functions.ts';
 import { bytesOf, optionsOf } from './fs-values.ts';
@@ -87,8 +87,10 @@ export function openHandle(path: unknown, flags?: unknown, mode?: unknown): obje
     createReadStream,
     createWriteStream: (options?: object) => fs.createWriteStream('', forStream(options)),
     readLines(options?: object) {
-      const readline = createRequire(__filename)('node:readline') as typeof import('node:readline');
-      return readline.createInterface({ input: createReadStream(options), crlfDelay: Number.POSITIVE_INFINITY });
+      return builtIn('readline').createInterface({
+        input: createReadStream(options),
+        crlfDelay: Number.POSITIVE_INFINITY,
+      });
     },
   };
   const all = { ...contentFunctions, ...treeFunctions } as unknown as Record<string, FileFunction>;
