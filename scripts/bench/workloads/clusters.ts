@@ -44,7 +44,7 @@ async function prepare(world: World) {
     const cluster = await startCluster({ world, store: openMemoryStore(), spec: { nodes: nodeCount, ...keys } });
     const client = createClient(cluster.adminTransport);
     const informers = createInformerFactory({ client, clock: world.clock });
-    await count(informers, nodes, nodeCount, nodeIsReady);
+    await count(informers, nodes, nodeCount, (node) => nodeIsReady(node) && (node.spec.taints ?? []).length === 0);
     return { cluster, client, informers };
   };
 }
