@@ -18,11 +18,12 @@ import { measureLargeStore } from './bench/store.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureWindow } from './bench/window.ts';
+import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite.ts';
 import { root } from './root.ts';
 
 /*
- * bench [cluster] [store] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window] [containers]:
- * runs these benchmarks; without a name, all of them.
+ * bench [cluster] [store] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window] [containers]
+ * [workloads] [largest]: runs these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -61,11 +62,14 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   containers: () => measureContainers(folder),
   traffic: measureTraffic,
   decisions: measureDecisions,
+  workloads: () => bundle('workloads/sample').then(() => measureWorkloads(folder)),
+  largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),
   graph: measureGraph,
   editor: () => measureEditor(folder),
   window: () => measureWindow(folder),
 };
-const wanted = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(suites);
+const wanted =
+  process.argv.length > 2 ? process.argv.slice(2) : Object.keys(suites).filter((name) => name !== 'largest');
 try {
   for (const name of wanted) {
     const suite = suites[name];

@@ -3,18 +3,19 @@
 
 export { formatAge } from './duration.ts';
 
-let lastSecond = Number.NaN;
-let lastText = '';
+/** Many writes happen within the same second, and some name a second in the future too, such as a token's end. */
+const recentTexts = new Map<number, string>();
 
 /** Formats a metav1.Time with whole seconds, e.g. 2026-01-02T03:04:05Z. */
 export function formatTime(ms: number): string {
   const second = Math.floor(ms / 1000);
-  // Many writes happen within the same second, so the last text can usually be reused.
-  if (second !== lastSecond) {
-    lastText = `${new Date(second * 1000).toISOString().slice(0, 19)}Z`;
-    lastSecond = second;
+  let text = recentTexts.get(second);
+  if (text === undefined) {
+    if (recentTexts.size === 8) recentTexts.clear();
+    text = `${new Date(second * 1000).toISOString().slice(0, 19)}Z`;
+    recentTexts.set(second, text);
   }
-  return lastText;
+  return text;
 }
 
 /** Formats a metav1.MicroTime, e.g. 2026-01-02T03:04:05.678000Z. Keeps fractions of a millisecond. */
@@ -32,6 +33,14 @@ const rfc3339 = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})([.,]\d+)?(Z|[+
 
 /** Parses an RFC 3339 time into milliseconds, with fractions. Returns NaN if the text is not a time. */
 export function parseTime(text: string): number {
+  // Objects that are read one after another often have the same time.
+  if (text !== lastParsed.text) lastParsed = { text, ms: parseAnew(text) };
+  return lastParsed.ms;
+}
+
+let lastParsed = { text: '', ms: Number.NaN };
+
+function parseAnew(text: string): number {
   const match = rfc3339.exec(text);
   if (match === null) return Number.NaN;
   const [, year, month, day, hour, minute, second, fraction, zone] = match;

@@ -9,10 +9,11 @@ import type { ResourceCache } from './watchcache/index.ts';
 /** Kubernetes: --event-ttl. */
 const eventTtlMs = 3_600_000;
 /**
- * The size of all Events as JSON. About 2,500 of them are always allowed, or ten for each pod if that is more. Upstream
- * has no limit, because it keeps them on disk.
+ * The size of all Events as JSON. About 2,500 of them are always allowed, or ten for each pod if that is more, up to
+ * 80,000. Upstream has no limit, because it keeps them on disk.
  */
 const eventBytesMin = 2 * 1024 * 1024;
+const eventBytesMax = 64 * 1024 * 1024;
 const eventBytesOfPod = 8 * 1024;
 
 export interface EventExpiryOptions {
@@ -37,6 +38,7 @@ export class EventExpiry {
   private readonly waiting = new Map<string, Waiting>();
   private bytes = 0;
   private timer: Disposable | undefined;
+  private isDueNow = false;
   private stopped = false;
 
   constructor({ events, pods, store, clock }: EventExpiryOptions) {
@@ -70,7 +72,7 @@ export class EventExpiry {
   }
 
   private isFull(): boolean {
-    return this.bytes > eventBytesMin && this.bytes > this.pods.objects.size * eventBytesOfPod;
+    return this.bytes > eventBytesMin && this.bytes > Math.min(eventBytesMax, this.pods.objects.size * eventBytesOfPod);
   }
 
   private add(object: KubernetesObject, writtenMs: number): void {
@@ -85,11 +87,13 @@ export class EventExpiry {
   }
 
   private schedule(): void {
-    const [next] = this.waiting.values();
-    if (next === undefined || this.stopped) return;
     const isFull = this.isFull();
-    if (this.timer !== undefined && !isFull) return;
+    // Finding the first entry passes all that were deleted before it, so it comes last.
+    if (this.stopped || (this.timer !== undefined && (!isFull || this.isDueNow))) return;
+    const [next] = this.waiting.values();
+    if (next === undefined) return;
     this.timer?.dispose();
+    this.isDueNow = isFull;
     this.timer = this.clock.schedule(isFull ? 0 : Math.max(0, next.dueMs - this.clock.nowMs()), () => this.expire());
   }
 

@@ -124,6 +124,8 @@ interface Target {
 }
 
 interface NodeState extends NetworkNode {
+  /** The network namespaces of its pods, by sandbox. */
+  readonly sandboxes: Map<string, NetNamespace>;
   readonly ipam: Ipam;
   readonly namespace: NetNamespace;
   readonly affinity: AffinityTable;
@@ -192,6 +194,7 @@ class ClusterNetwork implements Network {
       podCidr,
       ipam,
       namespace,
+      sandboxes: new Map(),
       affinity: createAffinityTable(),
       rules: emptyRuleTable,
       host: undefined as unknown as PodNetwork, // set below: it needs the node
@@ -221,9 +224,9 @@ class ClusterNetwork implements Network {
     this.nodeStates.delete(name);
     this.nodesByIp.delete(node.internalIp);
     this.gateway?.setTable(name, emptyRuleTable);
-    for (const [ip, namespace] of [...this.namespaces]) {
-      if (namespace.nodeName !== name) continue;
-      this.namespaces.delete(ip);
+    this.namespaces.delete(node.ipam.gatewayIp);
+    for (const namespace of new Set([node.namespace, ...node.sandboxes.values()])) {
+      if (this.namespaces.get(namespace.ip) === namespace) this.namespaces.delete(namespace.ip);
       namespace.endAll();
     }
   }
@@ -265,10 +268,10 @@ class ClusterNetwork implements Network {
     nodeOf: () => NodeState,
     hostView: (owner: string, resolver: ResolverConfig, aliases: ReadonlyMap<string, string>) => PodNetwork,
   ): Cni {
-    const sandboxes = new Map<string, NetNamespace>();
     return {
       add: (sandbox) => {
         const node = nodeOf();
+        const { sandboxes } = node;
         const resolver = resolverConfig(sandbox.dnsSearches, sandbox.namespace, this);
         const aliases = new Map(
           sandbox.hostAliases.flatMap(({ ip, hostnames }) =>
@@ -297,10 +300,10 @@ class ClusterNetwork implements Network {
         });
       },
       remove: (sandboxId) => {
-        const namespace = sandboxes.get(sandboxId);
-        if (namespace === undefined) return;
-        sandboxes.delete(sandboxId);
         const node = nodeOf();
+        const namespace = node.sandboxes.get(sandboxId);
+        if (namespace === undefined) return;
+        node.sandboxes.delete(sandboxId);
         namespace.end(sandboxId);
         if (namespace === node.namespace) return;
         if (this.namespaces.get(namespace.ip) === namespace) this.namespaces.delete(namespace.ip);

@@ -17,6 +17,19 @@ export function resolverConfig(
   namespace: string,
   cluster: { readonly dnsIp: string; readonly clusterDomain: string },
 ): ResolverConfig {
+  const key = [namespace, cluster.dnsIp, cluster.clusterDomain, ...entries].join('\n');
+  if (latest?.key !== key) latest = { key, config: parseEntries(entries, namespace, cluster) };
+  return latest.config;
+}
+
+/** Pods that start together have the same settings, and share them. */
+let latest: { readonly key: string; readonly config: ResolverConfig } | undefined;
+
+function parseEntries(
+  entries: readonly string[],
+  namespace: string,
+  cluster: { readonly dnsIp: string; readonly clusterDomain: string },
+): ResolverConfig {
   const nameservers: string[] = [];
   const searches: string[] = [];
   const options: string[] = [];

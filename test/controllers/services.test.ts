@@ -11,6 +11,7 @@ import {
 import { startEndpointsController } from '../../src/controllers/endpoints/index.ts';
 import { startEndpointSliceController } from '../../src/controllers/endpointslice/index.ts';
 import { ReplacedVersions } from '../../src/controllers/shared/replaced-versions.ts';
+import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { setUpControllers } from './fixture.ts';
 
 const service = (spec: Partial<Service['spec']> = {}) =>
@@ -211,6 +212,54 @@ describe('Endpoints', () => {
     api.put('endpoints', { metadata: { namespace: 'default', name: 'mine' }, subsets: [] } as never);
     await settle(1000);
     expect(api.all(endpoints).map(({ metadata }) => metadata.name)).toEqual(['mine']);
+  });
+});
+
+describe('a pass that looks only at changed pods', () => {
+  it.each([1, 2, 3, 4])('leaves slices and Endpoints that show exactly the pods (seed %i)', async (seed) => {
+    const { api, settle, errors } = setUpControllers(startEndpointSliceController, startEndpointsController);
+    const { random } = createSimulatedWorld(seed);
+    const below = (count: number) => Math.floor(random.next() * count);
+    const wanted = new Map<string, string>();
+    const change = (index: number) => {
+      const [name, ip, ready, port] = [
+        `p${index}`,
+        `10.0.${index >> 8}.${index % 256}`,
+        below(4) > 0,
+        index % 30 ? 80 : 81,
+      ];
+      const made: Pod = pod(name, ip, { ready, port });
+      const isSelected = below(10) > 0;
+      api.put('pods', { ...made, metadata: { ...made.metadata, labels: { app: isSelected ? 'web' : 'other' } } });
+      if (isSelected) wanted.set(name, `${ip}:${port} ${ready}`);
+      else wanted.delete(name);
+    };
+    const remove = (index: number) => wanted.delete(`p${index}`) && api.remove('pods', `p${index}`, 'default');
+    api.put('services', service());
+    for (let index = 0; index < 350; index++) change(index);
+    for (let step = 0; step < 40; step++) {
+      // Somebody else damages a slice, or a whole run of pods goes, which empties slices.
+      const slice = api.all(endpointSlices)[below(3)];
+      if (slice !== undefined && below(8) === 0) api.put('endpointslices', { ...slice, endpoints: [] } as never);
+      if (below(8) === 0) for (let index = below(2) * 150, count = 200; count > 0; count--) remove(index++);
+      for (let count = below(2) * below(60); count > 0; count--) (below(4) === 0 ? remove : change)(below(400));
+      change(400 + step);
+      remove(400 + step);
+      api.put('pods', pod(`p${500 + step}`, `10.1.0.${step}`));
+      wanted.set(`p${500 + step}`, `10.1.0.${step}:8080 true`);
+      await settle(2000);
+      const inSlices = api
+        .all(endpointSlices)
+        .flatMap(({ ports, endpoints: all }) =>
+          all.map((one) => `${one.addresses[0]}:${ports?.[0]?.port} ${one.conditions?.ready}`),
+        );
+      const inEndpoints = (api.all(endpoints)[0]?.subsets ?? []).flatMap(
+        ({ ports, addresses = [], notReadyAddresses = [] }) =>
+          [...addresses, ...notReadyAddresses].map((one) => `${one.ip}:${ports?.[0]?.port} ${addresses.includes(one)}`),
+      );
+      const expected = [...wanted.values()].sort();
+      expect([inSlices.sort(), inEndpoints.sort(), errors]).toEqual([expected, expected, []]);
+    }
   });
 });
 

@@ -70,12 +70,10 @@ async function rollOut(
 }
 
 const createService = (client: Client, app: string) =>
-  client
-    .resource(services)
-    .create({
-      metadata: { name: app, namespace: 'default' },
-      spec: { selector: { app }, ports: [{ port: 80 }] },
-    } as never);
+  client.resource(services).create({
+    metadata: { name: app, namespace: 'default' },
+    spec: { selector: { app }, ports: [{ port: 80 }] },
+  } as never);
 
 async function readyEndpoints(client: Client): Promise<number> {
   const { items } = await client.resource(endpointSlices).list({ namespace: 'default' });

@@ -254,7 +254,9 @@ export function validateNonNegative(value: number | undefined, path: string, err
 
 /** The owner that controls the object, if any. Kubernetes: metav1.GetControllerOf. */
 export function controllerOf(object: KubernetesObject): OwnerReference | undefined {
-  return object.metadata.ownerReferences?.find((reference) => reference.controller === true);
+  const owners = object.metadata.ownerReferences;
+  // `find` is slow on frozen arrays, and it is nearly always the first.
+  return owners?.[0]?.controller === true ? owners[0] : owners?.find((reference) => reference.controller === true);
 }
 
 /** True if a counter has decreased or is missing now. Kubernetes: core validation, IsDecremented. */

@@ -16,7 +16,8 @@ export interface PodSummary {
 export function podCondition(pod: Pod, type: string): PodCondition | undefined {
   const conditions = pod.status?.conditions;
   if (conditions === undefined) return undefined;
-  for (const condition of conditions) if (condition.type === type) return condition;
+  // This runs for each pod in each pass of a controller, and `for of` is slow on frozen arrays.
+  for (let at = 0; at < conditions.length; at++) if (conditions[at]?.type === type) return conditions[at];
   return undefined;
 }
 

@@ -10,7 +10,19 @@ export const keysWithoutPast: readonly string[] = ['/registry/leases/', '/regist
 
 /** A frozen object for the store. It is encoded only once for the log, all answers and all watches. */
 export function toStoredValue(object: KubernetesObject): StoredValue {
-  return { object, bytes: () => encodedJson(object) };
+  return new ObjectValue(object);
+}
+
+class ObjectValue implements StoredValue {
+  readonly object: KubernetesObject;
+
+  constructor(object: KubernetesObject) {
+    this.object = object;
+  }
+
+  bytes(): Uint8Array {
+    return encodedJson(this.object);
+  }
 }
 
 /** Makes a stored value from bytes that recovery has read. They are parsed when somebody first needs the object. */

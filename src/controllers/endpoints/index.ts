@@ -1,13 +1,5 @@
 import { DisposableStore, messageOf } from '../../base/index.ts';
-import {
-  type Endpoints,
-  endpoints,
-  labelHeadlessService,
-  pods,
-  sameValue,
-  type Service,
-  services,
-} from '../../api/index.ts';
+import { type Endpoints, endpoints, labelHeadlessService, sameValue, type Service, services } from '../../api/index.ts';
 import {
   objectKey,
   objectReference,
@@ -20,9 +12,9 @@ import {
 import type { StartController } from '../shared/context.ts';
 import { ReplacedVersions } from '../shared/replaced-versions.ts';
 import { createUnlessThere, unlessGone } from '../shared/retry.ts';
-import { isHeadless, podsOfService, watchServicePods } from '../shared/service-pods.ts';
+import { isHeadless, watchServicePods } from '../shared/service-pods.ts';
 import { annotationLastChangeTriggerTime, TriggerTimes } from '../shared/trigger-times.ts';
-import { subsetsOf } from './subsets.ts';
+import { type Member, subsetsOf, updatedMembers } from './subsets.ts';
 
 const concurrency = 5;
 const annotationOverCapacity = 'endpoints.kubernetes.io/over-capacity';
@@ -35,11 +27,11 @@ export const startEndpointsController: StartController = (context) => {
   const queue = new RateLimitedQueue<string>(clock);
   const serviceInformer = informers.informer(services);
   const endpointsInformer = informers.informer(endpoints);
-  const podInformer = informers.informer(pods);
+  const membersOf = new Map<string, readonly Member[]>();
   const triggerTimes = new TriggerTimes();
   const replaced = new ReplacedVersions();
 
-  disposables.add(watchServicePods(informers, (key, delayMs) => queue.addAfter(key, delayMs)));
+  const servicePods = disposables.add(watchServicePods(informers, (key, delayMs) => queue.addAfter(key, delayMs)));
   disposables.add(
     endpointsInformer.addEventHandler({
       // The Service may have changed meanwhile, or may have been deleted while no controller ran.
@@ -66,6 +58,7 @@ export const startEndpointsController: StartController = (context) => {
       // The Service may still come; after the sync, all Endpoints are checked.
       if (!serviceInformer.hasSynced) return reconciled;
       triggerTimes.forget(key);
+      membersOf.delete(key);
       if (current !== undefined && isManaged(current))
         await unlessGone(client.resource(endpoints).delete(current.metadata));
       return reconciled;
@@ -73,8 +66,11 @@ export const startEndpointsController: StartController = (context) => {
     if (current !== undefined && replaced.isBehind(key, current)) return reconciled;
     // Somebody else writes its endpoints.
     if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return reconciled;
-    const triggerTime = triggerTimes.compute(key, service, podsOfService(podInformer, service));
-    const { subsets, truncated } = subsetsOf(service, podsOfService(podInformer, service));
+    const changes = servicePods.take(service, !membersOf.has(key));
+    const triggerTime = triggerTimes.compute(key, service, changes);
+    const members = updatedMembers(service, membersOf.get(key) ?? [], changes);
+    membersOf.set(key, members);
+    const { subsets, truncated } = subsetsOf(members);
     const wanted = wantedEndpoints(service, current, subsets, truncated);
     const same =
       current !== undefined &&

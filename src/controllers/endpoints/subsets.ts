@@ -6,7 +6,7 @@ import {
   type Pod,
   type Service,
 } from '../../api/index.ts';
-import { findPort, hasAddress, hostnameIn, isHeadless } from '../shared/service-pods.ts';
+import { findPort, hasAddress, hostnameIn, isHeadless, type PodChanges } from '../shared/service-pods.ts';
 
 /** One Endpoints object has at most this many addresses. Kubernetes: maxCapacity. */
 export const addressesMax = 1000;
@@ -17,28 +17,57 @@ interface Group {
   readonly notReady: EndpointAddress[];
 }
 
-/** Pods with the same ports share a subset of the Service. Kubernetes: addEndpointSubset and RepackSubsets. */
-export function subsetsOf(
+/** What one pod adds to the Endpoints of a Service. */
+export interface Member {
+  readonly name: string;
+  readonly ports: readonly EndpointPort[];
+  readonly portsKey: string;
+  readonly isReady: boolean;
+  readonly address: EndpointAddress;
+}
+
+/** The members after some pods have changed, sorted by address. Only the changed pods are looked at. */
+export function updatedMembers(
   service: Service,
-  pods: Iterable<Pod>,
-): { readonly subsets: readonly EndpointSubset[]; readonly truncated: boolean } {
+  before: readonly Member[],
+  { names, pods }: PodChanges,
+): readonly Member[] {
   const publishesNotReady = service.spec.publishNotReadyAddresses === true;
-  const groups = new Map<string, Group>();
+  const members = names === undefined ? [] : before.filter(({ name }) => !names.has(name));
   for (const pod of pods) {
-    if (!hasAddress(pod, publishesNotReady)) continue;
-    const ports = portsOf(service, pod);
+    const ports = hasAddress(pod, publishesNotReady) ? portsOf(service, pod) : undefined;
     if (ports === undefined) continue;
-    const key = JSON.stringify(ports);
-    const group = groups.get(key) ?? { ports, ready: [], notReady: [] };
-    groups.set(key, group);
-    (publishesNotReady || isPodReady(pod) ? group.ready : group.notReady).push(addressOf(service, pod));
+    const portsKey = JSON.stringify(ports);
+    const last = members.at(-1);
+    members.push({
+      name: pod.metadata.name,
+      ...(last?.portsKey === portsKey ? { ports: last.ports, portsKey: last.portsKey } : { ports, portsKey }),
+      isReady: publishesNotReady || isPodReady(pod),
+      address: addressOf(service, pod),
+    });
+  }
+  // Most are in order already, which makes sorting fast. Pods on the host's network can have the same address.
+  return members.sort((a, b) =>
+    (a.address.ip === b.address.ip ? a.name < b.name : a.address.ip < b.address.ip) ? -1 : 1,
+  );
+}
+
+/** Pods with the same ports share a subset of the Service. Kubernetes: addEndpointSubset and RepackSubsets. */
+export function subsetsOf(members: readonly Member[]): {
+  readonly subsets: readonly EndpointSubset[];
+  readonly truncated: boolean;
+} {
+  const groups = new Map<string, Group>();
+  for (const { ports, portsKey, isReady, address } of members) {
+    let group = groups.get(portsKey);
+    if (group === undefined) groups.set(portsKey, (group = { ports, ready: [], notReady: [] }));
+    (isReady ? group.ready : group.notReady).push(address);
   }
   let left = addressesMax;
   let truncated = false;
   const take = (addresses: EndpointAddress[]) => {
-    const sorted = addresses.sort((a, b) => (a.ip < b.ip ? -1 : 1));
-    const taken = sorted.slice(0, left);
-    if (taken.length < sorted.length) truncated = true;
+    const taken = addresses.slice(0, left);
+    if (taken.length < addresses.length) truncated = true;
     left -= taken.length;
     return taken;
   };

@@ -1,6 +1,7 @@
 import {
   type DiscoveryV1EndpointPort,
   type Endpoint,
+  type EndpointSlice,
   isPodReady,
   labelZone,
   type Node,
@@ -16,22 +17,25 @@ export interface PortGroup {
   readonly endpoints: Map<string, Endpoint>;
 }
 
-/** What the slices of a Service should contain, by the text of their ports. Kubernetes: endpointslice/reconciler.go. */
+/**
+ * What the slices of a Service should contain, by the text of their ports: the pods, and the endpoints that are kept
+ * as they are. Kubernetes: endpointslice/reconciler.go.
+ */
 export function desiredGroups(
   service: Service,
   pods: Iterable<Pod>,
   nodeOf: (name: string) => Node | undefined,
+  kept: readonly Pick<EndpointSlice, 'ports' | 'endpoints'>[] = [],
 ): Map<string, PortGroup> {
   const groups = new Map<string, PortGroup>();
-  for (const pod of pods) {
-    if (!hasAddress(pod)) continue;
-    const ports = portsOf(service, pod);
+  const add = (ports: PortGroup['ports'], endpoints: readonly Endpoint[]) => {
     const key = portsKey(ports);
     const group = groups.get(key) ?? { ports, endpoints: new Map<string, Endpoint>() };
     groups.set(key, group);
-    const endpoint = endpointOf(service, pod, nodeOf);
-    group.endpoints.set(endpointKey(endpoint), endpoint);
-  }
+    for (const endpoint of endpoints) group.endpoints.set(endpointKey(endpoint), endpoint);
+  };
+  for (const { ports = [], endpoints } of kept) if (endpoints.length > 0) add(ports, endpoints);
+  for (const pod of pods) if (hasAddress(pod)) add(portsOf(service, pod), [endpointOf(service, pod, nodeOf)]);
   return groups;
 }
 

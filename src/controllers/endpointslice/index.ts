@@ -8,7 +8,6 @@ import {
   labelServiceName,
   labelZone,
   nodes,
-  pods,
   type Service,
   services,
 } from '../../api/index.ts';
@@ -26,10 +25,10 @@ import { Expectations } from '../shared/expectations.ts';
 import { isNamespaceTerminating, newControllerReference } from '../shared/owners.ts';
 import { ReplacedVersions } from '../shared/replaced-versions.ts';
 import { unlessGone } from '../shared/retry.ts';
-import { isHeadless, podsOfService, watchServicePods } from '../shared/service-pods.ts';
+import { isHeadless, watchServicePods } from '../shared/service-pods.ts';
 import { annotationLastChangeTriggerTime, TriggerTimes } from '../shared/trigger-times.ts';
 import { desiredGroups } from './desired.ts';
-import { planSlices, type SliceContent } from './plan-slices.ts';
+import { planSlices, type SliceContent, slicesConcerned } from './plan-slices.ts';
 
 const concurrency = 5;
 const manager = 'endpointslice-controller.k8s.io';
@@ -42,7 +41,6 @@ export const startEndpointSliceController: StartController = (context) => {
   const queue = new RateLimitedQueue<string>(clock);
   const serviceInformer = informers.informer(services);
   const sliceInformer = informers.informer(endpointSlices);
-  const podInformer = informers.informer(pods);
   const nodeInformer = informers.informer(nodes);
   const sliceClient = client.resource(endpointSlices);
   const triggerTimes = new TriggerTimes();
@@ -51,7 +49,11 @@ export const startEndpointSliceController: StartController = (context) => {
   const replaced = new ReplacedVersions();
   sliceInformer.addIndex(byService, serviceKeyOf);
 
-  disposables.add(watchServicePods(informers, (key, delayMs) => queue.addAfter(key, delayMs)));
+  /** The versions of each Service's slices after its last pass, if that succeeded. They are known to be right. */
+  const rightVersions = new Map<string, ReadonlySet<string>>();
+  let zoneChanges = 0;
+
+  const servicePods = disposables.add(watchServicePods(informers, (key, delayMs) => queue.addAfter(key, delayMs)));
   disposables.add(
     sliceInformer.addEventHandler({
       onAdd(slice) {
@@ -75,6 +77,8 @@ export const startEndpointSliceController: StartController = (context) => {
     nodeInformer.addEventHandler({
       onUpdate(old, node) {
         if (old.metadata.labels?.[labelZone] === node.metadata.labels?.[labelZone]) return;
+        rightVersions.clear();
+        zoneChanges++;
         for (const service of serviceInformer.lister.list()) queue.add(objectKey(service));
       },
     }),
@@ -87,6 +91,7 @@ export const startEndpointSliceController: StartController = (context) => {
     if (service === undefined) {
       triggerTimes.forget(key); // the garbage collector deletes its slices
       expectations.forget(key);
+      rightVersions.delete(key);
       return reconciled;
     }
     if (
@@ -97,25 +102,37 @@ export const startEndpointSliceController: StartController = (context) => {
       return reconciled;
     // The watch will bring the new slices, and that starts the next pass.
     if (!expectations.satisfied(key)) return reconciled;
-    const triggerTime = triggerTimes.compute(key, service, podsOfService(podInformer, service));
     const slices = [...sliceInformer.lister.byIndex(byService, key)].filter(
       (slice) => slice.metadata.deletionTimestamp === undefined,
     );
     if (slices.some((slice) => replaced.isBehind(key, slice))) return reconciled;
-    const groups = desiredGroups(service, podsOfService(podInformer, service), (name) =>
-      nodeInformer.lister.getByKey(name),
-    );
+    const right = rightVersions.get(key);
+    rightVersions.delete(key);
+    const areRight = right?.size === slices.length && slices.every((slice) => right.has(versionOf(slice)));
+    const changes = servicePods.take(service, !areRight);
+    const triggerTime = triggerTimes.compute(key, service, changes);
+    const { concerned, kept } =
+      changes.names === undefined ? { concerned: slices, kept: [] } : slicesConcerned(slices, changes.names);
+    const groups = desiredGroups(service, changes.pods, (name) => nodeInformer.lister.getByKey(name), kept);
     const labels = labelsOf(service);
-    const plan = planSlices(groups, slices, (slice) => !sameLabels(slice.metadata.labels ?? {}, labels));
+    const plan = planSlices(groups, concerned, (slice) => !sameLabels(slice.metadata.labels ?? {}, labels));
     const annotations = triggerTime === undefined ? undefined : { [annotationLastChangeTriggerTime]: triggerTime };
     if (plan.create.length > 0) expectations.expectCreations(key, plan.create.length);
+    const zoneChangesBefore = zoneChanges;
     const results = await Promise.allSettled([
       ...plan.create.map((content) => createSlice(key, service, content, annotations)),
       ...plan.update.map(({ slice, endpoints }) => updateSlice(slice, endpoints, labels, annotations)),
-      ...plan.remove.map((slice) => unlessGone(sliceClient.delete(slice.metadata))),
+      ...plan.remove.map((slice) => unlessGone(sliceClient.delete(slice.metadata)).then(() => [])),
     ]);
     const failed = results.find((result) => result.status === 'rejected');
-    if (failed === undefined) return reconciled;
+    if (failed === undefined) {
+      const old = new Set([...plan.remove, ...plan.update.map(({ slice }) => slice)]);
+      const written = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+      // If a node has changed its zone meanwhile, the next pass must look at all pods.
+      if (zoneChanges === zoneChangesBefore)
+        rightVersions.set(key, new Set([...slices.filter((slice) => !old.has(slice)), ...written].map(versionOf)));
+      return reconciled;
+    }
     if (isNamespaceTerminating(failed.reason)) return reconciled;
     recorder.event(
       objectReference(services, service),
@@ -131,10 +148,10 @@ export const startEndpointSliceController: StartController = (context) => {
     service: Service,
     content: SliceContent,
     annotations: Record<string, string> | undefined,
-  ): Promise<void> {
+  ): Promise<EndpointSlice> {
     const { namespace, name } = service.metadata;
     try {
-      await sliceClient.create({
+      return await sliceClient.create({
         apiVersion: 'discovery.k8s.io/v1',
         kind: 'EndpointSlice',
         metadata: {
@@ -161,16 +178,17 @@ export const startEndpointSliceController: StartController = (context) => {
     annotations: Record<string, string> | undefined,
   ) {
     const { [annotationLastChangeTriggerTime]: _old, ...rest } = slice.metadata.annotations ?? {};
-    replaced.replaced(
-      slice,
-      await sliceClient.update({
-        ...slice,
-        metadata: { ...slice.metadata, labels, annotations: { ...rest, ...annotations } },
-        endpoints,
-      }),
-    );
+    const written = await sliceClient.update({
+      ...slice,
+      metadata: { ...slice.metadata, labels, annotations: { ...rest, ...annotations } },
+      endpoints,
+    });
+    replaced.replaced(slice, written);
+    return written;
   }
 };
+
+const versionOf = ({ metadata }: EndpointSlice) => metadata.resourceVersion;
 
 /** The key of the Service that owns a slice, if this controller made the slice. */
 function serviceKeyOf(slice: EndpointSlice): string | undefined {

@@ -49,6 +49,33 @@ export function planSlices(
   return { create, update: [...update].map(([slice, endpoints]) => ({ slice, endpoints })), remove };
 }
 
+const podNames = new WeakMap<EndpointSlice, ReadonlySet<string>>();
+
+/**
+ * The slices that a change of some pods can concern: those that list one of them, and those with room. One more slice
+ * is always among them, so that the plan knows that the Service still has endpoints. `kept` is their content without
+ * these pods.
+ */
+export function slicesConcerned(slices: readonly EndpointSlice[], names: ReadonlySet<string>) {
+  let hasUntouched = false;
+  const concerned = slices.filter((slice) => {
+    const listed = podNames.get(slice) ?? new Set(slice.endpoints.map(nameOf));
+    podNames.set(slice, listed);
+    const [few, many] = listed.size < names.size ? [listed, names] : [names, listed];
+    for (const name of few) if (many.has(name)) return true;
+    const isWanted = !hasUntouched || slice.endpoints.length < endpointsPerSliceMax;
+    hasUntouched ||= listed.size > 0;
+    return isWanted;
+  });
+  const kept = concerned.map((slice) => ({
+    ...slice,
+    endpoints: slice.endpoints.filter((one) => !names.has(nameOf(one))),
+  }));
+  return { concerned, kept };
+}
+
+const nameOf = (endpoint: Endpoint) => endpoint.targetRef?.name ?? '';
+
 function planGroup(
   group: PortGroup,
   slices: readonly EndpointSlice[],

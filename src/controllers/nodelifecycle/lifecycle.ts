@@ -164,7 +164,10 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
   /** Adds NoExecute taints at a limited rate. Kubernetes: handleDisruption and doNoExecuteTaintingPass. */
   async function handleDisruption(observed: readonly Node[]): Promise<void> {
     const zones = new Map<string, Node[]>();
-    for (const node of observed) zones.set(zoneOf(node), [...(zones.get(zoneOf(node)) ?? []), node]);
+    for (const node of observed) {
+      const zone = zoneOf(node);
+      if (zones.get(zone)?.push(node) === undefined) zones.set(zone, [node]);
+    }
     const states = new Map([...zones].map(([zone, members]) => [zone, stateOf(members)]));
     const allDown = states.size > 0 && [...states.values()].every((state) => state === 'FullDisruption');
     if (allZonesDown && !allDown) {
@@ -173,8 +176,10 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     }
     allZonesDown = allDown;
     for (const [zone, members] of zones) {
-      for (const node of members)
+      for (const node of members) {
+        if (node.spec.taints === undefined && readyCondition(node)?.status === 'True') continue;
         await taintForEviction(node, zone, states.get(zone) ?? 'Normal', members.length, allDown);
+      }
     }
   }
 

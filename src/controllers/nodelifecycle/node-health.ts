@@ -34,7 +34,12 @@ export function updatedHealth(
   return { probeMs: isNews ? sinceMs : before.probeMs, heartbeat, leaseRenewed };
 }
 
-export const readyCondition = (node: Node) => node.status?.conditions?.find((condition) => condition.type === 'Ready');
+/** The node's condition Ready. A plain loop, because `find` is slow on frozen arrays. It is usually the last one. */
+export function readyCondition(node: Node): NodeCondition | undefined {
+  const conditions = node.status?.conditions ?? [];
+  for (let at = conditions.length - 1; at >= 0; at--) if (conditions[at]?.type === 'Ready') return conditions[at];
+  return undefined;
+}
 
 /** True if the node has been silent for too long. */
 export function isSilent(health: NodeHealth, node: Node, elapsedMs: number): boolean {

@@ -24,6 +24,12 @@ import { calculateStatus, type ManageFailure } from './status.ts';
 /** At most this many pods are created or deleted in one pass. Kubernetes: replicaset.BurstReplicas. */
 const burstReplicas = 500;
 const concurrency = 5;
+/**
+ * A pass looks at all pods. So the changes of a large set's pods are collected for a time that grows with its size, and
+ * the passes take the same small share of the time at any size.
+ */
+const batchMsPerPod = 0.05;
+const batchMsMax = 2000;
 
 /** Keeps the number of pods that each ReplicaSet or ReplicationController wants. Kubernetes: controller/replicaset. */
 export function startReplicaController<T extends ReplicaOwner>(
@@ -60,7 +66,7 @@ export function startReplicaController<T extends ReplicaOwner>(
         if (key === 'orphan') return enqueueMatching(pod);
         if (key === undefined) return;
         expectations.creationObserved(key);
-        queue.add(key);
+        podChanged(key, expectations.satisfied(key));
       },
       onUpdate(old, pod) {
         const labelsChanged = old.metadata.labels !== pod.metadata.labels;
@@ -74,7 +80,7 @@ export function startReplicaController<T extends ReplicaOwner>(
         if (oldKey !== key && oldKey !== undefined && oldKey !== 'orphan') queue.add(oldKey);
         if (key === 'orphan') {
           if (labelsChanged || oldKey !== key) enqueueMatching(pod);
-        } else if (key !== undefined) queue.add(key);
+        } else if (key !== undefined) podChanged(key, false);
       },
       onDelete: podGone,
     }),
@@ -94,8 +100,15 @@ export function startReplicaController<T extends ReplicaOwner>(
   function podGone(pod: Pod): void {
     const key = ownerKey(pod);
     if (key === undefined || key === 'orphan') return;
+    const wasWaiting = !expectations.satisfied(key);
     expectations.deletionObserved(key, objectKey(pod));
-    queue.add(key);
+    podChanged(key, wasWaiting && expectations.satisfied(key));
+  }
+
+  /** endsBurst: all pods of the last pass have been created or deleted, so that the next burst can begin. */
+  function podChanged(key: string, endsBurst: boolean): void {
+    const count = owners.lister.getByKey(key)?.status?.replicas ?? 0;
+    queue.addAfter(key, endsBurst || count < burstReplicas ? 0 : Math.min(batchMsMax, count * batchMsPerPod));
   }
 
   function enqueueMatching(orphan: Pod): void {

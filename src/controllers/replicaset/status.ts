@@ -1,4 +1,11 @@
-import { formatTime, isPodReady, type Pod, type ReplicaSetCondition, type ReplicaSetStatus } from '../../api/index.ts';
+import {
+  formatTime,
+  isPodReady,
+  type Pod,
+  type ReplicaSetCondition,
+  type ReplicaSetStatus,
+  selectorOfMap,
+} from '../../api/index.ts';
 import { isPodAvailable } from '../shared/pods.ts';
 import type { ReplicaOwner } from './kind.ts';
 
@@ -9,14 +16,14 @@ export function calculateStatus(
   failure: ManageFailure | undefined,
   nowMs: number,
 ): ReplicaSetStatus {
-  const templateLabels = Object.entries(owner.spec.template?.metadata?.labels ?? {});
+  const template = selectorOfMap(owner.spec.template?.metadata?.labels);
   const minReadySeconds = owner.spec.minReadySeconds ?? 0;
   let fullyLabeledReplicas = 0;
   let readyReplicas = 0;
   let availableReplicas = 0;
   for (const pod of pods) {
     const { labels } = pod.metadata;
-    if (templateLabels.every(([key, value]) => labels?.[key] === value)) fullyLabeledReplicas++;
+    if (template.matches(labels)) fullyLabeledReplicas++;
     if (!isPodReady(pod)) continue;
     readyReplicas++;
     if (isPodAvailable(pod, minReadySeconds, nowMs)) availableReplicas++;

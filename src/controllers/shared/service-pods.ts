@@ -11,7 +11,7 @@ import {
   type ServicePort,
   services,
 } from '../../api/index.ts';
-import { type Informer, type InformerFactory, objectKey } from '../../client/index.ts';
+import { indexFunctions, type InformerFactory, objectKey } from '../../client/index.ts';
 
 /**
  * Changes of a Service's pods are collected for 1 ms per pod, and at most half a second. Otherwise, if a thousand pods
@@ -20,15 +20,34 @@ import { type Informer, type InformerFactory, objectKey } from '../../client/ind
  */
 const batchMsPerPod = 1;
 const batchMsMax = 500;
+/** How many label keys get an index. Each costs a little at each change of a pod. */
+const indexesMax = 4;
+
+/** Some pods of a Service. */
+export interface PodChanges {
+  /** The names of all pods that have changed, come or gone. Undefined: `pods` are all pods of the Service. */
+  readonly names: ReadonlySet<string> | undefined;
+  /** Those that the Service selects now. */
+  readonly pods: readonly Pod[];
+}
+
+/** Knows which pods of each Service have changed, so that a pass need not look at the others. */
+export interface ServicePods extends Disposable {
+  /** The changes since the last call for this Service. All its pods with `all`, or if the Service has changed. */
+  take(service: Service, all: boolean): PodChanges;
+}
 
 /** Calls enqueue with the key of each Service that changed, or whose pods changed in a way that endpoints show. */
 export function watchServicePods(
   informers: InformerFactory,
   enqueue: (key: string, delayMs: number) => void,
-): Disposable {
+): ServicePods {
   const disposables = new DisposableStore();
   const serviceInformer = informers.informer(services);
+  const podInformer = informers.informer(pods);
+  const indexedKeys = new Set<string>();
   const podCountOf = new Map<string, number>();
+  const changes = new Map<string, { readonly service: Service; readonly names: Set<string> }>();
   const servicesOf = (pod: Pod, visit: (service: Service) => void) => {
     for (const service of serviceInformer.lister.listNamespace(pod.metadata.namespace ?? '')) {
       const { selector } = service.spec;
@@ -40,21 +59,26 @@ export function watchServicePods(
       const key = objectKey(service);
       const count = (podCountOf.get(key) ?? 0) + change;
       podCountOf.set(key, count);
+      changes.get(key)?.names.add(pod.metadata.name);
       enqueue(key, Math.min(batchMsMax, count * batchMsPerPod));
     });
 
   disposables.add(
     serviceInformer.addEventHandler({
       onAdd: (service) => enqueue(objectKey(service), 0),
-      onUpdate: (_old, service) => enqueue(objectKey(service), 0),
+      onUpdate(_old, service) {
+        changes.delete(objectKey(service));
+        enqueue(objectKey(service), 0);
+      },
       onDelete(service) {
         podCountOf.delete(objectKey(service));
+        changes.delete(objectKey(service));
         enqueue(objectKey(service), 0);
       },
     }),
   );
   disposables.add(
-    informers.informer(pods).addEventHandler({
+    podInformer.addEventHandler({
       onAdd(pod) {
         if (hasAddress(pod)) enqueueOf(pod, 1);
       },
@@ -68,15 +92,35 @@ export function watchServicePods(
       },
     }),
   );
-  return disposables;
-}
-
-/** The pods that a Service selects. */
-export function podsOfService(podInformer: Informer<Pod>, service: Service): Iterable<Pod> {
-  const selector = selectorOfMap(service.spec.selector);
-  return podInformer.lister.listNamespace(service.metadata.namespace ?? '', (pod) =>
-    selector.matches(pod.metadata.labels),
-  );
+  /** An index by one label of the selector saves a look at all other pods of the namespace. */
+  const candidatesOf = ({ metadata, spec }: Service): Iterable<Pod> => {
+    const [key, value = ''] = Object.entries(spec.selector ?? {})[0] ?? [];
+    if (key === undefined || (indexedKeys.size === indexesMax && !indexedKeys.has(key)))
+      return podInformer.lister.listNamespace(metadata.namespace ?? '');
+    indexedKeys.add(key);
+    podInformer.addIndex(`label ${key}`, indexFunctions.label(key));
+    return podInformer.lister.byIndex(`label ${key}`, value);
+  };
+  return {
+    take(service, all) {
+      const { namespace } = service.metadata;
+      const known = changes.get(objectKey(service));
+      changes.set(objectKey(service), { service, names: new Set() });
+      const names = !all && known?.service === service ? known.names : undefined;
+      const candidates =
+        names === undefined
+          ? [...candidatesOf(service)]
+          : [...names].flatMap((name) => podInformer.lister.get(namespace, name) ?? []);
+      const selector = selectorOfMap(service.spec.selector);
+      return {
+        names,
+        pods: candidates.filter(
+          ({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels),
+        ),
+      };
+    },
+    dispose: () => disposables.dispose(),
+  };
 }
 
 /**
@@ -117,6 +161,7 @@ export function triggerMsOf(pod: Pod): number | undefined {
 
 function endpointChanged(old: Pod, pod: Pod): boolean {
   return (
+    old.metadata.uid !== pod.metadata.uid ||
     old.status?.podIP !== pod.status?.podIP ||
     isPodReady(old) !== isPodReady(pod) ||
     (old.metadata.deletionTimestamp === undefined) !== (pod.metadata.deletionTimestamp === undefined) ||

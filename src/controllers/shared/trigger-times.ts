@@ -1,9 +1,9 @@
-import { formatTime, parseOptionalTime, type Pod, type Service } from '../../api/index.ts';
-import { triggerMsOf } from './service-pods.ts';
+import { formatTime, parseOptionalTime, type Service } from '../../api/index.ts';
+import { type PodChanges, triggerMsOf } from './service-pods.ts';
 
 interface SeenTimes {
   readonly serviceMs: number | undefined;
-  readonly podMs: ReadonlyMap<string, number>;
+  readonly podMs: Map<string, number>;
 }
 
 /** This annotation of an endpoints object says when the change happened that it shows. */
@@ -17,7 +17,7 @@ export class TriggerTimes {
   private readonly seen = new Map<string, SeenTimes>();
 
   /** Returns the time as text, or undefined if no change with a known time has happened since the last call. */
-  compute(key: string, service: Service, pods: Iterable<Pod>): string | undefined {
+  compute(key: string, service: Service, { names, pods }: PodChanges): string | undefined {
     const before = this.seen.get(key);
     const podMs = new Map<string, number>();
     let firstMs = Number.POSITIVE_INFINITY;
@@ -31,7 +31,11 @@ export class TriggerTimes {
     const serviceMs = parseOptionalTime(service.metadata.creationTimestamp);
     if (serviceMs !== undefined && (before?.serviceMs === undefined || serviceMs > before.serviceMs))
       firstMs = Math.min(firstMs, serviceMs);
-    this.seen.set(key, { serviceMs, podMs });
+    if (names === undefined || before === undefined) this.seen.set(key, { serviceMs, podMs });
+    else {
+      for (const name of names) before.podMs.delete(name);
+      for (const [name, ms] of podMs) before.podMs.set(name, ms);
+    }
     return firstMs === Number.POSITIVE_INFINITY ? undefined : formatTime(firstMs);
   }
 

@@ -87,7 +87,7 @@ export class Mvcc {
       }
     }
     if (events.length === 0) return undefined;
-    const change = { revision, events };
+    const change = { revision, events: events.slice() }; // push has reserved room for 16 more
     this.install(change);
     return change;
   }
@@ -123,7 +123,7 @@ export class Mvcc {
       modRevision: revision,
       version: (previous?.version ?? 0) + 1,
     };
-    return { type: 'put', key, keyValue, ...(previous === undefined ? {} : { previous }) };
+    return previous === undefined ? { type: 'put', key, keyValue } : { type: 'put', key, keyValue, previous };
   }
 
   /** Reads at request.revision, or at `current` if the request names none. */

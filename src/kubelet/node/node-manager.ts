@@ -58,6 +58,8 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   let lease: Lease | undefined;
   let reportedMs = 0;
   let isDeleted = false;
+  /** The last facts and status that were found to agree. They share their parts with the next, so comparing is cheap. */
+  let agreed: unknown;
   let extraReport: Disposable | undefined;
   store.add({ dispose: () => extraReport?.dispose() });
 
@@ -139,9 +141,12 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
       return;
     }
     isDeleted = false;
-    const next = buildNodeStatus(facts(), node.status, clock.nowMs());
-    const isDue = clock.elapsedMs() - reportedMs >= reportPeriodMs;
-    if (isDue || !jsonEqual(withoutHeartbeats(next), withoutHeartbeats(node.status))) await writeStatus();
+    if (clock.elapsedMs() - reportedMs >= reportPeriodMs) return writeStatus();
+    const now = { facts: facts(), status: node.status };
+    if (jsonEqual(now, agreed)) return;
+    const next = buildNodeStatus(now.facts, now.status, clock.nowMs());
+    if (jsonEqual(withoutHeartbeats(next), withoutHeartbeats(now.status))) agreed = now;
+    else await writeStatus();
   };
   const renewLease = async () => {
     const renewTime = formatMicroTime(clock.nowMs());

@@ -26,6 +26,7 @@ export interface EnvironmentSources {
  */
 export function buildEnvironment(sources: EnvironmentSources): ReadonlyMap<string, string> {
   const { container, data, serviceVariables } = sources;
+  if (container.env === undefined && container.envFrom === undefined) return serviceVariables;
   const result = new Map<string, string>();
   for (const from of container.envFrom ?? []) {
     const kind = from.configMapRef === undefined ? 'Secret' : 'ConfigMap';
@@ -47,6 +48,15 @@ export function buildEnvironment(sources: EnvironmentSources): ReadonlyMap<strin
   }
   for (const [name, value] of serviceVariables) if (!result.has(name)) result.set(name, value);
   return result;
+}
+
+const records = new WeakMap<object, Readonly<Record<string, string>>>();
+
+/** An environment as the runtime takes it. Containers without variables of their own share one. */
+export function environmentRecord(environment: ReadonlyMap<string, string>): Readonly<Record<string, string>> {
+  const record = records.get(environment) ?? Object.assign(Object.create(null), Object.fromEntries(environment));
+  records.set(environment, record);
+  return record;
 }
 
 function valueFrom(from: EnvVarSource, sources: EnvironmentSources): string | undefined {

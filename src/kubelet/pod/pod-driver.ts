@@ -50,7 +50,7 @@ import { storedMounts } from '../volumes/stored-mounts.ts';
 import { fileMode } from '../volumes/file-modes.ts';
 import type { VolumeFiles } from '../volumes/volume-files.ts';
 import type { PodEffect, PodInput } from './effects.ts';
-import { buildEnvironment, ContainerConfigError, expand } from './environment.ts';
+import { buildEnvironment, ContainerConfigError, environmentRecord, expand } from './environment.ts';
 import { type ContainerFacts, containerFieldPath, type ContainerRun, containerSpec } from './pod-facts.ts';
 import { ownPrograms } from './own-programs.ts';
 import { PodWorker } from './pod-worker.ts';
@@ -486,8 +486,6 @@ export class PodDriver {
         return object === undefined ? undefined : objectTexts(kind, object);
       },
     });
-    const record: Record<string, string> = Object.create(null) as Record<string, string>;
-    for (const [name, value] of environment) record[name] = value;
     const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
     const { cpu, memory } = spec.resources?.limits ?? {};
     verifyRunAsNonRoot(pod, spec, imageUser);
@@ -499,8 +497,8 @@ export class PodDriver {
       ...(spec.command === undefined || spec.command.length === 0 ? {} : { command: expanded(spec.command) }),
       ...(spec.args === undefined || spec.args.length === 0 ? {} : { args: expanded(spec.args) }),
       ...(spec.workingDir === undefined || spec.workingDir === '' ? {} : { workingDir: spec.workingDir }),
-      environment: record,
       mounts: (spec.volumeMounts ?? []).flatMap((mount) => this.mount(mount, environment)),
+      environment: environmentRecord(environment),
       stdin: spec.stdin ?? false,
       stdinOnce: spec.stdinOnce ?? false,
       tty: spec.tty ?? false,

@@ -87,8 +87,9 @@ export function createTokenManager({
     timer = clock.schedule(Math.min(lookMs, Math.max(0, atMs - clock.nowMs())), refreshDue);
   };
   const refreshDue = () => {
+    const [nowMs, dueMs] = [clock.nowMs(), timerAtMs];
     timerAtMs = Number.POSITIVE_INFINITY;
-    const nowMs = clock.nowMs();
+    if (nowMs < dueMs) return arm(dueMs);
     for (const entries of byPod.values()) {
       for (const entry of entries.values()) {
         if (entry.refreshAtMs > nowMs) {

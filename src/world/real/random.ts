@@ -3,6 +3,7 @@ import type { Random } from '../world.ts';
 
 export const realRandom: Random = {
   next: () => Math.random(),
-  uuid: () => randomUUID(),
+  // Node.js joins the text from twenty pieces, and keeps them all until something reads it.
+  uuid: () => randomUUID().toLowerCase(),
   bytes: (length) => randomBytes(length),
 };

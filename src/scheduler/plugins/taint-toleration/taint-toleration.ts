@@ -18,11 +18,18 @@ export const taintToleration: SchedulerPlugin = {
   },
   prepareFilter(info, table) {
     if (table.taintedCount === 0) return undefined;
-    return (row) => (barringTaint(info, table, row) === undefined ? undefined : untolerated);
+    // Nodes with the same taints get the same answer.
+    const { ofRow } = taintsOf(table, false);
+    const isBarred: boolean[] = [];
+    return (row) => {
+      const kind = ofRow[row] as number;
+      return kind >= 0 && (isBarred[kind] ??= barringTaint(info, table, row) !== undefined) ? untolerated : undefined;
+    };
   },
   prepareScore(info, table, rows) {
-    if (table.taintedCount === 0 || !rows.some((row) => table.node(row).spec.taints?.some(isPreference) === true))
-      return undefined;
+    if (table.taintedCount === 0) return undefined;
+    const { ofRow } = taintsOf(table, true);
+    if (rows.every((row) => (ofRow[row] as number) < 0)) return undefined;
     const tolerations = info.pod.spec.tolerations?.filter(
       (toleration) => (toleration.effect ?? '') === '' || toleration.effect === 'PreferNoSchedule',
     );
@@ -37,4 +44,12 @@ const isPreference = (taint: Taint) => taint.effect === 'PreferNoSchedule';
 
 function barringTaint({ pod }: PodInfo, table: NodeTable, row: number): Taint | undefined {
   return table.node(row).spec.taints?.find((taint) => !isPreference(taint) && !tolerates(pod.spec.tolerations, taint));
+}
+
+/** The nodes, divided by their PreferNoSchedule taints, or by their others. */
+function taintsOf(table: NodeTable, arePreferences: boolean) {
+  return table.domains(arePreferences ? 'soft taints' : 'hard taints', (row) => {
+    const taints = table.node(row).spec.taints?.filter((taint) => isPreference(taint) === arePreferences) ?? [];
+    return taints.map(({ key, value = '', effect }) => `${key}=${value}:${effect}`).join() || undefined;
+  });
 }

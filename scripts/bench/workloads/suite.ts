@@ -1,0 +1,90 @@
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { atMost, type Row } from '../row.ts';
+import type { Sample } from '../sample.ts';
+import { scheduledPods } from './scheduler.ts';
+
+const run = promisify(execFile);
+/** A day is computed from so many hours: all hours cost the same. */
+const hours = 4;
+const megabyte = 1_000_000;
+
+/** Takes one measurement in a new process. `program` is the bundle of sample.ts. */
+async function sample(program: string, ...words: readonly (string | number)[]): Promise<Sample> {
+  const flags = ['--expose-gc', '--max-old-space-size=8192'];
+  const { stdout } = await run(process.execPath, [...flags, program, ...words.map(String)], { timeout: 1_200_000 });
+  console.log(`${words.join(' ')}: ${stdout.trim()}`);
+  return JSON.parse(stdout) as Sample;
+}
+
+/** Pods in a second, with the CPU time in the row's name. floor: the same work at its least. */
+function rate(id: string, pods: number, ours: Sample, floor: Sample, min: number): Row {
+  const [mine, best] = [ours, floor].map(({ wallMs }) => (1000 * pods) / wallMs) as [number, number];
+  const row = { id: `${id} (${cpuOf(ours)})`, ours: mine, peer: best, unit: 'pods/s', ratio: mine / best };
+  return { ...row, goal: `≥ ${min} pods/s`, met: mine >= min };
+}
+
+const cpuOf = ({ cpuMs }: Sample, factor = 1) => `CPU ${((factor * cpuMs) / 1000).toFixed(2)} s`;
+
+/** Measures the scheduler and the whole way of pods, each beside its floor. */
+export async function measureWorkloads(folder: string): Promise<readonly Row[]> {
+  const take = sample.bind(undefined, path.join(folder, 'workloads', 'sample.js'));
+  const bindings = await take('scheduler', 'floor');
+  const scheduler = async (what: string, kind: string, min: number) =>
+    rate(
+      `scheduler, 5,000 nodes, ${what}; floor: bindings alone`,
+      scheduledPods,
+      await take('scheduler', kind),
+      bindings,
+      min,
+    );
+  const [few, some, many] = [
+    await take('rollout', 100, 1000),
+    await take('rollout', 1000, 10_000),
+    await take('rollout', 1000, 30_000),
+  ];
+  const served = await take('rollout', 1000, 10_000, 1, 'services');
+  const [day, leases] = [await take('day', hours), await take('leases', hours)];
+  const daySeconds = ({ wallMs }: Sample) => (wallMs * 24) / hours / 1000;
+  const start = await take('start');
+  return [
+    rate(
+      '10,000 pods on 1,000 nodes running; floor: their writes alone',
+      10_000,
+      some,
+      await take('writes', 10_000),
+      5000,
+    ),
+    atMost(`the same with a Service, CPU against none (${cpuOf(served)})`, served.cpuMs / some.cpuMs, 1.25, '×'),
+    atMost(
+      `CPU for a pod among 30,000, against 1,000 (${cpuOf(many)}, ${cpuOf(few)})`,
+      many.cpuMs / 30 / few.cpuMs,
+      1.25,
+      '×',
+    ),
+    await scheduler('plain pods', 'plain', 10_000),
+    await scheduler('anti-affinity by host', 'apart', 5000),
+    await scheduler('plain pods beside 4,000 with anti-affinity', 'beside', 10_000),
+    await scheduler('spread over zones', 'spread', 5000),
+    await scheduler('pods of a DaemonSet', 'daemon', 10_000),
+    atMost(
+      `24 simulated hours of 100 nodes and 3,000 pods; floor: Leases alone (${cpuOf(day, 24 / hours)})`,
+      daySeconds(day),
+      20,
+      's',
+      daySeconds(leases),
+    ),
+    atMost(`3 nodes ready, warm (CPU ${start.cpuMs.toFixed(1)} ms)`, start.wallMs, 20, 'ms'),
+  ];
+}
+
+/** Builds the largest cluster that Kubernetes supports. It takes minutes, and several GB. */
+export async function measureLargestCluster(folder: string): Promise<readonly Row[]> {
+  const built = await sample(path.join(folder, 'workloads', 'sample.js'), 'rollout', 5000, 150_000, 150);
+  const heap = `living objects: ${((built.heapBytes ?? 0) / megabyte).toFixed(0)} MB`;
+  return [
+    atMost(`5,000 nodes with 150,000 running pods (${cpuOf(built)})`, built.wallMs / 1000, 60, 's'),
+    atMost(`the most memory meanwhile (${heap})`, (built.peakBytes ?? 0) / megabyte, 1200, 'MB'),
+  ];
+}
