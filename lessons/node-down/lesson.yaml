@@ -1,5 +1,5 @@
 id: node-down
-minutes: 10
+minutes: 11
 namespace: node-down
 usesWholeCluster: true
 # A node of the lesson's own, so that the learner's other pods are not lost with it.
@@ -68,6 +68,15 @@ steps:
       - { id: empty, pods: app=web, node: node-9, none: true }
       - { id: ready, pods: app=web, ready: "{{copies}}", after: empty }
     covers: [physical-virtual-server]
+  - id: open
+    type: do
+    commands:
+      - { run: kubectl uncordon node-9, shown: "" }
+      - { run: kubectl get pods -o wide, hasButton: true }
+    options: [slow, placed, closed]
+    right: placed
+    checks:
+      - { id: open, object: nodes/node-9, equals: { spec.unschedulable: false } }
   - id: recap
     type: recap
     questions:

@@ -1,5 +1,5 @@
 id: requests
-minutes: 12
+minutes: 15
 namespace: requests
 usesWholeCluster: true
 start: [start/sleepy.yaml]
@@ -20,6 +20,14 @@ steps:
     right: cpu
     checks:
       - { id: failed, event: FailedScheduling, about: pods/sleepy-, contains: Insufficient cpu }
+  - id: used
+    type: observe
+    commands:
+      - kubectl top nodes
+    options: [none, most, all]
+    right: none
+    checks:
+      - { id: looked, request: { command: kubectl top node } }
   - id: pack
     type: repair
     ask:
@@ -31,6 +39,19 @@ steps:
       - { id: wanted, object: deployments.apps/sleepy, equals: { spec.replicas: 9, "spec.template.spec.containers.0.resources.requests.cpu": "{{cpu}}m" } }
       - { id: ready, object: deployments.apps/sleepy, equals: { status.updatedReplicas: 9, status.readyReplicas: 9 } }
     covers: [smallest-resource-request, requests-pack]
+  - id: strategy
+    type: do
+    files: [files/packed.yaml]
+    commands:
+      - { run: kubectl apply -f files/packed.yaml, shown: "" }
+      - { run: kubectl get pods -o wide, hasButton: true }
+    objects:
+      - { id: packed, object: pods -l placed=packed }
+    options: [three, one, two]
+    right: one
+    checks:
+      - { id: chosen, object: deployments.apps/sleepy, equals: { spec.template.spec.schedulerName: bin-packing-scheduler } }
+      - { id: ready, pods: placed=packed, ready: 3, after: chosen }
   - id: limit
     type: do
     files: [files/report.yaml]

@@ -1,5 +1,5 @@
 id: scheduler
-minutes: 11
+minutes: 13
 namespace: scheduler
 usesWholeCluster: true
 nodeLabels: [disk]
@@ -60,6 +60,17 @@ steps:
     right: selector
     checks:
       - { id: waits, condition: PodScheduled, of: pods/picky, status: "False" }
+  - id: reasons
+    type: observe
+    commands:
+      - kubectl cordon node-1
+      - { run: kubectl delete pod picky, shown: "" }
+      - { run: kubectl apply -f files/picky.yaml, shown: "" }
+      - kubectl get schedulingdecision picky -o wide
+    options: [three, two]
+    right: two
+    checks:
+      - { id: counted, event: FailedScheduling, about: pods/picky, contains: were unschedulable }
   - id: pending
     type: repair
     commands:

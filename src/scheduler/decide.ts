@@ -3,11 +3,11 @@ import type { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import type { Diagnosis } from './framework/diagnosis.ts';
 import { type NominatedPod, prepareFilters } from './framework/filters.ts';
-import type { Profile, Rejection } from './framework/interface.ts';
+import type { Profile, Rejection, SchedulerPlugin } from './framework/interface.ts';
 
 /** The scores of one plugin, for the rows that passed all filters. */
 interface PluginScores {
-  readonly plugin: string;
+  readonly plugin: SchedulerPlugin;
   readonly weight: number;
   readonly scores: readonly number[];
 }
@@ -131,7 +131,7 @@ function scoreNodes(
   for (const { plugin, weight } of profile) {
     if (weight === 0) continue;
     const scores = plugin.prepareScore?.(info, table, rows)?.(rows);
-    if (scores !== undefined) found.push({ plugin: plugin.name, weight, scores });
+    if (scores !== undefined) found.push({ plugin, weight, scores });
   }
   return found;
 }

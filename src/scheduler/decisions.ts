@@ -137,8 +137,9 @@ export class Decisions {
         nodeCount,
         nodes: nodes.sort((a, b) => (a.name < b.name ? -1 : 1)),
         filters: filtersOf(kept),
-        scores: scores.map(({ plugin, weight, scores: values }) => ({
+        scores: scores.map(({ plugin: { name: plugin, strategy }, weight, scores: values }) => ({
           plugin,
+          ...(strategy === undefined ? {} : { strategy }),
           weight,
           nodes: byName(feasible.map((at, index) => [nameOf(at), values[index] as number])),
         })),

@@ -48,10 +48,10 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     ),
   );
   const reasons = scoreReasons();
-  const scoreRows = scores.map(({ plugin, weight, nodes }) =>
+  const scoreRows = scores.map(({ plugin, weight, nodes, strategy }) =>
     row(
       weight === 1
-        ? (reasons[plugin] ?? plugin)
+        ? (reasons[strategy ?? plugin] ?? plugin)
         : translate('{0}, counts {1} times', reasons[plugin] ?? plugin, weight),
       plugin,
       (name) => (nodes[name] === undefined ? [] : [String(nodes[name]), scoreBar(nodes[name])]),
@@ -136,12 +136,17 @@ function scoreBar(score: number): HTMLElement {
 }
 
 const filterQuestions = (): Readonly<Record<string, string>> => ({
+  SchedulingGates: translate('No gate holds it back'),
   NodeUnschedulable: translate('Open for new pods'),
   NodeName: translate('The node that the pod names'),
   TaintToleration: translate('No taint in the way'),
   NodeAffinity: translate('The kind of node that the pod asks for'),
   NodePorts: translate('Its ports are free'),
   NodeResourcesFit: translate('Enough room'),
+  VolumeRestrictions: translate('No other pod holds its volumes'),
+  NodeVolumeLimits: translate('Room for its disks'),
+  VolumeBinding: translate('Its volumes can be reached'),
+  VolumeZone: translate('In the zone of its volumes'),
   PodTopologySpread: translate('Spread out far enough'),
   InterPodAffinity: translate('Near or far from other pods, as asked'),
 });
@@ -150,6 +155,7 @@ const scoreReasons = (): Readonly<Record<string, string>> => ({
   TaintToleration: translate('No taint that it would rather avoid'),
   NodeAffinity: translate('The kind of node that it prefers'),
   NodeResourcesFit: translate('Much room left'),
+  MostAllocated: translate('Little room left over'),
   PodTopologySpread: translate('Away from its siblings'),
   InterPodAffinity: translate('Near the pods that it prefers'),
   NodeResourcesBalancedAllocation: translate('CPU and memory used evenly'),

@@ -25,6 +25,8 @@ export interface SchedulingFilter {
 export interface SchedulingScore {
   readonly plugin: string;
   readonly weight: number;
+  /** Set if the plugin prefers full nodes. */
+  readonly strategy?: ScoringStrategy;
   /** By node, from 0 (worst) to 100 (best). */
   readonly nodes: Readonly<Record<string, number>>;
 }
@@ -111,7 +113,12 @@ const schema = addSchema(
               description: 'Where is it best? Scores from 0 to 100 by node, and how much each counts.',
               items: {
                 type: 'object',
-                properties: { plugin: text, weight: whole, nodes: { type: 'object', additionalProperties: whole } },
+                properties: {
+                  plugin: text,
+                  weight: whole,
+                  strategy: text,
+                  nodes: { type: 'object', additionalProperties: whole },
+                },
               },
             },
           },

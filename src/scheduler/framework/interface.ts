@@ -1,4 +1,4 @@
-import type { Node, Pod } from '../../api/index.ts';
+import type { Node, Pod, ScoringStrategy } from '../../api/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
 
@@ -48,6 +48,8 @@ export interface Reservation {
  */
 export interface SchedulerPlugin {
   readonly name: string;
+  /** Set if it differs from the default, for those who read the scores. */
+  readonly strategy?: ScoringStrategy;
   /** Keeps the pod out of the queue, and says what would have to change. Kubernetes: PreEnqueue. */
   preEnqueue?(info: PodInfo): string | undefined;
   /** The names of the only nodes that are worth a look. Kubernetes: PreFilterResult. */

@@ -80,7 +80,7 @@ function compare(cluster: NaiveCluster, pod: Pod, table: NodeTable, { row, evide
     feasible.map((at) => table.node(at)),
   );
   for (const [plugin, expected] of Object.entries(naive)) {
-    const given = scores.find((one) => one.plugin === plugin);
+    const given = scores.find((one) => one.plugin.name === plugin);
     // A plugin may stay silent if all nodes are alike to it.
     const actual = given?.scores.map((score) => score * given.weight) ?? expected.map(() => expected[0]);
     deepStrictEqual([where, plugin, actual], [where, plugin, expected]);

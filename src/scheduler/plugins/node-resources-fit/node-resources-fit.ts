@@ -14,6 +14,7 @@ export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlug
   const packs = strategy === 'MostAllocated';
   return {
     name: 'NodeResourcesFit',
+    ...(packs ? { strategy } : {}),
     retryOn: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete', 'AssignedPodUpdate'],
     mayHelp: passesChangedNode,
     prepareFilter: fitFilter,
