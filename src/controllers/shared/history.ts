@@ -86,12 +86,15 @@ async function createRevision<T extends SetWithHistory>(
       ...(annotations === undefined ? {} : { annotations }),
       ownerReferences: [newControllerReference(kind.ref, set)],
     };
-    const newest = await resource
-      .create({ apiVersion: 'apps/v1', kind: 'ControllerRevision', metadata, data, revision })
-      .catch((error: unknown) => {
-        if (hasReason(error, 'AlreadyExists')) return resource.get(metadata);
-        throw error;
-      });
+    try {
+      return {
+        newest: await resource.create({ apiVersion: 'apps/v1', kind: 'ControllerRevision', metadata, data, revision }),
+        collisionCount,
+      };
+    } catch (error) {
+      if (!hasReason(error, 'AlreadyExists')) throw error;
+    }
+    const newest = await resource.get(metadata); // the cache may be behind
     if (sameValue(templateOf(newest), template)) return { newest, collisionCount };
   }
 }
