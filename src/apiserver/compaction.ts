@@ -7,6 +7,8 @@ import type { WatchCache } from './watchcache/index.ts';
 const compactionIntervalMs = 300_000;
 /** The history in memory may always be this large, and as large as the living objects if they need more. */
 const pastBytesMin = 8 * 1024 * 1024;
+/** It never needs more: only a slow list or a watch that resumes reads it, and they can begin again. */
+const pastBytesMax = 128 * 1024 * 1024;
 /** The approximate size of a living object. */
 const objectBytes = 2048;
 /** The store forgets so many revisions in one step, which takes about a millisecond. */
@@ -56,7 +58,7 @@ export function startCompaction({ store, watchCache, clock }: CompactionOptions)
     forget(revisionBefore);
     revisionBefore = store.status().revision;
   };
-  const bytesMax = () => Math.max(pastBytesMin, store.status().keyCount * objectBytes);
+  const bytesMax = () => Math.max(pastBytesMin, Math.min(pastBytesMax, store.status().keyCount * objectBytes));
   const shrink = () => {
     early = undefined;
     const revision = watchCache.history.revisionWithin(bytesMax() / 2);

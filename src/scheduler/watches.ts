@@ -43,8 +43,6 @@ export function watchCluster(
   );
   const podChanged = (old: Pod | undefined, pod: Pod) => {
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return podGone(state, pod);
-    // A pod of the same name has replaced the old one while the watch was broken.
-    if (old !== undefined && old.metadata.uid !== pod.metadata.uid) podGone(state, old);
     if ((pod.spec.nodeName ?? '') !== '') podOnNode(state, pod);
     else if (isOurs(pod)) podWaits(state, old, pod);
   };

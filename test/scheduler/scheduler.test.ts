@@ -153,6 +153,53 @@ describe('the scheduler', () => {
     expect(places()).toEqual({ middle: nodeOfLow === 'n1' ? 'n2' : 'n1', high: nodeOfLow });
   });
 
+  it('keeps the room that a pod has made for it, until a more important pod takes the nomination', async () => {
+    const { api, clock, places, pod } = setUpScheduler();
+    api.intercept = ({ verb }) => {
+      if (verb === 'delete') throw new Error('the victim takes its time');
+    };
+    api.put('nodes', nodeOf('n1', { cpu: '2' }));
+    api.put('pods', podOf('victim', { nodeName: 'n1', containers: cpu('1'), priority: 1 }));
+    api.put('pods', podOf('high', { containers: cpu('2'), priority: 10 }));
+    await clock.advance(10);
+    api.put('pods', podOf('small', { containers: cpu('1'), priority: 1 }));
+    await clock.advance(10);
+    expect([places()['small'], pod('high')?.status?.nominatedNodeName]).toEqual(['-', 'n1']);
+    api.put('pods', podOf('highest', { containers: cpu('2'), priority: 20 }));
+    await clock.advance(10);
+    expect(['high', 'highest'].map((name) => pod(name)?.status?.nominatedNodeName)).toEqual([undefined, 'n1']);
+    api.remove('pods', 'victim', 'default');
+    await clock.advance(20_000);
+    expect(places()).toEqual({ high: '-', small: '-', highest: 'n1' });
+  });
+
+  it('tries a pod with affinity again only when a pod that it needs has come', async () => {
+    const { api, clock, scheduler } = setUpScheduler();
+    const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'db' } } };
+    api.put('nodes', nodeOf('n1'));
+    api.put(
+      'pods',
+      podOf('web', { affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } }),
+    );
+    const attempts: unknown[] = [];
+    for (const app of ['one', 'two', 'three', 'db']) {
+      api.put('pods', podOf(app, {}, { labels: { app } }));
+      await clock.advance(20_000);
+      attempts.push(scheduler.decisions.get('web', 'default')?.status.attempts);
+    }
+    expect([attempts, scheduler.decisions.get('web', 'default')?.status.nodeName]).toEqual([[1, 1, 1, 2], 'n1']);
+  });
+
+  it('looks at one node for a pod that names it', async () => {
+    const { api, clock, scheduler } = setUpScheduler();
+    for (let index = 0; index < 200; index++) api.put('nodes', nodeOf(`n${index}`));
+    const nodeSelectorTerms = [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['n150'] }] }];
+    const nodeAffinity = { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } };
+    api.put('pods', podOf('agent', { affinity: { nodeAffinity } }));
+    await clock.advance(10);
+    expect(scheduler.decisions.get('agent', 'default')?.status).toMatchObject({ nodeName: 'n150', nodes: [{}] });
+  });
+
   it('never preempts where preemptionPolicy is Never', async () => {
     const { api, clock, places, eventsOn } = setUpScheduler();
     api.put('nodes', nodeOf('n1', { cpu: '1' }));

@@ -161,7 +161,6 @@ export function triggerMsOf(pod: Pod): number | undefined {
 
 function endpointChanged(old: Pod, pod: Pod): boolean {
   return (
-    old.metadata.uid !== pod.metadata.uid ||
     old.status?.podIP !== pod.status?.podIP ||
     isPodReady(old) !== isPodReady(pod) ||
     (old.metadata.deletionTimestamp === undefined) !== (pod.metadata.deletionTimestamp === undefined) ||
