@@ -28,7 +28,7 @@ const kubeconfig = JSON.stringify({
 });
 
 /** Our kubectl reaches the cluster over HTTP in memory, so that the seed still decides everything. */
-export async function openScriptShell(fixture: ConformanceCluster): Promise<ScriptShell> {
+export async function openScriptShell(fixture: ConformanceCluster, files: Readonly<Record<string, string>> = {}): Promise<ScriptShell> {
   const { world, cluster } = fixture;
   const server = await startHttpServer({
     apiServer: cluster.apiServer,
@@ -64,7 +64,7 @@ export async function openScriptShell(fixture: ConformanceCluster): Promise<Scri
       activity++;
       return near;
     };
-    const machine = createFakeMachine({ files: { '/none': kubeconfig }, input });
+    const machine = createFakeMachine({ files: { ...files, '/none': kubeconfig }, input });
     let exitCode: number | undefined;
     void runKubectl(
       {

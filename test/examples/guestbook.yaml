@@ -1,0 +1,62 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: redis-leader }
+spec:
+  replicas: 1
+  selector: { matchLabels: { app: redis, role: leader } }
+  template:
+    metadata: { labels: { app: redis, role: leader } }
+    spec:
+      containers:
+        - name: redis
+          image: redis:6.0.5
+---
+apiVersion: v1
+kind: Service
+metadata: { name: redis-leader }
+spec:
+  selector: { app: redis, role: leader }
+  ports: [{ port: 6379 }]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: redis-follower }
+spec:
+  replicas: 2
+  selector: { matchLabels: { app: redis, role: follower } }
+  template:
+    metadata: { labels: { app: redis, role: follower } }
+    spec:
+      containers:
+        - name: redis
+          image: redis:6.0.5
+          args: [--replicaof, redis-leader, "6379"]
+---
+apiVersion: v1
+kind: Service
+metadata: { name: redis-follower }
+spec:
+  selector: { app: redis, role: follower }
+  ports: [{ port: 6379 }]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: frontend }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: guestbook } }
+  template:
+    metadata: { labels: { app: guestbook } }
+    spec:
+      containers:
+        - name: guestbook
+          image: us-docker.pkg.dev/google-samples/containers/gke/gb-frontend:v5
+          env: [{ name: GET_HOSTS_FROM, value: dns }]
+---
+apiVersion: v1
+kind: Service
+metadata: { name: frontend }
+spec:
+  type: LoadBalancer
+  selector: { app: guestbook }
+  ports: [{ port: 8091, targetPort: 80 }]
