@@ -1,4 +1,4 @@
-import type { Disposable } from '../base/index.ts';
+import type { Disposable, MetricsRegistry } from '../base/index.ts';
 import type { KubernetesObject, ResourceDefinition } from '../api/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
 import type { Authenticated, Impersonated, NotAuthenticated } from './authentication/index.ts';
@@ -92,6 +92,8 @@ export interface ApiServer {
   startHooks?(): readonly string[];
   /** The number of stored objects of each resource, for the metrics. */
   objectCounts?(): readonly ObjectCount[];
+  /** The metrics of the other components in this process. */
+  readonly componentMetrics?: MetricsRegistry;
   /** Limits the requests from outside. Undefined if only the simple limits of the HTTP server apply. */
   readonly flowControl?: FlowControl;
 }

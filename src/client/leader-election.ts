@@ -3,23 +3,25 @@ import { formatMicroTime, hasReason, type Lease, leases } from '../api/index.ts'
 import type { Clock, Random } from '../world/index.ts';
 import type { Client } from './client.ts';
 
-export interface LeaderElectionOptions {
+/** One replica of a component. */
+export interface Candidate {
+  /** Each replica needs a different one. */
+  readonly identity: string;
+  /** How often it renews the lease, or tries to get it. Default: 2 s, as upstream. */
+  readonly retryMs?: number;
+}
+
+export interface LeaderElectionOptions extends Candidate {
   readonly client: Client;
   readonly clock: Clock;
   readonly random: Random;
   readonly namespace: string;
   /** The Lease's name, e.g. kube-scheduler. */
   readonly name: string;
-  /** The name of this candidate. Each replica needs a different one. */
-  readonly identity: string;
   /** Starts the leader's work. When it loses the lease, the result is disposed and it becomes a candidate again. */
   readonly lead: () => Disposable;
 }
 
-/** Others may take a lease after leaseMs without renewal. A leader that can't renew for renewMs stops. As upstream. */
-const leaseMs = 15_000;
-const renewMs = 10_000;
-const retryMs = 2_000;
 /** Followers wait up to this factor longer, so that they don't all try at the same time. */
 const jitterFactor = 1.2;
 
@@ -28,7 +30,9 @@ const jitterFactor = 1.2;
  * so the age of a lease counts from the moment when we saw it change. Kubernetes: client-go tools/leaderelection.
  */
 export function runLeaderElection(options: LeaderElectionOptions): Disposable {
-  const { clock, identity, random } = options;
+  const { clock, identity, random, retryMs = 2000 } = options;
+  // Others may take a lease after leaseMs without renewal. A leader that can't renew for renewMs stops.
+  const [leaseMs, renewMs] = [7.5 * retryMs, 5 * retryMs];
   const resource = options.client.resource(leases);
   const name = { namespace: options.namespace, name: options.name };
   let disposed = false;

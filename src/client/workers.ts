@@ -1,5 +1,6 @@
-import { type Disposable, toDisposable } from '../base/index.ts';
+import { type Disposable, type MetricsRegistry, toDisposable } from '../base/index.ts';
 import type { Clock } from '../world/index.ts';
+import { QueueMetrics } from './queue-metrics.ts';
 import type { RateLimitedQueue } from './workqueue.ts';
 
 /** The result of reconciling one key: done; done, but look again later; or failed, so try again after a back-off. */
@@ -25,6 +26,8 @@ export interface RunWorkersOptions<K> {
    */
   readonly reconcile: (key: K) => ReconcileResult | Promise<ReconcileResult>;
   readonly onError?: (key: K, error: unknown) => void;
+  /** Counts the queue's work under this name, from its first key on. */
+  readonly metrics?: { readonly registry: MetricsRegistry; readonly name: string };
 }
 
 /**
@@ -32,19 +35,24 @@ export interface RunWorkersOptions<K> {
  * events about one object need only one pass. dispose() ends the queue; passes that have begun still finish.
  */
 export function runWorkers<K>(options: RunWorkersOptions<K>): Disposable {
-  const { queue, clock, concurrency, reconcile } = options;
+  const { queue, clock, concurrency, reconcile, metrics } = options;
   let active = 0;
   let turn: Disposable | undefined;
+  let counts: QueueMetrics | undefined;
+  const counted = () =>
+    (counts ??= metrics && new QueueMetrics(metrics.registry, metrics.name, clock, () => queue.length));
 
   const finish = (key: K, result: ReconcileResult) => {
     if ('retry' in result) {
       options.onError?.(key, result.error);
       queue.addRateLimited(key);
+      if (counts !== undefined) counts.retries.value++;
     } else {
       queue.forget(key);
       if ('requeueAfterMs' in result) queue.addAfter(key, result.requeueAfterMs);
     }
     active--;
+    counts?.done(key);
     queue.done(key);
   };
   const fail = (key: K, error: unknown) => {
@@ -52,6 +60,7 @@ export function runWorkers<K>(options: RunWorkersOptions<K>): Disposable {
   };
   const runOne = (key: K) => {
     active++;
+    counted()?.taken(key);
     try {
       const result = reconcile(key);
       if (result instanceof Promise) {
@@ -79,10 +88,14 @@ export function runWorkers<K>(options: RunWorkersOptions<K>): Disposable {
     turn = clock.schedule(0, work);
   };
 
-  queue.onReady = planTurn;
+  queue.onReady = (key) => {
+    counted()?.added(key);
+    planTurn();
+  };
   planTurn();
   return toDisposable(() => {
     turn?.dispose();
+    counts?.dispose();
     queue.onReady = undefined;
     queue.dispose();
   });

@@ -15,7 +15,7 @@ export class WorkQueue<K> implements Disposable {
   private readonly processing = new Set<K>();
   private isShutDown = false;
   /** The consumer sets this function. The queue calls it each time a key is ready to take. */
-  onReady: (() => void) | undefined;
+  onReady: ((key: K) => void) | undefined;
 
   get length(): number {
     return this.queue.length - this.head;
@@ -60,7 +60,7 @@ export class WorkQueue<K> implements Disposable {
 
   private push(key: K): void {
     this.queue.push(key);
-    this.onReady?.();
+    this.onReady?.(key);
   }
 }
 

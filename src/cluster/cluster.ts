@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, toDisposable } from '../base/index.ts';
+import { type Disposable, DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
 import {
   type ComponentHealth,
   hasReason,
@@ -53,6 +53,8 @@ const authenticated = 'system:authenticated';
 /** The answer of a component's /healthz. */
 const healthy: ComponentHealth = { healthy: true, message: 'ok' };
 const unreachable: ComponentHealth = { message: 'connection refused' };
+/** Nobody waits to take over, and each renewal is a write to the disk. So it is five times rarer than upstream's. */
+const candidate = { identity: controlPlaneNode, retryMs: 10_000 };
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 
 export interface ClusterSpec extends MachinesSpec {
@@ -160,8 +162,10 @@ export async function startCluster({
     ['scheduler', 'controller-manager'].map((name) => [name, unreachable]),
   );
   let scheduler: Scheduler | undefined;
+  const componentMetrics = new MetricsRegistry();
   const apiServer: ApiServer = createApiServer({
     world,
+    componentMetrics,
     machineClock: machineWorld.clock,
     labResources: new Map<string, ComputedResource>([
       ['trafficflows.lab.drydock.dev', components.add(new TrafficFlows(network, clock, machineWorld.clock))],
@@ -227,6 +231,8 @@ export async function startCluster({
             world,
             rootCertificatePem: spec.authorityPem ?? '',
             resources: apiServer.resources,
+            candidate,
+            metrics: componentMetrics,
             loadBalancers,
             clusterCidr,
             disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
@@ -249,6 +255,8 @@ export async function startCluster({
         supervised('scheduler', () => {
           const started = startScheduler({
             transport: transportAs('system:kube-scheduler'),
+            candidate,
+            metrics: componentMetrics,
             world,
             strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated',
             onError: (error) => logs.scheduler.error(String(error)),

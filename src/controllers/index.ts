@@ -13,12 +13,14 @@ import {
   serviceCidrs,
   services,
 } from '../api/index.ts';
-import { type Disposable, DisposableStore } from '../base/index.ts';
+import { type Disposable, DisposableStore, MetricsRegistry } from '../base/index.ts';
 import {
+  type Candidate,
   createClient,
   createEventRecorder,
   createInformerFactory,
   runLeaderElection,
+  runWorkers,
   type Transport,
 } from '../client/index.ts';
 import type { World } from '../world/index.ts';
@@ -101,8 +103,10 @@ export interface ControllersOptions {
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
   readonly clusterCidr?: string;
-  /** The controllers work only while this identity leads in the Lease kube-system/kube-controller-manager. */
-  readonly leaderIdentity?: string;
+  /** The controllers work only while this candidate leads in the Lease kube-system/kube-controller-manager. */
+  readonly candidate?: Candidate;
+  /** Where the controllers count what they do. */
+  readonly metrics?: MetricsRegistry;
   /** The names of the controllers that run, for example deployment. Default: all. */
   readonly only?: readonly string[];
   /** Called after each failed pass. The controllers try again on their own. */
@@ -123,18 +127,29 @@ interface Entry {
 
 /** Runs the controllers with one set of informers. Each writes as itself. Kubernetes: kube-controller-manager. */
 export function startControllers(options: ControllersOptions): Disposable {
-  const { world, leaderIdentity } = options;
-  if (leaderIdentity === undefined) return runControllers(options);
+  const { world, candidate } = options;
+  if (candidate === undefined) return runControllers(options);
   return runLeaderElection({
     client: createClient(options.transportFor(managerUser)),
     clock: world.clock,
     random: world.random,
     namespace: 'kube-system',
     name: 'kube-controller-manager',
-    identity: leaderIdentity,
+    ...candidate,
     lead: () => runControllers(options),
   });
 }
+
+/** Upstream's names of the queues in /metrics, where they differ from the controller's name. */
+const queueNames: Readonly<Record<string, string>> = {
+  endpoints: 'endpoint',
+  endpointslice: 'endpoint_slice',
+  endpointslicemirroring: 'endpoint_slice_mirroring',
+  'horizontal-pod-autoscaler': 'horizontalpodautoscaler',
+  replicationcontroller: 'replicationmanager',
+  'service-lb': 'service',
+  'ttl-after-finished': 'ttl_jobs_to_delete',
+};
 
 const managerUser: ControllerUser = { name: 'system:kube-controller-manager', groups: ['system:authenticated'] };
 
@@ -147,7 +162,7 @@ function serviceAccountUser(account: string): ControllerUser {
 
 function runControllers(options: ControllersOptions): Disposable {
   const { clock, random } = options.world;
-  const onError = options.onError ?? (() => undefined);
+  const { onError = () => undefined, metrics = new MetricsRegistry() } = options;
   const disposables = new DisposableStore();
   const informers = disposables.add(
     createInformerFactory({
@@ -160,9 +175,14 @@ function runControllers(options: ControllersOptions): Disposable {
     if (options.only !== undefined && !options.only.includes(name)) continue;
     const client = createClient(options.transportFor(asManager === true ? managerUser : serviceAccountUser(account)));
     const recorder = disposables.add(createEventRecorder({ client, clock, component }));
-    disposables.add(
-      start({ client, informers, recorder, clock, random, onError: (key, error) => onError(name, key, error) }),
-    );
+    const log = (key: unknown, error: unknown) => onError(name, String(key), error);
+    const defaults = {
+      clock,
+      onError: log,
+      metrics: { registry: metrics, name: queueNames[name] ?? name.replaceAll('-', '_') },
+    };
+    const tools = { client, informers, recorder, clock, random, metrics, onError: log };
+    disposables.add(start({ ...tools, runWorkers: (workers) => runWorkers({ ...defaults, ...workers }) }));
   }
   informers.start();
   return disposables;

@@ -1,6 +1,12 @@
-import { type Disposable, DisposableStore, messageOf } from '../base/index.ts';
+import { type Disposable, DisposableStore, messageOf, MetricsRegistry } from '../base/index.ts';
 import { hasReason, namespaces, podDisruptionBudgets, pods, type ScoringStrategy } from '../api/index.ts';
-import { createClient, createInformerFactory, runLeaderElection, type Transport } from '../client/index.ts';
+import {
+  type Candidate,
+  createClient,
+  createInformerFactory,
+  runLeaderElection,
+  type Transport,
+} from '../client/index.ts';
 import type { World } from '../world/index.ts';
 import { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
@@ -12,6 +18,7 @@ import { type Diagnosis, failureMessage, rowsByPlugin } from './framework/diagno
 import type { NominatedPod } from './framework/filters.ts';
 import type { Profile, Reservation } from './framework/interface.ts';
 import { createProfiles } from './framework/profile.ts';
+import { countScheduling } from './metrics.ts';
 import { findPreemption } from './plugins/default-preemption/default-preemption.ts';
 import { type QueuedPod, SchedulingQueue } from './queue/scheduling-queue.ts';
 import { Reports, schedulerNameOf } from './reports.ts';
@@ -23,8 +30,10 @@ export interface SchedulerOptions {
   readonly world: Pick<World, 'clock' | 'random'>;
   /** How the default scheduler scores the free room of nodes. Default: LeastAllocated. */
   readonly strategy?: ScoringStrategy;
-  /** With an identity, the scheduler works only while it holds the Lease kube-system/kube-scheduler. */
-  readonly leaderIdentity?: string;
+  /** With a candidate, the scheduler works only while it holds the Lease kube-system/kube-scheduler. */
+  readonly candidate?: Candidate;
+  /** Where the scheduler counts what it does. */
+  readonly metrics?: MetricsRegistry;
   /** Called after each failed request. The scheduler continues by itself. */
   readonly onError?: (error: unknown) => void;
 }
@@ -42,16 +51,16 @@ export interface Scheduler extends Disposable {
 
 /** Gives each pod a node, until dispose() is called. Kubernetes: kube-scheduler. */
 export function startScheduler(options: SchedulerOptions): Scheduler {
-  const { leaderIdentity } = options;
+  const { candidate } = options;
   const decisions = new Decisions();
-  if (leaderIdentity === undefined) return withDecisions(runScheduler(options, decisions), decisions);
+  if (candidate === undefined) return withDecisions(runScheduler(options, decisions), decisions);
   const election = runLeaderElection({
     client: createClient(options.transport),
     clock: options.world.clock,
     random: options.world.random,
     namespace: 'kube-system',
     name: 'kube-scheduler',
-    identity: leaderIdentity,
+    ...candidate,
     lead: () => runScheduler(options, decisions),
   });
   return withDecisions(election, decisions);
@@ -95,6 +104,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       onActive: planTurn,
     }),
   );
+  const counts = countScheduling(options.metrics ?? new MetricsRegistry(), queue, disposables);
   const state = { table, queue, nominated, assumed };
   disposables.add(watchCluster(informers, state, (pod) => profiles.has(schedulerNameOf(pod))));
   disposables.add(volumes.changes.event(() => queue.move('Storage')));
@@ -160,6 +170,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       queued,
       profile.map(({ plugin }) => plugin).filter(({ name }) => refused.has(name)),
     );
+    counts.attempted(info.pod, 'unschedulable');
     const message = failureMessage(diagnosis);
     if (diagnosis.nodeCount === 0) return reports.failed(info.pod, 'Unschedulable', message);
     const budgets = (namespace: string) => budgetLister.listNamespace(namespace);
@@ -170,6 +181,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       return reports.failed(info.pod, 'Unschedulable', `${message} ${verdict.message}`, nomination);
     }
     const { nodeName, victims } = verdict;
+    counts.preempted(victims.length);
     // Less important pods that waited for this node must look for another one.
     for (const other of nominated.values()) {
       if (other.nodeName !== nodeName || other.info.priority >= info.priority) continue;
@@ -207,6 +219,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
         metadata: { namespace, name, uid },
         target: { kind: 'Node', name: nodeName },
       });
+      counts.attempted(info.pod, 'scheduled');
       if (!disposables.isDisposed) reports.scheduled(info.pod, nodeName);
     } catch (error) {
       if (disposables.isDisposed) return;
@@ -219,6 +232,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       queue.retry(queued);
       if (hasReason(error, 'NotFound')) return;
       onError(error);
+      counts.attempted(info.pod, 'error');
       reports.failed(info.pod, 'SchedulerError', `${step}: ${messageOf(error)}`);
     }
   }

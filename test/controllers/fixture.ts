@@ -1,6 +1,7 @@
+import { MetricsRegistry } from '../../src/base/index.ts';
 import { formatTime, type KubernetesObject, type Pod, type ResourceRef } from '../../src/api/index.ts';
-import { createClient, createInformerFactory, createEventRecorder } from '../../src/client/index.ts';
-import type { StartController } from '../../src/controllers/shared/context.ts';
+import { createClient, createEventRecorder, createInformerFactory, runWorkers } from '../../src/client/index.ts';
+import type { ControllerContext, StartController } from '../../src/controllers/shared/context.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { FakeApi } from '../client/fake-api.ts';
 
@@ -18,14 +19,17 @@ export function setUpControllers(...controllers: readonly StartController[]) {
   const informers = createInformerFactory({ client, clock });
   const recorder = createEventRecorder({ client, clock, component: 'test' });
   const errors: string[] = [];
-  const context = {
+  const onError = (key: unknown, error: unknown) =>
+    errors.push(`${key}: ${error instanceof Error ? error.message : String(error)}`);
+  const context: ControllerContext = {
     client,
     informers,
     recorder,
     clock,
     random,
-    onError: (key: string, error: unknown) =>
-      errors.push(`${key}: ${error instanceof Error ? error.message : String(error)}`),
+    metrics: new MetricsRegistry(),
+    onError,
+    runWorkers: (options) => runWorkers({ clock, onError, ...options }),
   };
   const running = controllers.map((start) => start(context));
   informers.start();

@@ -28,7 +28,10 @@ const kubeconfig = JSON.stringify({
 });
 
 /** Our kubectl reaches the cluster over HTTP in memory, so that the seed still decides everything. */
-export async function openScriptShell(fixture: ConformanceCluster, files: Readonly<Record<string, string>> = {}): Promise<ScriptShell> {
+export async function openScriptShell(
+  fixture: ConformanceCluster,
+  files: Readonly<Record<string, string>> = {},
+): Promise<ScriptShell> {
   const { world, cluster } = fixture;
   const server = await startHttpServer({
     apiServer: cluster.apiServer,

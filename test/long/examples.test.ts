@@ -64,9 +64,12 @@ describe('independent tools work with the examples', () => {
         await run('kubectl', 'delete', 'namespace', namespace, '--timeout=90s');
       });
 
-  it("Helm's default chart installs with an Ingress and an autoscaler, passes its test and rolls back", async ({ skip }) => {
+  it("Helm's default chart installs with an Ingress and an autoscaler, passes its test and rolls back", async ({
+    skip,
+  }) => {
     skip((await findProgram('helm', process.env['PATH'] ?? '')) === undefined, 'there is no helm on the PATH');
-    const values = 'ingress.enabled=true,autoscaling.enabled=true,resources.requests.cpu=100m,service.type=LoadBalancer';
+    const values =
+      'ingress.enabled=true,autoscaling.enabled=true,resources.requests.cpu=100m,service.type=LoadBalancer';
     await run('helm', 'create', 'demo');
     await run('helm', 'install', 'demo', './demo', '--wait', '--set', values);
     expect(await run('helm', 'test', 'demo')).toMatch(/^Phase: +Succeeded$/m);

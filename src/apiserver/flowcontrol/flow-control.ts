@@ -1,8 +1,7 @@
-import type { Disposable } from '../../base/index.ts';
+import type { Disposable, MetricsWriter } from '../../base/index.ts';
 import type { FlowSchema, KubernetesObject, PriorityLevelConfiguration } from '../../api/index.ts';
 import type { Transport } from '../../client/index.ts';
 import type { Clock, Random } from '../../world/index.ts';
-import type { MetricsWriter } from '../metrics/index.ts';
 import type { UserInfo } from '../server.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { bootstrapFlowSchemas, bootstrapPriorityLevels } from './bootstrap-configuration.ts';

@@ -6,7 +6,7 @@ import {
   labelText,
   type MetricsWriter,
   type Sample,
-} from '../metrics/index.ts';
+} from '../../base/index.ts';
 import type { PriorityLevel } from './priority-level.ts';
 import type { RejectReason } from './queue-set.ts';
 

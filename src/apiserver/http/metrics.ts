@@ -1,7 +1,3 @@
-import type { ResourceDefinition } from '../../api/index.ts';
-import type { Verb } from '../../client/index.ts';
-import type { Auditor } from '../audit/index.ts';
-import type { Clock } from '../../world/index.ts';
 import {
   type Counter,
   CounterFamily,
@@ -9,7 +5,11 @@ import {
   HistogramFamily,
   labelText,
   MetricsWriter,
-} from '../metrics/index.ts';
+} from '../../base/index.ts';
+import type { ResourceDefinition } from '../../api/index.ts';
+import type { Verb } from '../../client/index.ts';
+import type { Auditor } from '../audit/index.ts';
+import type { Clock } from '../../world/index.ts';
 import type { ApiServer, ResourceTable } from '../server.ts';
 import { PeakGauge } from './peak-gauge.ts';
 import { writeProcessMetrics } from './process-metrics.ts';
@@ -69,7 +69,7 @@ interface Route {
 /** Makes the counters. All start at zero. */
 export function createMetrics(
   clock: Clock,
-  apiServer: Pick<ApiServer, 'flowControl' | 'objectCounts'>,
+  apiServer: Pick<ApiServer, 'flowControl' | 'objectCounts' | 'componentMetrics'>,
   auditor: Auditor | undefined,
 ): Metrics {
   const startedAtMs = clock.nowMs();
@@ -196,6 +196,7 @@ export function createMetrics(
       );
       writeObjectCounts(writer, apiServer);
       apiServer.flowControl?.write(writer);
+      apiServer.componentMetrics?.write(writer);
       auditor?.write(writer);
       writeProcessMetrics(writer, startedAtMs);
       return writer.text();

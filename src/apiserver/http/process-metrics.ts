@@ -1,5 +1,5 @@
+import type { MetricsWriter } from '../../base/index.ts';
 import { readdirSync } from 'node:fs';
-import type { MetricsWriter } from '../metrics/index.ts';
 
 /** The CPU time, memory and open files of this process. Source: Prometheus' process collector. */
 export function writeProcessMetrics(writer: MetricsWriter, startedAtMs: number): void {

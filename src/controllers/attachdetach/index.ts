@@ -11,7 +11,7 @@ import {
   volumeAttachments,
 } from '../../api/index.ts';
 import { DisposableStore, encodeText, sha256 } from '../../base/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { attachmentsByVolume, claimKeyOf, claimKeysOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
@@ -23,7 +23,7 @@ import { isShareable, mayDetach, multiAttachText, unmountWaitMsMax } from './pla
  * pkg/controller/volume/attachdetach.
  */
 export const startAttachDetachController: StartController = (context) => {
-  const { client, clock, informers, recorder, onError } = context;
+  const { client, clock, informers, recorder } = context;
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const attachments = informers.informer(volumeAttachments);
@@ -62,7 +62,7 @@ export const startAttachDetachController: StartController = (context) => {
       onDelete: ({ metadata }) => unneededSinceMs.delete(metadata.uid),
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 8, reconcile, onError }));
+  disposables.add(context.runWorkers({ queue, concurrency: 8, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

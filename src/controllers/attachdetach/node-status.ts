@@ -1,6 +1,6 @@
 import { attachedName, nodes, persistentVolumes, volumeAttachments } from '../../api/index.ts';
 import { DisposableStore, jsonEqual } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { onEveryChange } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
@@ -9,7 +9,7 @@ import { unlessGone } from '../shared/retry.ts';
 export const byNode = 'node';
 
 /** Lists the attached volumes in each node's status. The kubelet waits for that. Kubernetes: attachdetach/statusupdater. */
-export const startNodeStatusUpdater: StartController = ({ client, clock, informers, onError }) => {
+export const startNodeStatusUpdater: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const attachments = informers.informer(volumeAttachments);
@@ -23,7 +23,7 @@ export const startNodeStatusUpdater: StartController = ({ client, clock, informe
       if (status?.volumesAttached !== undefined || attachments.lister.countByIndex(byNode, name) > 0) queue.add(name);
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 4, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 4, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

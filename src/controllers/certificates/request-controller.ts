@@ -1,6 +1,6 @@
 import { approvalOf, type CertificateSigningRequest, certificateSigningRequests } from '../../api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 
 /** Kubernetes: NewCertificateController's rate limiter. */
@@ -16,7 +16,7 @@ export class IgnorableError extends Error {
 
 /** Calls handle for every request that has no certificate yet. Kubernetes: certificates, CertificateController. */
 export function startRequestController(
-  { clock, informers, onError }: ControllerContext,
+  { clock, runWorkers, informers, onError }: ControllerContext,
   handle: (request: CertificateSigningRequest) => Promise<void>,
 ): Disposable {
   const disposables = new DisposableStore();
@@ -30,7 +30,6 @@ export function startRequestController(
   );
   disposables.add(
     runWorkers({
-      clock,
       queue,
       concurrency: 1,
       reconcile,

@@ -1,6 +1,6 @@
 import { type ClusterRole, clusterRoles, type PolicyRule, selectorOf } from '../../api/index.ts';
 import { DisposableStore, jsonEqual } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 
 /** Copies rules into ClusterRoles that aggregate others. Kubernetes: pkg/controller/clusterroleaggregation. */
@@ -27,7 +27,7 @@ export const startClusterRoleAggregationController: StartController = (context) 
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

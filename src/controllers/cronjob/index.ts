@@ -7,7 +7,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
   splitKey,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
@@ -19,7 +18,7 @@ const marginMs = 100;
 
 /** Creates the Jobs of each CronJob on time, and deletes old ones. Kubernetes: controller/cronjob. */
 export const startCronJobController: StartController = (context) => {
-  const { client, clock, informers, onError } = context;
+  const { client, clock, informers } = context;
   const disposables = new DisposableStore();
   const jobInformer = informers.informer(jobs);
   jobInformer.addOwnerIndex(byControllerUid);
@@ -44,7 +43,7 @@ export const startCronJobController: StartController = (context) => {
       onDelete: enqueueOwner,
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  disposables.add(context.runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

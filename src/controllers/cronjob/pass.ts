@@ -15,7 +15,7 @@ import {
   type ObjectReference,
   sameValue,
 } from '../../api/index.ts';
-import { messageOf } from '../../base/index.ts';
+import { exponentialBounds, messageOf } from '../../base/index.ts';
 import { objectReference } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { isControlledBy, isNamespaceTerminating, newControllerReference } from '../shared/owners.ts';
@@ -125,6 +125,15 @@ export class CronJobPass {
     if (concurrencyPolicy === 'Replace') for (const reference of this.active) await this.deleteJob(reference);
     const job = await this.createJob(wanted);
     if (job === undefined || !isControlledBy(job, this.cronJob)) return;
+    const { clock, metrics } = this.context;
+    metrics
+      .histogram(
+        'cronjob_controller_job_creation_skew_duration_seconds',
+        'How late a Job was created.',
+        exponentialBounds(1, 2, 10),
+      )
+      .with({})
+      .observe((clock.nowMs() - dueMs) / 1000);
     if (!isJobFinished(job)) this.active = [...this.active, objectReference(jobs, job)];
     this.times = { ...this.times, lastScheduleTime: formatTime(dueMs) };
   }

@@ -19,7 +19,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
 } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { claimObjects } from '../shared/owners.ts';
@@ -82,7 +81,7 @@ export function startDeploymentController(context: ControllerContext): Disposabl
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return disposables;
 
   function ownerKey(replicaSet: ReplicaSet): string | undefined {

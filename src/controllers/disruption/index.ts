@@ -13,14 +13,7 @@ import {
   selectorOf,
 } from '../../api/index.ts';
 import { DisposableStore, messageOf } from '../../base/index.ts';
-import {
-  objectKey,
-  objectReference,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { goSelectorText } from '../shared/selector-text.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
@@ -33,7 +26,7 @@ const staleMs = 120_000;
 
 /** Counts the healthy pods of each PodDisruptionBudget, for evictions. Kubernetes: pkg/controller/disruption. */
 export function disruptionController(resources: ServedResources): StartController {
-  return ({ client, clock, informers, recorder, onError }) => {
+  return ({ client, clock, informers, recorder, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const staleQueue = new RateLimitedQueue<string>(clock);
@@ -48,8 +41,8 @@ export function disruptionController(resources: ServedResources): StartControlle
     disposables.add(
       podInformer.addEventHandler({ onAdd: onPod, onUpdate: (_old, pod) => onPod(pod), onDelete: enqueueBudgetOf }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
-    disposables.add(runWorkers({ clock, queue: staleQueue, concurrency: 1, reconcile: clearStale, onError }));
+    disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
+    disposables.add(runWorkers({ queue: staleQueue, concurrency: 1, reconcile: clearStale }));
     return disposables;
 
     function onPod(pod: Pod): void {

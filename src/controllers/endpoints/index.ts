@@ -6,7 +6,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
   splitKey,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
@@ -48,7 +47,7 @@ export const startEndpointsController: StartController = (context) => {
   void serviceInformer.waitForSync().then(() => {
     for (const object of endpointsInformer.lister.list()) queue.add(objectKey(object));
   });
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

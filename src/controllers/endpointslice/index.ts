@@ -18,7 +18,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
@@ -83,7 +82,7 @@ export const startEndpointSliceController: StartController = (context) => {
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

@@ -9,14 +9,7 @@ import {
   sameValue,
   services,
 } from '../../api/index.ts';
-import {
-  keyOf,
-  objectKey,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { keyOf, objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { isNamespaceTerminating, newControllerReference } from '../shared/owners.ts';
@@ -84,7 +77,7 @@ export const startEndpointSliceMirroringController: StartController = (context) 
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

@@ -7,7 +7,6 @@ import {
   reconciled,
   type ReconcileResult,
   retryLater,
-  runWorkers,
 } from '../../client/index.ts';
 import { podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
@@ -18,7 +17,7 @@ import { createUnlessThere } from '../shared/retry.ts';
 export const hasEphemeralVolume = ({ spec }: Pod): boolean => spec.volumes?.some(({ ephemeral }) => ephemeral) === true;
 
 /** Makes the claims of ephemeral volumes. The pod owns them, so they go with it. Kubernetes: pkg/controller/volume/ephemeral. */
-export const startEphemeralVolumeController: StartController = ({ client, clock, informers, recorder, onError }) => {
+export const startEphemeralVolumeController: StartController = ({ client, clock, informers, recorder, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const podInformer = informers.informer(pods);
@@ -30,7 +29,7 @@ export const startEphemeralVolumeController: StartController = ({ client, clock,
   };
   disposables.add(podInformer.addEventHandler({ onAdd: onPod }));
   disposables.add(claims.addEventHandler({ onDelete: (claim) => podsOf(objectKey(claim)).forEach(onPod) }));
-  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

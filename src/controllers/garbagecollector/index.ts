@@ -1,6 +1,6 @@
 import { apiVersionOf } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { preferredResources, type ServedResource, type ServedResources } from '../shared/served-resources.ts';
 import { createCollector } from './collector.ts';
@@ -61,8 +61,7 @@ export function garbageCollector(resources: ServedResources): StartController {
         watchAll();
         disposables.add(resources.onChange(watchAll));
         disposables.add(
-          runWorkers({
-            clock,
+          context.runWorkers({
             queue: deleteQueue,
             concurrency,
             onError,
@@ -71,8 +70,7 @@ export function garbageCollector(resources: ServedResources): StartController {
           }),
         );
         disposables.add(
-          runWorkers({
-            clock,
+          context.runWorkers({
             queue: orphanQueue,
             concurrency,
             onError,

@@ -1,6 +1,6 @@
 import { type KubernetesObject, type ResourceRef, sameValue, services } from '../../api/index.ts';
 import { DisposableStore, messageOf } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { type NewCondition, withTransitionTimes } from '../shared/conditions.ts';
 import type { StartController } from '../shared/context.ts';
 import { newControllerReference } from '../shared/owners.ts';
@@ -52,12 +52,12 @@ export function gatewayController(resources: ServedResources): StartController {
 
 /** Runs an nginx for each Gateway whose class names the lab, and writes the status of classes, Gateways and routes. */
 const startGatewayController: StartController = (context) => {
-  const { client, clock, informers, onError } = context;
+  const { client, clock, informers } = context;
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const list = <T extends KubernetesObject>(ref: ResourceRef<T>) => [...informers.informer(ref).lister.list()];
   void onRoutingChange(informers, kinds, queue, disposables).then(() =>
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError })),
+    disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile })),
   );
   return disposables;
 

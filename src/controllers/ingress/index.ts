@@ -1,6 +1,6 @@
 import { type Ingress, ingressClasses, ingresses, sameValue, services } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { routesOfIngress } from './ingress-routes.ts';
@@ -15,7 +15,7 @@ const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
 
 /** Serves all Ingresses with one nginx, which runs only while there is an Ingress. As ingress-nginx does. */
 export const startIngressController: StartController = (context) => {
-  const { client, clock, informers, recorder, onError } = context;
+  const { client, clock, informers, recorder } = context;
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const ingressInformer = informers.informer(ingresses);
@@ -24,7 +24,7 @@ export const startIngressController: StartController = (context) => {
   /** What each Ingress was last told, by its uid. */
   let told = new Map<string, string>();
   void onRoutingChange(informers, [ingresses, ingressClasses], queue, disposables).then(() =>
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError })),
+    disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile })),
   );
   return disposables;
 

@@ -19,7 +19,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
@@ -30,6 +29,7 @@ import { unlessGone } from '../shared/retry.ts';
 import { slowStartBatch } from '../shared/slow-start.ts';
 import type { RecentFailures } from './backoff.ts';
 import { isOurs, isTracked, trackingFinalizer, untrack } from './finalizer.ts';
+import { countStatus } from './metrics.ts';
 import type { NewPod } from './new-pod.ts';
 import { planJob } from './plan.ts';
 
@@ -42,7 +42,7 @@ const rateLimits = { baseDelayMs: 1000, maxDelayMs: 60_000, tokensPerSecond: 10,
 const byOpenJob = 'openJob';
 
 /** Runs pods until each Job has enough successes, or has failed. Kubernetes: controller/job. */
-export const startJobController: StartController = ({ client, clock, informers, recorder, onError }) => {
+export const startJobController: StartController = ({ client, clock, informers, metrics, recorder, runWorkers }) => {
   const disposables = new DisposableStore();
   const jobInformer = informers.informer(jobs);
   const podInformer = informers.informer(pods);
@@ -89,7 +89,7 @@ export const startJobController: StartController = ({ client, clock, informers, 
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   function onPod(pod: Pod, delayMs: number): void {
@@ -114,7 +114,9 @@ export const startJobController: StartController = ({ client, clock, informers, 
     const plan = planJob(job, await claimPods(job), recentFailures.get(uid) ?? [], clock.nowMs());
     if (!sameValue(plan.status, job.status)) {
       try {
-        replaced.replaced(job, await client.resource(jobs).updateStatus({ ...job, status: plan.status }));
+        const written = await client.resource(jobs).updateStatus({ ...job, status: plan.status });
+        replaced.replaced(job, written);
+        countStatus(metrics, job, written);
       } catch (error) {
         if (hasReason(error, 'NotFound', 'Conflict')) return { requeueAfterMs: batchMs };
         throw error;

@@ -9,7 +9,7 @@ import {
   pods,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, RateLimitedQueue, reconciled, type ResourceClient, runWorkers } from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ResourceClient } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 
@@ -40,7 +40,7 @@ export async function untrack(client: ResourceClient<Pod>, pod: Pod, resourceVer
  * Removes the tracking finalizer from pods that no Job will count: their Job is gone or finished, or has released
  * them. Kubernetes: job controller, syncOrphanPod.
  */
-export const startFinalizerCleaner: StartController = ({ client, clock, informers, onError }) => {
+export const startFinalizerCleaner: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const jobInformer = informers.informer(jobs);
   const podInformer = informers.informer(pods);
@@ -62,7 +62,7 @@ export const startFinalizerCleaner: StartController = ({ client, clock, informer
       onDelete: onJobEnd,
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   function isForgotten(pod: Pod): boolean {

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { type Informer, objectKey, RateLimitedQueue, reconciled, runWorkers } from '../../client/index.ts';
+import { type Informer, objectKey, RateLimitedQueue, reconciled } from '../../client/index.ts';
 import { onEveryChange } from '../shared/claims.ts';
 import type { ControllerContext } from '../shared/context.ts';
 
@@ -14,7 +14,7 @@ export interface DiskService {
 
 /** Works on each object for which `needsWork` is true, whenever it changes. `look` asks for another pass, by key. */
 export function workOn<T extends KubernetesObject>(
-  { clock, onError }: ControllerContext,
+  { clock, runWorkers }: ControllerContext,
   informer: Informer<T>,
   needsWork: (object: T) => boolean,
   work: (object: T) => Promise<unknown>,
@@ -27,6 +27,6 @@ export function workOn<T extends KubernetesObject>(
     return reconciled;
   };
   disposables.add(onEveryChange(informer, (object) => needsWork(object) && queue.add(objectKey(object))));
-  disposables.add(runWorkers({ clock, queue, concurrency: 8, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 8, reconcile }));
   return { disposables, look: (key) => queue.add(key) };
 }

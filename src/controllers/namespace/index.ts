@@ -7,7 +7,7 @@ import {
   pods,
   sameValue,
 } from '../../api/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, retryLater, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult, retryLater } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { unlessGone } from '../shared/retry.ts';
@@ -46,7 +46,7 @@ export function namespaceController(resources: ServedResources): StartController
         },
       }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+    disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
     return disposables;
 
     async function reconcile(name: string): Promise<ReconcileResult> {

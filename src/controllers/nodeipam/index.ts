@@ -1,6 +1,6 @@
 import { DisposableStore } from '../../base/index.ts';
 import { type Node, nodes } from '../../api/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { whenNeeded } from '../shared/when-needed.ts';
@@ -16,7 +16,7 @@ const lacksRange = (node: Node) => (node.spec.podCIDR ?? '') === '';
  * the low end; this controller begins at the high end. Kubernetes: pkg/controller/nodeipam, the range allocator.
  */
 export function nodeIpamController(clusterCidr: string): StartController {
-  const start: StartController = ({ client, clock, informers, recorder, onError }) => {
+  const start: StartController = ({ client, clock, informers, recorder, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const informer = informers.informer(nodes);
@@ -30,7 +30,7 @@ export function nodeIpamController(clusterCidr: string): StartController {
         onDelete: (node) => void given.delete(node.metadata.name),
       }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+    disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
     return disposables;
 
     async function reconcile(name: string): Promise<ReconcileResult> {

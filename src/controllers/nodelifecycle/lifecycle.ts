@@ -14,7 +14,7 @@ import {
   taintUnreachable,
   taintUnschedulable,
 } from '../../api/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { isSameTaint, swapTaints } from '../shared/taints.ts';
@@ -68,7 +68,7 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       },
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 8, reconcile: taintByConditions, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency: 8, reconcile: taintByConditions }));
   disposables.add({ dispose: () => timer?.dispose() });
   void Promise.all([nodeInformer.waitForSync(), leaseInformer.waitForSync(), podInformer.waitForSync()]).then(
     planMonitor,

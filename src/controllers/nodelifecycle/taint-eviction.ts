@@ -108,6 +108,9 @@ export function startTaintEvictionController(context: ControllerContext): Dispos
   }
 
   async function evict(pod: Pod): Promise<void> {
+    context.metrics
+      .counter('taint_eviction_controller_pod_deletions_total', 'Pods that were deleted because of a taint.')
+      .with({}).value++;
     recorder.event(
       objectReference(pods, pod),
       'Normal',

@@ -14,16 +14,10 @@ import {
   volumeOfferKeysFor,
 } from '../../api/index.ts';
 import { DisposableStore, jsonEqual } from '../../base/index.ts';
-import {
-  objectKey,
-  objectReference,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { annotated, claimKeyOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
+import { countByBinding } from './metrics.ts';
 import { planClaim } from './plan-claim.ts';
 
 /** A claim that waits says why this often. Kubernetes: --pvclaimbinder-sync-period. */
@@ -32,7 +26,7 @@ const byOffer = 'offer';
 const byWish = 'wish';
 
 /** Finds a volume for each claim. Kubernetes: pkg/controller/volume/persistentvolume, the claim worker. */
-export const startClaimBinder: StartController = ({ client, clock, informers, recorder, onError }) => {
+export const startClaimBinder: StartController = ({ client, clock, informers, metrics, recorder, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const [claimClient, volumeClient] = [client.resource(persistentVolumeClaims), client.resource(persistentVolumes)];
@@ -56,11 +50,12 @@ export const startClaimBinder: StartController = ({ client, clock, informers, re
   };
   disposables.add(onEveryChange(claims, (claim) => queue.add(objectKey(claim))));
   disposables.add(onEveryChange(volumes, onVolume));
+  disposables.add(countByBinding(metrics, 'pvc', claims.lister));
   disposables.add(
     onEveryChange(classes, ({ metadata }) => [metadata.name, ''].forEach((name) => addWishing(`class ${name}`))),
   );
   // One at a time, as upstream: two claims must not choose the same volume.
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

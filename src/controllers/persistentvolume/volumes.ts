@@ -8,17 +8,11 @@ import {
   volumeAnnotations,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import {
-  objectKey,
-  objectReference,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { claimKeyOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
+import { countByBinding } from './metrics.ts';
 import { recyclerPod } from './recycler-pod.ts';
 
 /** How often the controller looks at a recycler pod, and how long it waits after one has failed. */
@@ -30,7 +24,7 @@ const byClaim = 'claim';
  * Keeps the phase of each volume, and follows its reclaim policy when its claim is gone. Kubernetes:
  * pkg/controller/volume/persistentvolume, the volume worker.
  */
-export const startVolumeReclaimer: StartController = ({ client, clock, informers, recorder, onError }) => {
+export const startVolumeReclaimer: StartController = ({ client, clock, informers, metrics, recorder, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const volumeClient = client.resource(persistentVolumes);
@@ -39,13 +33,14 @@ export const startVolumeReclaimer: StartController = ({ client, clock, informers
   const podsOf = podsByClaim(informers);
   volumes.addIndex(byClaim, claimKeyOf);
 
+  disposables.add(countByBinding(metrics, 'pv', volumes.lister));
   disposables.add(onEveryChange(volumes, ({ metadata }) => queue.add(metadata.name)));
   disposables.add(
     onEveryChange(claims, (claim) => {
       for (const { metadata } of volumes.lister.byIndex(byClaim, objectKey(claim))) queue.add(metadata.name);
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 4, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 4, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

@@ -1,6 +1,6 @@
 import { type HorizontalPodAutoscaler, horizontalPodAutoscalers, pods } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { type Memory, Pass, type PassContext } from './pass.ts';
@@ -32,7 +32,7 @@ export function podAutoscaler(resources: ServedResources): StartController {
     const onAdd = (autoscaler: HorizontalPodAutoscaler) => queue.addAfter(objectKey(autoscaler), syncMs);
     const onDelete = (autoscaler: HorizontalPodAutoscaler) => void memories.delete(objectKey(autoscaler));
     disposables.add(autoscalers.addEventHandler({ onAdd, onDelete }));
-    disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+    disposables.add(context.runWorkers({ queue, concurrency: 5, reconcile }));
     return disposables;
 
     async function reconcile(key: string): Promise<ReconcileResult> {

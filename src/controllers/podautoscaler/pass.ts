@@ -66,6 +66,12 @@ export class Pass {
     const scale = await this.askScale({ verb: 'get' }).catch((error: unknown) => this.fail('FailedGetScale', error));
     if (scale !== undefined) await this.follow(scale);
     const { autoscaler, status } = this;
+    const change = (status.desiredReplicas ?? 0) - (status.currentReplicas ?? 0);
+    const hasFailed = status.conditions?.some(({ reason }) => reason?.startsWith('Failed')) === true;
+    const action = hasFailed || change === 0 ? 'none' : change > 0 ? 'scale_up' : 'scale_down';
+    this.context.metrics
+      .counter('horizontal_pod_autoscaler_controller_reconciliations_total', 'Passes of the autoscaler, by action.')
+      .with({ action, error: hasFailed ? 'internal' : 'none' }).value++;
     if (jsonEqual(status, autoscaler.status)) return;
     await unlessGone(this.context.client.resource(horizontalPodAutoscalers).updateStatus({ ...autoscaler, status }));
   }

@@ -8,7 +8,7 @@ import {
   pods,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { claimKeysOf, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { addFinalizer, isDeletionCandidate, needsFinalizer, removeFinalizer } from '../shared/protection.ts';
@@ -16,7 +16,7 @@ import { addFinalizer, isDeletionCandidate, needsFinalizer, removeFinalizer } fr
 const finalizer = 'kubernetes.io/pvc-protection';
 
 /** Lets a deleted claim go when no pod uses it any more. Kubernetes: pkg/controller/volume/pvcprotection. */
-export const startClaimProtectionController: StartController = ({ client, clock, informers, onError }) => {
+export const startClaimProtectionController: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const claims = client.resource(persistentVolumeClaims);
@@ -39,7 +39,7 @@ export const startClaimProtectionController: StartController = ({ client, clock,
       onDelete: (pod) => onPod(pod, true),
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

@@ -8,7 +8,6 @@ import {
   reconciled,
   type ReconcileResult,
   retryLater,
-  runWorkers,
   keyOf,
 } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
@@ -85,7 +84,7 @@ export function startReplicaController<T extends ReplicaOwner>(
       onDelete: podGone,
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return disposables;
 
   /** The key of the pod's controller, if it exists and is of our kind. 'orphan' if the pod has no controller. */

@@ -14,7 +14,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { newControllerReference } from '../shared/owners.ts';
@@ -28,7 +27,7 @@ export function usesClaimTemplate({ spec }: Pod): boolean {
 }
 
 /** Makes a pod's ResourceClaims from templates, and deletes them when it has ended. Kubernetes: controller/resourceclaim. */
-export const startResourceClaimController: StartController = ({ client, clock, informers, recorder, onError }) => {
+export const startResourceClaimController: StartController = ({ client, clock, informers, recorder, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const podInformer = informers.informer(pods);
@@ -47,7 +46,7 @@ export const startResourceClaimController: StartController = ({ client, clock, i
     }),
   );
   void Promise.all([claims.waitForSync(), templates.waitForSync()]).then(() =>
-    disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError })),
+    disposables.add(runWorkers({ queue, concurrency: 5, reconcile })),
   );
   return disposables;
 

@@ -12,14 +12,7 @@ import {
   usageOf,
 } from '../../api/index.ts';
 import { type Disposable, DisposableStore, jsonEqual } from '../../base/index.ts';
-import {
-  type Informer,
-  objectKey,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { type Informer, objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { preferredResources, type ServedResource, type ServedResources } from '../shared/served-resources.ts';
 import { unlessGone } from '../shared/retry.ts';
@@ -41,7 +34,7 @@ interface Monitor {
  * quota counts it. Kubernetes: pkg/controller/resourcequota.
  */
 export function resourceQuotaController(resources: ServedResources): StartController {
-  return ({ client, clock, informers, onError }) => {
+  return ({ client, clock, informers, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const quotaClient = client.resource(resourceQuotas);
@@ -64,7 +57,7 @@ export function resourceQuotaController(resources: ServedResources): StartContro
     // A quota may have waited for a kind that is new now.
     disposables.add(resources.onChange(enqueueAll));
     disposables.add({ dispose: () => timer?.dispose() });
-    disposables.add(runWorkers({ clock, queue, concurrency: concurrentSyncs, reconcile, onError }));
+    disposables.add(runWorkers({ queue, concurrency: concurrentSyncs, reconcile }));
     return disposables;
 
     function enqueueAll(): void {

@@ -1,6 +1,6 @@
 import { configMaps, namespaces } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { createUnlessThere } from '../shared/retry.ts';
 
@@ -36,7 +36,7 @@ export function rootCaCertificatePublisher(rootCertificatePem: string): StartCon
         },
       }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError: context.onError }));
+    disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile }));
     return disposables;
 
     async function reconcile(name: string): Promise<ReconcileResult> {

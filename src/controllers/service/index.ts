@@ -1,13 +1,6 @@
 import { type LoadBalancerStatus, sameValue, type Service, services } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import {
-  objectKey,
-  objectReference,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  runWorkers,
-} from '../../client/index.ts';
+import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 
@@ -35,7 +28,7 @@ export function involvesLoadBalancer(service: Service): boolean {
 
 /** Gives each Service of type LoadBalancer its address. Kubernetes: cloud-provider/controllers/service. */
 export function serviceController(provider: LoadBalancerProvider): StartController {
-  return ({ client, clock, informers, recorder, onError }) => {
+  return ({ client, clock, informers, recorder, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const informer = informers.informer(services);
@@ -48,7 +41,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       informer.addEventHandler({ onAdd: onChange, onUpdate: (_old, service) => onChange(service), onDelete: onChange }),
     );
     // One at a time: if two Services want one port, the first gets it.
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+    disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
     return disposables;
 
     async function reconcile(key: string): Promise<ReconcileResult> {

@@ -1,7 +1,7 @@
 export { type SecretTokens, serviceAccountTokens } from './tokens.ts';
 import { namespaces, serviceAccounts } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { createUnlessThere } from '../shared/retry.ts';
 
@@ -24,7 +24,7 @@ export const startServiceAccountController: StartController = (context) => {
       onDelete: (account) => queue.add(account.metadata.namespace ?? ''),
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

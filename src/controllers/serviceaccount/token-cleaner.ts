@@ -1,6 +1,6 @@
 import { formatTime, type Pod, pods, type Secret, secrets, serviceAccounts } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { isTokenSecret } from './tokens.ts';
@@ -15,7 +15,7 @@ const invalidSinceLabel = 'kubernetes.io/legacy-token-invalid-since';
  * Looks once a day at the token Secrets that their ServiceAccount lists. One that nobody has used for a year is marked
  * invalid, and deleted after another year. Kubernetes: LegacySATokenCleaner.
  */
-export const startLegacyTokenCleaner: StartController = ({ client, clock, informers, onError }) => {
+export const startLegacyTokenCleaner: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const informer = informers.informer(secrets);
@@ -24,7 +24,7 @@ export const startLegacyTokenCleaner: StartController = ({ client, clock, inform
   disposables.add(
     informer.addEventHandler({ onAdd: (secret) => isTokenSecret(secret) && queue.add(objectKey(secret)) }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

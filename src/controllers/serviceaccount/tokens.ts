@@ -1,6 +1,6 @@
 import { decodeBase64, DisposableStore, encodeBase64, encodeText } from '../../base/index.ts';
 import { hasReason, type Secret, secrets, type ServiceAccount, serviceAccounts } from '../../api/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 
@@ -32,7 +32,7 @@ interface SecretKey {
  */
 export function serviceAccountTokens({ sign, rootCertificatePem }: SecretTokens): StartController {
   const authority = rootCertificatePem === '' ? '' : encodeBase64(encodeText(rootCertificatePem));
-  return ({ client, clock, informers, onError }) => {
+  return ({ client, clock, informers, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const secretInformer = informers.informer(secrets);
@@ -53,7 +53,7 @@ export function serviceAccountTokens({ sign, rootCertificatePem }: SecretTokens)
           queue.add(JSON.stringify({ namespace, account: name, accountUid: uid })),
       }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+    disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
     return disposables;
 
     async function reconcile(text: string): Promise<ReconcileResult> {

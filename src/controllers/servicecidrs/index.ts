@@ -9,7 +9,7 @@ import {
   serviceCidrs,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { type NewCondition, withTransitionTimes } from '../shared/conditions.ts';
 import type { StartController } from '../shared/context.ts';
 import { addFinalizer, isDeletionCandidate, needsFinalizer, removeFinalizer } from '../shared/protection.ts';
@@ -30,7 +30,7 @@ const terminating: NewCondition = {
  * Marks ranges of Service addresses as ready, and keeps a deleted one while Services need it.
  * Kubernetes: pkg/controller/servicecidrs.
  */
-export const startServiceCidrController: StartController = ({ client, clock, informers, onError }) => {
+export const startServiceCidrController: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const resource = client.resource(serviceCidrs);
@@ -45,9 +45,7 @@ export const startServiceCidrController: StartController = ({ client, clock, inf
   };
   disposables.add(ranges.addEventHandler({ onAdd: onChange, onUpdate: (_old, range) => onChange(range) }));
   disposables.add(addresses.addEventHandler({ onDelete: addDeleted }));
-  void addresses
-    .waitForSync()
-    .then(() => disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError })));
+  void addresses.waitForSync().then(() => disposables.add(runWorkers({ queue, concurrency: 1, reconcile })));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

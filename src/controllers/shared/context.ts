@@ -1,5 +1,5 @@
-import type { Disposable } from '../../base/index.ts';
-import type { Client, EventRecorder, InformerFactory } from '../../client/index.ts';
+import type { Disposable, MetricsRegistry } from '../../base/index.ts';
+import type { Client, EventRecorder, InformerFactory, RunWorkersOptions } from '../../client/index.ts';
 import type { Clock, Random } from '../../world/index.ts';
 
 /** What each controller gets. It writes with its own identity, and reads from informers that all controllers share. */
@@ -9,6 +9,9 @@ export interface ControllerContext {
   readonly recorder: EventRecorder;
   readonly clock: Clock;
   readonly random: Random;
+  readonly metrics: MetricsRegistry;
+  /** Works on the keys of a queue, with this controller's clock, log and metrics. */
+  readonly runWorkers: <K>(options: Omit<RunWorkersOptions<K>, 'clock' | 'metrics'>) => Disposable;
   /** Called for the log after each failed pass, and for anything that a controller could not do. */
   readonly onError: (key: string, error: unknown) => void;
 }

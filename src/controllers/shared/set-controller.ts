@@ -21,7 +21,6 @@ import {
   RateLimitedQueue,
   reconciled,
   type ReconcileResult,
-  runWorkers,
 } from '../../client/index.ts';
 import type { ControllerContext } from './context.ts';
 import { Expectations, expectationsTimeoutMs } from './expectations.ts';
@@ -108,7 +107,7 @@ export function startSetController<T extends SetWithHistory>(
       onDelete: podGone,
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency, reconcile, onError: context.onError }));
+  disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return { sets: sets.lister, enqueue, dispose: () => disposables.dispose() };
 
   function enqueue(key: string, delayMs = 0): void {

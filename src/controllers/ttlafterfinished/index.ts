@@ -1,10 +1,10 @@
 import { hasReason, type Job, jobCondition, jobs, parseOptionalTime } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { objectKey, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 
 /** Deletes a Job with its pods ttlSecondsAfterFinished after its end. Kubernetes: controller/ttlafterfinished. */
-export const startTtlAfterFinishedController: StartController = ({ client, clock, informers, onError }) => {
+export const startTtlAfterFinishedController: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const informer = informers.informer(jobs);
   const queue = new RateLimitedQueue<string>(clock);
@@ -13,7 +13,7 @@ export const startTtlAfterFinishedController: StartController = ({ client, clock
     if (expiryMs(job) !== undefined) queue.add(objectKey(job));
   };
   disposables.add(informer.addEventHandler({ onAdd: enqueue, onUpdate: (_old, job) => enqueue(job) }));
-  disposables.add(runWorkers({ clock, queue, concurrency: 5, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   async function reconcile(key: string): Promise<ReconcileResult> {

@@ -7,7 +7,7 @@ import {
   volumeAttributesClasses,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { addFinalizer, isDeletionCandidate, needsFinalizer, removeFinalizer } from '../shared/protection.ts';
 
@@ -15,7 +15,7 @@ const finalizer = 'kubernetes.io/vac-protection';
 const byClass = 'volumeAttributesClass';
 
 /** Lets a deleted class go when no volume or claim uses it. Kubernetes: pkg/controller/volume/vacprotection. */
-export const startAttributesClassProtectionController: StartController = ({ client, clock, informers, onError }) => {
+export const startAttributesClassProtectionController: StartController = ({ client, clock, informers, runWorkers }) => {
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const classes = client.resource(volumeAttributesClasses);
@@ -44,7 +44,7 @@ export const startAttributesClassProtectionController: StartController = ({ clie
       onDelete: (claim) => enqueue(namesOfClaim(claim)),
     }),
   );
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
+  disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
   async function reconcile(name: string): Promise<ReconcileResult> {

@@ -1,6 +1,6 @@
 import { validatingAdmissionPolicies } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult, runWorkers } from '../../client/index.ts';
+import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import { typeWarnings } from './type-checks.ts';
@@ -10,7 +10,7 @@ const workers = 5;
 /** Writes type errors in a policy's expressions into its status. Kubernetes: validatingadmissionpolicystatus. */
 export const policyStatusController =
   (resources: ServedResources): StartController =>
-  ({ client, clock, informers, onError }) => {
+  ({ client, clock, informers, runWorkers }) => {
     const disposables = new DisposableStore();
     const queue = new RateLimitedQueue<string>(clock);
     const informer = informers.informer(validatingAdmissionPolicies);
@@ -21,7 +21,7 @@ export const policyStatusController =
         onDelete: () => undefined,
       }),
     );
-    disposables.add(runWorkers({ clock, queue, concurrency: workers, reconcile, onError }));
+    disposables.add(runWorkers({ queue, concurrency: workers, reconcile }));
     return disposables;
 
     async function reconcile(name: string): Promise<ReconcileResult> {

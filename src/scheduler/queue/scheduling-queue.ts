@@ -70,6 +70,10 @@ export class SchedulingQueue implements Disposable {
     this.owner = owner;
   }
 
+  all(): Iterable<QueuedPod> {
+    return this.pods.values();
+  }
+
   get(key: string): QueuedPod | undefined {
     return this.pods.get(key);
   }

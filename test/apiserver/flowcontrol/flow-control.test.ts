@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { dumpPriorityLevels, type FlowControl, type FlowTicket } from '../../../src/apiserver/flowcontrol/index.ts';
 import type { UserInfo } from '../../../src/apiserver/index.ts';
-import { MetricsWriter } from '../../../src/apiserver/metrics/index.ts';
+import { MetricsWriter } from '../../../src/base/index.ts';
 import { type Harness, type Loose, startServer } from '../harness.ts';
 
 const group = 'flowcontrol.apiserver.k8s.io';

@@ -1,2 +1,0 @@
-export * from './families.ts';
-export * from './writer.ts';

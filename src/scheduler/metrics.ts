@@ -1,0 +1,32 @@
+import { type Counter, type DisposableStore, exponentialBounds, type MetricsRegistry } from '../base/index.ts';
+import type { Pod } from '../api/index.ts';
+import type { SchedulingQueue } from './queue/scheduling-queue.ts';
+import { schedulerNameOf } from './reports.ts';
+
+/** Counts the scheduler's work for /metrics. Kubernetes: pkg/scheduler/metrics. */
+export function countScheduling(registry: MetricsRegistry, queue: SchedulingQueue, disposables: DisposableStore) {
+  const attempts = registry.counter('scheduler_schedule_attempts_total', 'Attempts to schedule a pod, by result.');
+  const victims = registry.histogram(
+    'scheduler_preemption_victims',
+    'Pods evicted for one pod.',
+    exponentialBounds(1, 2, 7),
+  );
+  const counters = new Map<string, Counter>();
+  disposables.add(
+    registry.gauge('scheduler_pending_pods', 'Pods that wait for a node, by queue.', () =>
+      ['active', 'backoff', 'gated', 'unschedulable'].map((name) => [
+        { queue: name },
+        [...queue.all()].filter(({ state }) => state === name).length,
+      ]),
+    ),
+  );
+  return {
+    attempted(pod: Pod, result: 'scheduled' | 'unschedulable' | 'error'): void {
+      const profile = schedulerNameOf(pod);
+      const counter = counters.get(result + profile) ?? attempts.with({ profile, result });
+      counters.set(result + profile, counter);
+      counter.value++;
+    },
+    preempted: (count: number): void => victims.with({}).observe(count),
+  };
+}
