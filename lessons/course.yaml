@@ -104,6 +104,9 @@ explains:
   - lesson: configuration
     title: { en: Settings and secrets, ko: 설정과 비밀 }
     reasons: [config-missing, config-key]
+  - lesson: volumes
+    title: { en: Claims and volumes, ko: 클레임과 볼륨 }
+    reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, pending-claim, volume-released]
   - lesson: rollout
     title: { en: When an update gets stuck, ko: 업데이트가 멈췄을 때 }
     reasons: [rollout-stuck]
@@ -126,10 +129,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  volumes:
-    title: { en: Data that outlives pods, ko: 파드보다 오래 사는 데이터 }
-    needs: { en: The controllers for volumes are missing., ko: 볼륨 컨트롤러가 아직 없습니다. }
-    covers: [storage-set-up, volumes-claim, volumes-made-removed, used-pods, kubelet-mounts-storage]
   autoscaling:
     title: { en: By load, ko: 부하에 맞춰 }
     needs: { en: There are no metrics of pods yet., ko: 파드의 메트릭이 아직 없습니다. }

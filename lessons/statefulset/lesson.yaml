@@ -22,7 +22,8 @@ steps:
     ask:
       - { id: word, pattern: "[a-z]{5,20}" }
     commands:
-      - kubectl exec web-1 -- sh -c "echo {{word}} > index.html"
+      - run: kubectl exec web-1 -- sh -c "echo {{word}} > index.html"
+        shown: kubectl ___ web-1 -- sh -c "echo {{word}} > index.html"
       - { run: kubectl exec web-0 -- curl -s web-1.web, hasButton: true }
       - { run: kubectl exec web-0 -- curl -s web-2.web, shown: "" }
     options: [word, forbidden]

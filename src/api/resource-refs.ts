@@ -17,6 +17,7 @@ import type {
   Job,
   Namespace,
   Node,
+  PersistentVolume,
   PersistentVolumeClaim,
   Pod,
   ReplicaSet,
@@ -24,6 +25,7 @@ import type {
   Secret,
   Service,
   StatefulSet,
+  StorageClass,
   SubjectAccessReview,
 } from './types.ts';
 
@@ -48,6 +50,7 @@ export const resourceRefs = {
   Moment: ref<Moment>(lab, 'Moment', 'moments', false),
   Namespace: ref<Namespace>('v1', 'Namespace', 'namespaces', false),
   Node: ref<Node>('v1', 'Node', 'nodes', false),
+  PersistentVolume: ref<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes', false),
   PersistentVolumeClaim: ref<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),
   Pod: ref<Pod>('v1', 'Pod', 'pods'),
   ReplicaSet: ref<ReplicaSet>('apps/v1', 'ReplicaSet', 'replicasets'),
@@ -57,6 +60,7 @@ export const resourceRefs = {
   Secret: ref<Secret>('v1', 'Secret', 'secrets'),
   Service: ref<Service>('v1', 'Service', 'services'),
   StatefulSet: ref<StatefulSet>('apps/v1', 'StatefulSet', 'statefulsets'),
+  StorageClass: ref<StorageClass>('storage.k8s.io/v1', 'StorageClass', 'storageclasses', false),
   SubjectAccessReview: ref<SubjectAccessReview>(
     'authorization.k8s.io/v1',
     'SubjectAccessReview',

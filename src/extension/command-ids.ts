@@ -16,6 +16,7 @@ export const commandIds = [
   'drydock.describe',
   'drydock.logs',
   'drydock.shell',
+  'drydock.showFiles',
   'drydock.openInBrowser',
   'drydock.portForward',
   'drydock.stopPortForward',

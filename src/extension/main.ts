@@ -314,6 +314,7 @@ export function createMain(shell: Shell): Main {
     'drydock.openYaml': (args) => withObject(args, (session, ref) => objects.openYaml(session, ref)),
     'drydock.describe': (args) => withObject(args, (session, ref) => objects.describe(session, ref)),
     'drydock.logs': (args) => withObject(args, (session, ref) => objects.logs(session, ref), 'Pod'),
+    'drydock.showFiles': (args) => withObject(args, objects.showFiles, 'PersistentVolumeClaim'),
     'drydock.shell': (args) => withObject(args, (session, ref) => objects.shell(session, ref), 'Pod'),
     'drydock.openInBrowser': (args) =>
       withObject(args, (session, ref) => objects.openInBrowser(session, ref), 'Service'),

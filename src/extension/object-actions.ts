@@ -10,6 +10,7 @@ import { type Forwards, openInBrowser } from './forwards.ts';
 import { t } from './l10n.ts';
 import { liveUri } from './live-files.ts';
 import { pickContainer } from './pod-picker.ts';
+import { showClaimFiles } from './claim-files.ts';
 import { openShell } from './pod-shell.ts';
 import { openLogs } from './pod-logs.ts';
 import { sayAll } from './say.ts';
@@ -23,6 +24,7 @@ export interface ObjectActions {
   describe(session: ClusterSession, ref: ObjectRef): Promise<void>;
   logs(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
   shell(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
+  showFiles(session: ClusterSession, ref: ObjectRef): Promise<void>;
   portForward(session: ClusterSession, ref: ObjectRef): Promise<void>;
   openInBrowser(session: ClusterSession, ref: ObjectRef): Promise<void>;
   scale(session: ClusterSession, ref: ObjectRef): Promise<void>;
@@ -84,6 +86,7 @@ export function createObjectActions(
       const target = await pickContainer(session, ref, container);
       if (target !== undefined) openShell(session, target);
     },
+    showFiles: (session, ref) => showClaimFiles(session, ref, texts),
     portForward: (session, ref) => forwards.start(session, ref),
     async openInBrowser(session, ref) {
       const addresses = outsideAddresses(await session.get(ref), ref.kind);

@@ -39,6 +39,7 @@ export class Census {
   private lostNodes: ReadonlySet<string> | undefined;
   private sortedNodes: readonly NodeItem[] | undefined;
   private dockerItems: readonly DockerItem[] | undefined;
+  private claimVolumes: ReadonlyMap<string, string> | undefined;
   private activeFaults: readonly FaultItem[] | undefined;
   /** Which pods get requests. */
   readonly traffic = new Traffic();
@@ -111,6 +112,14 @@ export class Census {
   /** What Docker has, outside of the cluster. */
   get docker(): readonly DockerItem[] {
     return (this.dockerItems ??= this.all('Docker'));
+  }
+
+  /** What a claim is bound to. Undefined: there is no such claim. */
+  volumeOf(namespace: string, claim: string): string | undefined {
+    this.claimVolumes ??= new Map(
+      this.all('PersistentVolumeClaim').map((one) => [`${one.namespace}/${one.name}`, one.volume]),
+    );
+    return this.claimVolumes.get(`${namespace}/${claim}`);
   }
 
   /** How the user has broken a pod. */
@@ -268,6 +277,7 @@ export class Census {
     this.sortedNodes = undefined;
     this.activeFaults = undefined;
     this.dockerItems = undefined;
+    this.claimVolumes = undefined;
   }
 
   private count({ item, isDeleted }: Pod, by: 1 | -1): void {

@@ -11,6 +11,7 @@ export type GraphItem =
   | ServiceItem
   | SliceItem
   | IngressItem
+  | ClaimItem
   | FaultItem
   | ClockItem
   | FlowItem
@@ -149,6 +150,13 @@ export interface ClockItem extends ItemBase {
   readonly speed: number;
   /** When the speed was last changed, in the cluster's time and in real time. */
   readonly since?: readonly [time: string, realTime: string];
+}
+
+/** A claim, which is shown below the pods that use it. */
+export interface ClaimItem extends ItemBase {
+  readonly kind: 'PersistentVolumeClaim';
+  /** Its volume and size, `pvc-eb0b3008 1Gi`, or else its phase. */
+  readonly volume: string;
 }
 
 /** Requests to a pod behind a Service, as the network has counted them. Names are namespace/name. */

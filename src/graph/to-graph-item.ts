@@ -11,6 +11,8 @@ import {
   type KubernetesObject,
   labelServiceName,
   type Node,
+  claimNamesOf,
+  type PersistentVolumeClaim,
   type Pod,
   type PodTemplateSpec,
   quantityMilliValue,
@@ -30,7 +32,15 @@ import {
 import { podState } from './pod-state.ts';
 
 /** The kinds of Kubernetes that the graph reads. */
-export const kindsInGraph: readonly string[] = ['Node', ...workloadKinds, 'Service', 'EndpointSlice', 'Ingress', 'Pod'];
+export const kindsInGraph: readonly string[] = [
+  'Node',
+  ...workloadKinds,
+  'Service',
+  'EndpointSlice',
+  'Ingress',
+  'PersistentVolumeClaim',
+  'Pod',
+];
 /** Drydock's own kinds in the graph, by resource. */
 export const labResourcesInGraph: readonly string[] = [
   'faults',
@@ -90,6 +100,8 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
           targetRef?.kind === 'Pod' ? [[targetRef.name ?? '', conditions?.ready !== false] as const] : [],
         ),
       };
+    case 'PersistentVolumeClaim':
+      return { ...base, kind, volume: volumeText(object as PersistentVolumeClaim) };
     case 'Ingress':
       return { ...base, kind, routes: routesOf(object as Ingress) };
     default:
@@ -132,13 +144,19 @@ function messageOf({ status }: Pod): string {
   return unscheduled?.message ?? status?.message ?? '';
 }
 
-function usesOf({ spec }: Pod): readonly string[] {
-  const uses = new Set<string>();
-  for (const { configMap, secret, persistentVolumeClaim } of spec.volumes ?? []) {
+/** The first part of a provisioned volume's name is enough to find it. */
+function volumeText({ spec, status }: PersistentVolumeClaim): string {
+  if (status?.phase !== 'Bound') return status?.phase ?? 'Pending';
+  return `${spec.volumeName?.replace(/^(pvc-\w{8})-.{27}$/, '$1')} ${status.capacity?.['storage']}`;
+}
+
+function usesOf(pod: Pod): readonly string[] {
+  const { spec } = pod;
+  const uses = new Set(claimNamesOf(pod).map((name) => `PersistentVolumeClaim ${name}`));
+  for (const { configMap, secret } of spec.volumes ?? []) {
     // Every pod has this one, so that it can ask the API server.
     if (configMap?.name !== undefined && configMap.name !== 'kube-root-ca.crt') uses.add(`ConfigMap ${configMap.name}`);
     if (secret?.secretName !== undefined) uses.add(`Secret ${secret.secretName}`);
-    if (persistentVolumeClaim !== undefined) uses.add(`PersistentVolumeClaim ${persistentVolumeClaim.claimName}`);
   }
   for (const { env = [], envFrom = [] } of spec.containers) {
     for (const { configMapRef, secretRef } of envFrom) {

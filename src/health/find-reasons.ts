@@ -7,6 +7,7 @@ import {
   type KubernetesObject,
   type Node,
   type ObjectRef,
+  type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
   type Service,
@@ -25,6 +26,7 @@ import { refusedReason } from './rules/refused.ts';
 import { rolloutReason } from './rules/rollout.ts';
 import { serviceReason } from './rules/service.ts';
 import { blockedSetReason, missingServiceReason } from './rules/stateful-set.ts';
+import { volumeReason } from './rules/volume.ts';
 import { stateOf } from './state.ts';
 import type { HealthView, ViewedKinds } from './viewed-objects.ts';
 
@@ -37,6 +39,7 @@ export const explainedKinds = [
   'Job',
   'Namespace',
   'Node',
+  'PersistentVolume',
   'PersistentVolumeClaim',
   'Pod',
   'ReplicaSet',
@@ -73,6 +76,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return rolloutReason(object as Deployment, view) ?? idleReason(object, kind, view);
     case 'Node':
       return nodeReason(object as Node, view);
+    case 'PersistentVolume':
+      return volumeReason(object as PersistentVolume);
     case 'PersistentVolumeClaim':
       return claimReason(object as PersistentVolumeClaim, view);
     case 'Service':

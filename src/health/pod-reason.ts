@@ -9,6 +9,7 @@ import { lostReason } from './rules/node.ts';
 import { otherReason, trustReason } from './rules/other.ts';
 import { pendingReason } from './rules/pending.ts';
 import { gatedReason } from './rules/placement.ts';
+import { podVolumeReason, waitsBrieflyForClaims } from './rules/pod-volumes.ts';
 import { probeReason } from './rules/probe.ts';
 import { initReason, schedulerReason } from './rules/waiting.ts';
 import { refOf, sourceOf } from './template-of.ts';
@@ -19,6 +20,7 @@ const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
   lostReason,
   trustReason,
   imageReason,
+  podVolumeReason,
   configReason,
   probeReason,
   crashReason,
@@ -36,6 +38,7 @@ export function podReason(pod: Pod, view: HealthView): Reason | undefined {
   if (job !== undefined && isHistory(job, view)) return undefined;
   // Once a Job has given up, that is the problem, and its pods only show why.
   const cause = job !== undefined && failureOf(job) !== undefined ? { cause: refOf(job, 'Job') } : {};
+  if (waitsBrieflyForClaims(pod, view)) return undefined;
   for (const rule of rules) {
     const reason = rule(pod, view);
     if (reason === undefined) continue;

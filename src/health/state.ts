@@ -36,9 +36,15 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
     case 'Node':
       return nodeState(object as Node);
     case 'Namespace':
-    case 'PersistentVolume':
-    case 'PersistentVolumeClaim':
       return phaseState(textOf(status['phase']));
+    case 'PersistentVolume':
+    case 'PersistentVolumeClaim': {
+      const { health, text } = phaseState(textOf(status['phase']));
+      const size = (kind === 'PersistentVolume' ? spec : status)['capacity'] as
+        | { readonly storage?: string }
+        | undefined;
+      return { health, text: `${text} ${size?.storage ?? ''}`.trim() };
+    }
     case 'Service':
       return serviceState(object as Service);
     case 'Ingress':

@@ -9,6 +9,7 @@ import {
   type KubernetesObject,
   type Namespace,
   type Node,
+  type PersistentVolume,
   type PersistentVolumeClaim,
   type Pod,
   type ReplicaSet,
@@ -18,6 +19,7 @@ import {
   type Secret,
   type Service,
   type StatefulSet,
+  type StorageClass,
 } from '../api/index.ts';
 import type { LogFacts } from './log-facts.ts';
 
@@ -32,6 +34,7 @@ export interface ViewedKinds {
   readonly Job: Job;
   readonly Namespace: Namespace;
   readonly Node: Node;
+  readonly PersistentVolume: PersistentVolume;
   readonly PersistentVolumeClaim: PersistentVolumeClaim;
   readonly Pod: Pod;
   readonly ReplicaSet: ReplicaSet;
@@ -39,6 +42,7 @@ export interface ViewedKinds {
   readonly Secret: Secret;
   readonly Service: Service;
   readonly StatefulSet: StatefulSet;
+  readonly StorageClass: StorageClass;
 }
 
 /** How the server calls the kinds that the rules read. */

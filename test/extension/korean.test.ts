@@ -15,6 +15,8 @@ const english = new Set(
   ConfigMap Secret Namespace Job CronJob kind apiVersion metadata.name imagePullPolicy emptyDir nodePort requests limits status cordon Never ErrImagePull OOMKilled NotReady drain uncordon liveness readiness probe SIGKILL SIGTERM true false app
   activeDeadlineSeconds postStart PodSecurityPolicy PodPreset CustomResourceDefinition ThirdPartyResource
   backoffLimit podFailurePolicy restartPolicy concurrencyPolicy Forbid startingDeadlineSeconds
+  PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
+  ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp
   DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f CRI CNI NAT REST RBAC EKS AKS GKE
   AWS GCP Enter Ctrl-C A B MB Gi Mi m
   `

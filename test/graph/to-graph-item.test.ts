@@ -43,7 +43,7 @@ describe('what the graph knows of an object', () => {
         { name: 'c', configMap: { name: 'kube-root-ca.crt' } },
       ],
     };
-    expect(pod({}, spec)).toMatchObject({ uses: ['ConfigMap settings', 'PersistentVolumeClaim data'] });
+    expect(pod({}, spec)).toMatchObject({ uses: ['PersistentVolumeClaim data', 'ConfigMap settings'] });
   });
   it.each([
     ['Job', { spec: { completions: 6 }, status: { succeeded: 4 } }, { progress: [4, 6] }],

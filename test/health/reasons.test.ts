@@ -321,19 +321,6 @@ describe('a configuration', () => {
       (Open manifest) manifest of Pod"
     `);
   });
-  it('with a volume that this lab lacks', async () => {
-    expect(
-      await told(
-        'volume-unavailable',
-        pod('web', 'containers: [{name: main, image: nginx}]\nvolumes: [{name: v, hostPath: {path: /tmp}}]'),
-      ),
-    ).toMatchInlineSnapshot(`
-      "error Pod web (no volume)
-      This lab has no such volumes yet. The pod asks for a volume of the kind hostPath. To go on without it, use emptyDir.
-      The node says: MountVolume.SetUp failed for volume "v" : volumes of kind hostPath are not available in this lab yet
-      (Open manifest) manifest of Pod"
-    `);
-  });
 });
 
 describe('a pod without a node', () => {
@@ -708,29 +695,4 @@ describe('a deletion', () => {
       (Describe) description of Namespace"
     `);
   });
-  it('of a claim that a pod still uses', async () => {
-    await clinic.apply(
-      `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n---${pod('web', 'containers: [{name: main, image: nginx}]\nvolumes: [{name: v, persistentVolumeClaim: {claimName: data}}]')}`,
-    );
-    await clinic.lab.advance(2_000);
-    await clinic.remove('PersistentVolumeClaim', 'default', 'data');
-    expect(tell(await clinic.reason('deletion-in-use'))).toMatchInlineSnapshot(`
-      "warning PersistentVolumeClaim data (deletion held up)
-      data was deleted, but something still holds it. A pod still uses it.
-      Finalizer: kubernetes.io/pvc-protection"
-    `);
-  });
-});
-
-it('a claim without a volume', async () => {
-  expect(
-    await told(
-      'claim-unbound',
-      'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: data}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
-    ),
-  ).toMatchInlineSnapshot(`
-    "warning PersistentVolumeClaim data (no volume)
-    The claim data has no volume. This lab does not provide volumes yet. To go on, use emptyDir.
-    (Open manifest) manifest of PersistentVolumeClaim"
-  `);
 });

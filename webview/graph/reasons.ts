@@ -48,7 +48,8 @@ export class Reasons {
     for (const reason of this.all) {
       const key = keyOf(reason);
       let app = census.appOf(reason.object);
-      if (app === undefined && (reason.isRefused === true || !kindsInGraph.includes(reason.object.kind)))
+      const hasNoRow = reason.object.kind === 'PersistentVolumeClaim' || !kindsInGraph.includes(reason.object.kind);
+      if (app === undefined && (reason.isRefused === true || hasNoRow))
         rows.set(key, (app = this.rows.get(key) ?? rowFor(reason)));
       const pods = isAboutPod(reason) ? podsOf(reason) : [];
       const uid = pods.map((pod) => census.uidOf(pod)).find((found) => found !== undefined);

@@ -51,17 +51,20 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
     });
   }
   if (shape.usesY !== undefined)
-    put(shape.usesY, 'gen uses', element('span', {}, usesText(app))).style.width = `${grid.width - grid.textX - 12}px`;
+    put(shape.usesY, 'gen uses', element('span', {}, usesText(app, scene))).style.width =
+      `${grid.width - grid.textX - 12}px`;
   return texts;
 }
 
-/** `Uses: ConfigMap settings · PersistentVolumeClaim data-0, data-1`, or '' if the pods use nothing. */
-export function usesText({ sets }: App): string {
+/** `Uses: ConfigMap settings · PersistentVolumeClaim data → pvc-eb0b3008 1Gi`, or '' if the pods use nothing. */
+export function usesText({ sets, namespace }: App, { census }: Scene): string {
   const uses = [...new Set(sets.flatMap(({ pods }) => [...pods.uses.keys()]))].sort();
   const words = uses.map((used, at) => {
     const [kind, name] = used.split(' ');
-    if (at === 0) return `${translate('Uses')}: ${used}`;
-    return uses[at - 1]?.startsWith(`${kind} `) === true ? `, ${name}` : ` · ${used}`;
+    const volume = kind === 'PersistentVolumeClaim' ? census.volumeOf(namespace, name ?? '') : undefined;
+    const end = volume === undefined ? '' : ` → ${volume}`;
+    if (at === 0) return `${translate('Uses')}: ${used}${end}`;
+    return uses[at - 1]?.startsWith(`${kind} `) === true ? `, ${name}${end}` : ` · ${used}${end}`;
   });
   return words.join('');
 }

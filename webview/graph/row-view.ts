@@ -160,7 +160,7 @@ export function createRowView(): RowView {
           app.kind === '' ? 'Service' : app.kind,
           ownReason?.short ?? progressText(app, row.count),
           scene.reasons.ofMissingPods(app)?.short ?? [],
-          shape.usesY === undefined ? [] : usesText(app),
+          shape.usesY === undefined ? [] : usesText(app, scene),
         ]
           .flat()
           .join(', '),

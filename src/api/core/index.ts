@@ -1,4 +1,4 @@
-export { accessModesText, storageClassOf } from './access-modes.ts';
+export { storageClassOf } from './access-modes.ts';
 export { bindings, validatePodBinding } from './binding.ts';
 export { componentStatuses, componentStatusOf, type ComponentHealth } from './component-status.ts';
 export { configMaps } from './config-map.ts';

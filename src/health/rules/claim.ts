@@ -1,28 +1,161 @@
-import type { PersistentVolumeClaim } from '../../api/index.ts';
+import {
+  formatLabels,
+  formatLabelSelector,
+  isLabProvisioner,
+  labDriver,
+  noProvisioner,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  type StorageClass,
+  storageClassOf,
+  type VolumeMismatch,
+  volumeMismatches,
+  waitsForConsumer,
+} from '../../api/index.ts';
 import { openManifest } from '../fixes.ts';
-import { message } from '../message.ts';
-import type { Reason } from '../reason.ts';
+import { type Message, message } from '../message.ts';
+import type { Fix, Reason } from '../reason.ts';
 import { refOf } from '../template-of.ts';
 import type { HealthView } from '../viewed-objects.ts';
 
 /** So long a claim may wait for its volume. */
-const quietMs = 10_000;
+export const claimQuietMs = 10_000;
+/** So many volumes are compared with a claim. */
+const volumesMax = 200;
 
-/** A claim that has no volume. */
+/** What a rule knows about a claim without a volume. */
+type Finding = Pick<Reason, 'id' | 'more' | 'proof'> & { readonly fix?: Fix };
+
+/** A claim that has no volume. One that waits for its first pod has no problem. */
 export function claimReason(claim: PersistentVolumeClaim, view: HealthView): Reason | undefined {
   const { phase } = claim.status ?? {};
   if (phase !== 'Pending' && phase !== 'Lost') return undefined;
-  if (!view.isPast(Date.parse(claim.metadata.creationTimestamp ?? '') + quietMs)) return undefined;
+  if (!view.isPast(Date.parse(claim.metadata.creationTimestamp ?? '') + claimQuietMs)) return undefined;
+  const finding = phase === 'Lost' ? lost(claim) : whyUnbound(claim, view);
+  if (finding === undefined) return undefined;
+  const { fix, ...rest } = finding;
   const object = refOf(claim, 'PersistentVolumeClaim');
-  const event = view.warningsOf(claim)[0]?.message;
   return {
-    id: 'claim-unbound',
-    health: 'warning',
+    ...rest,
+    health: phase === 'Lost' ? 'error' : 'warning',
     object,
     sentence: message('The claim {0} has no volume.', object.name),
-    ...(event === undefined ? { more: message('This lab does not provide volumes yet. To go on, use emptyDir.') } : {}),
     short: message('no volume'),
-    ...(event === undefined ? {} : { proof: { label: message('Kubernetes says'), parts: [{ text: event }] } }),
-    fixes: [openManifest(object)],
+    fixes: [...(fix === undefined ? [] : [fix]), openManifest(object)],
   };
+}
+
+const lost = ({ spec }: PersistentVolumeClaim): Finding => ({
+  id: 'claim-lost',
+  more: message('Its volume {0} was deleted, or belongs to another claim now.', spec.volumeName ?? ''),
+});
+
+function whyUnbound(claim: PersistentVolumeClaim, view: HealthView): Finding | undefined {
+  const [classes, volumes] = [view.list('StorageClass'), view.list('PersistentVolume')];
+  if (classes === undefined || volumes === undefined) return undefined;
+  const name = storageClassOf(claim);
+  const kind = view.get('StorageClass', undefined, name);
+  const { volumeName } = claim.spec;
+  if (volumeName || kind === undefined || kind.provisioner === noProvisioner) {
+    const near = nearestVolume(claim, volumes, kind === undefined && name !== '');
+    if (near !== undefined) return mismatch(claim, near, waitsForConsumer(kind));
+    if (volumeName) return noVolume(message('It asks for the volume {0}, which does not exist.', volumeName));
+    if (kind !== undefined || name === '')
+      return noVolume(message('No volume is made for it automatically. Create a PersistentVolume that fits it.'));
+    return missingClass(name, [...classes]);
+  }
+  const isLab = [...classes].some(({ provisioner }) => provisioner === labDriver);
+  if (isLab && !isLabProvisioner(kind.provisioner))
+    return {
+      id: 'claim-provisioner',
+      more: message(
+        'Its class {0} needs storage that this lab does not have. Delete the claim, and apply it again without storageClassName.',
+        name,
+      ),
+      proof: {
+        label: message('The class asks for'),
+        parts: [{ text: 'provisioner: ' }, { text: kind.provisioner, isWrong: true }],
+      },
+    };
+  const said = view.warningsOf(claim)[0]?.message;
+  if (said === undefined) return waitsForConsumer(kind) ? undefined : { id: 'claim-unbound' };
+  return { id: 'claim-unbound', proof: { label: message('Kubernetes says'), parts: [{ text: said }] } };
+}
+
+const noVolume = (more: Message): Finding => ({ id: 'claim-no-volume', more });
+
+/** A claim can't change its class, so the way out is to make the class. */
+function missingClass(name: string, classes: readonly StorageClass[]): Finding {
+  const model = classes.find(({ provisioner }) => provisioner === labDriver);
+  const names = classes.map(({ metadata }) => metadata.name).join(', ');
+  const manifest = {
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name },
+    provisioner: labDriver,
+    allowVolumeExpansion: true,
+  };
+  return {
+    id: 'claim-class',
+    more: message('There is no {0} called “{1}”.', 'StorageClass', name),
+    ...(names === '' ? {} : { proof: { label: message('This cluster has'), parts: [{ text: names }] } }),
+    ...(model === undefined ? {} : { fix: { kind: 'create', title: message('Create {0}', name), manifest } }),
+  };
+}
+
+/** The volume that was most likely meant: the one that is named, or a volume made by hand with the fewest differences. */
+function nearestVolume(claim: PersistentVolumeClaim, volumes: Iterable<PersistentVolume>, needsClass: boolean) {
+  const { volumeName } = claim.spec;
+  let best: { readonly volume: PersistentVolume; readonly distance: number } | undefined;
+  let count = 0;
+  for (const volume of volumes) {
+    if (volumeName ? volume.metadata.name !== volumeName : ++count > volumesMax) continue;
+    const isOfClass = storageClassOf(volume) === storageClassOf(claim);
+    const isTaken = volume.spec.claimRef !== undefined;
+    if (!volumeName && !isOfClass && (isTaken || (needsClass && volumeMismatches(volume, claim).length > 1))) continue;
+    const distance = volumeMismatches(volume, claim).length + (isTaken ? 1.5 : 0);
+    if (best === undefined || distance < best.distance) best = { volume, distance };
+  }
+  return best?.volume;
+}
+
+function mismatch(claim: PersistentVolumeClaim, volume: PersistentVolume, isDelayed: boolean): Finding | undefined {
+  const { name } = volume.metadata;
+  const [first] = volumeMismatches(volume, claim);
+  const { claimRef } = volume.spec;
+  if (first === undefined && claimRef === undefined) return isDelayed ? undefined : { id: 'claim-unbound' };
+  if (first === undefined)
+    return noVolume(
+      volume.status?.phase === 'Released'
+        ? message('The volume {0} still has the data of a deleted claim, so no other claim gets it.', name)
+        : message(
+            'The volume {0} belongs to the claim {1}. A volume serves only one claim.',
+            name,
+            claimRef?.name ?? '',
+          ),
+    );
+  const [wants, has] = [[{ text: fieldText(claim, first) }], [{ text: fieldText(volume, first) }]];
+  return {
+    id: 'claim-mismatch',
+    more: message('The volume {0} is not what the claim asks for.', name),
+    proof: {
+      label: message('The claim asks for'),
+      parts: wants,
+      but: { label: message('but the volume has'), parts: has },
+    },
+  };
+}
+
+function fieldText(object: PersistentVolume | PersistentVolumeClaim, field: VolumeMismatch): string {
+  const spec: PersistentVolume['spec'] & PersistentVolumeClaim['spec'] = object.spec;
+  const isVolume = spec.capacity !== undefined;
+  const texts = {
+    size: `storage: ${(spec.capacity ?? spec.resources?.requests)?.['storage']}`,
+    class: `storageClassName: "${storageClassOf(object)}"`,
+    attributesClass: `volumeAttributesClassName: "${spec.volumeAttributesClassName ?? ''}"`,
+    volumeMode: `volumeMode: ${spec.volumeMode}`,
+    accessModes: `accessModes: ${spec.accessModes?.join(', ')}`,
+    selector: isVolume ? formatLabels(object.metadata.labels) : formatLabelSelector(spec.selector),
+  };
+  return texts[field];
 }

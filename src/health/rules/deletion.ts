@@ -1,4 +1,12 @@
-import { finalizerForeground, finalizerOrphan, type KubernetesObject, type Namespace } from '../../api/index.ts';
+import {
+  claimNamesOf,
+  type ObjectRef,
+  type PersistentVolume,
+  finalizerForeground,
+  finalizerOrphan,
+  type KubernetesObject,
+  type Namespace,
+} from '../../api/index.ts';
 import { changeField } from '../fixes.ts';
 import { message } from '../message.ts';
 import type { Fix, Reason } from '../reason.ts';
@@ -30,8 +38,17 @@ export function deletionReason(
     short: message('deletion held up'),
     proof: { label: message('Finalizer'), parts: [{ text: holding }] },
   };
-  if (holding === 'kubernetes.io/pvc-protection')
-    return { ...about, id: 'deletion-in-use', more: message('A pod still uses it.'), fixes: [] };
+  const user = userOf(object, kind, view);
+  if (user !== undefined) {
+    const more = message('It goes when {0} is gone, which still uses it.', `${user.kind} ${user.name}`);
+    const describe: Fix = { kind: 'open', title: message('Describe'), what: 'description', object: user };
+    const proof = {
+      ...about.proof,
+      parts: [{ text: finalizers.find((name) => name.endsWith('-protection')) ?? holding }],
+    };
+    return { ...about, id: 'deletion-in-use', more, proof, fixes: [describe] };
+  }
+  if (kind === 'PersistentVolumeClaim' && holding === 'kubernetes.io/pvc-protection') return undefined; // it is about to go
   const rest = finalizers.filter((finalizer) => finalizer !== holding);
   return {
     ...about,
@@ -44,6 +61,17 @@ export function deletionReason(
       rest.length === 0 ? undefined : rest,
     ),
   };
+}
+
+/** The pod that keeps a claim, or the claim that keeps a volume. */
+function userOf(object: KubernetesObject, kind: keyof ViewedKinds, view: HealthView): ObjectRef | undefined {
+  const { name, namespace } = object.metadata;
+  if (kind === 'PersistentVolumeClaim')
+    for (const pod of view.list('Pod', namespace) ?? [])
+      if (pod.spec.nodeName !== undefined && claimNamesOf(pod).includes(name)) return refOf(pod, 'Pod');
+  const { claimRef } = kind === 'PersistentVolume' ? (object as PersistentVolume).spec : {};
+  const claim = claimRef && view.get('PersistentVolumeClaim', claimRef.namespace, claimRef.name ?? '');
+  return claim?.spec.volumeName === name ? refOf(claim, 'PersistentVolumeClaim') : undefined;
 }
 
 function namespaceReason(namespace: Namespace): Reason | undefined {

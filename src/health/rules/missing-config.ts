@@ -16,7 +16,7 @@ interface Missing {
   readonly key?: string;
 }
 
-/** A pod that waits for a ConfigMap, a Secret, one of their keys, or a volume. */
+/** A pod that waits for a ConfigMap, a Secret or one of their keys, or can't be set up for another reason. */
 export function configReason(pod: Pod, view: HealthView): Reason | undefined {
   const waiting = containersOf(pod).find(
     ({ status }) => status.state?.waiting?.reason === 'CreateContainerConfigError',
@@ -36,15 +36,6 @@ export function configReason(pod: Pod, view: HealthView): Reason | undefined {
   };
   const missing = missingIn(said, pod);
   if (missing !== undefined) return missingReason(missing, pod, source, about, view);
-  const kind = /volumes of kind (\w+) are not available/.exec(said)?.[1];
-  if (kind !== undefined)
-    return {
-      ...about,
-      id: 'volume-unavailable',
-      sentence: message('This lab has no such volumes yet.'),
-      more: message('The pod asks for a volume of the kind {0}. To go on without it, use emptyDir.', kind),
-      short: message('no volume'),
-    };
   return {
     ...about,
     id: 'config',

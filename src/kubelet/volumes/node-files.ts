@@ -66,7 +66,8 @@ export function giveToGroup(volume: Volume, root: FileSystemNode, gid: number, o
   for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
     if (node.kind !== 'file' && node.kind !== 'folder') continue;
     const mode = node.mode | (node.kind === 'folder' ? 0o2770 : 0o660);
-    if (node.gid !== gid || node.mode !== mode) volume.watcher?.nodeChanged(Object.assign(node, { gid, mode }));
+    if (node.gid !== gid || node.mode !== mode) volume.watcher?.nodeChanged(node);
+    Object.assign(node, { gid, mode });
     if (node.kind === 'folder') for (const name of node.entries.keys()) todo.push(node.entries.get(name) ?? root);
   }
 }

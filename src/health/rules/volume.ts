@@ -1,0 +1,25 @@
+import type { PersistentVolume } from '../../api/index.ts';
+import { message } from '../message.ts';
+import type { Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+
+/** A volume whose claim is gone, and which the cluster does not clean up. */
+export function volumeReason(volume: PersistentVolume): Reason | undefined {
+  const { phase, message: said = '' } = volume.status ?? {};
+  const { claimRef, persistentVolumeReclaimPolicy: policy } = volume.spec;
+  if (phase !== 'Failed' && (phase !== 'Released' || policy !== 'Retain')) return undefined;
+  const object = refOf(volume, 'PersistentVolume');
+  return {
+    id: phase === 'Failed' ? 'volume-failed' : 'volume-released',
+    health: 'warning',
+    object,
+    sentence: message('The volume {0} still has the data of a deleted claim, so no other claim gets it.', object.name),
+    more: message('To use the data again, remove spec.claimRef with kubectl edit. Otherwise delete the volume.'),
+    short: message('its claim is gone'),
+    proof:
+      phase === 'Failed'
+        ? { label: message('Kubernetes says'), parts: [{ text: said }] }
+        : { label: message('Its claim was'), parts: [{ text: `${claimRef?.namespace}/${claimRef?.name}` }] },
+    fixes: [{ kind: 'open', title: message('Describe'), what: 'description', object }],
+  };
+}

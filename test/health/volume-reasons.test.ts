@@ -1,0 +1,199 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { type Clinic, openClinic, tell } from './clinic.ts';
+
+let clinic: Clinic;
+beforeEach(async () => {
+  clinic = await openClinic(2);
+});
+afterEach(() => clinic.close());
+
+const object = (kind: string, name: string, spec: string) =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata: {name: ${name}}\nspec: {${spec}}`;
+const claim = (more = '', mode = 'ReadWriteOnce') =>
+  object('PersistentVolumeClaim', 'data', `accessModes: [${mode}], resources: {requests: {storage: 2Gi}}, ${more}`);
+const volume = (more: string, size = '2Gi') =>
+  object(
+    'PersistentVolume',
+    'disk',
+    `accessModes: [ReadWriteOnce], capacity: {storage: ${size}}, hostPath: {path: /mnt/a}, ${more}`,
+  );
+const pod = (name: string, source = 'persistentVolumeClaim: {claimName: data}', more = '') =>
+  object('Pod', name, `containers: [{name: main, image: nginx}], volumes: [{name: v, ${source}}], ${more}`);
+const storageClass = (name: string, provisioner: string, mode = 'Immediate') =>
+  `apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: ${name}}\nprovisioner: ${provisioner}\nvolumeBindingMode: ${mode}`;
+const onNode = (name: string) => `nodeSelector: {kubernetes.io/hostname: ${name}}`;
+
+async function told(id: string, ...manifests: readonly string[]): Promise<string> {
+  await clinic.apply(manifests.join('\n---\n'));
+  return tell(await clinic.reason(id));
+}
+
+describe('a claim', () => {
+  it('has no problem while it waits for its first pod, and neither has that pod', async () => {
+    const seen: string[] = [];
+    clinic.keeper.onDidChange(() => seen.push(...clinic.keeper.current.map(({ id }) => id)));
+    await clinic.apply(claim());
+    await clinic.lab.advance(30_000);
+    await clinic.apply(pod('web'));
+    await clinic.lab.advance(30_000);
+    expect(seen).toEqual([]);
+  });
+  it('of a class that does not exist, and its pod', async () => {
+    expect(await told('claim-class', claim('storageClassName: gp2'), pod('web'))).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. There is no StorageClass called “gp2”.
+      This cluster has: standard
+      (Create gp2) {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"gp2"},"provisioner":"disk.lab.drydock.dev","allowVolumeExpansion":true}
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+    expect(tell(await clinic.reason('pending-claim'))).toMatchInlineSnapshot(`
+      "warning Pod web (waits for its claim)
+      This pod waits for its claim data. There is no StorageClass called “gp2”.
+      This cluster has: standard
+      (Create gp2) {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"gp2"},"provisioner":"disk.lab.drydock.dev","allowVolumeExpansion":true}
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it("of a cloud's class", async () => {
+    expect(
+      await told('claim-provisioner', storageClass('fast', 'kubernetes.io/gce-pd'), claim('storageClassName: fast')),
+    ).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. Its class fast needs storage that this lab does not have. Delete the claim, and apply it again without storageClassName.
+      The class asks for: provisioner: [kubernetes.io/gce-pd]
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('that is larger than its volume', async () => {
+    expect(
+      await told('claim-mismatch', volume('storageClassName: manual', '1Gi'), claim('storageClassName: manual')),
+    ).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. The volume disk is not what the claim asks for.
+      The claim asks for: storage: 2Gi but the volume has: storage: 1Gi
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('with an access mode that its volume lacks', async () => {
+    expect(
+      await told('claim-mismatch', volume(''), claim('storageClassName: ""', 'ReadWriteMany')),
+    ).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. The volume disk is not what the claim asks for.
+      The claim asks for: accessModes: ReadWriteMany but the volume has: accessModes: ReadWriteOnce
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('without any volume', async () => {
+    expect(await told('claim-no-volume', claim('storageClassName: ""'))).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. No volume is made for it automatically. Create a PersistentVolume that fits it.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('that the provisioner refuses', async () => {
+    expect(await told('claim-unbound', claim('volumeMode: Block'), pod('web'))).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume.
+      Kubernetes says: failed to provision volume with StorageClass "standard": the lab has no block devices: use volumeMode Filesystem
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('that is deleted while a pod uses it', async () => {
+    await clinic.apply(`${claim()}\n---\n${pod('web')}`);
+    await clinic.lab.advance(2_000);
+    await clinic.remove('PersistentVolumeClaim', 'default', 'data');
+    expect(tell(await clinic.reason('deletion-in-use'))).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (deletion held up)
+      data was deleted, but something still holds it. It goes when Pod web is gone, which still uses it.
+      Finalizer: kubernetes.io/pvc-protection
+      (Describe) description of Pod"
+    `);
+  });
+  it('that leaves its volume behind', async () => {
+    await clinic.apply(`${volume('')}\n---\n${claim('storageClassName: ""')}`);
+    await clinic.lab.advance(2_000);
+    await clinic.remove('PersistentVolumeClaim', 'default', 'data');
+    expect(tell(await clinic.reason('volume-released'))).toMatchInlineSnapshot(`
+      "warning PersistentVolume disk (its claim is gone)
+      The volume disk still has the data of a deleted claim, so no other claim gets it. To use the data again, remove spec.claimRef with kubectl edit. Otherwise delete the volume.
+      Its claim was: default/data
+      (Describe) description of PersistentVolume"
+    `);
+    expect(await told('claim-no-volume', claim('storageClassName: ""'))).toMatchInlineSnapshot(`
+      "warning PersistentVolumeClaim data (no volume)
+      The claim data has no volume. The volume disk still has the data of a deleted claim, so no other claim gets it.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+});
+
+describe('a pod', () => {
+  it('whose claim is missing', async () => {
+    expect(await told('claim-missing', pod('web'))).toMatchInlineSnapshot(`
+      "warning Pod web (no such claim)
+      There is no PersistentVolumeClaim called “data”.
+      Kubernetes says: 0/2 nodes are available: persistentvolumeclaim "data" not found. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.
+      (Create data) {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"data","namespace":"default"},"spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}
+      (Open manifest) manifest of Pod"
+    `);
+  });
+  it('whose claim is misspelt', async () => {
+    expect(
+      await told('claim-missing', claim(), pod('web', 'persistentVolumeClaim: {claimName: dtaa}')),
+    ).toMatchInlineSnapshot(`
+      "warning Pod web (no such claim)
+      There is no PersistentVolumeClaim called “dtaa”. Did you mean data?
+      It is set to: d[ta]a
+      (Change to data) Pod web: spec.volumes.0.persistentVolumeClaim.claimName = "data"
+      (Open manifest) manifest of Pod"
+    `);
+  });
+  it('whose volume is on another node', async () => {
+    const there =
+      'nodeAffinity: {required: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [node-1]}]}]}}';
+    expect(
+      await told(
+        'volume-elsewhere',
+        volume(there),
+        claim('volumeName: disk, storageClassName: ""'),
+        pod('web', undefined, onNode('node-2')),
+      ),
+    ).toMatchInlineSnapshot(`
+      "warning Pod web (volume is elsewhere)
+      No node has both room for this pod and its volume. Some volumes can be used only on one node, or in one zone.
+      Kubernetes says: 0/2 nodes are available: 1 node(s) didn't match PersistentVolume's node affinity, 1 node(s) didn't match Pod's node affinity/selector. preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.
+      (Open manifest) manifest of Pod"
+    `);
+  });
+  it('whose volume another node has attached', async () => {
+    await clinic.apply(`${claim()}\n---\n${pod('first', undefined, onNode('node-1'))}`);
+    await clinic.lab.advance(2_000);
+    expect(
+      (await told('volume-taken', pod('second', undefined, onNode('node-2')))).replace(/pvc-[\w-]+/, 'pvc-…'),
+    ).toMatchInlineSnapshot(`
+      "warning Pod second (volume in use)
+      Another pod has the volume that this pod needs. ReadWriteOnce means one node at a time. Run one replica with the strategy Recreate, or use a claim with ReadWriteMany.
+      Kubernetes says: Multi-Attach error for volume "pvc-…" Volume is already used by pod(s) first
+      (Open manifest) manifest of Pod"
+    `);
+  });
+  it('with a folder of the computer as its hostPath', async () => {
+    expect(
+      await told('volume-path', pod('web', 'hostPath: {path: /Users/ann/site, type: Directory}')),
+    ).toMatchInlineSnapshot(`
+      "error Pod web (no volume)
+      The node does not have /Users/ann/site. This path is on the node, not on your computer. A hostPath with the type DirectoryOrCreate makes a folder there.
+      Kubernetes says: MountVolume.SetUp failed for volume "v" : hostPath type check failed: /Users/ann/site is not a directory
+      (Open manifest) manifest of Pod"
+    `);
+  });
+  it("with a cloud's disk", async () => {
+    expect(await told('volume-unavailable', pod('web', 'gcePersistentDisk: {pdName: mongodb}'))).toMatchInlineSnapshot(`
+      "error Pod web (no volume)
+      This cluster has no storage of the kind gcePersistentDisk. Use a PersistentVolumeClaim of the default class instead.
+      Kubernetes says: MountVolume.SetUp failed for volume "v" : volumes of kind gcePersistentDisk are not available in this lab
+      (Open manifest) manifest of Pod"
+    `);
+  });
+});
