@@ -2,8 +2,8 @@ import type { Random } from '../world/index.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import type { Diagnosis } from './framework/diagnosis.ts';
-import { type NominatedPod, prepareFilters } from './framework/filters.ts';
-import type { Profile, Rejection, SchedulerPlugin } from './framework/interface.ts';
+import { type NominatedPod, prepareFilters, type Refusal } from './framework/filters.ts';
+import type { Profile, SchedulerPlugin } from './framework/interface.ts';
 
 /** The scores of one plugin, for the rows that passed all filters. */
 interface PluginScores {
@@ -51,13 +51,11 @@ export function decide(
   const { feasible } = found;
   if (feasible.length <= 1) return { row: feasible[0], evidence: { ...found, scores: noScores } };
   const scores = scoreNodes(table, info, profile, feasible);
-  const best = pickBest(totalsOf(scores, feasible.length), random);
+  const best = pickBest(scores, feasible.length, random);
   return { row: feasible[best], evidence: { ...found, scores } };
 }
 
 const noScores: readonly PluginScores[] = [];
-/** Decisions are kept, and most of them have rejected no node. */
-const none: ReadonlyMap<number, never> = new Map<number, never>();
 
 function findFeasible(
   table: NodeTable,
@@ -68,39 +66,36 @@ function findFeasible(
 ): Omit<Evidence, 'scores'> {
   const { plugins: filteredBy, refusal, check } = prepareFilters(table, info, profile, nominated);
   const nodeCount = table.rows.length;
-  const found = (feasible: readonly number[], more?: Partial<Diagnosis>) => ({
+  const refused: number[] = [];
+  const refusals: Refusal[] = [];
+  const found = (feasible: readonly number[], unseen?: Diagnosis['unseen']) => ({
     profile,
     filteredBy,
     feasible,
-    diagnosis: { nodeCount, rejections: none, refusedBy: none, ...more },
+    diagnosis: { nodeCount, rows: refused, refusals, unseen },
   });
-  if (refusal !== undefined)
-    return found([], { unseen: { plugin: refusal.plugin, reason: refusal.rejection.reasons.join(', ') } });
+  if (refusal !== undefined) return found([], { plugin: refusal.plugin, reason: refusal.rejection.reasons.join(', ') });
   // A pod that has made room on a node goes there. Kubernetes: evaluateNominatedNode.
   const prepared = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
   if (prepared !== undefined && check(prepared) === undefined) return found([prepared]);
 
   const only = namedRows(table, info, profile);
   const rows = only?.rows ?? table.rows;
-  let rejections: Map<number, Rejection> | undefined;
-  let refusedBy: Map<number, string> | undefined;
   const feasible: number[] = [];
   const wanted = feasibleNodesToFind(rows.length);
-  let looked = 0;
-  for (; looked < rows.length && feasible.length < wanted; looked++) {
-    const row = rows[(state.nextStart + looked) % rows.length] as number;
-    const refused = check(row);
-    if (refused === undefined) feasible.push(row);
+  let at = state.nextStart % rows.length;
+  for (let left = rows.length; left > 0 && feasible.length < wanted; left--) {
+    const row = rows[at] as number;
+    const answer = check(row);
+    if (answer === undefined) feasible.push(row);
     else {
-      (rejections ??= new Map()).set(row, refused.rejection);
-      (refusedBy ??= new Map()).set(row, refused.plugin);
+      refused.push(row);
+      refusals.push(answer);
     }
+    if (++at === rows.length) at = 0;
   }
-  if (nodeCount > 0 && only === undefined) state.nextStart = (state.nextStart + looked) % nodeCount;
-  return found(feasible, {
-    ...(rejections === undefined || refusedBy === undefined ? {} : { rejections, refusedBy }),
-    ...(only === undefined ? {} : { unseen: { plugin: only.plugin } }),
-  });
+  if (nodeCount > 0 && only === undefined) state.nextStart = at;
+  return found(feasible, only && { plugin: only.plugin });
 }
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
@@ -136,28 +131,31 @@ function scoreNodes(
   return found;
 }
 
-/** The sum of all weighted scores, for `count` rows. */
-export function totalsOf(all: readonly PluginScores[], count: number): readonly number[] {
-  const totals = new Array<number>(count).fill(0);
-  for (const { weight, scores } of all)
-    for (let index = 0; index < count; index++)
-      totals[index] = (totals[index] as number) + weight * (scores[index] as number);
-  return totals;
+/** The sum of all weighted scores of one of the rows that passed. */
+export function totalAt(all: readonly PluginScores[], index: number): number {
+  let total = 0;
+  for (let at = 0; at < all.length; at++) {
+    const { weight, scores } = all[at] as PluginScores;
+    total += weight * (scores[index] as number);
+  }
+  return total;
 }
 
+/** Chance decides among so many equal nodes. The search begins at another node each time, so all get their turn. */
+const equalsMax = 100;
+
 /** Returns the index of the highest total. Picks at random among equal ones. */
-function pickBest(totals: readonly number[], random: Random): number {
+function pickBest(scores: readonly PluginScores[], count: number, random: Random): number {
   let best = 0;
-  let equals = 1;
-  for (let index = 1; index < totals.length; index++) {
-    const difference = (totals[index] as number) - (totals[best] as number);
-    if (difference > 0) {
+  let highest = -1;
+  let equals = 0;
+  for (let index = 0; index < count; index++) {
+    const total = totalAt(scores, index);
+    if (total > highest) {
       best = index;
+      highest = total;
       equals = 1;
-    } else if (difference === 0) {
-      equals++;
-      if (random.next() * equals < 1) best = index;
-    }
+    } else if (total === highest && equals < equalsMax && random.next() * ++equals < 1) best = index;
   }
   return best;
 }

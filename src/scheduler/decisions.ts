@@ -1,7 +1,7 @@
 import { canonicalQuantity, formatTime, type SchedulingDecision, type SchedulingFilter } from '../api/index.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { PodInfo } from './cache/pod-info.ts';
-import { type Decision, type Evidence, totalsOf } from './decide.ts';
+import { type Decision, type Evidence, totalAt } from './decide.ts';
 import { failureMessage, rowsByPlugin } from './framework/diagnosis.ts';
 import type { SchedulerPlugin } from './framework/interface.ts';
 
@@ -26,7 +26,7 @@ interface Kept {
   readonly nodeNames: readonly string[];
   readonly row: number | undefined;
   readonly evidence: Evidence;
-  /** CPU in thousandths and memory in MiB of each row in `feasible`, then of each row in `rejections`. */
+  /** CPU in thousandths and memory in MiB of each row in `feasible`, then of each refused row. */
   readonly free: readonly number[];
   /** What would have to change, by plugin. Only for a pod without a node. */
   readonly remedies: ReadonlyMap<string, string> | undefined;
@@ -47,7 +47,7 @@ export class Decisions {
 
   /** Remembers that a plugin keeps a pod out of the queue. */
   noteGated(table: NodeTable, info: PodInfo, plugin: SchedulerPlugin, remedy: string, atMs: number): void {
-    const diagnosis = { nodeCount: table.rows.length, rejections: new Map(), refusedBy: new Map() };
+    const diagnosis = { nodeCount: table.rows.length, rows: [], refusals: [] };
     const evidence = { profile: [{ plugin, weight: 0 }], filteredBy: [], feasible: [], diagnosis, scores: [] };
     this.keep(table, info, { row: undefined, evidence }, 0, atMs, new Map([[plugin.name, remedy]]));
   }
@@ -61,10 +61,7 @@ export class Decisions {
     remedies: Kept['remedies'],
   ): void {
     const { feasible, diagnosis } = evidence;
-    const free = freeOf(
-      table,
-      diagnosis.rejections.size === 0 ? feasible : [...feasible, ...diagnosis.rejections.keys()],
-    );
+    const free = freeOf(table, diagnosis.rows.length === 0 ? feasible : feasible.concat(diagnosis.rows));
     this.forget(info.key);
     const { namespace = '', name, uid = '' } = info.pod.metadata;
     const { requests } = info;
@@ -111,10 +108,10 @@ export class Decisions {
   private objectOf(kept: Kept): SchedulingDecision {
     const { namespace, name, uid, requests, atMs, attempts, nodeNames, row, evidence, free } = kept;
     const { feasible, diagnosis, scores } = evidence;
-    const { rejections, nodeCount } = diagnosis;
+    const { rows, nodeCount } = diagnosis;
     const nameOf = (at: number) => nodeNames[at] as string;
-    const totals = scores.length === 0 ? [] : totalsOf(scores, feasible.length);
-    const nodes = [...feasible, ...rejections.keys()].map((at, index) => ({
+    const totals = scores.length === 0 ? [] : feasible.map((_row, index) => totalAt(scores, index));
+    const nodes = [...feasible, ...rows].map((at, index) => ({
       name: nameOf(at),
       free: amounts(free[2 * index] as number, free[2 * index + 1] as number),
       ...(totals[index] === undefined ? {} : { total: totals[index] }),
@@ -163,15 +160,17 @@ function remediesOf(table: NodeTable, info: PodInfo, { profile, diagnosis }: Evi
 
 /** The answers of each filter. A node that one has refused does not reach the next. */
 function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly SchedulingFilter[] {
-  const { rejections, refusedBy } = evidence.diagnosis;
-  let reached = [...evidence.feasible, ...rejections.keys()];
+  const { rows, refusals } = evidence.diagnosis;
+  const refusalAt = new Map(rows.map((row, index) => [row, refusals[index]]));
+  let reached = [...evidence.feasible, ...rows];
   return evidence.profile.flatMap(({ plugin: { name: plugin, prepareFilter } }): SchedulingFilter | [] => {
     const remedy = remedies?.get(plugin);
     if (prepareFilter === undefined) return remedy === undefined ? [] : { plugin, remedy };
     if (!evidence.filteredBy.includes(plugin)) return { plugin, skipped: true };
-    const answerOf = (at: number) => (refusedBy.get(at) === plugin && rejections.get(at)?.reasons.join(', ')) || 'ok';
-    const nodes = byName(reached.map((at) => [nodeNames[at] as string, answerOf(at)]));
-    reached = reached.filter((at) => refusedBy.get(at) !== plugin);
+    const reasonsAt = (at: number) =>
+      refusalAt.get(at)?.plugin === plugin ? refusalAt.get(at)?.rejection.reasons : undefined;
+    const nodes = byName(reached.map((at) => [nodeNames[at] as string, reasonsAt(at)?.join(', ') ?? 'ok']));
+    reached = reached.filter((at) => reasonsAt(at) === undefined);
     return { plugin, nodes, ...(remedy === undefined ? {} : { remedy }) };
   });
 }

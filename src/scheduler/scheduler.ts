@@ -158,7 +158,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     decisions.note(table, info, decision, queued.attempts, clock.nowMs());
     if (decision.row === undefined) fail(queued, diagnosis);
     else void bind(queued, decision.row);
-    return feasible.length + diagnosis.rejections.size;
+    return feasible.length + diagnosis.rows.length;
   }
 
   /** Lets a pod wait, and evicts others for it if that helps. */

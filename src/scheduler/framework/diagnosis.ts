@@ -1,23 +1,23 @@
+import type { Refusal } from './filters.ts';
 import type { Rejection } from './interface.ts';
 
 /** Why a pod fits on no node. */
 export interface Diagnosis {
   readonly nodeCount: number;
-  /** By row. */
-  readonly rejections: ReadonlyMap<number, Rejection>;
-  /** The plugin that rejected the node, by row. */
-  readonly refusedBy: ReadonlyMap<number, string>;
+  /** The rows that a filter has refused, and for each of them who and why. */
+  readonly rows: readonly number[];
+  readonly refusals: readonly Refusal[];
   /** Who ruled out all other nodes without a look at them. With `reason`, it refused the pod itself. */
-  readonly unseen?: { readonly plugin: string; readonly reason?: string };
+  readonly unseen?: { readonly plugin: string; readonly reason?: string } | undefined;
 }
 
 /** The message of a pod that fits on no node. Kubernetes: framework.FitError and ErrNoNodesAvailable. */
-export function failureMessage({ nodeCount, rejections, unseen }: Diagnosis): string {
+export function failureMessage({ nodeCount, refusals, unseen }: Diagnosis): string {
   if (nodeCount === 0) return 'no nodes available to schedule pods';
   if (unseen?.reason !== undefined) return `0/${nodeCount} nodes are available: ${unseen.reason}.`;
   return countedMessage(
     nodeCount,
-    rejections.values(),
+    refusals.map(({ rejection }) => rejection),
     unseen && `node(s) didn't satisfy plugin(s) [${unseen.plugin}]`,
   );
 }
@@ -39,12 +39,11 @@ export function countedMessage(nodeCount: number, rejections: Iterable<Rejection
 }
 
 /** The rows that each plugin refused. */
-export function rowsByPlugin({ refusedBy, unseen }: Diagnosis): ReadonlyMap<string, readonly number[]> {
-  const rows = new Map<string, number[]>(unseen === undefined ? [] : [[unseen.plugin, []]]);
-  for (const [row, plugin] of refusedBy) {
-    const known = rows.get(plugin);
-    if (known === undefined) rows.set(plugin, [row]);
-    else known.push(row);
+export function rowsByPlugin({ rows, refusals, unseen }: Diagnosis): ReadonlyMap<string, readonly number[]> {
+  const found = new Map<string, number[]>(unseen === undefined ? [] : [[unseen.plugin, []]]);
+  for (const [index, row] of rows.entries()) {
+    const { plugin } = refusals[index] as Refusal;
+    if (found.get(plugin)?.push(row) === undefined) found.set(plugin, [row]);
   }
-  return rows;
+  return found;
 }

@@ -65,10 +65,14 @@ function preparePlain(table: NodeTable, info: PodInfo, profile: Profile): Filter
     plugins.push(plugin.name);
     filters.push(filter);
   }
+  // Many nodes get the same answer, and share it.
+  let last: Refusal | undefined;
   const check = (row: number) => {
     for (let index = 0; index < filters.length; index++) {
       const rejection = (filters[index] as NodeFilter)(row);
-      if (rejection !== undefined) return { plugin: plugins[index] as string, rejection };
+      if (rejection === undefined) continue;
+      if (last?.rejection !== rejection) last = { plugin: plugins[index] as string, rejection };
+      return last;
     }
     return undefined;
   };

@@ -61,13 +61,15 @@ export function compareOnCluster(seed: number): readonly string[] {
 
 function compare(cluster: NaiveCluster, pod: Pod, table: NodeTable, { row, evidence }: Decision, where: string) {
   const { feasible, diagnosis, scores } = evidence;
-  const seen = [...diagnosis.refusedBy.values()].map((plugin) => `filter ${plugin}`);
+  const seen = diagnosis.refusals.map(({ plugin }) => `filter ${plugin}`);
   deepStrictEqual(diagnosis.nodeCount, cluster.nodes.length, where);
   for (const node of cluster.nodes) {
     const at = table.rowOf(node.metadata.name) as number;
     const naive = naiveRefusal(cluster, pod, node);
     // A node that the pod's affinity does not name is refused without a look, whatever else is wrong with it.
-    const refusal = feasible.includes(at) ? undefined : (diagnosis.refusedBy.get(at) ?? naive ?? 'unseen');
+    const refusal = feasible.includes(at)
+      ? undefined
+      : (diagnosis.refusals[diagnosis.rows.indexOf(at)]?.plugin ?? naive ?? 'unseen');
     deepStrictEqual([where, node.metadata.name, refusal], [where, node.metadata.name, naive]);
   }
   if (feasible.length <= 1) {

@@ -36,17 +36,17 @@ export function findPreemption(
 ): PreemptionVerdict {
   if (info.pod.spec.preemptionPolicy === 'Never')
     return { message: 'preemption: not eligible due to preemptionPolicy=Never.', keepsNomination: true };
-  if (waitsForVictims(table, info, diagnosis))
+  const rows = diagnosis.rows.filter((_row, index) => diagnosis.refusals[index]?.rejection.resolvable);
+  if (waitsForVictims(table, info, rows))
     return {
       message: 'preemption: not eligible due to a terminating pod on the nominated node.',
       keepsNomination: true,
     };
   const verdicts: Rejection[] = [];
   const candidates: Candidate[] = [];
-  const wanted = Math.max(candidatesMin, diagnosis.rejections.size * candidatesShare);
+  const wanted = Math.max(candidatesMin, rows.length * candidatesShare);
   let keepsBudgets = false;
-  for (const [row, { resolvable }] of diagnosis.rejections) {
-    if (!resolvable) continue;
+  for (const row of rows) {
     const fits = () => prepareFilters(table, info, profile, nominated).check(row);
     const found = selectVictims(table, info, row, fits, budgets);
     if ('reasons' in found) verdicts.push(found);
@@ -64,9 +64,9 @@ export function findPreemption(
 }
 
 /** True while victims of this pod are terminating: it must not evict more. Kubernetes: PodEligibleToPreemptOthers. */
-function waitsForVictims(table: NodeTable, info: PodInfo, diagnosis: Diagnosis): boolean {
+function waitsForVictims(table: NodeTable, info: PodInfo, resolvableRows: readonly number[]): boolean {
   const row = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
-  if (row === undefined || diagnosis.rejections.get(row)?.resolvable !== true) return false;
+  if (row === undefined || !resolvableRows.includes(row)) return false;
   return lesserPods(table, info, row).some(
     ({ pod }) =>
       pod.metadata.deletionTimestamp !== undefined &&

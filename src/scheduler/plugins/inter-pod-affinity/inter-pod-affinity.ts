@@ -12,6 +12,8 @@ const affinity = rejection("node(s) didn't match pod affinity rules", false);
 /** The pods that a term is about, by the domains of its topology key. */
 interface Presence {
   readonly term: AffinityTerm;
+  /** True for a term of the new pod. For a term of placed pods, these are the pods that have it. */
+  readonly isOwn: boolean;
   readonly domainOfRow: Readonly<Int32Array>;
   readonly counts: Readonly<Int32Array>;
 }
@@ -40,7 +42,7 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
   const aimedAt = (pod: Pod, table: NodeTable, isFar: boolean) => {
     const found: Presence[] = [];
     for (const { term, owners } of table.terms.values())
-      if ((term.kind === 'far') === isFar && matches(term, pod)) found.push(presenceOf(table, term, owners));
+      if ((term.kind === 'far') === isFar && matches(term, pod)) found.push(presenceOf(table, term, owners, false));
     return found;
   };
   const rulesOf = ({ pod, affinityTerms }: PodInfo, table: NodeTable): Rules => {
@@ -69,7 +71,10 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       if (info.affinityTerms.length === 0 && table.terms.size === 0) return undefined;
       const rules = rulesOf(info, table);
       if (rules.near.length + rules.far.length + rules.repelling.length === 0) return undefined;
-      return (row) => brokenRule(rules, row)?.rejection;
+      return (row) => {
+        const broken = brokenRule(rules, row);
+        return broken && rejectionFor(broken);
+      };
     },
     prepareScore({ pod, affinityTerms }, table) {
       if (affinityTerms.length === 0 && table.terms.size === 0) return undefined;
@@ -84,9 +89,9 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
   };
 }
 
-function presenceOf(table: NodeTable, term: AffinityTerm, pods: Tally): Presence {
+function presenceOf(table: NodeTable, term: AffinityTerm, pods: Tally, isOwn = true): Presence {
   const domains = table.domains(term.topologyKey);
-  return { term, domainOfRow: domains.ofRow, counts: pods.in(domains) };
+  return { term, isOwn, domainOfRow: domains.ofRow, counts: pods.in(domains) };
 }
 
 /** The number of pods in a row's domain, or -1 if the row is in none. */
@@ -95,22 +100,23 @@ function countAt({ domainOfRow, counts }: Presence, row: number): number {
   return domain < 0 ? -1 : (counts[domain] as number);
 }
 
-function brokenRule(rules: Rules, row: number): { rejection: Rejection; term: AffinityTerm } | undefined {
-  for (const one of rules.near)
-    if (countAt(one, row) < (rules.isFirst ? 0 : 1)) return { rejection: affinity, term: one.term };
-  for (const one of rules.far) if (countAt(one, row) > 0) return { rejection: antiAffinity, term: one.term };
-  for (const one of rules.repelling)
-    if (countAt(one, row) > 0) return { rejection: existingAntiAffinity, term: one.term };
+function brokenRule({ near, isFirst, far, repelling }: Rules, row: number): Presence | undefined {
+  for (const one of near) if (countAt(one, row) < (isFirst ? 0 : 1)) return one;
+  for (const one of far) if (countAt(one, row) > 0) return one;
+  for (const one of repelling) if (countAt(one, row) > 0) return one;
   return undefined;
 }
 
-function remedyFor(broken: ReturnType<typeof brokenRule>): string {
+const rejectionFor = ({ term, isOwn }: Presence): Rejection =>
+  term.kind === 'near' ? affinity : isOwn ? antiAffinity : existingAntiAffinity;
+
+function remedyFor(broken: Presence | undefined): string {
   if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
   const { selector, topologyKey } = broken.term;
   const pods = `a pod with ${selectorKey(selector)}`;
-  if (broken.rejection === affinity)
+  if (rejectionFor(broken) === affinity)
     return `The pod must share its ${topologyKey} with ${pods}. Start such a pod, or make the affinity preferred.`;
-  if (broken.rejection === antiAffinity)
+  if (rejectionFor(broken) === antiAffinity)
     return `The pod must not share its ${topologyKey} with ${pods}. Add a node with another ${topologyKey}, run fewer pods, or make the anti-affinity preferred.`;
   return `Running pods refuse to share their ${topologyKey} with ${pods}. Change this pod's labels, or their anti-affinity.`;
 }

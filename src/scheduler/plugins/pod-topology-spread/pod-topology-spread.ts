@@ -39,7 +39,9 @@ export function createPodTopologySpread(defaultSelector: (pod: Pod) => Selector 
       if (limits.length === 0) return undefined;
       return (row) => {
         const broken = brokenLimit(limits, table, row);
-        return broken && (table.label(row, broken.constraint.topologyKey) === undefined ? labelMissing : tooSkewed);
+        if (broken === undefined) return undefined;
+        const isCounted = (broken.domainOfRow[row] as number) >= 0;
+        return isCounted || table.label(row, broken.constraint.topologyKey) !== undefined ? tooSkewed : labelMissing;
       };
     },
     prepareScore({ pod }, table) {
