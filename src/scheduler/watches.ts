@@ -78,13 +78,14 @@ function podOnNode({ table, queue, nominated, assumed }: SchedulerState, pod: Po
   queue.delete(key);
   nominated.delete(key);
   const placed = table.placeOf(key);
-  const isNew = assumed.delete(key) || placed === undefined;
+  const wasAssumed = assumed.delete(key);
   const isSame =
     placed !== undefined && table.node(placed.row).metadata.name === nodeName && sameOnNode(placed.info.pod, pod);
   if (isSame) table.replacePod({ ...placed.info, pod });
   else table.addPod(podInfoOf(pod), nodeName);
-  if (isNew) queue.move('AssignedPodAdd', { pod });
-  else if (!isSame) queue.move('AssignedPodUpdate');
+  if (wasAssumed || placed === undefined) queue.move('AssignedPodAdd', { pod });
+  // Its old labels matter too, so the hints get only its node.
+  else if (!isSame) queue.move('AssignedPodUpdate', { node: table.node(placed.row) });
 }
 
 function podGone({ table, queue, nominated, assumed }: SchedulerState, pod: Pod): void {
