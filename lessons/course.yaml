@@ -92,6 +92,9 @@ explains:
   - lesson: requests
     title: { en: Requests and limits, ko: 요청과 한도 }
     reasons: [pending-cpu, pending-memory, crash-memory]
+  - lesson: autoscaling
+    title: { en: By load, ko: 부하에 맞춰 }
+    reasons: [autoscaler-requests, autoscaler-maximum]
   - lesson: probes
     title: { en: "Alive, ready", ko: 활성 프로브와 준비성 프로브 }
     reasons: [probe-port, probe-restart, not-ready, service-not-ready]
@@ -129,10 +132,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  autoscaling:
-    title: { en: By load, ko: 부하에 맞춰 }
-    needs: { en: There are no metrics of pods yet., ko: 파드의 메트릭이 아직 없습니다. }
-    covers: [count-load-autoscaling, auto-scaling, nodes]
   etcd-keys:
     title: { en: Inside etcd, ko: etcd 들여다보기 }
     needs: { en: Drydock has no etcdctl command yet., ko: 아직 etcdctl 명령이 없습니다. }
@@ -167,5 +166,5 @@ coming:
     covers: [github-actions, argo-cd]
   monitoring:
     title: { en: What to look at, ko: 무엇을 볼 것인가 }
-    needs: { en: There are no metrics of pods yet., ko: 파드의 메트릭이 아직 없습니다. }
+    needs: { en: Nothing collects and draws metrics yet., ko: 메트릭을 모아서 그려 주는 도구가 아직 없습니다. }
     covers: [prometheus, grafana, which-metrics]

@@ -21,6 +21,7 @@ export const commandIds = [
   'drydock.portForward',
   'drydock.stopPortForward',
   'drydock.scale',
+  'drydock.load',
   'drydock.deleteObject',
   'drydock.break',
   'drydock.repairAll',

@@ -4,7 +4,14 @@ import type { Discovery, ServedResource } from './discovery.ts';
 
 const labGroup = 'lab.drydock.dev';
 /** Other groups may have kinds of the same name. */
-const groups: ReadonlySet<string> = new Set(['', 'apps', 'batch', 'discovery.k8s.io', 'networking.k8s.io']);
+const groups: ReadonlySet<string> = new Set([
+  '',
+  'apps',
+  'autoscaling',
+  'batch',
+  'discovery.k8s.io',
+  'networking.k8s.io',
+]);
 
 /** The resources that the graph reads: the newest version of each. */
 export function resourcesInGraph({ resources, ofKind, ofGroupKind }: Discovery): readonly ServedResource[] {

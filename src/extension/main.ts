@@ -318,6 +318,7 @@ export function createMain(shell: Shell): Main {
     'drydock.shell': (args) => withObject(args, (session, ref) => objects.shell(session, ref), 'Pod'),
     'drydock.openInBrowser': (args) =>
       withObject(args, (session, ref) => objects.openInBrowser(session, ref), 'Service'),
+    'drydock.load': (args) => withObject(args, (session, ref) => objects.load(session, ref), 'Service'),
     'drydock.portForward': (args) => withObject(args, (session, ref) => objects.portForward(session, ref), 'Pod'),
     'drydock.stopPortForward': () => forwards.stop(),
     'drydock.scale': (args) => withObject(args, (session, ref) => objects.scale(session, ref), 'Deployment'),

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../base/index.ts';
 import { describeObject } from '../kubectl/index.ts';
-import type { ObjectRef } from '../api/index.ts';
+import type { ObjectRef, Service } from '../api/index.ts';
 import { ask, askText } from './ask.ts';
 import { editorColumn } from './editor-column.ts';
 import { outsideAddresses, type Reason } from '../health/index.ts';
@@ -9,6 +9,7 @@ import { followObject } from './follow-object.ts';
 import { type Forwards, openInBrowser } from './forwards.ts';
 import { t } from './l10n.ts';
 import { liveUri } from './live-files.ts';
+import { switchLoad } from './load.ts';
 import { pickContainer } from './pod-picker.ts';
 import { showClaimFiles } from './claim-files.ts';
 import { openShell } from './pod-shell.ts';
@@ -28,6 +29,7 @@ export interface ObjectActions {
   portForward(session: ClusterSession, ref: ObjectRef): Promise<void>;
   openInBrowser(session: ClusterSession, ref: ObjectRef): Promise<void>;
   scale(session: ClusterSession, ref: ObjectRef): Promise<void>;
+  load(session: ClusterSession, ref: ObjectRef): Promise<void>;
   remove(session: ClusterSession, ref: ObjectRef): Promise<void>;
 }
 
@@ -122,6 +124,12 @@ export function createObjectActions(
         body: { spec: { replicas: Number(wanted) } },
         query: { fieldManager: 'drydock-scale' },
       });
+    },
+    async load(session, ref) {
+      const { did, pod } = await switchLoad(session.client, (await session.get(ref)) as Service);
+      if (did === 'noPort') tell(t('{0} has no TCP port.', ref.name));
+      else if (did === 'stopped') tell(t('The load on {0} has stopped.', ref.name));
+      else tell(t('The pod {0} sends requests to {1}. Run the same command to stop it.', pod, ref.name));
     },
     async remove(session, ref) {
       const yes = t('Delete');

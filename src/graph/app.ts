@@ -1,4 +1,4 @@
-import type { Labels, ServiceItem, Task } from './graph-item.ts';
+import type { AutoscalerItem, Labels, ServiceItem, Task } from './graph-item.ts';
 import type { PodSet } from './pod-set.ts';
 
 /** One row of the graph: a workload with its pods, and the Services that lead to them. */
@@ -34,6 +34,7 @@ export interface Workload {
   readonly wanted?: number;
   readonly partOf?: string;
   readonly task?: Task;
+  readonly autoscaler?: AutoscalerItem;
 }
 
 /** Pods of one workload that were made from one template. */

@@ -12,6 +12,7 @@ export type GraphItem =
   | SliceItem
   | IngressItem
   | ClaimItem
+  | AutoscalerItem
   | FaultItem
   | ClockItem
   | FlowItem
@@ -128,6 +129,15 @@ export interface IngressItem extends ItemBase {
   readonly kind: 'Ingress';
   /** Which host leads to which Service. '' stands for all hosts. */
   readonly routes: readonly (readonly [host: string, service: string])[];
+}
+
+export interface AutoscalerItem extends ItemBase {
+  readonly kind: 'HorizontalPodAutoscaler';
+  /** The workload that it scales. */
+  readonly target: { readonly kind: string; readonly name: string };
+  readonly range: readonly [min: number, max: number];
+  /** As kubectl says it: `cpu: 40%/50%`. */
+  readonly metrics: string;
 }
 
 /** Something that the user has broken. */

@@ -1,5 +1,6 @@
 import type { App, AppSet, Workload } from './app.ts';
 import {
+  type AutoscalerItem,
   type GraphItem,
   type IngressItem,
   type OwnerName,
@@ -20,7 +21,7 @@ export interface Joined {
   readonly apps: readonly App[];
   /** By the uid of a workload or Service, and by the id of a set of pods. */
   readonly byUid: ReadonlyMap<string, App>;
-  /** By kind/namespace/name: the workload at the top of a controller, or the Service itself. */
+  /** By kind/namespace/name: the workload at the top of a controller or behind an autoscaler, or the Service itself. */
   readonly uids: ReadonlyMap<string, string>;
 }
 
@@ -53,6 +54,8 @@ export function joinApps(
     } else if (item.kind === 'Ingress') ingresses.push(item);
     else if (item.kind === 'EndpointSlice') slices.push(item);
   }
+  for (const { uid, autoscaler } of workloads.all)
+    if (autoscaler !== undefined) uids.set(`${autoscaler.kind}/${autoscaler.namespace}/${autoscaler.name}`, uid);
   const sets = [...sampledSets].map(({ pods, sample }): AppSet => {
     const owner = items.get(sample.owner?.uid ?? '');
     const known = owner !== undefined && isWorkload(owner) ? owner : undefined;
@@ -87,9 +90,14 @@ const isWorkload = (item: GraphItem): item is WorkloadItem => (workloadKinds as 
 class Workloads {
   private readonly items: ReadonlyMap<string, GraphItem>;
   private readonly byUid = new Map<string, Workload>();
+  /** By kind/namespace/name of their target. */
+  private readonly autoscalers = new Map<string, AutoscalerItem>();
 
   constructor(items: ReadonlyMap<string, GraphItem>) {
     this.items = items;
+    for (const item of items.values())
+      if (item.kind === 'HorizontalPodAutoscaler')
+        this.autoscalers.set(`${item.target.kind}/${item.namespace}/${item.target.name}`, item);
   }
 
   get all(): readonly Workload[] {
@@ -104,6 +112,7 @@ class Workloads {
       top = owner;
     }
     const { uid, apiVersion, kind, namespace = '', name, createdAt, labels, wanted, partOf, task } = top;
+    const autoscaler = this.autoscalers.get(`${kind}/${namespace}/${name}`);
     return this.keep({
       uid,
       apiVersion,
@@ -115,6 +124,7 @@ class Workloads {
       ...(wanted === undefined ? {} : { wanted }),
       ...(partOf === undefined ? {} : { partOf }),
       ...(task === undefined ? {} : { task }),
+      ...(autoscaler === undefined ? {} : { autoscaler }),
     });
   }
 

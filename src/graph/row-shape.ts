@@ -31,7 +31,7 @@ export interface RowShape {
   readonly bands: readonly Band[];
   /** Where the request line runs, if there is one. */
   readonly railY: number | undefined;
-  /** Where the settings and volumes of its pods stand, if they have any. */
+  /** Where its autoscaler and the settings and volumes of its pods stand, if there are any. */
   readonly usesY?: number;
 }
 
@@ -105,7 +105,8 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   if (!hasPods)
     y += grid.isWide ? (app.workloads.length > 0 ? (isTight ? 11 : 20) : isTight ? 11 : -4) : isTight ? 0 : 2;
   const first = lines[0];
-  const hasUses = !isTight && app.sets.some(({ pods }) => pods.uses.size > 0);
+  const isScaled = app.workloads.some(({ autoscaler }) => autoscaler !== undefined);
+  const hasUses = !isTight && (isScaled || app.sets.some(({ pods }) => pods.uses.size > 0));
   return {
     level,
     height: y + (isTight ? 7 : 10) + (hasUses ? 20 : 0),

@@ -6,10 +6,12 @@ import {
   type EndpointSlice,
   type FaultType,
   hasJobCondition,
+  type HorizontalPodAutoscaler,
   type Ingress,
   type Job,
   type KubernetesObject,
   labelServiceName,
+  metricsText,
   type Node,
   claimNamesOf,
   type PersistentVolumeClaim,
@@ -39,6 +41,7 @@ export const kindsInGraph: readonly string[] = [
   'EndpointSlice',
   'Ingress',
   'PersistentVolumeClaim',
+  'HorizontalPodAutoscaler',
   'Pod',
 ];
 /** Drydock's own kinds in the graph, by resource. */
@@ -104,6 +107,11 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       return { ...base, kind, volume: volumeText(object as PersistentVolumeClaim) };
     case 'Ingress':
       return { ...base, kind, routes: routesOf(object as Ingress) };
+    case 'HorizontalPodAutoscaler': {
+      const autoscaler = object as HorizontalPodAutoscaler;
+      const { scaleTargetRef: target, minReplicas = 1, maxReplicas } = autoscaler.spec;
+      return { ...base, kind, target, range: [minReplicas, maxReplicas], metrics: cut(metricsText(autoscaler)) };
+    }
     default:
       return labItem(object, kind, base);
   }

@@ -3,6 +3,7 @@ import {
   type CronJob,
   type DaemonSet,
   type Deployment,
+  type HorizontalPodAutoscaler,
   type Job,
   type KubernetesObject,
   type Node,
@@ -15,6 +16,7 @@ import {
 } from '../api/index.ts';
 import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
+import { autoscalerReason } from './rules/autoscaler.ts';
 import { claimReason } from './rules/claim.ts';
 import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
@@ -36,6 +38,7 @@ export const explainedKinds = [
   'CronJob',
   'DaemonSet',
   'Deployment',
+  'HorizontalPodAutoscaler',
   'Job',
   'Namespace',
   'Node',
@@ -52,7 +55,7 @@ export type ExplainedKind = (typeof explainedKinds)[number];
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
-  if (kind === 'Service' || kind === 'StatefulSet') return true;
+  if (kind === 'Service' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler') return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
@@ -74,6 +77,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       );
     case 'Deployment':
       return rolloutReason(object as Deployment, view) ?? idleReason(object, kind, view);
+    case 'HorizontalPodAutoscaler':
+      return autoscalerReason(object as HorizontalPodAutoscaler, view);
     case 'Node':
       return nodeReason(object as Node, view);
     case 'PersistentVolume':

@@ -1,7 +1,9 @@
 import {
   type Deployment,
+  type HorizontalPodAutoscaler,
   isPodReady,
   type KubernetesObject,
+  metricsText,
   type Node,
   type Pod,
   podCondition,
@@ -50,10 +52,7 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
     case 'Ingress':
       return { health: 'none', text: outsideAddresses(object, kind).join(', ') };
     case 'HorizontalPodAutoscaler':
-      return {
-        health: 'none',
-        text: `${textOf(status['currentReplicas'] ?? 0)} (${textOf(spec['minReplicas'] ?? 1)}–${textOf(spec['maxReplicas'])})`,
-      };
+      return autoscalerState(object as HorizontalPodAutoscaler);
     case 'ConfigMap':
     case 'Secret':
       return { health: 'none', text: `${Object.keys(fieldsOf(object, 'data')).length}` };
@@ -129,6 +128,12 @@ function nodeState({ spec, status }: Node): ObjectState {
   const suffix = spec?.unschedulable === true ? ',SchedulingDisabled' : '';
   if (ready === 'True') return { health: 'ok', text: `Ready${suffix}` };
   return { health: ready === undefined ? 'busy' : 'error', text: `NotReady${suffix}` };
+}
+
+function autoscalerState(autoscaler: HorizontalPodAutoscaler): ObjectState {
+  const { spec, status } = autoscaler;
+  const size = `${status?.currentReplicas ?? 0} (${spec.minReplicas ?? 1}–${spec.maxReplicas})`;
+  return { health: 'none', text: `${size} ${metricsText(autoscaler)}` };
 }
 
 function phaseState(text: string): ObjectState {

@@ -5,6 +5,7 @@ import {
   type Deployment,
   type EndpointSlice,
   type Event,
+  type HorizontalPodAutoscaler,
   type Job,
   type KubernetesObject,
   type Namespace,
@@ -31,6 +32,7 @@ export interface ViewedKinds {
   readonly Deployment: Deployment;
   readonly EndpointSlice: EndpointSlice;
   readonly Event: Event;
+  readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler;
   readonly Job: Job;
   readonly Namespace: Namespace;
   readonly Node: Node;

@@ -193,6 +193,37 @@ function fourteen(): Draft {
   return draft;
 }
 
+function scaled(): GraphScene {
+  const draft = new Draft();
+  draft.nodes(3);
+  draft.app('shop', 'Deployment', on(1, 2, 3, 1), { port: 80 });
+  draft.app('blog', 'Deployment', [{ node: 'node-2', uses: ['ConfigMap settings'] }]);
+  for (const [name, metrics] of [
+    ['shop', 'cpu: 78%/50%'],
+    ['blog', 'cpu: <unknown>/80%'],
+  ] as const)
+    draft.items.push({
+      ...ref('HorizontalPodAutoscaler', name),
+      uid: `autoscaler-${name}`,
+      kind: 'HorizontalPodAutoscaler',
+      createdAt: '2026-01-05T15:00:00Z',
+      target: { kind: 'Deployment', name },
+      range: [1, 10],
+      metrics,
+    });
+  const reason: GraphReason = {
+    id: 'autoscaler-requests',
+    health: 'warning',
+    object: ref('HorizontalPodAutoscaler', 'blog'),
+    sentence: 'The autoscaler cannot tell how busy the pods are.',
+    more: 'It counts in percent of the request, and the container blog requests no cpu.',
+    short: 'no request',
+    proof: { label: 'Measured / wanted', parts: [{ text: 'cpu: <unknown>/80%', isWrong: true }] },
+    fixes: ['Request cpu: 100m', 'Open manifest'],
+  };
+  return { items: draft.items, more: [reasonsOf(reason)] };
+}
+
 function many(nodes: number, apps: readonly (readonly [name: string, pods: number])[]): Draft {
   const draft = new Draft();
   draft.nodes(nodes);
@@ -238,6 +269,7 @@ function breakPods(draft: Draft, app: string, count: number): GraphReason {
 
 /** The clusters of the pictures, by name. */
 export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
+  scaled,
   empty() {
     const draft = new Draft();
     draft.nodes(3);

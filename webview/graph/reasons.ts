@@ -48,7 +48,7 @@ export class Reasons {
     for (const reason of this.all) {
       const key = keyOf(reason);
       let app = census.appOf(reason.object);
-      const hasNoRow = reason.object.kind === 'PersistentVolumeClaim' || !kindsInGraph.includes(reason.object.kind);
+      const hasNoRow = sideKinds.has(reason.object.kind) || !kindsInGraph.includes(reason.object.kind);
       if (app === undefined && (reason.isRefused === true || hasNoRow))
         rows.set(key, (app = this.rows.get(key) ?? rowFor(reason)));
       const pods = isAboutPod(reason) ? podsOf(reason) : [];
@@ -97,6 +97,8 @@ export class Reasons {
   }
 }
 
+/** The graph shows these kinds only beside an app. */
+const sideKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'HorizontalPodAutoscaler']);
 /** The reasons that say that pods were refused. */
 const refusedPods: ReadonlySet<string> = new Set(['refused', 'refused-quota']);
 const keyOf = ({ id, object }: GraphReason): string => `${id}/${objectKey(object)}`;

@@ -51,9 +51,25 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
     });
   }
   if (shape.usesY !== undefined)
-    put(shape.usesY, 'gen uses', element('span', {}, usesText(app, scene))).style.width =
+    put(shape.usesY, 'gen uses', ...autoscalerOf(app, scene), element('span', {}, usesText(app, scene))).style.width =
       `${grid.width - grid.textX - 12}px`;
   return texts;
+}
+
+/** `Autoscaler 1–10 · cpu: 240%/50%`, or '' if the app has none. */
+export function autoscalerText({ workloads }: App): string {
+  return workloads
+    .flatMap(({ autoscaler }) => autoscaler ?? [])
+    .map(({ range, metrics }) => `${translate('Autoscaler {0}–{1}', ...range)} · ${metrics}`)
+    .join(' · ');
+}
+
+function autoscalerOf(app: App, { reasons }: Scene): readonly Node[] {
+  const text = autoscalerText(app);
+  const reason = reasons.ofApp(app);
+  if (reason?.object.kind === 'HorizontalPodAutoscaler' && text !== '')
+    return [element('span', { class: 'k warn' }, `${text} · ${reason.short}`)];
+  return text === '' ? [] : [element('span', {}, text)];
 }
 
 /** `Uses: ConfigMap settings · PersistentVolumeClaim data → pvc-eb0b3008 1Gi`, or '' if the pods use nothing. */

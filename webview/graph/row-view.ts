@@ -11,7 +11,7 @@ import { translate } from '../shared/translate.ts';
 import { createCells, drawCells } from './cells.ts';
 import { createPodView, type PodView } from './pod-view.ts';
 import { isQuiet, podAt, squaresOf } from './quiet-marks.ts';
-import { nowhereText, rowText, usesText } from './row-text.ts';
+import { autoscalerText, nowhereText, rowText, usesText } from './row-text.ts';
 import { objectKey, type Scene } from './scene.ts';
 import { progressText } from './state-words.ts';
 import { cellText } from './speech.ts';
@@ -160,7 +160,7 @@ export function createRowView(): RowView {
           app.kind === '' ? 'Service' : app.kind,
           ownReason?.short ?? progressText(app, row.count),
           scene.reasons.ofMissingPods(app)?.short ?? [],
-          shape.usesY === undefined ? [] : usesText(app, scene),
+          [autoscalerText(app), shape.usesY === undefined ? '' : usesText(app, scene)].filter((text) => text !== ''),
         ]
           .flat()
           .join(', '),

@@ -28,7 +28,7 @@ const schema = addSchema(
     { group: 'lab.drydock.dev', version: 'v1alpha1', kind: 'ClusterAutoscaler' },
     {
       description:
-        'ClusterAutoscaler switches on the autoscaler for nodes. It adds Machines for Pending pods that would fit on a new node, and removes its own Machines when they are not needed. There is at most one object, called cluster. The ConfigMap kube-system/cluster-autoscaler-status says what it does.',
+        'ClusterAutoscaler switches on the autoscaler for nodes. It adds Machines for Pending pods that would fit on a new node, and removes its own Machines when they are not needed, or when this object is deleted. There is at most one object, called cluster. The ConfigMap kube-system/cluster-autoscaler-status says what it does.',
       type: 'object',
       properties: {
         spec: {

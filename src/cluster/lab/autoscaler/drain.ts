@@ -52,7 +52,8 @@ export async function continueDrain(context: DrainContext, { node, pods: all }: 
   if (!(ageMs <= evictionMsMax + (running.length > 0 ? 0 : terminationMsMax))) {
     const text = 'failed to drain the node, aborting ScaleDown';
     recorder.event(objectReference(nodes, node), 'Warning', 'ScaleDownFailed', text);
-    return cancelDrain(context, node);
+    await swapTaints(client.resource(nodes), node, [], [mark], clock.nowMs());
+    return;
   }
   for (const pod of running) {
     const { namespace = '', name } = pod.metadata;
@@ -64,12 +65,4 @@ export async function continueDrain(context: DrainContext, { node, pods: all }: 
       if (!hasReason(error, 'TooManyRequests') && !hasReason(error, 'NotFound')) throw error;
     }
   }
-}
-
-/** Opens the node again. */
-export async function cancelDrain(
-  { client, clock }: Pick<DrainContext, 'client' | 'clock'>,
-  node: Node,
-): Promise<void> {
-  await swapTaints(client.resource(nodes), node, [], [mark], clock.nowMs());
 }

@@ -1,4 +1,4 @@
-import { clusterAutoscalers, nodes } from '../../../api/index.ts';
+import { clusterAutoscalers } from '../../../api/index.ts';
 import { type Disposable, DisposableStore, toDisposable } from '../../../base/index.ts';
 import {
   type Client,
@@ -8,7 +8,6 @@ import {
 } from '../../../client/index.ts';
 import { createSimulator } from '../../../scheduler/index.ts';
 import type { Clock } from '../../../world/index.ts';
-import { cancelDrain, drainTaintOf } from './drain.ts';
 import { type NodeSource, Scanner } from './scan.ts';
 
 export type { NodeSource } from './scan.ts';
@@ -32,10 +31,7 @@ export function runAutoscaler(options: AutoscalerRunnerOptions): Disposable {
       running?.dispose();
       running = startScans(options);
     },
-    onDelete() {
-      running?.dispose();
-      openNodes(options).catch(options.onError);
-    },
+    onDelete: () => running?.dispose(),
   });
   return toDisposable(() => {
     watch.dispose();
@@ -58,10 +54,4 @@ function startScans({ client, informers: shared, clock, nodeSource, onError }: A
   let timer = clock.schedule(0, scan);
   parts.add(toDisposable(() => timer.dispose()));
   return parts;
-}
-
-/** Nobody would end the drains that have begun. */
-async function openNodes(options: AutoscalerRunnerOptions): Promise<void> {
-  for (const node of (await options.client.resource(nodes).list()).items)
-    if (drainTaintOf(node) !== undefined) await cancelDrain(options, node);
 }

@@ -7,6 +7,7 @@ import {
   type Node,
   nodes,
   type ObjectReference,
+  type OwnerReference,
   parseDuration,
   parseOptionalTime,
   type Pod,
@@ -50,6 +51,8 @@ export interface ScanContext {
 /** The cluster at the start of a scan. */
 interface View {
   readonly spec: ClusterAutoscaler['spec'];
+  /** What the autoscaler makes goes when the ClusterAutoscaler goes. */
+  readonly owners: readonly OwnerReference[];
   readonly nodes: readonly Node[];
   /** The pods that have not ended. */
   readonly pods: readonly Pod[];
@@ -75,7 +78,7 @@ export class Scanner {
 
   async scan(autoscaler: ClusterAutoscaler): Promise<void> {
     const view = await this.look(autoscaler);
-    await this.report(autoscaler, view);
+    await this.report(view);
     const draining = view.ownNodes.filter(({ node }) => drainTaintOf(node) !== undefined);
     for (const used of draining) await continueDrain(this.drainContext, used);
     if (view.own.some((machine) => this.isComing(machine, view)) || (await this.scaleUp(view))) return;
@@ -90,10 +93,10 @@ export class Scanner {
     return { ...this.context, status: this.status };
   }
 
-  private async look({ spec }: ClusterAutoscaler): Promise<View> {
+  private async look({ apiVersion = '', kind = '', metadata, spec }: ClusterAutoscaler): Promise<View> {
     const { informers } = this.context;
-    for (const kind of [nodes, pods, machines, daemonSets, podDisruptionBudgets])
-      informers.informer(kind as typeof nodes);
+    for (const each of [nodes, pods, machines, daemonSets, podDisruptionBudgets])
+      informers.informer(each as typeof nodes);
     await informers.waitForSync();
     const allPods = [...informers.informer(pods).lister.list((pod) => !isPodTerminal(pod))];
     const allMachines = [...informers.informer(machines).lister.list()];
@@ -105,7 +108,8 @@ export class Scanner {
       const node = lister.getByKey(name);
       return node === undefined ? [] : { node, pods };
     });
-    return { spec, nodes: [...lister.list()], pods: allPods, machines: allMachines, own, ownNodes };
+    const owners = [{ apiVersion, kind, name: metadata.name, uid: metadata.uid }];
+    return { spec, owners, nodes: [...lister.list()], pods: allPods, machines: allMachines, own, ownNodes };
   }
 
   /** Nothing is decided while a node is coming: it may be all that the waiting pods need. */
@@ -146,7 +150,7 @@ export class Scanner {
     const triggered = `pod triggered scale-up: [{${groupName} ${size}->${next} (max: ${maxSize})}]`;
     for (const pod of plan.helped) recorder.event(objectReference(pods, pod), 'Normal', 'TriggeredScaleUp', triggered);
     for (const name of names) {
-      const metadata = { name, labels: { [groupLabel]: groupName } };
+      const metadata = { name, labels: { [groupLabel]: groupName }, ownerReferences: view.owners };
       await client.resource(machines).create({ apiVersion: 'lab.drydock.dev/v1alpha1', kind: machines.kind, metadata });
     }
     return true;
@@ -172,7 +176,7 @@ export class Scanner {
       await startDrain(this.drainContext, used);
   }
 
-  private async report(autoscaler: ClusterAutoscaler, view: View): Promise<void> {
+  private async report(view: View): Promise<void> {
     const counts = (all: readonly Node[]) => ({ total: all.length, ready: all.filter(isReady).length });
     const group = counts(view.ownNodes.map(({ node }) => node));
     const { spec, own } = view;
@@ -184,7 +188,7 @@ export class Scanner {
       unneeded: this.unneeded.size,
     });
     if (text === this.written) return;
-    this.status = await writeStatus(this.context.client, autoscaler, text, this.context.clock.nowMs());
+    this.status = await writeStatus(this.context.client, view.owners, text, this.context.clock.nowMs());
     this.written = text;
   }
 }

@@ -1,4 +1,10 @@
-import { type ClusterAutoscaler, configMaps, formatTime, type ObjectReference } from '../../../api/index.ts';
+import {
+  type ClusterAutoscaler,
+  configMaps,
+  formatTime,
+  type ObjectReference,
+  type OwnerReference,
+} from '../../../api/index.ts';
 import type { Client } from '../../../client/index.ts';
 
 /** The name of the only node group: the Machines that the autoscaler has made. */
@@ -53,10 +59,10 @@ ${activity}
 `;
 }
 
-/** Writes the ConfigMap, which goes when the ClusterAutoscaler goes. Resolves with the reference for its events. */
+/** Writes the ConfigMap. Resolves with the reference for its events. */
 export async function writeStatus(
   client: Client,
-  owner: ClusterAutoscaler,
+  ownerReferences: readonly OwnerReference[],
   text: string,
   nowMs: number,
 ): Promise<ObjectReference> {
@@ -65,9 +71,7 @@ export async function writeStatus(
     namespace,
     name,
     annotations: { 'cluster-autoscaler.kubernetes.io/last-updated': formatTime(nowMs) },
-    ownerReferences: [
-      { apiVersion: owner.apiVersion, kind: owner.kind, name: owner.metadata.name, uid: owner.metadata.uid },
-    ],
+    ownerReferences,
   };
   const data = { status: `time: "${formatTime(nowMs)}"\n${text}` };
   const options = { type: 'application/apply-patch+yaml', fieldManager: 'cluster-autoscaler', force: true } as const;
