@@ -9,6 +9,22 @@ const pod = (name: string, more: object = {}) => ({
 });
 
 describe('the resource quota controller', () => {
+  it('leaves a fresh charge alone, because its object may still be on its way to the store', async () => {
+    const { admin, controllers, settle } = await startControlPlane('resourcequota');
+    const quotas = admin.resource(resourceQuotas);
+    const { metadata } = await quotas.create({ metadata: { ...inDefault, name: 'q' }, spec: { hard: { pods: '2' } } });
+    await settle();
+    await admin.resource(pods).create(pod('a'));
+    await settle(1000);
+    await quotas.patch(metadata, { status: { used: { pods: '2' } } }, { subresource: 'status' }); // as admission does
+    await admin.resource(pods).delete({ ...inDefault, name: 'a' }, { gracePeriodSeconds: 0 });
+    await settle(50);
+    expect((await quotas.get(metadata)).status?.used).toEqual({ pods: '2' });
+    await settle();
+    expect((await quotas.get(metadata)).status?.used).toEqual({ pods: '0' });
+    controllers.dispose();
+  });
+
   it('counts what is there when a quota comes, and gives back what goes or ends', async () => {
     const { admin, errors, controllers, settle } = await startControlPlane('resourcequota');
     const quotas = admin.resource(resourceQuotas);
@@ -111,7 +127,7 @@ describe('the resource quota controller', () => {
               () => undefined,
             ),
         );
-      await settle(2);
+      await settle(60);
     }
     await Promise.all(writes);
     await settle();

@@ -5,6 +5,13 @@ import type { ApiRequest, RequestQuery, Transport } from '../../src/client/index
 const groups: Readonly<Record<string, string>> = {
   deployments: 'apps',
   replicasets: 'apps',
+  daemonsets: 'apps',
+  statefulsets: 'apps',
+  controllerrevisions: 'apps',
+  jobs: 'batch',
+  cronjobs: 'batch',
+  volumeattachments: 'storage.k8s.io',
+  faults: 'lab.drydock.dev',
   endpointslices: 'discovery.k8s.io',
   leases: 'coordination.k8s.io',
 };
@@ -62,7 +69,7 @@ export class Admin {
   at(resource: string, namespace: string | undefined, query?: RequestQuery): Omit<ApiRequest, 'verb'> {
     return {
       group: groups[resource] ?? '',
-      version: 'v1',
+      version: resource === 'faults' ? 'v1alpha1' : 'v1',
       resource,
       ...(namespace === undefined || namespace === '' ? {} : { namespace }),
       ...(query === undefined ? {} : { query }),

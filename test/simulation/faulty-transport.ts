@@ -4,7 +4,7 @@ import type { Transport, WatchSink } from '../../src/client/index.ts';
 import type { Clock, Random } from '../../src/world/index.ts';
 
 export interface NetworkFaults {
-  /** Share of requests that are slow, on their way there or back. */
+  /** Share of requests that are slow, on their way there or back, and of the news of watches that comes late. */
   slowShare: number;
   slowMsMax: number;
   /** Share of requests that fail though the server may have done what they asked for. */
@@ -95,9 +95,17 @@ export class FaultyNetwork {
         sink.onClose(error);
       },
     };
+    /** Set while news is on its way. What comes later waits behind it. */
+    let late: Promise<void> | undefined;
     const inner = transport.watch(request, {
       onEvents: (events) => {
-        if (open) sink.onEvents(events);
+        const deliver = () => {
+          if (late === own) late = undefined;
+          if (open) sink.onEvents(events);
+        };
+        const own: Promise<void> | undefined = (late ?? this.delay())?.then(deliver);
+        late = own;
+        if (own === undefined) deliver();
       },
       onClose: (error) => {
         if (!open) return;

@@ -49,7 +49,7 @@ export class Lab {
   observer!: Observer;
   store!: Store;
   private disk: SimulatedDisk;
-  private readonly openTimers = new Set<string>();
+  private readonly openTimers = new Set<Error>();
   private power = new AbortController();
   private readonly syncMsMax: number;
   private readonly startMs: number;
@@ -135,10 +135,24 @@ export class Lab {
     await this.passUntil(this.observer.start());
   }
 
-  /** The host loses its power: what was not on disk is gone, and nothing that was under way is answered. */
-  async crash(): Promise<void> {
-    this.disk = this.disk.crash();
-    this.power.abort();
+  /**
+   * The host loses its power: what was not on disk is gone, and nothing that was under way is answered. It happens in
+   * the middle of the write with this number from now, or after 3 s if there are not so many.
+   */
+  async crash(atWrite = 0): Promise<void> {
+    const { power } = this;
+    const cut = () => {
+      if (power.signal.aborted) return;
+      this.disk = this.disk.crash();
+      power.abort();
+    };
+    if (atWrite > 0) {
+      let writes = 0;
+      this.model.onWrite = () => ++writes === atWrite && cut();
+      await this.world.clock.advanceUntil(() => power.signal.aborted, 3_000).catch(() => undefined);
+      this.model.onWrite = undefined;
+    }
+    cut();
     this.power = new AbortController();
     await this.tearDown();
     this.checkTimers();
@@ -181,7 +195,9 @@ export class Lab {
   private checkTimers(): void {
     const { pendingCount } = this.world.clock;
     if (pendingCount > 0)
-      this.violation(`${pendingCount} timers are left after the cluster's end ${[...this.openTimers].join('\n')}`);
+      this.violation(
+        `${pendingCount} timers are left after the cluster's end ${[...this.openTimers].map(({ stack }) => stack).join('\n')}`,
+      );
   }
 
   /** LEAKS=1: tells where the timers come from that are left. */
@@ -190,7 +206,7 @@ export class Lab {
     const schedule = clock.schedule.bind(clock);
     Object.assign(clock, {
       schedule: (delayMs: number, run: () => void) => {
-        const from = new Error('scheduled').stack ?? '';
+        const from = new Error(`scheduled with ${delayMs} ms`);
         const done = () => this.openTimers.delete(from);
         this.openTimers.add(from);
         const timer = schedule(delayMs, () => {

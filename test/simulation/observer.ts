@@ -15,6 +15,7 @@ import {
   type InformerFactory,
   type WatchEvent,
 } from '../../src/client/index.ts';
+import { targetNodeOf } from '../../src/controllers/daemonset/daemon-pod.ts';
 import type { Lab } from './lab.ts';
 
 /** Where the objects of a resource lie in the store. */
@@ -165,10 +166,11 @@ export class Observer {
     const nodeName = pod.spec.nodeName ?? '';
     if (boundTo !== '' && nodeName !== boundTo)
       this.lab.violation(`pod ${namespace}/${name} moved from ${boundTo} to ${nodeName}`);
-    if (before !== undefined && boundTo === '' && nodeName !== '') {
+    if (before !== undefined && boundTo === '' && nodeName !== '' && targetNodeOf(before) === undefined) {
+      // Daemon pods, which are made for one node, may go to a cordoned one.
       const closedSinceMs = this.nodes.get(nodeName)?.closedSinceMs;
       // The scheduler may have been cut off for as long as its back-off; after that it has to know.
-      if (closedSinceMs !== undefined && this.lab.world.clock.nowMs() - closedSinceMs > 65_000)
+      if (closedSinceMs !== undefined && this.lab.world.clock.elapsedMs() - closedSinceMs > 65_000)
         this.lab.violation(
           `pod ${namespace}/${name} was bound to ${nodeName}, which is closed for longer than a minute`,
         );
@@ -201,7 +203,7 @@ export class Observer {
     const before = this.nodes.get(name);
     this.nodes.set(name, {
       node,
-      closedSinceMs: isClosed ? (before?.closedSinceMs ?? this.lab.world.clock.nowMs()) : undefined,
+      closedSinceMs: isClosed ? (before?.closedSinceMs ?? this.lab.world.clock.elapsedMs()) : undefined,
     });
   }
 

@@ -5,6 +5,7 @@ import type {
   Event,
   KubernetesObject,
   Node,
+  PersistentVolumeClaim,
   Pod,
   ReplicaSet,
   ReplicationController,
@@ -12,9 +13,11 @@ import type {
 } from '../../src/api/index.ts';
 import type { Lab } from './lab.ts';
 import { isGoodTemplate } from './templates.ts';
+import { losesClaim, mayWait, type Rest, workloadProblems } from './workload-checks.ts';
 
-/** Resources that may have owners. */
-const ownedKinds = ['pods', 'replicasets', 'endpointslices', 'leases'] as const;
+/** Resources that may own others or have owners. */
+const relatedKinds = `pods replicasets endpointslices leases deployments replicationcontrollers services nodes endpoints
+  jobs cronjobs daemonsets statefulsets controllerrevisions persistentvolumeclaims`.split(/\s+/);
 
 /** All that is wrong with a cluster that nobody has touched for a while. Empty: it is as its objects say. */
 export async function problemsAtRest(lab: Lab): Promise<readonly string[]> {
@@ -33,14 +36,17 @@ export async function problemsAtRest(lab: Lab): Promise<readonly string[]> {
       admin.list('namespaces'),
       admin.list<Event>('events'),
     ]);
-  const hasRoom = nodes.some(isOpen);
+  const claims = await admin.list<PersistentVolumeClaim>('persistentvolumeclaims');
+  const rest = { pods, nodes, claims, openNodes: nodes.filter(isOpen).map(({ metadata }) => metadata.name) };
+  const hasRoom = rest.openNodes.length > 0;
   const problems = [
     ...nodeProblems(nodes),
-    ...podProblems(lab, pods, nodes, hasRoom),
+    ...podProblems(lab, rest),
+    ...(await workloadProblems(lab, rest)),
     ...(await ownerProblems(lab)),
-    ...namespaceProblems(namespaces, [...pods, ...deployments, ...services]),
-    ...replicaSets.flatMap((set) => replicaProblems(set, pods, hasRoom)),
-    ...controllers.flatMap((set) => replicaProblems(set, pods, hasRoom)),
+    ...namespaceProblems(namespaces, [...pods, ...deployments, ...services, ...claims]),
+    ...replicaSets.flatMap((set) => replicaProblems(set, pods)),
+    ...controllers.flatMap((set) => replicaProblems(set, pods)),
     ...deployments.flatMap((deployment) => deploymentProblems(deployment, replicaSets, hasRoom)),
     ...services.flatMap((service) => endpointProblems(service, pods, slices, endpoints)),
     ...strayEndpoints(services, slices, endpoints),
@@ -81,17 +87,17 @@ function nodeProblems(nodes: readonly Node[]): readonly string[] {
   ]);
 }
 
-function podProblems(lab: Lab, pods: readonly Pod[], nodes: readonly Node[], hasRoom: boolean): readonly string[] {
+function podProblems(lab: Lab, rest: Rest): readonly string[] {
+  const { pods, nodes } = rest;
   const problems: string[] = [];
   const byIp = new Map<string, Pod>();
   const usedByNode = new Map<string, number>();
   for (const pod of pods) {
-    const { deletionTimestamp } = pod.metadata;
+    if (pod.metadata.deletionTimestamp !== undefined) continue; // workloadProblems asks what holds it
     const nodeName = pod.spec.nodeName ?? '';
     const ip = pod.status?.podIP ?? '';
-    if (deletionTimestamp !== undefined) problems.push(`${nameOf(pod)} is still being deleted`);
     if (nodeName === '') {
-      if (hasRoom) problems.push(`${nameOf(pod)} has no node, and there is one`);
+      if (!mayWait(pod, rest)) problems.push(`${nameOf(pod)} has no node: ${pod.status?.conditions?.[0]?.message}`);
       continue;
     }
     const node = nodes.find(({ metadata }) => metadata.name === nodeName);
@@ -99,7 +105,7 @@ function podProblems(lab: Lab, pods: readonly Pod[], nodes: readonly Node[], has
     else if ((node.spec?.taints ?? []).some(({ effect, key }) => effect === 'NoExecute' && key === 'sim'))
       problems.push(`${nameOf(pod)} is on ${nodeName} in spite of its taint`);
     if (isOver(pod)) continue;
-    if (isGoodTemplate(pod.spec) && !isReady(pod))
+    if (isGoodTemplate(pod.spec) && !isReady(pod) && !losesClaim(pod, rest))
       problems.push(
         `${nameOf(pod)} on ${nodeName} is ${pod.status?.phase}, not Ready: ${JSON.stringify(pod.status?.containerStatuses?.map(({ state }) => state))}`,
       );
@@ -117,15 +123,10 @@ function podProblems(lab: Lab, pods: readonly Pod[], nodes: readonly Node[], has
 }
 
 async function ownerProblems(lab: Lab): Promise<readonly string[]> {
-  const owners = await Promise.all(
-    ['deployments', 'replicasets', 'replicationcontrollers', 'services', 'nodes', 'endpoints', 'pods'].map((resource) =>
-      lab.admin.list(resource),
-    ),
-  );
-  const uids = new Set(owners.flat().map(({ metadata }) => metadata.uid));
-  const owned = await Promise.all(ownedKinds.map((resource) => lab.admin.list(resource)));
-  return owned
-    .flat()
+  const objects = (await Promise.all(relatedKinds.map((resource) => lab.admin.list(resource)))).flat();
+  const uids = new Set(objects.map(({ metadata }) => metadata.uid));
+  return objects
+    .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
     .flatMap((object) =>
       (object.metadata.ownerReferences ?? [])
         .filter(({ uid }) => !uids.has(uid))
@@ -148,11 +149,7 @@ function namespaceProblems(
   ];
 }
 
-function replicaProblems(
-  set: ReplicaSet | ReplicationController,
-  pods: readonly Pod[],
-  hasRoom: boolean,
-): readonly string[] {
+function replicaProblems(set: ReplicaSet | ReplicationController, pods: readonly Pod[]): readonly string[] {
   const own = pods.filter(
     (pod) =>
       controllerOf(pod)?.uid === set.metadata.uid && !isOver(pod) && pod.metadata.deletionTimestamp === undefined,
@@ -168,14 +165,6 @@ function replicaProblems(
       `${nameOf(set)} says it has ${status?.replicas} pods, ${status?.readyReplicas ?? 0} of them ready, and has ${own.length}, ${ready} ready`,
     );
   if (status?.observedGeneration !== set.metadata.generation) problems.push(`${nameOf(set)} has not been observed`);
-  // A pod that was adopted may be of any kind.
-  if (
-    hasRoom &&
-    isGoodTemplate(set.spec.template?.spec) &&
-    own.every(({ spec }) => isGoodTemplate(spec)) &&
-    ready !== wanted
-  )
-    problems.push(`${nameOf(set)} wants ${wanted} pods and ${ready} are ready`);
   return problems;
 }
 

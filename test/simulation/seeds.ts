@@ -1,18 +1,24 @@
 import { expect, it } from 'vitest';
-import { busy, calm, type Scenario, simulate } from './simulate.ts';
+import { type Scenario, simulate } from './simulate.ts';
 
 const only = process.env['SEED'];
+const firstSeed = Number(process.env['FIRST_SEED'] ?? 1);
 
-export const scenarioOf = (seed: number): Scenario => (seed % 5 === 0 ? calm : busy);
+export const scenarioOf = (seed: number): Scenario => ({
+  actions: 30,
+  hasFaults: seed % 5 !== 0,
+  withAllKinds: seed % 7 > 1,
+});
 
-/** Adds a test that runs this many seeds. SEEDS sets another number, and SEED runs only that seed. */
+/** Adds a test that runs this many seeds. SEEDS sets another number, FIRST_SEED where to begin, and SEED runs only that seed. */
 export function testSeeds(defaultCount: number): void {
   const seedCount = Number(process.env['SEEDS'] ?? defaultCount);
   it(`keeps its promises whatever users and faults do (${only === undefined ? `${seedCount} seeds` : `seed ${only}`})`, {
     timeout: 3_600_000,
   }, async () => {
     const failures: string[] = [];
-    const seeds = only === undefined ? Array.from({ length: seedCount }, (_, index) => index + 1) : [Number(only)];
+    const seeds =
+      only === undefined ? Array.from({ length: seedCount }, (_, index) => index + firstSeed) : [Number(only)];
     for (const seed of seeds) {
       const failure = await failureOf(seed);
       if (failure !== undefined) failures.push(failure);

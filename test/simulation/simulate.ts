@@ -1,18 +1,19 @@
+import type { Event } from '../../src/api/index.ts';
+import { chooser } from './choices.ts';
+import { problemsInHistory } from './history-checks.ts';
 import { Lab } from './lab.ts';
 import { problemsAtRest } from './rest-checks.ts';
 import { User } from './user.ts';
 
 /** What kind of life a cluster has. Which actions and faults, and when, is the seed's to say. */
 export interface Scenario {
-  readonly name: string;
   /** User actions. */
   readonly actions: number;
   /** Whether things break. */
   readonly hasFaults: boolean;
+  /** Whether the user also has Jobs, CronJobs, DaemonSets, StatefulSets, claims and quotas. */
+  readonly withAllKinds: boolean;
 }
-
-export const busy: Scenario = { name: 'busy', actions: 30, hasFaults: true };
-export const calm: Scenario = { name: 'calm', actions: 30, hasFaults: false };
 
 export interface Outcome {
   readonly violations: readonly string[];
@@ -22,8 +23,8 @@ export interface Outcome {
   readonly virtualMs: number;
 }
 
-/** The longest that a cluster may take to come to rest: five minutes of image or crash back-off, and of toleration, and some. */
-const restMsMax = 15 * 60_000;
+/** The longest that a cluster may take to come to rest: the longest back-off of a controller is 1,000 s. */
+const restMsMax = 20 * 60_000;
 const restStepMs = 30_000;
 
 /** One life of one cluster in virtual time, decided by the seed and the scenario alone. */
@@ -40,6 +41,7 @@ export async function simulate(seed: number, scenario: Scenario): Promise<Outcom
     await live(lab, scenario);
     fingerprint = await rest(lab);
     await lab.shutDown();
+    for (const problem of problemsInHistory(lab.model.writes, scenario.hasFaults)) lab.violation(problem);
   } catch (error) {
     lab.violation(`the simulation broke: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
   } finally {
@@ -50,7 +52,7 @@ export async function simulate(seed: number, scenario: Scenario): Promise<Outcom
 }
 
 async function live(lab: Lab, scenario: Scenario): Promise<void> {
-  const user = new User(lab);
+  const user = new User(lab, scenario.withAllKinds);
   const { random } = lab;
   const off = new Set<string>();
   await lab.advance(random.next() * 3_000);
@@ -73,6 +75,7 @@ function waitMs(kind: number, length: number): number {
 async function breakSomething(lab: Lab, off: Set<string>): Promise<void> {
   const { random } = lab;
   const at = random.next();
+  if (at < 0.15) return stopComponent(lab);
   if (at < 0.3) return lab.note(`${lab.network.cutWatches(random.next())} watches cut`);
   if (at < 0.6) {
     const name = lab.nodeNames[Math.floor(random.next() * lab.nodes)] as string;
@@ -103,14 +106,24 @@ async function breakSomething(lab: Lab, off: Set<string>): Promise<void> {
     await lab.advance(random.next() * 20_000);
   }
   if (at < 0.95) {
-    for (let ticks = Math.floor(random.next() * 30); ticks > 0; ticks--) await Promise.resolve();
-    lab.note('the host loses its power');
-    await lab.crash();
+    await lab.crash(Math.floor(random.next() ** 2 * 30));
+    lab.note('the host has lost its power');
   } else {
     lab.note('the host is shut down');
     await lab.shutDown();
   }
   await restart(lab, off);
+}
+
+/** Stops a component for a while. It comes back without its memory. */
+async function stopComponent(lab: Lab): Promise<void> {
+  const { pick } = chooser(lab);
+  const component = pick(['kube-controller-manager', 'kube-controller-manager', 'kube-scheduler', 'kubelet']);
+  const node = component === 'kubelet' ? { node: pick(lab.nodeNames) } : {};
+  const spec = { type: 'ComponentStopped', component, ...node, duration: pick(['1s', '20s', '2m']) };
+  await lab.advance(pick([0, 10, 1_000, 3_000]));
+  await lab.passUntil(lab.admin.create('faults', '', { metadata: { generateName: 'stop-' }, spec }));
+  lab.note(`stopped: ${JSON.stringify(spec)}`);
 }
 
 async function restart(lab: Lab, off: Set<string>): Promise<void> {
@@ -137,6 +150,9 @@ async function rest(lab: Lab): Promise<string> {
     problems = await problemsAtRest(lab);
     if (problems.length === 0) break;
   }
+  if (problems.length > 0)
+    for (const { type, reason, message, involvedObject, lastTimestamp } of await lab.admin.list<Event>('events'))
+      if (type === 'Warning') lab.note(`event at ${lastTimestamp} of ${involvedObject.name}: ${reason}: ${message}`);
   for (const problem of problems) lab.violation(problem);
   await checkQuiet(lab);
   return lab.fingerprint();

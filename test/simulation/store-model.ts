@@ -18,6 +18,13 @@ export interface KeyChange {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
 }
 
+/** A write of one key. Without a text: its deletion. */
+export interface Write {
+  readonly key: string;
+  readonly revision: number;
+  readonly text: (() => string) | undefined;
+}
+
 /**
  * What the database must hold, kept beside it by a model that is too simple to be wrong: a map and a list of changes.
  * It foretells the outcome of each transaction, and after a crash says whether what was recovered is a prefix of what
@@ -26,10 +33,12 @@ export interface KeyChange {
 export class StoreModel {
   private readonly keys = new Map<string, ModelState>();
   private changes: ModelChange[] = [];
-  private readonly history: { readonly key: string; readonly change: KeyChange }[] = [];
+  private readonly history: { readonly key: string; readonly change: KeyChange; readonly text?: () => string }[] = [];
   private revision = 1;
   private acknowledged = 1;
   private generation = 0;
+  /** Called in the middle of each transaction that writes. */
+  onWrite: (() => void) | undefined;
   private readonly onViolation: (text: string) => void;
 
   constructor(onViolation: (text: string) => void) {
@@ -51,6 +60,11 @@ export class StoreModel {
     return this.history
       .filter(({ key, change }) => key.startsWith(prefix) && change.revision > afterRevision)
       .map(({ change }) => change);
+  }
+
+  /** All writes that no crash has undone, in their order. */
+  get writes(): readonly Write[] {
+    return this.history.map(({ key, change, text }) => ({ key, revision: change.revision, text }));
   }
 
   /** The keys that were written most after a revision. */
@@ -163,7 +177,11 @@ export class StoreModel {
         const state = { revision, text: texts.get(key) as () => string };
         writes.set(key, before);
         this.keys.set(key, state);
-        this.history.push({ key, change: { revision, type: before === undefined ? 'ADDED' : 'MODIFIED' } });
+        this.history.push({
+          key,
+          change: { revision, type: before === undefined ? 'ADDED' : 'MODIFIED' },
+          text: state.text,
+        });
       } else if (before !== undefined) {
         writes.set(key, before);
         this.keys.delete(key);
@@ -173,6 +191,7 @@ export class StoreModel {
     if (writes.size === 0) return this.revision;
     this.revision = revision;
     this.changes.push({ revision, writes });
+    this.onWrite?.();
     return revision;
   }
 

@@ -1,40 +1,34 @@
 import {
   type Deployment,
   hasReason,
-  type KubernetesObject,
   type Node,
   type Pod,
   type ReplicationController,
   StatusError,
 } from '../../src/api/index.ts';
+import { type Action, cascades, chooser, namespaces } from './choices.ts';
 import type { Lab } from './lab.ts';
 import { pickTemplate } from './templates.ts';
+import { calmWorkloads, workloadActions } from './workload-actions.ts';
 
-const namespaces = ['default', 'default', 'blue'];
 const deployments = ['web', 'api'];
 const controllers = ['old'];
 const pods = ['one', 'two', 'three'];
 const services = ['front', 'back'];
 const apps = [...deployments, ...controllers, 'other'];
-const cascades = [
-  {},
-  { propagationPolicy: 'Background' },
-  { propagationPolicy: 'Foreground' },
-  { propagationPolicy: 'Orphan' },
-];
 
 /** Somebody with kubectl who does not know what they want. Each action may be refused; what it is refused with has to make sense. */
 export class User {
   private readonly lab: Lab;
-  private readonly actions: readonly (readonly [
-    weight: number,
-    name: string,
-    run: () => Promise<string | undefined>,
-  ])[];
+  private readonly actions: readonly Action[];
+  private readonly choose: ReturnType<typeof chooser>;
   count = 0;
 
-  constructor(lab: Lab) {
+  /** With withAllKinds, the user also has Jobs, sets, claims and quotas, and does less with the rest. */
+  constructor(lab: Lab, withAllKinds: boolean) {
     this.lab = lab;
+    this.choose = chooser(lab);
+    const more = withAllKinds ? workloadActions(lab) : [];
     this.actions = [
       [6, 'create a deployment', () => this.createDeployment()],
       [5, 'scale a deployment', () => this.scaleDeployment()],
@@ -54,6 +48,8 @@ export class User {
       [3, 'create or delete a namespace', () => this.namespace()],
       [3, 'update with an old version', () => this.staleUpdate()],
       [1, 'restart a rollout', () => this.restart()],
+      ...more.map(([weight, name, run]) => [2 * weight, name, run] as const),
+      [withAllKinds ? 6 : 0, 'delete a pod', () => this.deletePod()],
     ];
   }
 
@@ -80,23 +76,13 @@ export class User {
 
   /** Opens all nodes to pods again, but for one now and then. */
   async heal(): Promise<void> {
+    await calmWorkloads(this.lab);
     const nodes = await this.lab.admin.list<Node>('nodes');
     const keep = nodes.length > 1 && this.lab.random.next() < 0.3 ? nodes[0] : undefined;
     for (const node of nodes) {
       if (node === keep) continue;
       await this.open(node.metadata.name);
     }
-  }
-
-  private pick<T>(items: readonly T[]): T {
-    return items[Math.floor(this.lab.random.next() * items.length)] as T;
-  }
-
-  private async pickExisting<T extends KubernetesObject>(resource: string): Promise<T | undefined> {
-    const objects = (await this.lab.admin.list<T>(resource)).filter(
-      ({ metadata }) => metadata.name !== 'kubernetes' && metadata.deletionTimestamp === undefined,
-    );
-    return objects.length === 0 ? undefined : this.pick(objects);
   }
 
   private template(app: string): readonly [string, object] {
@@ -106,12 +92,12 @@ export class User {
 
   private async createDeployment(): Promise<string> {
     const [namespace, app, replicas] = [
-      this.pick(namespaces),
-      this.pick(deployments),
+      this.choose.pick(namespaces),
+      this.choose.pick(deployments),
       Math.floor(this.lab.random.next() * 5),
     ];
     const [name, template] = this.template(app);
-    const [maxSurge, maxUnavailable] = this.pick([
+    const [maxSurge, maxUnavailable] = this.choose.pick([
       ['25%', '25%'],
       [1, 0],
       [0, 1],
@@ -131,7 +117,7 @@ export class User {
         selector: { matchLabels: { app } },
         strategy,
         revisionHistoryLimit: 2,
-        minReadySeconds: this.pick([0, 0, 3]),
+        minReadySeconds: this.choose.pick([0, 0, 3]),
         template,
       },
     });
@@ -139,16 +125,22 @@ export class User {
   }
 
   private async scaleDeployment(): Promise<string | undefined> {
-    const deployment = await this.pickExisting<Deployment>('deployments');
+    const deployment = await this.choose.pickExisting<Deployment>('deployments');
     if (deployment === undefined) return undefined;
     const { namespace = '', name } = deployment.metadata;
     const replicas = Math.floor(this.lab.random.next() * 6);
-    await this.lab.admin.patch('deployments', namespace, name, { spec: { replicas } }, this.pick([undefined, 'scale']));
+    await this.lab.admin.patch(
+      'deployments',
+      namespace,
+      name,
+      { spec: { replicas } },
+      this.choose.pick([undefined, 'scale']),
+    );
     return `${namespace}/${name} to ${replicas}`;
   }
 
   private async updateImage(): Promise<string | undefined> {
-    const deployment = await this.pickExisting<Deployment>('deployments');
+    const deployment = await this.choose.pickExisting<Deployment>('deployments');
     if (deployment === undefined) return undefined;
     const { namespace, name } = deployment.metadata;
     const [template, spec] = pickTemplate(this.lab.random);
@@ -160,7 +152,7 @@ export class User {
   }
 
   private async restart(): Promise<string | undefined> {
-    const deployment = await this.pickExisting<Deployment>('deployments');
+    const deployment = await this.choose.pickExisting<Deployment>('deployments');
     if (deployment === undefined) return undefined;
     const { namespace = '', name } = deployment.metadata;
     await this.lab.admin.patch('deployments', namespace, name, {
@@ -170,15 +162,19 @@ export class User {
   }
 
   private async delete(resource: string, names: readonly string[]): Promise<string> {
-    const [namespace, name, options] = [this.pick(namespaces), this.pick(names), this.pick(cascades)];
+    const [namespace, name, options] = [
+      this.choose.pick(namespaces),
+      this.choose.pick(names),
+      this.choose.pick(cascades),
+    ];
     await this.lab.admin.delete(resource, namespace, name, options);
     return `${namespace}/${name} ${JSON.stringify(options)}`;
   }
 
   private async createController(): Promise<string> {
     const [namespace, app, replicas] = [
-      this.pick(namespaces),
-      this.pick(controllers),
+      this.choose.pick(namespaces),
+      this.choose.pick(controllers),
       Math.floor(this.lab.random.next() * 4),
     ];
     const [name, template] = this.template(app);
@@ -192,7 +188,7 @@ export class User {
   }
 
   private async scaleController(): Promise<string | undefined> {
-    const controller = await this.pickExisting<ReplicationController>('replicationcontrollers');
+    const controller = await this.choose.pickExisting<ReplicationController>('replicationcontrollers');
     if (controller === undefined) return undefined;
     const { namespace = '', name } = controller.metadata;
     const replicas = Math.floor(this.lab.random.next() * 4);
@@ -201,22 +197,22 @@ export class User {
   }
 
   private async createService(): Promise<string> {
-    const [namespace, name, app] = [this.pick(namespaces), this.pick(services), this.pick(apps)];
+    const [namespace, name, app] = [this.choose.pick(namespaces), this.choose.pick(services), this.choose.pick(apps)];
     await this.lab.admin.create('services', namespace, {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name, namespace },
-      spec: { type: this.pick(['ClusterIP', 'NodePort']), selector: { app }, ports: [{ port: 80 }] },
+      spec: { type: this.choose.pick(['ClusterIP', 'NodePort']), selector: { app }, ports: [{ port: 80 }] },
     });
     return `${namespace}/${name} for ${app}`;
   }
 
   private async createPod(): Promise<string> {
     const [namespace, name, app, restartPolicy] = [
-      this.pick(namespaces),
-      this.pick(pods),
-      this.pick(apps),
-      this.pick(['Always', 'OnFailure', 'Never']),
+      this.choose.pick(namespaces),
+      this.choose.pick(pods),
+      this.choose.pick(apps),
+      this.choose.pick(['Always', 'OnFailure', 'Never']),
     ];
     const [template, spec] = pickTemplate(this.lab.random);
     await this.lab.admin.create('pods', namespace, {
@@ -229,33 +225,33 @@ export class User {
   }
 
   private async deletePod(): Promise<string | undefined> {
-    const pod = await this.pickExisting<Pod>('pods');
+    const pod = await this.choose.pickExisting<Pod>('pods');
     if (pod === undefined) return undefined;
     const { namespace = '', name } = pod.metadata;
-    const options = this.pick([{}, {}, { gracePeriodSeconds: 0 }, { gracePeriodSeconds: 1 }]);
+    const options = this.choose.pick([{}, {}, { gracePeriodSeconds: 0 }, { gracePeriodSeconds: 1 }]);
     await this.lab.admin.delete('pods', namespace, name, options);
     return `${namespace}/${name} ${JSON.stringify(options)}`;
   }
 
   private async labelPod(): Promise<string | undefined> {
-    const pod = await this.pickExisting<Pod>('pods');
+    const pod = await this.choose.pickExisting<Pod>('pods');
     if (pod === undefined) return undefined;
     const { namespace = '', name } = pod.metadata;
-    const app = this.pick(apps);
+    const app = this.choose.pick(apps);
     await this.lab.admin.patch('pods', namespace, name, { metadata: { labels: { app } } });
     return `${namespace}/${name} app=${app}`;
   }
 
   private async deleteReplicaSet(): Promise<string | undefined> {
-    const set = await this.pickExisting('replicasets');
+    const set = await this.choose.pickExisting('replicasets');
     if (set === undefined) return undefined;
-    const options = this.pick(cascades);
+    const options = this.choose.pick(cascades);
     await this.lab.admin.delete('replicasets', set.metadata.namespace ?? '', set.metadata.name, options);
     return `${set.metadata.namespace}/${set.metadata.name} ${JSON.stringify(options)}`;
   }
 
   private async cordon(): Promise<string> {
-    const name = this.pick(this.lab.nodeNames);
+    const name = this.choose.pick(this.lab.nodeNames);
     const node = await this.lab.admin.get<Node>('nodes', '', name);
     const unschedulable = node.spec?.unschedulable !== true;
     await this.lab.admin.patch('nodes', '', name, { spec: { unschedulable } });
@@ -263,8 +259,8 @@ export class User {
   }
 
   private async taint(): Promise<string> {
-    const name = this.pick(this.lab.nodeNames);
-    const effect = this.pick(['NoSchedule', 'NoExecute']);
+    const name = this.choose.pick(this.lab.nodeNames);
+    const effect = this.choose.pick(['NoSchedule', 'NoExecute']);
     await this.lab.admin.patch('nodes', '', name, { spec: { taints: [{ key: 'sim', value: 'yes', effect }] } });
     return `${name} ${effect}`;
   }
@@ -291,7 +287,7 @@ export class User {
 
   /** Two writers with the same old version: the second one is told. */
   private async staleUpdate(): Promise<string | undefined> {
-    const deployment = await this.pickExisting<Deployment>('deployments');
+    const deployment = await this.choose.pickExisting<Deployment>('deployments');
     if (deployment === undefined) return undefined;
     const write = (value: string) =>
       this.lab.admin.update('deployments', {

@@ -25,6 +25,7 @@ import { claimObjects } from '../shared/owners.ts';
 import { revisionOf } from './annotations.ts';
 import { conditionOf, newCondition, reasons, withCondition } from './conditions.ts';
 import { isRollingUpdate, progressDeadlineMs, desiredReplicas, revisionHistoryLimit } from './replica-limits.ts';
+import { cacheWaitMsMax, OwnWrites } from './own-writes.ts';
 import { DeploymentPass } from './pass.ts';
 import { isActive, replicasOf, sumStatus } from './replica-sets.ts';
 import { planRollingUpdate } from './rolling.ts';
@@ -43,6 +44,7 @@ export function startDeploymentController(context: ControllerContext): Disposabl
   replicaSetInformer.addOwnerIndex(byControllerUid);
   podInformer.addOwnerIndex(byControllerUid);
   const queue = new RateLimitedQueue<string>(clock);
+  const ownWrites = new OwnWrites(clock);
 
   // Wiring: every handler only enqueues keys.
 
@@ -56,10 +58,12 @@ export function startDeploymentController(context: ControllerContext): Disposabl
   disposables.add(
     replicaSetInformer.addEventHandler({
       onAdd(replicaSet) {
+        ownWrites.saw(replicaSet);
         if (controllerOf(replicaSet) === undefined) enqueueMatching(replicaSet);
         else enqueueOwner(replicaSet);
       },
       onUpdate(old, replicaSet) {
+        ownWrites.saw(replicaSet);
         if (controllerOf(old)?.uid !== controllerOf(replicaSet)?.uid) enqueueOwner(old);
         if (controllerOf(replicaSet) !== undefined) enqueueOwner(replicaSet);
         else if (controllerOf(old) !== undefined || old.metadata.labels !== replicaSet.metadata.labels)
@@ -104,10 +108,11 @@ export function startDeploymentController(context: ControllerContext): Disposabl
   }
 
   async function reconcile(key: string): Promise<ReconcileResult> {
+    if (ownWrites.isCacheBehind(key)) return { requeueAfterMs: cacheWaitMsMax };
     const deployment = deploymentInformer.lister.getByKey(key);
     if (deployment === undefined) return reconciled;
     if (selectorOf(deployment.spec.selector).empty) return refuseEverything(deployment);
-    const pass = new DeploymentPass(context, deployment, await claimReplicaSets(deployment));
+    const pass = new DeploymentPass(context, deployment, await claimReplicaSets(deployment), ownWrites);
     if (deployment.metadata.deletionTimestamp !== undefined) return syncStatus(pass);
     await checkPaused(pass);
     if (deployment.spec.paused === true) {

@@ -16,7 +16,7 @@ import {
   sameTemplate,
   sortFamily,
 } from '../../api/index.ts';
-import { objectReference } from '../../client/index.ts';
+import { objectKey, objectReference } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { isControlledBy, isNamespaceTerminating, newControllerReference } from '../shared/owners.ts';
 import {
@@ -27,6 +27,7 @@ import {
   updatedAnnotations,
 } from './annotations.ts';
 import { conditionOf, newCondition, reasons, withCondition } from './conditions.ts';
+import type { OwnWrites } from './own-writes.ts';
 import { progressDeadlineMs } from './replica-limits.ts';
 import { podTemplateHash } from '../shared/pod-template-hash.ts';
 import { replicasOf, sumDesired } from './replica-sets.ts';
@@ -38,8 +39,15 @@ export class DeploymentPass {
   family: ReplicaSetFamily;
   private replicaSets: readonly ReplicaSet[];
   private readonly context: ControllerContext;
+  private readonly ownWrites: OwnWrites;
 
-  constructor(context: ControllerContext, deployment: Deployment, replicaSets: readonly ReplicaSet[]) {
+  constructor(
+    context: ControllerContext,
+    deployment: Deployment,
+    replicaSets: readonly ReplicaSet[],
+    ownWrites: OwnWrites,
+  ) {
+    this.ownWrites = ownWrites;
     this.context = context;
     this.deployment = deployment;
     this.replicaSets = replicaSets;
@@ -167,6 +175,7 @@ export class DeploymentPass {
   }
 
   private setReplicaSet(replicaSet: ReplicaSet): void {
+    this.ownWrites.wrote(objectKey(this.deployment), replicaSet);
     this.replicaSets = [
       ...this.replicaSets.filter((other) => other.metadata.uid !== replicaSet.metadata.uid),
       replicaSet,

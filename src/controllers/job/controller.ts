@@ -24,6 +24,7 @@ import type { StartController } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
 import { createPodControl } from '../shared/pod-control.ts';
+import { isPodActive } from '../shared/pods.ts';
 import { ReplacedVersions } from '../shared/replaced-versions.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { slowStartBatch } from '../shared/slow-start.ts';
@@ -31,7 +32,7 @@ import type { RecentFailures } from './backoff.ts';
 import { isOurs, isTracked, trackingFinalizer, untrack } from './finalizer.ts';
 import { countStatus } from './metrics.ts';
 import type { NewPod } from './new-pod.ts';
-import { planJob } from './plan.ts';
+import { type JobPlan, planJob } from './plan.ts';
 
 /** News of pods is collected for this time. Kubernetes: SyncJobBatchPeriod. */
 const batchMs = 1000;
@@ -112,24 +113,29 @@ export const startJobController: StartController = ({ client, clock, informers, 
     const { uid } = job.metadata;
     if (!expectations.satisfied(uid)) return { requeueAfterMs: cacheWaitMs };
     const plan = planJob(job, await claimPods(job), recentFailures.get(uid) ?? [], clock.nowMs());
-    if (!sameValue(plan.status, job.status)) {
-      try {
-        const written = await client.resource(jobs).updateStatus({ ...job, status: plan.status });
-        replaced.replaced(job, written);
-        countStatus(metrics, job, written);
-      } catch (error) {
-        if (hasReason(error, 'NotFound', 'Conflict')) return { requeueAfterMs: batchMs };
-        throw error;
-      }
+    try {
+      await carryOut(job, plan);
+    } catch (error) {
+      if (!hasReason(error, 'NotFound', 'Conflict')) throw error;
+      return { requeueAfterMs: batchMs };
     }
-    recentFailures.set(uid, plan.recentFailures);
-    if (plan.wakeAtMs < Number.POSITIVE_INFINITY) queue.addAfter(key, plan.wakeAtMs - clock.nowMs());
+    return reconciled;
+  }
+
+  async function carryOut(job: Job, plan: JobPlan): Promise<void> {
+    if (!sameValue(plan.status, job.status)) {
+      const written = await client.resource(jobs).updateStatus({ ...job, status: plan.status });
+      replaced.replaced(job, written);
+      countStatus(metrics, job, written);
+    }
+    recentFailures.set(job.metadata.uid, plan.recentFailures);
+    if (plan.wakeAtMs < Number.POSITIVE_INFINITY) queue.addAfter(objectKey(job), plan.wakeAtMs - clock.nowMs());
     for (const event of plan.events) recorder.event(objectReference(jobs, job), ...event);
     const untracked = new Set([...plan.untrack, ...plan.remove.filter(isTracked)]);
-    await Promise.all([...untracked].map((pod) => untrack(podClient, pod)));
+    // An active pod may have ended a moment ago. It must keep its finalizer then, so that its result is not lost.
+    await Promise.all([...untracked].map((pod) => untrack(podClient, pod, { ifUnchanged: isPodActive(pod) })));
     if (plan.remove.length > 0) await removePods(job, plan.remove);
     if (plan.create.length > 0) await createPods(job, plan.create);
-    return reconciled;
   }
 
   function claimPods(job: Job): Promise<Pod[]> {

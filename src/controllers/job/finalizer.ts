@@ -27,11 +27,15 @@ export function isOurs({ spec }: Job): boolean {
   return spec.managedBy === undefined || spec.managedBy === 'kubernetes.io/job-controller';
 }
 
-/** Removes the tracking finalizer. With a resourceVersion, it rejects with a Conflict if the pod has changed since. */
-export async function untrack(client: ResourceClient<Pod>, pod: Pod, resourceVersion?: string): Promise<void> {
+/** Removes the tracking finalizer. With ifUnchanged, it rejects with a Conflict if the pod has a newer version. */
+export async function untrack(
+  client: ResourceClient<Pod>,
+  pod: Pod,
+  { ifUnchanged }: { readonly ifUnchanged: boolean },
+): Promise<void> {
   const metadata = {
     '$deleteFromPrimitiveList/finalizers': [trackingFinalizer],
-    ...(resourceVersion === undefined ? {} : { resourceVersion }),
+    ...(ifUnchanged ? { resourceVersion: pod.metadata.resourceVersion } : {}),
   };
   await unlessGone(client.patch(pod.metadata, { metadata }, { type: 'application/strategic-merge-patch+json' }));
 }
@@ -79,7 +83,7 @@ export const startFinalizerCleaner: StartController = ({ client, clock, informer
     const pod = podInformer.lister.getByKey(key);
     if (pod === undefined || !isForgotten(pod)) return reconciled;
     try {
-      await untrack(client.resource(pods), pod, pod.metadata.resourceVersion);
+      await untrack(client.resource(pods), pod, { ifUnchanged: true });
     } catch (error) {
       // A Job may just have adopted the pod. The news of the change brings it back here if not.
       if (!hasReason(error, 'Conflict')) throw error;

@@ -1,5 +1,6 @@
 import {
   addAmounts,
+  type Amounts,
   amountsList,
   amountsOf,
   hasReason,
@@ -22,6 +23,8 @@ const syncPeriodMs = 300_000;
 const concurrentSyncs = 5;
 /** After a conflict, the cache needs about this long to show what admission wrote. */
 const conflictMs = 5;
+/** Admission charges a quota before the object is stored. A count in between would miss it, and free its share. */
+const storingMs = 100;
 
 /** A resource whose objects are counted by a quota. */
 interface Monitor {
@@ -41,6 +44,8 @@ export function resourceQuotaController(resources: ServedResources): StartContro
     const quotas = informers.informer(resourceQuotas);
     const monitors = new Map<string, Monitor>();
     const evaluators = new Map<string, QuotaEvaluator | undefined>();
+    /** When the usage of each quota has last grown. */
+    const chargedAtMs = new Map<string, number>();
     let timer: Disposable | undefined;
 
     disposables.add(
@@ -51,7 +56,10 @@ export function resourceQuotaController(resources: ServedResources): StartContro
         },
         onUpdate(old, quota) {
           if (!sameAmounts(amountsOf(old.spec?.hard), amountsOf(quota.spec?.hard))) queue.add(objectKey(quota));
+          if (hasGrown(amountsOf(old.status?.used), amountsOf(quota.status?.used)))
+            chargedAtMs.set(objectKey(quota), clock.elapsedMs());
         },
+        onDelete: (quota) => chargedAtMs.delete(objectKey(quota)),
       }),
     );
     // A quota may have waited for a kind that is new now.
@@ -102,6 +110,8 @@ export function resourceQuotaController(resources: ServedResources): StartContro
         !jsonEqual(quota.spec?.hard, quota.status.hard) ||
         !sameAmounts(used, known);
       if (!isDirty) return reconciled;
+      const waitMs = (chargedAtMs.get(key) ?? Number.NEGATIVE_INFINITY) + storingMs - clock.elapsedMs();
+      if (waitMs > 0 && hasGrown(used, known)) return { requeueAfterMs: waitMs };
       try {
         await unlessGone(
           quotaClient.updateStatus({ ...quota, status: { hard: amountsList(hard), used: amountsList(used) } }),
@@ -158,4 +168,8 @@ export function resourceQuotaController(resources: ServedResources): StartContro
       }
     }
   };
+}
+
+function hasGrown(before: Amounts, after: Amounts): boolean {
+  return [...after].some(([name, { nanos }]) => nanos > (before.get(name)?.nanos ?? nanos));
 }

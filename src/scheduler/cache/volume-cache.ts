@@ -39,6 +39,7 @@ export class VolumeCache {
   private readonly assumed = new WeakMap<KubernetesObject, KubernetesObject>();
   private loading: Promise<void> | undefined;
   private isLoaded = false;
+  private isDisposed = false;
 
   constructor(informers: InformerFactory, client: Client, clock: Clock) {
     this.client = client;
@@ -98,6 +99,7 @@ export class VolumeCache {
 
   /** Resolves when `isDone` is true, which it asks after each change. Rejects if that throws, or takes too long. */
   until(isDone: () => boolean, timeoutMs: number): Promise<void> {
+    if (this.isDisposed) return Promise.reject(new Error('context canceled'));
     const waiting = new DisposableStore();
     this.waits.add(waiting);
     return new Promise<void>((resolve, reject) => {
@@ -118,6 +120,7 @@ export class VolumeCache {
   }
 
   dispose(): void {
+    this.isDisposed = true;
     for (const waiting of this.waits) waiting.dispose();
   }
 
