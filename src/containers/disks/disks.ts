@@ -93,6 +93,7 @@ export class Disks {
   private load(): Promise<void> {
     const readAll = async () => {
       for (const file of (await this.place?.disk.list('')) ?? []) {
+        if (file.endsWith('.tmp')) await this.place?.disk.remove(file); // a crash has left it
         if (!file.endsWith(fileEnd) || this.byFile.has(file)) continue;
         const disk = new LabDisk(file, this.pool, this.place);
         await disk.journal?.load();

@@ -70,7 +70,8 @@ export const startAttachDetachController: StartController = (context) => {
     if (name === '' || expected.has(name)) return reconciled;
     const volume = volumes.lister.getByKey(name);
     const users = usersOf(volume);
-    const existing = attachmentsOf(name);
+    // As upstream, attachments that somebody made by hand are left alone.
+    const existing = attachmentsOf(name).filter(({ metadata }) => /^csi-[0-9a-f]{64}$/.test(metadata.name));
     const holders = new Set(existing.map(({ spec }) => spec.nodeName));
     const waiting = users.filter(({ spec }) => !holders.has(spec.nodeName ?? ''));
     if (volume !== undefined && waiting[0] !== undefined) {

@@ -9,7 +9,6 @@ import {
   persistentVolumes,
   type Pod,
   pods,
-  quantityValue,
 } from '../../api/index.ts';
 import { createDeferred, type Deferred, type Disposable } from '../../base/index.ts';
 import {
@@ -113,10 +112,11 @@ export class AttachedDisks implements Disposable {
     const { client, recorder, nodeName } = this.options;
     if (use.disk === undefined) return;
     const claims = client.resource(persistentVolumeClaims);
-    const volume = await client.resource(persistentVolumes).get(use.volume.metadata);
+    // In this order: if the claim waits for the node, its volume has grown already.
     const claim = await claims.get(use.claim.metadata);
+    const volume = await client.resource(persistentVolumes).get(use.volume.metadata);
     use.disk.volume.bytesMax = Math.min(capacityBytes(volume), diskBytesMax);
-    if (capacityBytes(volume) <= quantityValue(claim.status?.capacity?.['storage'] ?? '0')) return;
+    if (claim.status?.allocatedResourceStatuses?.['storage'] !== 'NodeResizePending') return;
     const status = { capacity: volume.spec.capacity, conditions: null, allocatedResourceStatuses: null };
     const { resourceVersion } = claim.metadata;
     await claims.patch(claim.metadata, { metadata: { resourceVersion }, status }, { subresource: 'status' });

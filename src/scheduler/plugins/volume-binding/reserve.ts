@@ -35,7 +35,11 @@ export function reserveVolumes(pod: Pod, node: Node, cache: VolumeCache): Reserv
     async preBind() {
       await Promise.all(changes.map(({ write }) => write()));
       await cache
-        .until(() => areBound(pod, node, bindings, cache), bindTimeoutMs)
+        .until(
+          bindings.map(({ claim }) => claim),
+          () => areBound(pod, node, bindings, cache),
+          bindTimeoutMs,
+        )
         .catch((error: unknown) => {
           throw new Error(`binding volumes: ${messageOf(error)}`);
         });
