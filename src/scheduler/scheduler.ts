@@ -42,6 +42,8 @@ export interface SchedulerOptions {
 const looksPerTurnMax = 100_000;
 /** The rest of the work for a pod costs about as much as a look at so many nodes. */
 const looksPerPod = 200;
+/** A failure costs more: it looks for victims, and writes the pod's status. */
+const looksPerFailure = 800;
 
 /** A running scheduler. */
 export interface Scheduler extends Disposable {
@@ -141,7 +143,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     });
   }
 
-  /** Returns the number of nodes that it has looked at. */
+  /** Returns the work that it has done, as a number of looks at nodes. */
   function scheduleOne(queued: QueuedPod): number {
     const { info } = queued;
     if (info.pod.metadata.deletionTimestamp !== undefined) {
@@ -158,7 +160,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     decisions.note(table, info, decision, queued.attempts, clock.nowMs());
     if (decision.row === undefined) fail(queued, diagnosis);
     else void bind(queued, decision.row);
-    return feasible.length + diagnosis.rows.length;
+    return feasible.length + diagnosis.rows.length + (decision.row === undefined ? looksPerFailure : 0);
   }
 
   /** Lets a pod wait, and evicts others for it if that helps. */
