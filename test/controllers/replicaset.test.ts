@@ -48,6 +48,26 @@ describe('a ReplicaSet', () => {
     ]);
   });
 
+  it('makes exactly the pods of a large set between its passes, and still replaces and deletes them', async () => {
+    const { api, settle, get } = setUpControllers(startReplicaSetController);
+    const deletions = () => api.requests.filter(({ verb }) => verb === 'delete').length;
+    const counts = () => [deletions(), api.all(pods).length, get(replicaSets, 'rs').status?.replicas];
+    api.put('replicasets', replicaSet(2300));
+    await settle(1);
+    expect(api.all(pods).length).toBe(2300);
+    api.remove('pods', api.all(pods)[0]?.metadata.name ?? '', 'default');
+    await settle(1000);
+    expect(counts()).toEqual([0, 2300, 2300]);
+    const { metadata, spec, status } = get(replicaSets, 'rs');
+    api.put('replicasets', {
+      metadata: { ...metadata, generation: 2 },
+      spec: { ...spec, replicas: 600 },
+      status,
+    } as never);
+    await settle(1000);
+    expect(counts()).toEqual([1700, 600, 600]);
+  });
+
   it('adopts pods that match and have no controller, and releases its own that no longer match', async () => {
     const { api, settle, get } = setUpControllers(startReplicaSetController);
     api.put('pods', bare('stray'));

@@ -24,11 +24,20 @@ import { calculateStatus, type ManageFailure } from './status.ts';
 const burstReplicas = 500;
 const concurrency = 5;
 /**
- * A pass looks at all pods. So the changes of a large set's pods are collected for a time that grows with its size, and
- * the passes take the same small share of the time at any size.
+ * A pass looks at all pods. So a large set rests after a pass, for a time that grows with its size, and its passes take
+ * the same small share of the time at any size.
  */
-const batchMsPerPod = 0.05;
-const batchMsMax = 2000;
+const restMsPerPod = 0.1;
+const restMsMax = 3000;
+
+/** The time after the pass of a large set. A change of its spec ends it. */
+interface Rest {
+  /** The set as the pass saw it. */
+  readonly seen: ReplicaOwner['metadata'];
+  readonly untilMs: number;
+  /** How many pods are still to be created. Below 0: the next burst needs a pass. */
+  missing: number;
+}
 
 /** Keeps the number of pods that each ReplicaSet or ReplicationController wants. Kubernetes: controller/replicaset. */
 export function startReplicaController<T extends ReplicaOwner>(
@@ -43,6 +52,7 @@ export function startReplicaController<T extends ReplicaOwner>(
   podInformer.addOwnerIndex(byControllerUid);
   const queue = new RateLimitedQueue<string>(clock);
   const expectations = new Expectations(clock);
+  const rests = new Map<string, Rest>();
   const podControl = createPodControl(kind.ref, client.resource(pods), recorder);
 
   // Wiring: every handler only enqueues keys.
@@ -65,7 +75,7 @@ export function startReplicaController<T extends ReplicaOwner>(
         if (key === 'orphan') return enqueueMatching(pod);
         if (key === undefined) return;
         expectations.creationObserved(key);
-        podChanged(key, expectations.satisfied(key));
+        queue.add(key);
       },
       onUpdate(old, pod) {
         const labelsChanged = old.metadata.labels !== pod.metadata.labels;
@@ -79,7 +89,7 @@ export function startReplicaController<T extends ReplicaOwner>(
         if (oldKey !== key && oldKey !== undefined && oldKey !== 'orphan') queue.add(oldKey);
         if (key === 'orphan') {
           if (labelsChanged || oldKey !== key) enqueueMatching(pod);
-        } else if (key !== undefined) podChanged(key, false);
+        } else if (key !== undefined) queue.add(key);
       },
       onDelete: podGone,
     }),
@@ -99,15 +109,8 @@ export function startReplicaController<T extends ReplicaOwner>(
   function podGone(pod: Pod): void {
     const key = ownerKey(pod);
     if (key === undefined || key === 'orphan') return;
-    const wasWaiting = !expectations.satisfied(key);
     expectations.deletionObserved(key, objectKey(pod));
-    podChanged(key, wasWaiting && expectations.satisfied(key));
-  }
-
-  /** endsBurst: all pods of the last pass have been created or deleted, so that the next burst can begin. */
-  function podChanged(key: string, endsBurst: boolean): void {
-    const count = owners.lister.getByKey(key)?.status?.replicas ?? 0;
-    queue.addAfter(key, endsBurst || count < burstReplicas ? 0 : Math.min(batchMsMax, count * batchMsPerPod));
+    queue.add(key);
   }
 
   function enqueueMatching(orphan: Pod): void {
@@ -121,9 +124,23 @@ export function startReplicaController<T extends ReplicaOwner>(
     const owner = owners.lister.getByKey(key);
     if (owner === undefined) {
       expectations.forget(key);
+      rests.delete(key);
       return reconciled;
     }
     const needsSync = expectations.satisfied(key);
+    const rest = rests.get(key);
+    const isSame = rest?.seen.uid === owner.metadata.uid && rest.seen.generation === owner.metadata.generation;
+    const restMs = isSame ? rest.untilMs - clock.elapsedMs() : 0;
+    if (rest === undefined || restMs <= 0 || (needsSync && rest.missing < 0)) return pass(key, owner, needsSync);
+    // Meanwhile it goes on creating the pods that the pass has found missing.
+    const count = needsSync ? Math.min(rest.missing, burstReplicas) : 0;
+    rest.missing -= count;
+    if (count > 0 && (await createReplicas(key, owner, count)) !== undefined) rests.delete(key);
+    return { requeueAfterMs: restMs };
+  }
+
+  async function pass(key: string, owner: T, needsSync: boolean): Promise<ReconcileResult> {
+    rests.delete(key);
     const selector = kind.selectorOf(owner);
     const candidates: Pod[] = [];
     for (const pod of podInformer.lister.byIndex(byControllerUid, owner.metadata.uid))
@@ -150,6 +167,12 @@ export function startReplicaController<T extends ReplicaOwner>(
     const status = calculateStatus(owner, replicas, failure, nowMs);
     if (status !== owner.status) await updateStatus(owner, status);
     if (error !== undefined) return retryLater(error);
+    if (replicas.length >= burstReplicas && owner.metadata.deletionTimestamp === undefined)
+      rests.set(key, {
+        seen: owner.metadata,
+        untilMs: clock.elapsedMs() + Math.min(restMsMax, replicas.length * restMsPerPod),
+        missing: needsSync && difference <= 0 ? Math.max(0, -difference - burstReplicas) : -1,
+      });
     const waitMs = availableInMs(replicas, owner.spec.minReadySeconds ?? 0, nowMs);
     return waitMs === undefined ? reconciled : { requeueAfterMs: waitMs };
   }
