@@ -43,6 +43,7 @@ async function main() {
   try { cp.execSync('echo no >&2; exit 2', { stdio: 'pipe' }); } catch (error) { ofError(error); }
   ofSync(cp.spawnSync('sleep', ['9'], { timeout: 20 }));
   say(cp.spawnSync('nothing').error.message, cp.spawnSync('yes', { maxBuffer: 10 }).error.code);
+  say(cp.execFileSync(process.execPath, ['-p', 'x = require.resolve(process.argv[1]); x.length + x', __filename], { encoding: 'utf8' }).trim().replace(/^(\\d+)(.*)/, (_, length, text) => length - text.length));
   ofSync(cp.spawnSync('echo', ['inherited'], { stdio: 'inherit' }));
 
   const child = cp.fork(__filename, ['child'], { serialization: 'advanced' });

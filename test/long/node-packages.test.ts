@@ -66,3 +66,38 @@ it("runs the app of express's generator", async () => {
     'npm warn exec The following package was not found and will be installed: express-generator@4\n    <p>Welcome to Express</p>\n',
   );
 });
+
+it.each([14, 18, 24])('node:%i has children, forks and threads', async (major) => {
+  const main = `
+    const { execSync, fork } = require('child_process'), threads = require('worker_threads');
+    if (!threads.isMainThread) threads.parentPort.postMessage('thread');
+    else if (process.send) new threads.Worker(__filename).on('message', (text) => process.send(text + execSync('echo ", shell"')));
+    else fork(__filename).on('message', (text) => process.stdout.write('fork, ' + text));`;
+  expect(await run(`node:${major}`, { 'main.js': main }, 'node main.js')).toBe('fork, thread, shell\n');
+});
+
+it('has stand-ins for sqlite3 and bcrypt', async () => {
+  const main = `
+    const db = new (require('sqlite3').verbose().Database)('users.db'), bcrypt = require('bcrypt');
+    db.serialize(() => {
+      db.run('create table if not exists users (id integer primary key, name unique, hash)');
+      db.run('insert into users (name, hash) values (?, ?)', ['kim', bcrypt.hashSync('secret', 4)], function (error) {
+        console.log(error ? error.code : this.lastID);
+      });
+      db.get('select * from users where name = $name', { $name: 'kim' }, (_, row) => console.log(bcrypt.compareSync('secret', row.hash)));
+    });`;
+  const script = 'corepack enable; pnpm add sqlite3@5 bcrypt@6 >/dev/null 2>&1; node main.js; node main.js';
+  expect(await run('node:18', { 'main.js': main }, script)).toBe('1\ntrue\nSQLITE_CONSTRAINT\ntrue\n');
+});
+
+it('builds with Vite', async () => {
+  const files = {
+    'package.json': '{"type":"module"}',
+    'vite.config.js':
+      "import { defineConfig } from 'vite'; export default defineConfig({ build: { outDir: 'site' } });",
+    'index.html': '<script type="module" src="/main.ts"></script>',
+    'main.ts': 'const answer: number = 42; console.log(answer);',
+  };
+  const script = "npm i -s vite@5 2>/dev/null; npx vite build -l error; grep -ho '42' site/assets/*.js";
+  expect(await run('node:20', files, script)).toBe('42\n');
+});

@@ -12,6 +12,7 @@ import { type ChildMessage, type HostMessage, parseChildMessage, pipeVariable } 
 import { NodeNetwork } from './node-network.ts';
 import { followUsage } from './node-usage.ts';
 import { chooseNode } from './node-versions.ts';
+import { SocketEnd } from './open-file.ts';
 import type { Process, Program } from './process.ts';
 import { type SignalName, signalNumbers } from './signals.ts';
 
@@ -225,7 +226,9 @@ class NodeRun {
       for (let chunk = await reader.read(); chunk !== undefined; chunk = await reader.read()) {
         if (descriptor === 2 && !this.saidOutOfMemory)
           this.saidOutOfMemory = decodeText(chunk).includes('JavaScript heap out of memory');
-        await this.process.write(descriptor, hideFolder(chunk, folder));
+        // A parent that reads the output may count its bytes.
+        const isForParent = this.process.file(descriptor) instanceof SocketEnd;
+        await this.process.write(descriptor, isForParent ? chunk : hideFolder(chunk, folder));
         this.children.countPrinted(chunk.length);
       }
     } catch {

@@ -75,6 +75,15 @@ it('keeps the rights of a moved file, and a folder that is moved into itself', a
   expect(statSync(path.join(project, 'd', 'moved')).mode & 0o777).toBe(0o600);
 });
 
+it('tells how much a volume holds', async () => {
+  await docker.run(shell('printf 12345 > /v/file', 'measured:/v'));
+  expect(JSON.parse((await docker.send('GET /system/df')).text).Volumes).toContainEqual({
+    Name: 'measured',
+    Driver: 'local',
+    UsageData: { Size: 5, RefCount: 1 },
+  });
+});
+
 it('survives an upgrade behind a request that has not been answered', async () => {
   const socket = connect(path.join(lab.home, 'lab', 'docker', 'docker.sock'));
   socket.write(

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
+import urls from 'node:url';
 import { treeFunctions } from './fs/tree-functions.ts';
 import { inCodeFolder, isInCodeFolder } from './place.ts';
 
@@ -11,12 +11,15 @@ interface HiddenModule {
 
 /** Matches import() with a path that may be absolute. */
 const unknownImport = /import\((?!['"][.\w@])/;
+const { pathToFileURL } = urls;
 const onDisk = { readFile: fs.readFileSync, realpath: fs.realpathSync.native };
 
 /** Makes Node.js look for modules only in the copy of the container's code. It looks for them without `fs`. */
 export function findModulesInContainer(): void {
   const modules = Module as unknown as HiddenModule;
   const findPath = withUncopiedMain(withPackagesFromDisk(modules._findPath));
+  // Older versions have no hooks for import(). Tools make its absolute addresses with this function.
+  if (Module.registerHooks === undefined) urls.pathToFileURL = (file) => pathToFileURL(inCodeFolder(file));
   const shared = (process.env.NODE_PATH ?? '').split(':').filter((folder) => folder !== '');
   modules._findPath = (request, given, ...more) => {
     if (path.isAbsolute(request)) return findPath(inCodeFolder(request), given, ...more) || findUncopied(request);

@@ -8,6 +8,7 @@ import type { StartMessage } from '../node-messages.ts';
 import { listenToRuntime, tell } from './channel.ts';
 import { patchChildren } from './children.ts';
 import { patchFiles } from './files.ts';
+import { findModulesInContainer } from './find-modules.ts';
 import { joinParent } from './forked.ts';
 import { limitMemory } from './limit-memory.ts';
 import { patchNames } from './name-lookup.ts';
@@ -41,6 +42,7 @@ function start(message: StartMessage): void {
   waitForReaders();
   limitMemory(message.memoryBytesMax);
   reportUsage();
+  findModulesInContainer();
   syncBuiltinESMExports();
   runProgram(message);
 }

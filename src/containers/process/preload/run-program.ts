@@ -3,13 +3,12 @@ import Module, { createRequire } from 'node:module';
 import vm from 'node:vm';
 import type { StartMessage } from '../node-messages.ts';
 import { builtIn } from './built-in.ts';
-import { findAbsoluteImports, findModulesInContainer } from './find-modules.ts';
+import { findAbsoluteImports } from './find-modules.ts';
 import { inCodeFolder } from './place.ts';
 
 /** Runs the program that the command line names, like `node`. */
 export function runProgram(message: StartMessage): void {
   addAuthorities();
-  findModulesInContainer();
   const args = [...(process.env.NODE_OPTIONS ?? '').split(' ').filter((word) => word !== ''), ...message.args];
   let code: string | undefined;
   let prints = false;

@@ -27,6 +27,9 @@ export const imageRoutes: Routes = {
       since: ({ created }, value) => Date.parse(created) > Date.parse(engine.images.get(value).created),
       reference: (image) => namesOf(image).length > 0,
     });
+    const users = new Map<string, number>();
+    for (const { digest } of engine.images.list(false).flatMap(({ layers }) => layers))
+      users.set(digest, (users.get(digest) ?? 0) + 1);
     return engine.images
       .list(call.flag('all'))
       .filter(fits)
@@ -36,8 +39,8 @@ export const imageRoutes: Routes = {
         ParentId: image.parent ?? '',
         Created: secondsOf(image.created),
         Labels: image.config.Labels,
-        SharedSize: -1,
-        Containers: -1,
+        SharedSize: image.layers.reduce((sum, { digest, size }) => sum + ((users.get(digest) ?? 0) > 1 ? size : 0), 0),
+        Containers: engine.containers.all.filter(({ record }) => record.imageId === image.id).length,
       }));
   },
   'GET /images/search': ({ hub }, call) =>
