@@ -4,8 +4,8 @@ import { tell } from './channel.ts';
 /** Tells the runtime what this process really uses. Node.js knows that on every system. */
 export function reportUsage(): void {
   // The program may replace these functions.
-  const { cpuUsage, hrtime } = process;
-  const { rss } = process.memoryUsage;
+  const { cpuUsage, hrtime, memoryUsage } = process;
+  const rss = memoryUsage.rss ?? (() => memoryUsage().rss); // the quick one exists from Node.js 14.18 on
   const measure = () => {
     const { user, system } = cpuUsage();
     return { cpuMicros: user + system, timeMicros: Number(hrtime.bigint()) / 1000 };
