@@ -90,7 +90,7 @@ async function checkParts(browser: Browser): Promise<void> {
   await page.locator('.text', { hasText: 'Job · 3 done' }).waitFor();
   assert.deepEqual(await page.locator('.uses').allTextContents(), [
     'Uses: ConfigMap settings · Secret password',
-    'Uses: PersistentVolumeClaim data-db-0, data-db-1',
+    'Uses: PersistentVolumeClaim data-db-0 → pvc-eb0b3008 1Gi, data-db-1',
   ]);
   await page.context().close();
 }

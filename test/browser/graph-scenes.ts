@@ -504,6 +504,8 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
       using((at) => [`PersistentVolumeClaim data-db-${at}`]),
       { port: 5432 },
     );
+    const claim = { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace: 'default', createdAt: '' } as const;
+    draft.items.push({ ...claim, uid: 'claim', name: 'data-db-0', volume: 'pvc-eb0b3008 1Gi' });
     const owner = { uid: 'report', kind: 'Job', name: 'report' };
     for (const [at, pod] of on(1, 2, 3).entries())
       draft.pod(`report-x7k${at}p`, { ...pod, owner, state: 'done', status: 'Completed' });

@@ -23,6 +23,20 @@ spec:
         ports:
         - containerPort: 80
 `;
+const claimWithFile = `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: notes}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: writer}
+spec:
+  restartPolicy: Never
+  containers:
+  - {name: c, image: busybox, command: [sh, -c, echo kept > /data/note], volumeMounts: [{name: v, mountPath: /data}]}
+  volumes: [{name: v, persistentVolumeClaim: {claimName: notes}}]
+`;
 const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', namespace: 'default', name: 'act' };
 const shownText = () => vscode.window.activeTextEditor?.document.getText() ?? '';
 
@@ -94,6 +108,22 @@ describe('what can be done with an object', () => {
     assert.equal(await document.save(), true);
     assert.equal((await live()).spec.replicas, 2);
     await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
+  });
+
+  it('shows a file of a claim that no running pod has', async () => {
+    const document = await openText(claimWithFile);
+    await vscode.commands.executeCommand('drydock.apply', document.uri);
+    const podClient = (await client()).resource(pods);
+    const writer = { namespace: 'default', name: 'writer' };
+    await eventually('the file', async () => (await podClient.get(writer)).status?.phase === 'Succeeded');
+    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace: 'default', name: 'notes' };
+    const shown = vscode.commands.executeCommand('drydock.showFiles', claim);
+    await eventually('its text', async () => {
+      await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+      return shownText() === 'kept\n';
+    });
+    await shown;
+    await podClient.delete(writer);
   });
 
   it('scales', async () => {
