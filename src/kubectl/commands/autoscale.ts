@@ -1,4 +1,4 @@
-import { apiVersionOf } from '../../api/index.ts';
+import { apiVersionOf, canonicalQuantity, isQuantity, type MetricSpec, type MetricTarget } from '../../api/index.ts';
 import { command } from '../command/command.ts';
 import { integer, text } from '../command/flag.ts';
 import { fieldManagerFlag, fileFlags, saveConfigFlag } from '../command/object-flags.ts';
@@ -16,6 +16,8 @@ const flags = {
   ...recordFlag,
   ...saveConfigFlag,
   ...fieldManagerFlag('kubectl-autoscale'),
+  cpu: text('The target for the pods’ average CPU use: a share of their request (70%), or an amount (500m)'),
+  memory: text('The target for the pods’ average memory use: a share of their request (60%), or an amount (200Mi)'),
   'cpu-percent': integer('The target for the pods’ CPU use, in percent of the CPU that they request', { default: -1 }),
   max: integer('The largest number of pods', { default: -1 }),
   min: integer('The smallest number of pods', { default: -1 }),
@@ -25,9 +27,9 @@ const flags = {
 export const autoscale = command({
   name: 'autoscale',
   summary: 'Change the number of pods automatically with the load',
-  usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU]',
+  usage: '(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [--memory=MEMORY]',
   completes: { types: ['deployments', 'replicasets', 'replicationcontrollers', 'statefulsets'] },
-  examples: [['Two to ten pods, 80 % busy', 'kubectl autoscale deployment web --min=2 --max=10 --cpu-percent=80']],
+  examples: [['Two to ten pods, 80 % busy', 'kubectl autoscale deployment web --min=2 --max=10 --cpu=80%']],
   required: ['max'],
   flags,
   async run(call) {
@@ -36,6 +38,11 @@ export const autoscale = command({
     const dryRun = readDryRun(kubectl, values['dry-run']);
     if (max < 1) throw new Error(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
     if (max < min) throw new Error(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
+    if (percent > 0 && values.cpu !== '') throw new Error('--cpu-percent and --cpu are mutually exclusive');
+    const metrics = [
+      ...metricOf('cpu', percent < 0 ? values.cpu : `${percent}%`),
+      ...metricOf('memory', values.memory),
+    ];
     const targets = await selectTargets(kubectl, {
       args: call.args,
       filenames: values.filename,
@@ -61,13 +68,13 @@ export const autoscale = command({
           scaleTargetRef: { kind: mapping.kind, name, apiVersion: apiVersionOf(mapping) },
           ...(min > 0 ? { minReplicas: min } : {}),
           maxReplicas: max,
-          ...(percent < 0 ? {} : target),
+          ...(metrics.length === 0 ? {} : target),
         },
       });
-      const cpu = { name: 'cpu', target: { type: 'Utilization', averageUtilization: percent } };
-      const created = await send(autoscaler('v2', { metrics: [{ type: 'Resource', resource: cpu }] })).catch(
-        () => send(autoscaler('v1', { targetCPUUtilizationPercentage: percent })), // servers before 1.23
-      );
+      const created = await send(autoscaler('v2', { metrics })).catch((error: unknown) => {
+        if (values.cpu !== '' || values.memory !== '') throw error;
+        return send(autoscaler('v1', { targetCPUUtilizationPercentage: percent })); // servers before 1.23
+      });
       await print(created, dryRun === 'client' ? 'created' : 'autoscaled');
       count++;
     });
@@ -75,6 +82,16 @@ export const autoscale = command({
     return 0;
   },
 });
+
+/** Reads --cpu or --memory. A plain number means thousandths of a CPU, or MiB. Kubernetes: parseResourceInput. */
+function metricOf(name: 'cpu' | 'memory', value: string): readonly MetricSpec[] {
+  if (value === '') return [];
+  const metric = (target: MetricTarget) => [{ type: 'Resource', resource: { name, target } }];
+  if (/^\d+%$/.test(value)) return metric({ type: 'Utilization', averageUtilization: Number.parseInt(value, 10) });
+  const amount = /^[\d.]+$/.test(value) ? `${value}${name === 'cpu' ? 'm' : 'Mi'}` : value;
+  if (!isQuantity(amount)) throw new Error(`invalid resource ${name} value: ${value}`);
+  return metric({ type: 'AverageValue', averageValue: canonicalQuantity(amount) });
+}
 
 /** Throws if objects of this kind can't be scaled. Kubernetes: client-go/scale, ScaleForResource. */
 async function checkScalable({ mapper }: Kubectl, { group, version, resource, kind }: Mapping): Promise<void> {
