@@ -13,6 +13,12 @@ interface PlannedEviction {
 }
 
 /**
+ * The wait before a pod is evicted from a node that had its taint already, and before a failed eviction is tried again.
+ * The pod's controller may put the next pod on the same node, and without a pause the two would never rest.
+ */
+const pauseMs = 1000;
+
+/**
  * Deletes pods that do not or no longer tolerate a NoExecute taint of their node. Kubernetes:
  * pkg/controller/tainteviction.
  */
@@ -62,23 +68,23 @@ export function startTaintEvictionController(context: ControllerContext): Dispos
 
   function podSeen(pod: Pod): void {
     const taints = taintsOf.get(pod.spec.nodeName ?? '');
-    if (taints !== undefined) judge(pod, taints);
+    if (taints !== undefined) judge(pod, taints, pauseMs);
   }
 
   /** Kubernetes: processPodOnNode. */
-  function judge(pod: Pod, taints: readonly Taint[]): void {
+  function judge(pod: Pod, taints: readonly Taint[], waitMsMin = 0): void {
     const key = objectKey(pod);
     if (taints.length === 0) return cancelWithEvent(pod, key);
     const used = taints.map((taint) => tolerationOf(pod.spec.tolerations, taint));
     if (used.some((toleration) => toleration === undefined)) {
       cancel(key);
-      return plan(pod, key, clock.elapsedMs(), clock.elapsedMs());
+      return plan(pod, key, clock.elapsedMs(), clock.elapsedMs() + waitMsMin);
     }
     const seconds = used.flatMap((toleration) =>
       toleration?.tolerationSeconds === undefined ? [] : [Math.max(0, toleration.tolerationSeconds)],
     );
     if (seconds.length === 0) return cancelWithEvent(pod, key);
-    const limitMs = Math.min(...seconds) * 1000;
+    const limitMs = Math.max(waitMsMin, Math.min(...seconds) * 1000);
     const before = planned.get(key);
     const createdMs = before?.createdMs ?? clock.elapsedMs();
     if (before !== undefined) {
@@ -91,7 +97,13 @@ export function startTaintEvictionController(context: ControllerContext): Dispos
   function plan(pod: Pod, key: string, createdMs: number, atMs: number): void {
     const timer = clock.schedule(atMs - clock.elapsedMs(), () => {
       planned.delete(key);
-      evict(pod).catch((error: unknown) => context.onError(key, error));
+      evict(pod).catch((error: unknown) => {
+        context.onError(key, error);
+        const now = podInformer.lister.getByKey(key);
+        const isStillDue = now?.metadata.uid === pod.metadata.uid && taintsOf.has(pod.spec.nodeName ?? '');
+        if (isStillDue && !planned.has(key) && !disposables.isDisposed)
+          plan(now, key, createdMs, clock.elapsedMs() + pauseMs);
+      });
     });
     planned.set(key, { createdMs, atMs, timer });
   }
