@@ -84,15 +84,12 @@ it('empties a node, and repairs everything at once', async () => {
   await lab.passUntil(client.resource(pods).create(pod));
   const labels = { app: 'logs' };
   const template = { metadata: { labels }, spec: { containers: spec.containers } };
-  const logs = await lab.passUntil(
+  await lab.passUntil(
     client.resource(daemonSets).create({
       metadata: { name: 'logs', namespace: 'default' },
       spec: { selector: { matchLabels: labels }, template },
     } as unknown as NewObject<DaemonSet>),
   );
-  const owner = { apiVersion: 'apps/v1', kind: 'DaemonSet', name: 'logs', uid: logs.metadata.uid, controller: true };
-  const metadata = { name: 'logs-1', namespace: 'default', labels, ownerReferences: [owner] };
-  await lab.passUntil(client.resource(pods).create({ metadata, spec } as unknown as NewObject<Pod>));
   await lab.advance(5_000);
   await pick('Stop web answering', { kind: 'Pod', name: 'web', namespace: 'default' });
   expect(await labelsOf({ kind: 'Pod', name: 'web', namespace: 'default' })).toEqual([
@@ -102,7 +99,8 @@ it('empties a node, and repairs everything at once', async () => {
   await pick('Empty node-2 (drain)');
   await lab.advance(40_000);
   const left = (await client.resource(pods).list({ namespace: 'default' })).items;
-  expect(left.map(({ metadata: { name } }) => name)).toEqual(['logs-1']);
+  const places = left.map(({ metadata, spec: { nodeName } }) => `${metadata.generateName} ${nodeName}`);
+  expect(places.sort()).toEqual(['logs- node-1', 'logs- node-2']);
   await lab.passUntil(setSpeed(client, 5));
   await lab.passUntil(repairAll(client));
   await lab.advance(1_000);
