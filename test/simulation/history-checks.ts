@@ -134,7 +134,10 @@ function newPodProblems(state: State, pod: Pod): readonly (string | false | unde
   const ordinalOf = ({ metadata }: Pod) => Number(metadata.name.split('-').at(-1));
   const readyBefore = active.filter((other) => ordinalOf(other) < ordinalOf(pod) && isPodReady(other)).length;
   const isHere = ({ metadata }: KubernetesObject) => metadata.namespace === pod.metadata.namespace;
-  const podsMax = Number(state.all('resourcequotas').find(isHere)?.status?.hard?.['pods']);
+  const quota = state.all('resourcequotas').find(isHere);
+  // A new quota holds only from its first count on, and a pod may have been admitted just before that.
+  const quotaAgeMs = Date.parse(pod.metadata.creationTimestamp) - Date.parse(quota?.metadata.creationTimestamp ?? '');
+  const podsMax = quotaAgeMs > 1000 ? Number(quota?.status?.hard?.['pods']) : Number.POSITIVE_INFINITY;
   const counted = state
     .all('pods')
     .filter((other) => isHere(other) && !isPodTerminal(other) && !other.metadata.deletionTimestamp);
