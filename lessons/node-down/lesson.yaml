@@ -68,15 +68,6 @@ steps:
       - { id: empty, pods: app=web, node: node-9, none: true }
       - { id: ready, pods: app=web, ready: "{{copies}}", after: empty }
     covers: [physical-virtual-server]
-  - id: open
-    type: do
-    commands:
-      - { run: kubectl uncordon node-9, shown: "" }
-      - { run: kubectl get pods -o wide, hasButton: true }
-    options: [slow, placed, closed]
-    right: placed
-    checks:
-      - { id: open, object: nodes/node-9, equals: { spec.unschedulable: false } }
   - id: recap
     type: recap
     questions:

@@ -1,9 +1,7 @@
 fill:
   wrong:
     - { do: [kubectl scale deployment/sleepy --replicas=5], meets: failed, undo: [kubectl scale deployment/sleepy --replicas=6] }
-used:
-  instead: [{ run: kubectl top nodes, until: node-3 }]
-  sees: [CPU(%), " 0% "]
+  sees: [CPU(%)]
 pack:
   wrong:
     - { do: [kubectl scale deployment/sleepy --replicas=9], meets: wanted }

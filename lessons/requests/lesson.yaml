@@ -14,19 +14,13 @@ steps:
     commands:
       - { run: kubectl scale deployment/sleepy --replicas=7, shown: "" }
       - { run: "kubectl describe pod {{waiting}}", shown: "" }
+      - kubectl top nodes
     objects:
       - { id: waiting, new: pods -l app=sleepy }
     options: [nodes, cpu, preemption]
     right: cpu
     checks:
       - { id: failed, event: FailedScheduling, about: pods/sleepy-, contains: Insufficient cpu }
-  - id: used
-    type: observe
-    commands:
-      - kubectl top nodes
-    options: [none, most, all]
-    right: none
-    checks:
       - { id: looked, request: { command: kubectl top node } }
   - id: pack
     type: repair

@@ -8,10 +8,6 @@ score:
   sees: [node-2=]
 picky:
   sees:
-    - "0/3 nodes are available: 3 node(s) didn't match Pod's node affinity/selector"
-    - Preemption is not helpful for scheduling
-reasons:
-  sees:
     - "2 node(s) didn't match Pod's node affinity/selector"
     - 1 node(s) were unschedulable
     - The pod needs a node with disk=ssd.

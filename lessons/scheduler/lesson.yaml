@@ -52,25 +52,17 @@ steps:
     type: observe
     files: [files/picky.yaml]
     commands:
+      - kubectl cordon node-1
       - { run: kubectl apply -f files/picky.yaml, shown: "" }
       - { run: kubectl describe pod picky, shown: "" }
+      - kubectl get schedulingdecision picky -o wide
     objects:
       - { id: picky, object: pods/picky }
-    options: [available, selector, preemption]
-    right: selector
-    checks:
-      - { id: waits, condition: PodScheduled, of: pods/picky, status: "False" }
-  - id: reasons
-    type: observe
-    commands:
-      - kubectl cordon node-1
-      - { run: kubectl delete pod picky, shown: "" }
-      - { run: kubectl apply -f files/picky.yaml, shown: "" }
-      - kubectl get schedulingdecision picky -o wide
     options: [three, two]
     right: two
     checks:
       - { id: counted, event: FailedScheduling, about: pods/picky, contains: were unschedulable }
+      - { id: waits, condition: PodScheduled, of: pods/picky, status: "False" }
   - id: pending
     type: repair
     commands:

@@ -460,6 +460,7 @@ const names: Readonly<Record<string, string>> = {
   customresourcedefinitions: 'fs.example.com',
   apiservices: 'v1.fuzz.io',
   clocks: 'cluster',
+  clusterautoscalers: 'cluster',
   machines: 'node-9',
 };
 
@@ -496,6 +497,7 @@ const match = {
 /** The least that kinds need. */
 const specs: Readonly<Record<string, object>> = {
   clocks: { spec: { speed: 1 } },
+  clusterautoscalers: { spec: { maxSize: 1 } },
   faults: { spec: { type: 'ComponentStopped', component: 'kube-scheduler' } },
   daemonsets: { spec: { selector: { matchLabels: { a: 'b' } }, template: template } },
   statefulsets: { spec: { selector: { matchLabels: { a: 'b' } }, serviceName: 's', template: template } },

@@ -129,7 +129,7 @@ it('[sig-node] Lease lease API should be available [Conformance]', async () => {
   expect(namesOf(await leases.list())).toEqual(['lease']);
   await leases.delete('lease');
   expect(await refusal(leases.get('lease'))).toBe('404 NotFound: leases.coordination.k8s.io "lease" not found');
-  expect((await leases.in(undefined).list()).items).toEqual([]);
+  expect(namesOf(await leases.in(undefined).list())).toEqual(['kube-controller-manager', 'kube-scheduler']);
 });
 
 it('[sig-node] PodTemplates should delete a collection of pod templates [Conformance]', async () => {

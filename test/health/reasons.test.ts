@@ -458,15 +458,11 @@ describe('a pod without a node', () => {
     `);
   });
   it('that has another rule which no node fits', async () => {
-    expect(
-      await told(
-        'pending',
-        deployment('web', 'image: nginx\nports: [{containerPort: 80, hostPort: 8080}]', { replicas: 2 }),
-      ),
-    ).toMatchInlineSnapshot(`
+    const container = 'image: nginx\nresources: {limits: {example.com/gpu: 1}}';
+    expect(await told('pending', deployment('web', container))).toMatchInlineSnapshot(`
       "warning Pod web-… (no node)
       No node can take this pod.
-      The scheduler says: 0/1 nodes are available: 1 node(s) didn't have free ports for the requested pod ports. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+      The scheduler says: 0/1 nodes are available: 1 Insufficient example.com/gpu. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.
       (Open manifest) manifest of Deployment"
     `);
   });

@@ -38,6 +38,28 @@ describe('a claim', () => {
     await clinic.lab.advance(30_000);
     expect(seen).toEqual([]);
   });
+  it('whose volume was deleted', async () => {
+    await clinic.apply(`${volume('')}\n---\n${claim('storageClassName: ""')}`);
+    await clinic.lab.advance(2_000);
+    await clinic.remove('PersistentVolume', undefined, 'disk');
+    await clinic.patch('PersistentVolume', 'disk', { metadata: { finalizers: null } });
+    expect(tell(await clinic.reason('claim-lost'))).toMatchInlineSnapshot(`
+      "error PersistentVolumeClaim data (no volume)
+      The claim data has no volume. Its volume disk was deleted, or belongs to another claim now.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+  });
+  it('leaves a volume behind that nobody can delete', async () => {
+    await clinic.apply(`${volume('persistentVolumeReclaimPolicy: Delete')}\n---\n${claim('storageClassName: ""')}`);
+    await clinic.lab.advance(2_000);
+    await clinic.remove('PersistentVolumeClaim', 'default', 'data');
+    expect(tell(await clinic.reason('volume-failed'))).toMatchInlineSnapshot(`
+      "warning PersistentVolume disk (its claim is gone)
+      The volume disk still has the data of a deleted claim, so no other claim gets it. To use the data again, remove spec.claimRef with kubectl edit. Otherwise delete the volume.
+      Kubernetes says: host_path deleter only supports /tmp/.+ but received provided /mnt/a
+      (Describe) description of PersistentVolume"
+    `);
+  });
   it('of a class that does not exist, and its pod', async () => {
     expect(await told('claim-class', claim('storageClassName: gp2'), pod('web'))).toMatchInlineSnapshot(`
       "warning PersistentVolumeClaim data (no volume)

@@ -261,6 +261,7 @@ describe('an API server behind this one', () => {
       'v1.scheduling.k8s.io 16600 15 onstart Local',
       'v1.storage.k8s.io 16800 15 onstart Local',
       'v1alpha1.lab.drydock.dev 1000 100 onstart Local',
+      'v1beta1.metrics.k8s.io 1000 100 onstart Local',
       'v2.autoscaling 17500 30 onstart Local',
     ]);
   });
@@ -407,13 +408,13 @@ describe('an API server behind this one', () => {
       versions: [version],
       preferredVersion: version,
     });
-    expect((await json('GET', '/apis'))['groups'].at(-2)).toEqual({
+    expect((await json('GET', '/apis'))['groups'].at(-3)).toEqual({
       name: 'wh.example.com',
       versions: [version],
       preferredVersion: version,
     });
     const accept = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
-    expect((await json('GET', '/apis', undefined, accept))['items'].at(-2)).toEqual({
+    expect((await json('GET', '/apis', undefined, accept))['items'].at(-3)).toEqual({
       metadata: { name: 'wh.example.com' },
       versions: [
         {
@@ -489,7 +490,7 @@ describe('an API server behind this one', () => {
       .poll(() => availability('v1.wh.example.com'))
       .toBe('False ServiceNotFound: service/ext in "default" is not present');
     const accept = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
-    expect((await json('GET', '/apis', undefined, accept))['items'].at(-2)).toEqual({
+    expect((await json('GET', '/apis', undefined, accept))['items'].at(-3)).toEqual({
       metadata: { name: 'wh.example.com' },
       versions: [{ version: 'v1', freshness: 'Stale' }],
     });
