@@ -111,6 +111,18 @@ export function createInformerFactory(options: InformerFactoryOptions): Informer
   };
 }
 
+/** Calls `look` with each object that is added, changed or deleted. */
+export function onEveryChange<T extends KubernetesObject>(
+  informer: Informer<T>,
+  look: (object: T) => void,
+): Disposable {
+  return informer.addEventHandler({
+    onAdd: (object) => look(object),
+    onUpdate: (_old, object) => look(object),
+    onDelete: look,
+  });
+}
+
 class SharedInformer<T extends KubernetesObject> implements Informer<T>, Disposable {
   readonly ref: ResourceRef<T>;
   readonly lister = new Indexer<T>();

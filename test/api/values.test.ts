@@ -8,6 +8,7 @@ import {
   dns1035LabelErrors,
   dns1123LabelErrors,
   dns1123SubdomainErrors,
+  encodedJson,
   formatAge,
   formatDuration,
   formatMicroTime,
@@ -22,8 +23,8 @@ import {
   quantityMilliValue,
   quantityValue,
   resolveIntOrPercent,
+  sameValue,
   subtractQuantities,
-  encodedJson,
 } from '../../src/api/index.ts';
 
 const minute = 60_000;
@@ -215,4 +216,12 @@ describe('the JSON of an object', () => {
     expect(new TextDecoder().decode(encodedJson(object))).toBe('{"a":"é"}');
     expect(encodedJson(object)).toBe(encodedJson(object));
   });
+});
+
+it('an empty selector is not the same as none, but empty labels are', () => {
+  const term = { topologyKey: 'zone' };
+  expect([sameValue(term, { ...term, namespaceSelector: {} }), sameValue(term, { ...term, labels: {} })]).toEqual([
+    false,
+    true,
+  ]);
 });

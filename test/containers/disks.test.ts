@@ -90,14 +90,14 @@ describe('a disk of the lab', () => {
             for (const one of edits) carryOut(files, one);
             await files.sync([disk.volume]);
           }
-          const moments = [listing(files)];
+          const moments = [[listing(files), disk.volume.usedBytes]];
           for (const one of late) carryOut(files, one);
-          moments.push(listing(files));
+          moments.push([listing(files), disk.volume.usedBytes]);
           void disk.volume.sync?.();
           for (let turn = 0; turn < turns; turn++) await Promise.resolve();
           host.crash();
           disk = await host.open();
-          expect(moments).toContainEqual(listing(filesOf(disk)));
+          expect(moments).toContainEqual([listing(filesOf(disk)), disk.volume.usedBytes]);
         }
       }),
       { numRuns: 150 },

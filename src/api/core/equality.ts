@@ -13,7 +13,10 @@ export function sameValue(a: unknown, b: unknown): boolean {
   const right = b as Readonly<Record<string, unknown>>;
   for (const key in left) if (!sameValue(left[key], right[key])) return false;
   for (const key in right) if (!(key in left) && !isEmpty(right[key])) return false;
-  return true;
+  // An empty selector selects everything, and an absent one nothing. Go tells them apart too.
+  return (
+    !left['namespaceSelector'] === !right['namespaceSelector'] && !left['labelSelector'] === !right['labelSelector']
+  );
 }
 
 function sameList(a: readonly unknown[], b: readonly unknown[]): boolean {

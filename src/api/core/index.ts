@@ -10,8 +10,8 @@ export { type Cidr, cidrContains, formatIp, type IpAddress, parseCidr, parseIp }
 export { limitRanges } from './limit-range.ts';
 export { namespaces, prepareNamespaceFinalize, validateNamespaceFinalize } from './namespace.ts';
 export { deprecatedNodeLabels } from './node-label-warnings.ts';
-export { nodes } from './node.ts';
-export { controllerOf, validateAnnotations, validateLabels } from './object-meta.ts';
+export { isNodeReady, nodes } from './node.ts';
+export { controllerOf, oldestFirst, validateAnnotations, validateLabels } from './object-meta.ts';
 export { podTemplates } from './pod-template.ts';
 export { qosClass } from './pod-qos.ts';
 export { isPodReady, isPodTerminal, podCondition, podStatusText, podSummary, type PodSummary } from './pod-status.ts';

@@ -58,6 +58,11 @@ export const nodes = defineResource<Node>({
   },
 });
 
+/** True if the node's condition Ready is true. */
+export function isNodeReady({ status }: Node): boolean {
+  return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
+}
+
 /** The STATUS column of `kubectl get nodes`: Ready, NotReady,SchedulingDisabled, Unknown, … */
 function nodeStatusText(node: Node): string {
   const ready = node.status?.conditions?.findLast((condition) => condition.type === 'Ready');

@@ -263,3 +263,9 @@ export function controllerOf(object: KubernetesObject): OwnerReference | undefin
 export function isDecremented(next: number | undefined, old: number | undefined): boolean {
   return old !== undefined && (next === undefined || next < old);
 }
+
+/** Sorts objects by their age, and those of the same second by namespace and name. */
+export function oldestFirst({ metadata: a }: KubernetesObject, { metadata: b }: KubernetesObject): number {
+  const key = ({ creationTimestamp, namespace, name }: typeof a) => `${creationTimestamp} ${namespace}/${name}`;
+  return key(a) < key(b) ? -1 : 1;
+}

@@ -203,7 +203,9 @@ export class FileSystem {
     const node = lastStep(from).node.kind === 'file' ? this.ownLast(from) : lastStep(from).node;
     this.create(path, (volume) => {
       if (volume !== lastStep(from).volume) throw new FileError('EXDEV');
-      if (node.kind === 'file') volume.take(node.lengthBytes); // each name gives it back, and is a copy in an archive
+      if (node.kind !== 'file') return node;
+      volume.take(node.lengthBytes);
+      node.names = (node.names ?? 1) + 1;
       return node;
     });
   }
@@ -221,7 +223,9 @@ export class FileSystem {
     last.volume.watcher?.nodeChanged(folder, last.name);
     last.volume.forgetNode();
     folder.modifiedAtMs = this.nowMs();
-    if (last.node.kind === 'file' && last.node.owner === last.volume) last.volume.give(last.node.lengthBytes);
+    if (last.node.kind !== 'file' || last.node.owner !== last.volume) return;
+    last.volume.give(last.node.lengthBytes);
+    if (last.node.names !== undefined && last.node.names > 1) last.node.names--;
   }
 
   /** Moves a file or folder. Throws EXDEV if the new path is in another volume; mv then copies. */

@@ -9,6 +9,8 @@ export interface FileNode {
   modifiedAtMs: number;
   data: Uint8Array;
   lengthBytes: number;
+  /** Its number of hard links. Undefined: one. Each counts the bytes, because it is a copy in an archive. */
+  names?: number;
   /** The user and the group that own the file. Undefined: root. */
   uid?: number;
   gid?: number;

@@ -62,10 +62,13 @@ export class Volume {
     this.bytesMax = Number.POSITIVE_INFINITY;
     await fill();
     [this.usedBytes, this.madeNodes, this.bytesMax, this.pool] = [0, -1, bytesMax, pool];
+    const seen = new Set<FileSystemNode>();
     const todo: FileSystemNode[] = [this.root];
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
       this.madeNodes++;
       if (node.kind === 'file') this.usedBytes += node.lengthBytes;
+      if (node.kind === 'file' && seen.has(node)) node.names = (node.names ?? 1) + 1;
+      seen.add(node);
       if (node.kind === 'folder')
         for (const name of node.entries.keys()) todo.push(node.entries.get(name) as FileSystemNode);
     }
@@ -140,7 +143,7 @@ export class Volume {
   writeAt(node: FileNode, position: number, chunk: Uint8Array, nowMs: number): void {
     const end = position + chunk.length;
     if (end > volumeBytesMax) throw new FileError('ENOSPC');
-    if (end > node.lengthBytes) this.take(end - node.lengthBytes);
+    if (end > node.lengthBytes) this.take((end - node.lengthBytes) * (node.names ?? 1));
     this.watcher?.bytesChanged(node, Math.min(position, node.lengthBytes), end);
     if (end > node.data.length) {
       const grown = new Uint8Array(
@@ -158,7 +161,7 @@ export class Volume {
 
   truncate(node: FileNode, lengthBytes: number, nowMs: number): void {
     if (lengthBytes < node.lengthBytes) {
-      this.give(node.lengthBytes - lengthBytes);
+      this.give((node.lengthBytes - lengthBytes) * (node.names ?? 1));
       node.data = node.data.slice(0, lengthBytes);
       node.lengthBytes = lengthBytes;
     } else if (lengthBytes > node.lengthBytes) {

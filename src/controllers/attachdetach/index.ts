@@ -11,8 +11,14 @@ import {
   volumeAttachments,
 } from '../../api/index.ts';
 import { DisposableStore, encodeText, sha256 } from '../../base/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
-import { attachmentsByVolume, claimKeyOf, claimKeysOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
+import {
+  objectReference,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+} from '../../client/index.ts';
+import { attachmentsByVolume, claimKeyOf, claimKeysOf, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { byNode, startNodeStatusUpdater } from './node-status.ts';

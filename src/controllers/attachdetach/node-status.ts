@@ -1,7 +1,6 @@
 import { attachedName, nodes, persistentVolumes, volumeAttachments } from '../../api/index.ts';
 import { DisposableStore, jsonEqual } from '../../base/index.ts';
-import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
-import { onEveryChange } from '../shared/claims.ts';
+import { onEveryChange, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 

@@ -1,4 +1,11 @@
-import { attachedName, type Node, type PersistentVolume, type Pod, taintOutOfService } from '../../api/index.ts';
+import {
+  attachedName,
+  isNodeReady,
+  type Node,
+  type PersistentVolume,
+  type Pod,
+  taintOutOfService,
+} from '../../api/index.ts';
 
 /** How long a node that is not healthy may keep a volume. Kubernetes: ReconcilerMaxWaitForUnmountDuration. */
 export const unmountWaitMsMax = 6 * 60_000;
@@ -8,8 +15,7 @@ export function mayDetach(volume: PersistentVolume | undefined, node: Node | und
   const name = volume && attachedName(volume);
   if (name === undefined || node?.status?.volumesInUse?.includes(name) !== true) return true;
   if (node.spec.taints?.some(({ key }) => key === taintOutOfService)) return true;
-  const isHealthy = node.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
-  return !isHealthy && waitedMs >= unmountWaitMsMax;
+  return !isNodeReady(node) && waitedMs >= unmountWaitMsMax;
 }
 
 /** True if several nodes may have the volume at the same time. Kubernetes: IsMultiAttachAllowed. */

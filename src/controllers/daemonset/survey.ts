@@ -1,11 +1,12 @@
 import {
   type DaemonPlacement,
+  daemonPlacement,
   type DaemonSet,
   type DaemonSetStatus,
-  daemonPlacement,
   isPodReady,
   isPodTerminal,
   type Node,
+  oldestFirst,
   type Pod,
 } from '../../api/index.ts';
 import { isPodAvailable } from '../shared/pods.ts';
@@ -86,6 +87,5 @@ export function daemonSetStatus(
 }
 
 function boundAndOldFirst(a: Pod, b: Pod): number {
-  const rank = ({ spec, metadata }: Pod) => `${spec.nodeName ? 0 : 1} ${metadata.creationTimestamp} ${metadata.name}`;
-  return rank(a) < rank(b) ? -1 : 1;
+  return Number(!a.spec.nodeName) - Number(!b.spec.nodeName) || oldestFirst(a, b);
 }

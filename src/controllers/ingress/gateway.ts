@@ -1,4 +1,4 @@
-import { type KubernetesObject, type ResourceRef, sameValue, services } from '../../api/index.ts';
+import { type KubernetesObject, oldestFirst, type ResourceRef, sameValue, services } from '../../api/index.ts';
 import { DisposableStore, messageOf } from '../../base/index.ts';
 import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import { type NewCondition, withTransitionTimes } from '../shared/conditions.ts';
@@ -16,7 +16,7 @@ import {
   type HttpRoute,
   type RouteParent,
 } from './gateway-routes.ts';
-import { applyNginx, onRoutingChange } from './nginx-objects.ts';
+import { applyNginx, deleteNginx, type NginxName, onRoutingChange } from './nginx-objects.ts';
 
 const controllerName = 'lab.drydock.dev/gateway';
 const onlyHttp = 'The lab serves only the protocol HTTP.';
@@ -63,14 +63,14 @@ const startGatewayController: StartController = (context) => {
 
   async function reconcile(): Promise<ReconcileResult> {
     const classes = list(gatewayClasses).filter(({ spec }) => spec?.controllerName === controllerName);
-    const ours = list(gateways).filter(({ spec }) =>
-      classes.some((one) => one.metadata.name === spec?.gatewayClassName),
-    );
+    const all = list(gateways);
+    const ours = all.filter(({ spec }) => classes.some((one) => one.metadata.name === spec?.gatewayClassName));
     for (const one of classes)
       await setStatus(gatewayClasses, one, { conditions: timed([gatewayCondition(one, 'Accepted')], one.status) });
     const attachments = new Map(ours.map((gateway) => [gateway, [] as Attachment[]]));
-    for (const route of list(httpRoutes)) await attachRoute(route, attachments);
+    for (const route of list(httpRoutes).sort(oldestFirst)) await attachRoute(route, attachments);
     for (const [gateway, attached] of attachments) await serve(gateway, attached);
+    for (const gateway of all) if (!attachments.has(gateway)) await deleteNginx(context, nginxOf(gateway));
     return reconciled;
   }
 
@@ -92,7 +92,7 @@ const startGatewayController: StartController = (context) => {
   }
 
   async function serve(gateway: Gateway, attached: readonly Attachment[]): Promise<void> {
-    const { metadata, spec, status } = gateway;
+    const { spec, status } = gateway;
     const http = (spec?.listeners ?? []).filter(({ protocol }) => protocol === 'HTTP');
     const listeners = [...new Set(http.map(({ port }) => port))].map((port) => ({
       port,
@@ -100,12 +100,12 @@ const startGatewayController: StartController = (context) => {
         .filter((listener) => listener.port === port)
         .flatMap((listener) => attached.flatMap(({ routes }) => routes.get(listener) ?? [])),
     }));
-    const name = { namespace: metadata.namespace ?? '', name: `${metadata.name}-nginx` };
+    const name = nginxOf(gateway);
     let address: string | undefined;
     let waits: readonly [string, string] = ['Pending', `Waiting for the Deployment and the Service ${name.name}.`];
     try {
-      if (http.length > 0)
-        address = await applyNginx(context, name, listeners, [newControllerReference(gateways, gateway)]);
+      if (http.length === 0) await deleteNginx(context, name);
+      else address = await applyNginx(context, name, listeners, [newControllerReference(gateways, gateway)]);
     } catch (error) {
       waits = ['Invalid', messageOf(error)];
       queue.addAfter('', retryMs);
@@ -142,3 +142,7 @@ const startGatewayController: StartController = (context) => {
     if (!sameValue(status, object.status)) await unlessGone(client.resource(ref).updateStatus({ ...object, status }));
   }
 };
+
+function nginxOf({ metadata: { namespace = '', name } }: Gateway): NginxName {
+  return { namespace, name: `${name}-nginx` };
+}

@@ -1,4 +1,4 @@
-import { type Ingress, ingressClasses, ingresses, sameValue, services } from '../../api/index.ts';
+import { type Ingress, ingressClasses, ingresses, oldestFirst, sameValue, services } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
 import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
@@ -37,7 +37,8 @@ export const startIngressController: StartController = (context) => {
       await deleteNginx(context, nginx);
       return reconciled;
     }
-    const ip = await applyNginx(context, nginx, [{ port: 80, routes: served.flatMap(({ routes }) => routes) }]);
+    const routes = [...served.flatMap((each) => each.routes), ...served.flatMap((each) => each.fallbacks)];
+    const ip = await applyNginx(context, nginx, [{ port: 80, routes }]);
     if (ip !== undefined)
       for (const { ingress } of served) await setStatus(ingress, { ingress: [{ ip, ports: ports() }] });
     return reconciled;
@@ -71,8 +72,3 @@ export const startIngressController: StartController = (context) => {
     await unlessGone(client.resource(ingresses).updateStatus({ ...ingress, status: { loadBalancer } }));
   }
 };
-
-function oldestFirst({ metadata: a }: Ingress, { metadata: b }: Ingress): number {
-  const key = ({ creationTimestamp, namespace, name }: typeof a) => `${creationTimestamp} ${namespace}/${name}`;
-  return key(a) < key(b) ? -1 : 1;
-}

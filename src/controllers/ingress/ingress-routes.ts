@@ -7,11 +7,11 @@ const patternLengthMax = 1024;
 const annotationPrefix = 'nginx.ingress.kubernetes.io/';
 const knownAnnotations = ['rewrite-target', 'use-regex'].map((name) => annotationPrefix + name);
 
-/** The routes of an Ingress, and sentences about what will not work. */
+/** The routes of an Ingress, those of its default backend, and sentences about what will not work. */
 export function routesOfIngress(
   { metadata: { namespace = '', annotations = {} }, spec }: Ingress,
   services: Lister<Service>,
-): { readonly routes: readonly Route[]; readonly problems: readonly string[] } {
+): { readonly routes: readonly Route[]; readonly fallbacks: readonly Route[]; readonly problems: readonly string[] } {
   const problems = new Set<string>();
   const backendsOf = ({ service }: IngressBackend) => {
     const port = service?.port?.number ?? service?.port?.name;
@@ -34,14 +34,15 @@ export function routesOfIngress(
   );
   const { defaultBackend } = spec ?? {};
   const hosts = defaultBackend === undefined ? [] : ['', ...(spec?.rules ?? []).map(({ host = '' }) => host)];
-  for (const host of hosts)
-    routes.push({ host, path: '/', match: 'letters', backends: backendsOf(defaultBackend ?? {}) });
+  const fallbacks = hosts.map(
+    (host): Route => ({ host, path: '/', match: 'letters', backends: backendsOf(defaultBackend ?? {}) }),
+  );
   if (spec?.tls?.length)
     problems.add("The lab's ingress controller has no TLS. It serves these hosts with plain HTTP.");
   for (const name of Object.keys(annotations))
     if (name.startsWith(annotationPrefix) && !knownAnnotations.includes(name))
       problems.add(`The annotation ${name} has no effect in the lab.`);
-  return { routes, problems: [...problems] };
+  return { routes, fallbacks, problems: [...problems] };
 }
 
 const matches: Readonly<Record<string, Route['match']>> = { Exact: 'exact', Prefix: 'segments' };

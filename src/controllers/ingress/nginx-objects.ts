@@ -7,7 +7,7 @@ import {
   services,
 } from '../../api/index.ts';
 import { crc32, type DisposableStore, encodeText } from '../../base/index.ts';
-import type { Client, InformerFactory, RateLimitedQueue } from '../../client/index.ts';
+import { type Client, type InformerFactory, onEveryChange, type RateLimitedQueue } from '../../client/index.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { type Listener, nginxConfig } from './nginx-config.ts';
 
@@ -88,7 +88,7 @@ export async function onRoutingChange(
       if (ref === services || kinds.includes(ref) || isOfNginx(object)) queue.addAfter('', collectMs);
     };
     const informer = informers.informer(ref);
-    disposables.add(informer.addEventHandler({ onAdd: onChange, onUpdate: onChange, onDelete: onChange }));
+    disposables.add(onEveryChange(informer, onChange));
     return informer.waitForSync();
   });
   await Promise.all(watched);

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { type Informer, objectKey, RateLimitedQueue, reconciled } from '../../client/index.ts';
-import { onEveryChange } from '../shared/claims.ts';
+import { type Informer, objectKey, onEveryChange, RateLimitedQueue, reconciled } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 
 /** What the driver asks of the lab's storage. A disk needs no making: it is empty until a pod writes to it. */

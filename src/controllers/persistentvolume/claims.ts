@@ -14,8 +14,15 @@ import {
   volumeOfferKeysFor,
 } from '../../api/index.ts';
 import { DisposableStore, jsonEqual } from '../../base/index.ts';
-import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
-import { annotated, claimKeyOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
+import {
+  objectKey,
+  objectReference,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+} from '../../client/index.ts';
+import { annotated, claimKeyOf, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { countByBinding } from './metrics.ts';
 import { planClaim } from './plan-claim.ts';

@@ -8,12 +8,19 @@ import {
   volumeAnnotations,
 } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
-import { claimKeyOf, onEveryChange, podsByClaim } from '../shared/claims.ts';
+import {
+  objectKey,
+  objectReference,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+} from '../../client/index.ts';
+import { claimKeyOf, podsByClaim } from '../shared/claims.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { countByBinding } from './metrics.ts';
-import { recyclerPod } from './recycler-pod.ts';
+import { recycledClaim, recyclerPod } from './recycler-pod.ts';
 
 /** How often the controller looks at a recycler pod, and how long it waits after one has failed. */
 const recyclerPeriodMs = 1_000;
@@ -98,8 +105,10 @@ export const startVolumeReclaimer: StartController = ({ client, clock, informers
     if (isUsed) return { requeueAfterMs: recyclerRetryMs };
     const podClient = client.resource(pods);
     const pod = (await unlessGone(podClient.get(wanted.metadata))) ?? (await podClient.create(wanted));
-    if (!isPodTerminal(pod)) return { requeueAfterMs: recyclerPeriodMs };
-    await unlessGone(podClient.delete(pod.metadata));
+    // A pod from an earlier time has not seen the data of this claim.
+    const isOld = pod.metadata.annotations?.[recycledClaim] !== volume.spec.claimRef?.uid;
+    if (isOld || isPodTerminal(pod)) await unlessGone(podClient.delete(pod.metadata));
+    if (isOld || !isPodTerminal(pod)) return { requeueAfterMs: recyclerPeriodMs };
     if (pod.status?.phase === 'Failed') {
       const why = pod.status.message ?? 'pod failed, pod.Status.Message unknown';
       await fail(volume, 'VolumeFailedRecycle', `Recycle failed: failed to recycle volume: ${why}`);

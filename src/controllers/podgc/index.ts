@@ -2,6 +2,7 @@ import { type Disposable, DisposableStore } from '../../base/index.ts';
 import {
   formatTime,
   hasReason,
+  isNodeReady,
   isPodReady,
   isPodTerminal,
   nodes,
@@ -71,9 +72,7 @@ export const startPodGarbageCollector: StartController = (context) => {
   async function collectOutOfService(): Promise<void> {
     for (const pod of [...podInformer.lister.byIndex(byEnd, 'terminating')]) {
       const node = nodeInformer.lister.getByKey(pod.spec.nodeName ?? '');
-      const isReady =
-        node?.status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') ===
-        true;
+      const isReady = node !== undefined && isNodeReady(node);
       if (
         node === undefined ||
         isReady ||

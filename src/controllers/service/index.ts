@@ -1,6 +1,13 @@
 import { type LoadBalancerStatus, sameValue, type Service, services } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
-import { objectKey, objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
+import {
+  objectKey,
+  objectReference,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+} from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 
@@ -37,9 +44,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     const onChange = (service: Service): void => {
       if (involvesLoadBalancer(service)) queue.add(objectKey(service));
     };
-    disposables.add(
-      informer.addEventHandler({ onAdd: onChange, onUpdate: (_old, service) => onChange(service), onDelete: onChange }),
-    );
+    disposables.add(onEveryChange(informer, onChange));
     // One at a time: if two Services want one port, the first gets it.
     disposables.add(runWorkers({ queue, concurrency: 1, reconcile }));
     return disposables;

@@ -7,8 +7,7 @@ import {
   type VolumeAttachment,
   volumeAttachments,
 } from '../../api/index.ts';
-import type { Disposable } from '../../base/index.ts';
-import { type Informer, type InformerFactory, keyOf } from '../../client/index.ts';
+import { type InformerFactory, keyOf } from '../../client/index.ts';
 
 const byClaim = 'claim';
 
@@ -33,18 +32,6 @@ export function podsByClaim(informers: InformerFactory): (claimKey: string) => r
 /** The object with these annotations besides its own. */
 export function annotated<T extends KubernetesObject>(object: T, added: Readonly<Record<string, string>>): T {
   return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...added } } };
-}
-
-/** Calls `look` with each object that is added, changed or deleted. */
-export function onEveryChange<T extends KubernetesObject>(
-  informer: Informer<T>,
-  look: (object: T) => void,
-): Disposable {
-  return informer.addEventHandler({
-    onAdd: (object) => look(object),
-    onUpdate: (_old, object) => look(object),
-    onDelete: look,
-  });
 }
 
 /** Returns a function that finds the attachments of a volume, by its name. */

@@ -1,4 +1,12 @@
-import { controllerOf, type DaemonSet, type Node, type Pod, podCondition } from '../../../api/index.ts';
+import {
+  controllerOf,
+  type DaemonSet,
+  daemonTolerations,
+  type Node,
+  type Pod,
+  podCondition,
+  pods,
+} from '../../../api/index.ts';
 import type { Simulation } from '../../../scheduler/index.ts';
 
 /** Less important pods get no new node. Kubernetes: --expendable-pods-priority-cutoff. */
@@ -76,12 +84,12 @@ function addNewNode(simulation: Simulation, node: Node, daemonSets: readonly Dae
   const { name } = node.metadata;
   simulation.setNode(node);
   return daemonSets
-    .map(
-      ({ metadata, spec: { template } }) =>
-        ({
-          ...template,
-          metadata: { ...metadata, labels: template.metadata?.labels ?? {}, name: `${metadata.name}/${name}` },
-        }) as Pod,
-    )
+    .map(({ metadata, spec: { template } }) => {
+      const spec = template.spec as Pod['spec'];
+      return pods.strategy.defaults({
+        metadata: { ...metadata, labels: template.metadata?.labels ?? {}, name: `${metadata.name}/${name}` },
+        spec: { ...spec, tolerations: daemonTolerations(spec) },
+      } as Pod);
+    })
     .filter((pod) => simulation.place(pod, [name]) === undefined);
 }

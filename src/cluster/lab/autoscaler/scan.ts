@@ -1,12 +1,14 @@
 import {
   type ClusterAutoscaler,
   daemonSets,
+  isNodeReady,
   isPodTerminal,
   type Machine,
   machines,
   type Node,
   nodes,
   type ObjectReference,
+  oldestFirst,
   type OwnerReference,
   parseDuration,
   parseOptionalTime,
@@ -123,7 +125,7 @@ export class Scanner {
     const { client, clock, informers, recorder, simulator, source } = this.context;
     const { minSize = 0, maxSize = 0 } = view.spec;
     const size = view.own.length;
-    const pending = view.pods.filter(wantsNode).slice(0, pendingMax);
+    const pending = view.pods.filter(wantsNode).sort(oldestFirst).slice(0, pendingMax);
     if (pending.length === 0 && size >= minSize) return false;
     const nodeNames = view.nodes.map(nameOf);
     const room = Math.max(0, maxSize - size);
@@ -195,7 +197,6 @@ export class Scanner {
 
 const nameOf = ({ metadata }: Node | Machine) => metadata.name;
 
-function isReady({ spec, status }: Node): boolean {
-  const saysReady = status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-  return saysReady && spec.taints?.some(({ key }) => key === taintNotReady) !== true;
+function isReady(node: Node): boolean {
+  return isNodeReady(node) && node.spec.taints?.some(({ key }) => key === taintNotReady) !== true;
 }
