@@ -225,7 +225,7 @@ function controlPlane(source: TreeSource): readonly TreeEntry[] {
     const isFresh = ageMs <= (spec.leaseDurationSeconds ?? 15) * 1000;
     return component(
       name,
-      isFresh ? text('leads') : text('lease expired'),
+      isFresh ? text('Running') : text('lease expired'),
       isFresh ? 'ok' : 'error',
       text('The lease {0} is held by {1}.', name, spec.holderIdentity ?? '?'),
     );

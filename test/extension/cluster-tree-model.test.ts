@@ -103,11 +103,11 @@ describe('the Cluster tree', () => {
       'section Namespaces ▸',
       'section Cluster-wide ▸',
     ]));
-  it('says who leads', () =>
+  it('says whose lease has expired', () =>
     check({ kind: 'controlPlane' }, cluster, [
       'ok kube-apiserver (127.0.0.1:6443)',
       'ok etcd (behind the API server)',
-      'ok kube-scheduler (leads)',
+      'ok kube-scheduler (Running)',
       'error kube-controller-manager (lease expired)',
     ]));
   it('says at once which part the user has stopped', () => {

@@ -1,7 +1,7 @@
 import type { Condition, KubernetesObject, Service } from '../../api/index.ts';
 import type { Lister } from '../../client/index.ts';
 import type { NewCondition } from '../shared/conditions.ts';
-import { findBackend } from './ingress-routes.ts';
+import { findBackend, pathsMax } from './ingress-routes.ts';
 import type { Route } from './nginx-config.ts';
 
 /** The fields of the Gateway API that the lab reads. Its definitions are installed by the user. */
@@ -105,6 +105,11 @@ export function attach(route: HttpRoute, parent: ParentRef, gateway: Gateway, se
       route.spec?.rules?.every(isSupported) === false,
       'UnsupportedValue',
       'The lab matches only by host and by path (Exact, PathPrefix), and has no filters.',
+    ],
+    [
+      rules.length * (route.spec?.hostnames?.length || 1) > pathsMax,
+      'UnsupportedValue',
+      `The lab serves no route with more than ${pathsMax} hosts and paths.`,
     ],
   ];
   const refusal = refusals.find(([applies]) => applies);

@@ -4,6 +4,7 @@ import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } f
 import type { StartController } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import { routesOfIngress } from './ingress-routes.ts';
+import { bytesOfRoutes, configBytesMax } from './nginx-config.ts';
 import { applyNginx, deleteNginx, type NginxName, onRoutingChange } from './nginx-objects.ts';
 
 export { gatewayController } from './gateway.ts';
@@ -11,6 +12,7 @@ export { gatewayController } from './gateway.ts';
 const nginx: NginxName = { namespace: 'kube-system', name: 'lab-ingress' };
 /** Most manifests of courses ask for the class nginx, or for none. */
 const ownClass = 'nginx';
+const noRoom = "The lab's nginx has no room for these rules. Delete other Ingresses.";
 const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
 
 /** Serves all Ingresses with one nginx, which runs only while there is an Ingress. As ingress-nginx does. */
@@ -30,7 +32,14 @@ export const startIngressController: StartController = (context) => {
 
   async function reconcile(): Promise<ReconcileResult> {
     const all = [...ingressInformer.lister.list()].toSorted(oldestFirst);
-    const served = all.filter(isOurs).map((ingress) => ({ ingress, ...routesOfIngress(ingress, serviceLister) }));
+    let freeBytes = configBytesMax;
+    const served = all.filter(isOurs).map((ingress) => {
+      const found = routesOfIngress(ingress, serviceLister);
+      const bytes = bytesOfRoutes([...found.routes, ...found.fallbacks]);
+      if (bytes > freeBytes) return { ingress, routes: [], fallbacks: [], problems: [noRoom] };
+      freeBytes -= bytes;
+      return { ingress, ...found };
+    });
     for (const ingress of all) if (told.has(ingress.metadata.uid) && !isOurs(ingress)) await setStatus(ingress, {});
     told = new Map(served.map(({ ingress, problems }) => [ingress.metadata.uid, tell(ingress, problems)]));
     if (served.length === 0) {

@@ -3,6 +3,8 @@ import { compileRegex } from '../../base/index.ts';
 import type { Lister } from '../../client/index.ts';
 import type { Route } from './nginx-config.ts';
 
+/** In one Ingress or HTTPRoute. */
+export const pathsMax = 200;
 const patternLengthMax = 1024;
 const annotationPrefix = 'nginx.ingress.kubernetes.io/';
 const knownAnnotations = ['rewrite-target', 'use-regex'].map((name) => annotationPrefix + name);
@@ -12,6 +14,9 @@ export function routesOfIngress(
   { metadata: { namespace = '', annotations = {} }, spec }: Ingress,
   services: Lister<Service>,
 ): { readonly routes: readonly Route[]; readonly fallbacks: readonly Route[]; readonly problems: readonly string[] } {
+  const pathCount = (spec?.rules ?? []).reduce((sum, { http }) => sum + (http?.paths.length ?? 1), 0);
+  if (pathCount > pathsMax)
+    return { routes: [], fallbacks: [], problems: [`The lab serves no Ingress with more than ${pathsMax} paths.`] };
   const problems = new Set<string>();
   const backendsOf = ({ service }: IngressBackend) => {
     const port = service?.port?.number ?? service?.port?.name;

@@ -1,3 +1,6 @@
+/** A configuration has to fit in a ConfigMap. This is enough for about 1,400 routes. */
+export const configBytesMax = 1_000_000;
+
 /** Where requests go. Without an address, the Service or its port does not exist. */
 export interface Backend {
   /** For example web.default.svc.cluster.local:80. */
@@ -27,14 +30,11 @@ export interface Listener {
 export function nginxConfig(listeners: readonly Listener[]): string {
   const upstreams = new Map<string, string>();
   const servers = listeners.flatMap(({ port, routes }) =>
-    [...new Set(['', ...routes.map(({ host }) => host)])].flatMap((host) =>
+    [...byHost(routes)].flatMap(([host, ofHost]) =>
       block('server', [
         host === '' ? `listen ${port} default_server;` : `listen ${port};`,
         `server_name ${host === '' ? '_' : quoted(host)};`,
-        ...locations(
-          routes.filter((route) => route.host === host),
-          upstreams,
-        ),
+        ...locations(ofHost, upstreams),
       ]),
     ),
   );
@@ -48,6 +48,22 @@ export function nginxConfig(listeners: readonly Listener[]): string {
     ...servers,
   ]);
   return ['events {}', ...http, ''].join('\n');
+}
+
+/** At most so many bytes does a configuration need for the routes. */
+export function bytesOfRoutes(routes: readonly Route[]): number {
+  const bytesOf = ({ host, path, rewrite = '', backends }: Route) =>
+    200 + 6 * (host.length + path.length + rewrite.length) + 350 * backends.length;
+  return routes.reduce((sum, route) => sum + bytesOf(route), 0);
+}
+
+function byHost(routes: readonly Route[]): ReadonlyMap<string, readonly Route[]> {
+  const hosts = new Map<string, Route[]>([['', []]]);
+  for (const route of routes) {
+    if (!hosts.has(route.host)) hosts.set(route.host, []);
+    hosts.get(route.host)?.push(route);
+  }
+  return hosts;
 }
 
 /** nginx takes the first pattern that matches, so long paths come first. Exact paths win anyway. */

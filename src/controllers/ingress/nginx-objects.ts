@@ -9,7 +9,7 @@ import {
 import { crc32, type DisposableStore, encodeText } from '../../base/index.ts';
 import { type Client, type InformerFactory, onEveryChange, type RateLimitedQueue } from '../../client/index.ts';
 import { unlessGone } from '../shared/retry.ts';
-import { type Listener, nginxConfig } from './nginx-config.ts';
+import { bytesOfRoutes, configBytesMax, type Listener, nginxConfig } from './nginx-config.ts';
 
 /** The label of the objects that the lab's ingress and gateway controllers have made. */
 const managedBy = { 'app.kubernetes.io/managed-by': 'lab-ingress' } as const;
@@ -39,6 +39,8 @@ export async function applyNginx(
   listeners: readonly Listener[],
   ownerReferences: readonly OwnerReference[] = [],
 ): Promise<string | undefined> {
+  if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
+    throw new Error('the routes are too many for one nginx of the lab');
   const config = nginxConfig(listeners);
   const labels = { 'app.kubernetes.io/name': name, ...managedBy };
   const metadata = { namespace, name, labels, ...(ownerReferences.length === 0 ? {} : { ownerReferences }) };

@@ -1,3 +1,4 @@
+import { waitsForNode } from '../shared/pods.ts';
 import type { Job, Pod } from '../../api/index.ts';
 import { podsToDelete } from '../shared/ranking.ts';
 import { indexRetryAtMs, type RecentFailures, retryAtMs } from './backoff.ts';
@@ -27,7 +28,7 @@ export function planWorkers(job: Job, census: Census, recent: RecentFailures, no
   if (remove.length > 0) return { remove: remove.slice(0, podsPerPassMax) };
   const busy = waitsForTerminating(job) ? [...census.active, ...census.terminating] : census.active;
   if (busy.length >= wanted) return {};
-  const room = unscheduledPodsMax - census.active.filter((pod) => !pod.spec.nodeName).length;
+  const room = unscheduledPodsMax - census.active.filter(waitsForNode).length;
   if (room <= 0) return { isCrowded: true };
   if (job.spec.backoffLimitPerIndex === undefined && retryAtMs(recent) > nowMs) return { retryAtMs: retryAtMs(recent) };
   const count = Math.min(wanted - busy.length, podsPerPassMax, room);

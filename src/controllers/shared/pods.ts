@@ -25,3 +25,8 @@ export function availableInMs(pods: readonly Pod[], minReadySeconds: number, now
   }
   return waitMs;
 }
+
+/** True until a kubelet has taken the pod. A pod may name a node that does not exist. */
+export function waitsForNode({ status }: Pod): boolean {
+  return status?.startTime === undefined && (status?.phase ?? 'Pending') === 'Pending';
+}

@@ -6,7 +6,7 @@ import {
   type StatefulSet,
   type StatefulSetStatus,
 } from '../../api/index.ts';
-import { isPodAvailable } from '../shared/pods.ts';
+import { isPodAvailable, waitsForNode } from '../shared/pods.ts';
 import { ordinalOf, revisionOf } from './identity.ts';
 
 /** A StatefulSet with its pods. */
@@ -27,7 +27,7 @@ export interface StatefulPlan {
   readonly delete: readonly Pod[];
 }
 
-/** A Parallel set creates no more pods while so many have no node. Otherwise a million replicas would fill the host. */
+/** A Parallel set rests while so many pods, or claims of them, wait for a node. A million would fill the host. */
 const unscheduledPodsMax = 500;
 const nothing: StatefulPlan = { create: [], delete: [] };
 
@@ -45,7 +45,8 @@ export function planStatefulSet(state: StatefulState): StatefulPlan {
   if (state.set.spec.podManagementPolicy !== 'Parallel')
     return scaleInOrder(state, wanted, condemned) ?? { create: [], delete: nextToUpdate(state, wanted) };
   const create: number[] = [];
-  const room = unscheduledPodsMax - [...wanted.values()].filter(({ spec }) => !spec.nodeName).length;
+  const claimsPerPod = state.set.spec.volumeClaimTemplates?.length || 1;
+  const room = Math.ceil(unscheduledPodsMax / claimsPerPod) - [...wanted.values()].filter(waitsForNode).length;
   for (let ordinal = start; ordinal < end && create.length < room; ordinal++)
     if (!wanted.has(ordinal)) create.push(ordinal);
   const doomed = new Set([...[...wanted.values()].filter(isPodTerminal), ...condemned, ...nextToUpdate(state, wanted)]);
