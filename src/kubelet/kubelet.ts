@@ -121,7 +121,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
 
   const context: NodeContext = {
-    storage: { ...storage, attached },
+    storage: { ...storage, attached, machineId: identity.machineId },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,

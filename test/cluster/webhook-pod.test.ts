@@ -111,10 +111,11 @@ describe('a Node.js pod behind a Service', () => {
   it("can be an API server behind the cluster's own", async () => {
     const name = 'v1beta1.metrics.k8s.io';
     const services = config.makeApiClient(ApiregistrationV1Api);
-    await services.deleteAPIService({ name }); // that of the lab's own metrics server
-    await services.createAPIService({
+    const { metadata = {} } = await services.readAPIService({ name }); // that of the lab's own metrics server
+    await services.replaceAPIService({
+      name,
       body: {
-        metadata: { name },
+        metadata,
         spec: {
           group: 'metrics.k8s.io',
           version: 'v1beta1',
@@ -135,6 +136,11 @@ describe('a Node.js pod behind a Service', () => {
     expect(
       await metrics.listClusterCustomObject({ group: 'metrics.k8s.io', version: 'v1beta1', plural: 'nodes' }),
     ).toMatchObject({ kind: 'NodeMetricsList', asked: 'kubernetes-admin' });
+
+    await services.deleteAPIService({ name });
+    await expect
+      .poll(async () => (await services.readAPIService({ name })).status?.conditions?.[0]?.reason)
+      .toBe('Local');
   }, 30_000);
 
   it('can be an admission webhook, and is missed once it has gone', async () => {

@@ -53,6 +53,10 @@ describe('the images of courses', () => {
       'apt-get install -y curl ngnix 2>/tmp/said; echo $?; head -1 /tmp/said; which curl',
       '100\nE: Unable to locate package ngnix\n',
     ],
+    ['bash:5', `bash -c 'items=(foo bar); echo $((1 + 1)) $items'; which ping`, '2 foo\n/bin/ping\n'],
+    ['kiamol/ch03-sleep', 'which curl nslookup', '/usr/bin/curl\n/bin/nslookup\n'],
+    ['alicek106/alpine-wget', 'which wget', '/bin/wget\n'],
+    ['gcr.io/google-containers/busybox', 'echo hi', 'hi\n'],
     ['mongo:4', 'mongo', 'mongo: mongo is only a placeholder in this lab. postgres and redis work.\n'],
     [
       'wordpress:5.9.1-php8.1-apache',
@@ -62,6 +66,13 @@ describe('the images of courses', () => {
   ])('%s: %s', async (image, script, output) => {
     const { sh } = await start(image);
     await soon(() => sh(script)).toBe(output);
+  });
+
+  it.each([
+    ['registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9', 'ingress-nginx'],
+    ['k8s.gcr.io/metrics-server-amd64:v0.3.6', 'metrics-server'],
+  ])('lack %s, and say that it is built in', async (image, addOn) => {
+    await expect(start(image)).rejects.toThrow(`not found; this lab has its own ${addOn} built in`);
   });
 
   it('have a mysql placeholder that needs a password, as the real one does', async () => {

@@ -14,6 +14,13 @@ describe('what a container uses', () => {
     ['a busy loop uses one processor', busyLoop, 300, 1, 1],
     ['a busy loop is held at its limit', { ...busyLoop, cpuLimitCores: 0.02 }, 20_000, 0.02, 1],
     ['stress uses what it is told', stress('--cpu', '2', '--vm', '1', '--vm-bytes', '150M'), 60_000, 2, 151],
+    [
+      'vish/stress has other flags',
+      { image: 'vish/stress', args: ['-cpus', '2', '-mem-total', '150Mi'] },
+      60_000,
+      2,
+      151,
+    ],
     ['stress is held at its limit', { ...stress('--cpu', '2'), cpuLimitCores: 0.5 }, 60_000, 0.5, 1],
     ['stress gets no more than the machine has', stress('--cpu', '99999'), 60_000, 4, 1],
     [

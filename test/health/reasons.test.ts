@@ -96,6 +96,15 @@ describe('an image', () => {
       (await told('image-not-here', pod('own', 'containers: [{name: main, image: "caddy:2.10"}]'))).split('\n')[1],
     ).toMatchInlineSnapshot(`"This lab does not have the image caddy. It has nginx, which serves a similar purpose."`);
   });
+  it('of an add-on that this lab has built in', async () => {
+    const containers = 'containers: [{name: main, image: "k8s.gcr.io/metrics-server/metrics-server:v0.3.7"}]';
+    expect(await told('image-built-in', pod('own', containers))).toMatchInlineSnapshot(`
+      "error Pod own (already built in)
+      This lab has its own metrics-server built in, so nothing needs installing. The installed one cannot run, and gets in the way. Undo it with kubectl delete -f and the same file.
+      It is set to: image: k8s.gcr.io/metrics-server/metrics-server:v0.3.7
+      (Open manifest) manifest of Pod"
+    `);
+  });
   it('with an impossible name', async () => {
     expect(
       await told('image-invalid', pod('own', 'containers: [{name: main, image: "My App"}]')),

@@ -125,4 +125,11 @@ describe('the course, typed into our kubectl', () => {
       .poll(() => run('kubectl get pods -l app=kubia'), { timeout: 40_000, interval: 200 })
       .toBe('No resources found in default namespace.\n');
   }, 90_000);
+
+  it('warns who installs what the lab has built in', async () => {
+    const create = 'kubectl create deployment ms --image=registry.k8s.io/metrics-server/metrics-server:v0.8.0';
+    expect(await run(`${create} --dry-run=client -o yaml | kubectl apply --dry-run=server -f -`)).toMatch(
+      /^deployment.apps\/ms created \(server dry run\)\nWarning: this lab has its own metrics-server built in, .* kubectl delete -f/,
+    );
+  });
 });

@@ -6,10 +6,13 @@ import type { ResourceCache } from '../watchcache/index.ts';
 import { automanaged, localApiServices } from './local-api-services.ts';
 
 const target = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' } as const;
+/** The manifests of metrics-server take this APIService over, and `kubectl delete -f` then deletes it. */
+const metricsName = 'v1beta1.metrics.k8s.io';
 
 /**
  * Keeps an APIService for every group version of a CustomResourceDefinition, as long as the definition exists. The
- * APIServices of built-in groups are created once, at start. Kubernetes: kube-aggregator/pkg/controllers/autoregister.
+ * APIServices of built-in groups are created once, at start; only that of the lab's metrics comes back when it is
+ * deleted. Kubernetes: kube-aggregator/pkg/controllers/autoregister.
  */
 export function startAutoRegistration(
   resources: ResourceTable,
@@ -36,8 +39,16 @@ export function startAutoRegistration(
     } while (wantedAgain && !disposed);
     running = false;
   };
+  const restoreMetrics = (): void => {
+    const body = localApiServices(resources.all()).get(metricsName);
+    if (body === undefined) return;
+    void attempt(transport.request({ ...target, verb: 'create', body })).catch((error: unknown) => {
+      if (!disposed) throw error;
+    });
+  };
   apiServices.onChange((object, previous) => {
     if (!disposed && isKept(object ?? previous)) queueMicrotask(() => void run());
+    if (!disposed && object === undefined && previous?.metadata.name === metricsName) queueMicrotask(restoreMetrics);
   });
   const subscription = resources.onChange(() => void run());
   void run();

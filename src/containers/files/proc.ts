@@ -71,8 +71,14 @@ function memoryInfo(machine: Machine): string {
 export function mountLines(system: System): string {
   const lines = ['overlay / overlay rw 0 0'];
   for (const [path, mount] of system.files.mounts)
-    lines.push(`${mount.source} ${path} ${mount.source} ${mount.readOnly ? 'ro' : 'rw'} 0 0`);
+    lines.push(`${mount.source} ${path} ${typeOf(mount.source)} ${mount.readOnly ? 'ro' : 'rw'} 0 0`);
   return `${lines.join('\n')}\n`;
+}
+
+/** The type of a file system. Sources are disks (/dev/sdb), NFS folders (server:/path), or types themselves (tmpfs). */
+function typeOf(source: string): string {
+  if (source.startsWith('/dev/')) return 'ext4';
+  return source.includes(':/') ? 'nfs4' : source;
 }
 
 /** How long the container has been running, in seconds. */

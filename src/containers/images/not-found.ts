@@ -1,4 +1,4 @@
-import { closest } from '../../base/index.ts';
+import { builtInAddOn, builtInAddOnText, closest } from '../../base/index.ts';
 import type { ImageReference } from './reference.ts';
 import type { TagList } from './tags.ts';
 
@@ -29,6 +29,8 @@ export function notFoundText(
   const own = repositories.get(repository);
   const notFound = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found`;
   if (own === undefined && otherLanguages.test(familiarName(repository))) return `${notFound}; ${otherLanguageText}`;
+  const addOn = own === undefined ? builtInAddOn(repository) : undefined;
+  if (addOn !== undefined) return `${notFound}; ${builtInAddOnText(addOn)}`;
   let meant: string | undefined;
   let has: readonly string[];
   let some = '';

@@ -14,6 +14,16 @@ const nginx: NginxName = { namespace: 'kube-system', name: 'lab-ingress' };
 const ownClass = 'nginx';
 const noRoom = "The lab's nginx has no room for these rules. Delete other Ingresses.";
 const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
+/** A file may list an Ingress before its Service or its class. So a warning waits this long. */
+const warnAfterMs = 2_000;
+
+/** What an Ingress was last told. */
+interface Told {
+  readonly text: string;
+  readonly isServed: boolean;
+  /** When its warnings are due. Undefined if none are waiting. */
+  readonly warnAtMs: number | undefined;
+}
 
 /** Serves all Ingresses with one nginx, which runs only while there is an Ingress. As ingress-nginx does. */
 export const startIngressController: StartController = (context) => {
@@ -23,8 +33,8 @@ export const startIngressController: StartController = (context) => {
   const ingressInformer = informers.informer(ingresses);
   const classes = informers.informer(ingressClasses);
   const serviceLister = informers.informer(services).lister;
-  /** What each Ingress was last told, by its uid. */
-  let told = new Map<string, string>();
+  /** By the uid of the Ingress. */
+  let told = new Map<string, Told>();
   void onRoutingChange(informers, [ingresses, ingressClasses], queue, disposables).then(() =>
     disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile })),
   );
@@ -40,8 +50,13 @@ export const startIngressController: StartController = (context) => {
       freeBytes -= bytes;
       return { ingress, ...found };
     });
-    for (const ingress of all) if (told.has(ingress.metadata.uid) && !isOurs(ingress)) await setStatus(ingress, {});
-    told = new Map(served.map(({ ingress, problems }) => [ingress.metadata.uid, tell(ingress, problems)]));
+    const others = all
+      .filter((each) => !isOurs(each))
+      .map((ingress) => ({ ingress, problems: classProblems(ingress) }));
+    for (const { ingress } of others) if (told.get(ingress.metadata.uid)?.isServed) await setStatus(ingress, {});
+    told = new Map(
+      [...served, ...others].map(({ ingress, problems }) => [ingress.metadata.uid, tell(ingress, problems)]),
+    );
     if (served.length === 0) {
       await deleteNginx(context, nginx);
       return reconciled;
@@ -53,10 +68,19 @@ export const startIngressController: StartController = (context) => {
     return reconciled;
   }
 
-  function isOurs({ metadata, spec }: Ingress): boolean {
-    const name = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? ownClass;
+  function isOurs(ingress: Ingress): boolean {
+    const name = classOf(ingress);
     const controller = classes.lister.getByKey(name)?.spec?.controller;
     return controller === undefined ? name === ownClass : ownControllers.includes(controller);
+  }
+
+  /** For an Ingress that is not ours. If its class exists, another controller may serve it. */
+  function classProblems(ingress: Ingress): readonly string[] {
+    const name = classOf(ingress);
+    if (classes.lister.getByKey(name) !== undefined) return [];
+    return [
+      `There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`,
+    ];
   }
 
   /** The port that a browser opens: 80, or the node port if the load balancer can't have it. */
@@ -67,13 +91,21 @@ export const startIngressController: StartController = (context) => {
   }
 
   /** Writes events, unless the Ingress has had the same before. Returns what it has told. */
-  function tell(ingress: Ingress, problems: readonly string[]): string {
-    const text = `${ingress.metadata.generation} ${problems.join()}`;
-    if (told.get(ingress.metadata.uid) === text) return text;
+  function tell(ingress: Ingress, problems: readonly string[]): Told {
+    const isServed = isOurs(ingress);
+    const text = `${ingress.metadata.generation} ${isServed} ${problems.join()}`;
+    const before = told.get(ingress.metadata.uid);
     const reference = objectReference(ingresses, ingress);
-    recorder.event(reference, 'Normal', 'Sync', 'Scheduled for sync');
+    if (before?.text !== text && isServed) recorder.event(reference, 'Normal', 'Sync', 'Scheduled for sync');
+    const nowMs = clock.nowMs();
+    const warnAtMs = before?.text === text ? before.warnAtMs : nowMs + warnAfterMs;
+    if (warnAtMs === undefined || problems.length === 0) return { text, isServed, warnAtMs: undefined };
+    if (nowMs < warnAtMs) {
+      queue.addAfter('', warnAtMs - nowMs);
+      return { text, isServed, warnAtMs };
+    }
     for (const problem of problems) recorder.event(reference, 'Warning', 'NotServed', problem);
-    return text;
+    return { text, isServed, warnAtMs: undefined };
   }
 
   async function setStatus(ingress: Ingress, loadBalancer: NonNullable<Ingress['status']>['loadBalancer'] & {}) {
@@ -81,3 +113,7 @@ export const startIngressController: StartController = (context) => {
     await unlessGone(client.resource(ingresses).updateStatus({ ...ingress, status: { loadBalancer } }));
   }
 };
+
+function classOf({ metadata, spec }: Ingress): string {
+  return spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? ownClass;
+}

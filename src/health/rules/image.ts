@@ -1,4 +1,5 @@
 import type { Pod } from '../../api/index.ts';
+import { builtInAddOn } from '../../base/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, inManifest, openManifest } from '../fixes.ts';
 import { markWrong } from '../letters.ts';
@@ -52,6 +53,19 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
       sentence: message('The image {0} cannot be fetched.', image),
       short: message('image not fetched'),
       proof: asItIs,
+    };
+  const addOn = builtInAddOn(image);
+  if (addOn !== undefined)
+    return {
+      ...about,
+      id: 'image-built-in',
+      sentence: message('This lab has its own {0} built in, so nothing needs installing.', addOn),
+      more: message(
+        'The installed one cannot run, and gets in the way. Undo it with {0} and the same file.',
+        'kubectl delete -f',
+      ),
+      short: message('already built in'),
+      proof: { label: inManifest, parts: [{ text: `image: ${image}` }] },
     };
   const meant = /did you mean ([^\s?]+)\?/.exec(said)?.[1];
   const [name, tag] = splitImage(image);

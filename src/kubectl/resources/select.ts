@@ -228,10 +228,15 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
   const isSingle = sources.length === 1 && sources[0]?.inFolder === undefined && sources[0]?.name !== 'STDIN';
   const matches = selection.labelSelector ? parseLabelSelector(selection.labelSelector) : undefined;
   return targets(kubectl, selection, isSingle, true, async function* () {
+    // As upstream: an unknown kind costs only its object, and a syntax error only the rest of its file.
     for (const source of sources) {
-      for await (const { object } of readObjects(source, selection.isValidated)) {
-        if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
-        yield await targetOf(kubectl, object, source.name, selection.local === true);
+      try {
+        for await (const { object } of readObjects(source, selection.isValidated)) {
+          if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
+          yield await targetOf(kubectl, object, source.name, selection.local === true).catch((error) => ({ error }));
+        }
+      } catch (error) {
+        yield { error };
       }
     }
   });
@@ -277,7 +282,7 @@ function targets(
   selection: Selection,
   isSingle: boolean,
   isFromFiles: boolean,
-  find: () => AsyncIterable<Target>,
+  find: () => AsyncIterable<Target | { readonly error: unknown }>,
 ): Targets {
   const { fetch = 'missing', continueOnError = false } = selection;
   const loaded = async (target: Target): Promise<Target> => {
@@ -301,6 +306,7 @@ function targets(
     try {
       for await (const target of find()) {
         try {
+          if ('error' in target) throw target.error;
           await run(await loaded(target));
         } catch (error) {
           if (!continueOnError) throw error;

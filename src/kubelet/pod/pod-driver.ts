@@ -373,6 +373,8 @@ export class PodDriver {
    */
   private async start(name: string, attempt: number): Promise<void> {
     const { clock, images, runtime } = this.context;
+    // A real start takes a while, and manifests count on it: the container before this one runs its first commands.
+    if (attempt === 0 && this.pod.spec.containers.findIndex((each) => each.name === name) > 0) await clock.sleep(0);
     const spec = containerSpec(this.pod, name);
     if (spec === undefined || this.sandboxId === undefined) return;
     const fail = (reason: string, message: string, retryAtMs: number | undefined, run?: ContainerRun) =>

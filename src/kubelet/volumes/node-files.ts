@@ -7,7 +7,7 @@ const folders =
   '/boot /dev /etc/kubernetes /etc/ssl/certs /home /lib/modules /mnt /opt /proc /root /run /srv /sys /tmp /usr/share /var/lib/kubelet /var/log/containers /var/log/pods';
 
 /** The node's own file system. It is simulated, and begins with little more than empty folders. */
-export function nodeFiles(volume: Volume, nodeName: string, nowMs: number): FileSystem {
+export function nodeFiles(volume: Volume, nodeName: string, machineId: string, nowMs: number): FileSystem {
   const files = new FileSystem(volume, new Map(), () => nowMs);
   if (volume.root.entries.size > 0) return files;
   files.changeMode('/', 0o755);
@@ -15,6 +15,7 @@ export function nodeFiles(volume: Volume, nodeName: string, nowMs: number): File
   files.changeMode('/tmp', 0o1777);
   files.makeLink('/run', '/var/run');
   files.writeFile('/etc/hostname', encodeText(`${nodeName}\n`));
+  files.writeFile('/etc/machine-id', encodeText(`${machineId.replaceAll('-', '')}\n`));
   files.writeFile('/etc/os-release', encodeText('PRETTY_NAME="Drydock (simulated node)"\nID=drydock\n'));
   return files;
 }

@@ -38,6 +38,8 @@ export interface NodeStorage {
   readonly clock: Clock;
   readonly recorder: EventRecorder;
   readonly nodeName: string;
+  /** A UUID. */
+  readonly machineId: string;
   readonly disks: Disks;
   readonly attached: AttachedDisks;
 }
@@ -153,9 +155,9 @@ const otherFields = new Set(
   ),
 );
 
-async function openNodeDisk({ disks, nodeName, clock }: NodeStorage) {
+async function openNodeDisk({ disks, nodeName, machineId, clock }: NodeStorage) {
   const disk = await disks.open('node', nodeName);
-  return { disk, files: nodeFiles(disk.volume, nodeName, clock.nowMs()) };
+  return { disk, files: nodeFiles(disk.volume, nodeName, machineId, clock.nowMs()) };
 }
 
 const filesOf = ({ volume }: LabDisk, { clock }: NodeStorage) => new FileSystem(volume, new Map(), () => clock.nowMs());

@@ -109,9 +109,15 @@ export const catalog: Catalog = {
         'registry.k8s.io/busybox:1.24',
         'registry.k8s.io/busybox:1.27.2',
         'gcr.io/google_containers/busybox',
+        'gcr.io/google-containers/busybox',
       ],
       config: { command: ['sh'] },
       layers: [busyboxLayer],
+    },
+    {
+      names: ['bash', 'bash:5'],
+      config: { command: ['bash'] },
+      layers: [alpineLayer, { '/usr/local/bin/bash': { program: 'bash' } }],
     },
     {
       names: ['radial/busyboxplus:curl', 'radial/busyboxplus', 'yauritux/busybox-curl', 'odise/busybox-curl'],

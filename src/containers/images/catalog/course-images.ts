@@ -1,6 +1,6 @@
 // The small apps of books and courses. Names, ports, variables and answers are the originals'; the programs are ours.
 import type { ImageConfig, ImageSpec, Layer } from '../image.ts';
-import { busyboxLayer, commandsIn, debianLayer, script } from './base.ts';
+import { alpineLayer, busyboxLayer, commandsIn, debianLayer, script } from './base.ts';
 import { redisFamily } from './databases.ts';
 import { nginxFamily } from './nginx.ts';
 
@@ -124,6 +124,13 @@ export const courseImages: readonly ImageSpec[] = [
   app('luksa/kubia-pet', 'kubia-pet', 8080),
   app('luksa/kubia-pet-peers', 'kubia-pet-peers', 8080),
 
+  // Learn Kubernetes in a Month of Lunches
+  {
+    names: ['kiamol/ch03-sleep'],
+    config: { command: ['/bin/sh', '-c', 'trap : TERM INT; (while true; do sleep 1000; done) & wait'] },
+    layers: [alpineLayer, commandsIn('/usr/bin', ['curl'])],
+  },
+
   // KodeKloud
   app('kodekloud/webapp-color kodekloud/simple-webapp mmumshad/simple-webapp-color', 'webapp-color', 8080),
 
@@ -151,6 +158,7 @@ export const courseImages: readonly ImageSpec[] = [
     80,
     '<!DOCTYPE html>\n<blockquote>\n\t<p>Hello,  {hostname}</p>\t</blockquote>\n',
   ),
+  { names: ['alicek106/alpine-wget'], config: { command: ['/bin/sh'] }, layers: [alpineLayer] },
   image('tutum/curl alicek106/ubuntu:curl alicek106/rr-test:curl', { command: ['/bin/bash'] }),
 
   // For looking at the network

@@ -1,6 +1,6 @@
 import type { ImageSpec } from '../image.ts';
 import type { ImageFamily } from '../family.ts';
-import { alpineLayer, baseLayer, busyboxLayer, commandsIn, debianLayer } from './base.ts';
+import { alpineLayer, baseLayer, busyboxLayer, commandsIn, debianLayer, script } from './base.ts';
 import { publishedVersions } from './published.ts';
 
 const listening = { exposedPorts: ['8080/tcp'] };
@@ -70,6 +70,21 @@ export const demoImages: readonly ImageSpec[] = [
     names: ['polinux/stress'],
     config: { command: ['stress'] },
     layers: [alpineLayer, { '/usr/local/bin/stress': { program: 'stress' } }],
+  },
+  {
+    names: ['vish/stress'],
+    config: { entrypoint: ['/stress'] },
+    layers: [
+      busyboxLayer,
+      {
+        '/bin/stress': { program: 'stress' },
+        '/stress': script(`while [ $# -gt 0 ]; do
+  case $1 in -cpus) hogs="$hogs --cpu $2" ;; -mem-total) hogs="$hogs --vm 1 --vm-bytes \${2%i}" ;; esac
+  shift
+done
+exec /bin/stress $hogs`),
+      },
+    ],
   },
 ];
 

@@ -1,4 +1,5 @@
-import type { KubernetesObject } from '../../../api/index.ts';
+import type { Deployment, KubernetesObject } from '../../../api/index.ts';
+import { builtInAddOn, builtInAddOnText } from '../../../base/index.ts';
 import { type Call, command } from '../../command/command.ts';
 import { boolean, text, texts } from '../../command/flag.ts';
 import {
@@ -94,6 +95,7 @@ export const apply = command({
         errors.push(error);
       }
     }
+    for (const addOn of new Set(done.flatMap(addOnsOf))) await kubectl.warn(builtInAddOnText(addOn));
     throwErrors(errors);
     if (!printsAtOnce)
       await print(
@@ -137,6 +139,13 @@ async function readTargets(
   });
   const { found, error } = await selection.collect();
   return { targets: found, errors: error === undefined ? [] : [error] };
+}
+
+/** The add-ons that a workload would install, although the lab has them built in. */
+function addOnsOf(object: KubernetesObject): readonly string[] {
+  if (object.apiVersion !== 'apps/v1') return [];
+  const containers = (object as Partial<Deployment>).spec?.template?.spec?.containers;
+  return Array.isArray(containers) ? containers.flatMap((each) => builtInAddOn(String(each?.image)) ?? []) : [];
 }
 
 function check(values: ApplyCall['flags'], dryRun: DryRun): void {

@@ -1,0 +1,16 @@
+// Courses begin by installing add-ons that the lab has built in. Their images can't run here.
+
+const addOns = [
+  ['ingress-nginx', /(?:^|\/)(?:ingress-nginx\/[\w-]+|nginx-ingress-controller)(?:[:@][^/]*)?$/],
+  ['metrics-server', /(?:^|\/)metrics-server(?:-amd64)?(?:[:@][^/]*)?$/],
+] as const;
+
+/** The add-on that an image belongs to, if the lab has its own in that place. */
+export function builtInAddOn(image: string): string | undefined {
+  return addOns.find(([, pattern]) => pattern.test(image))?.[0];
+}
+
+/** What a learner reads who has installed such an add-on. */
+export function builtInAddOnText(addOn: string): string {
+  return `this lab has its own ${addOn} built in, so nothing needs installing. The installed one can't run, and gets in the way. Undo it with: kubectl delete -f <the same file>`;
+}
