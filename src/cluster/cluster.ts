@@ -197,8 +197,9 @@ export async function startCluster({
   const labClient = createClient(apiServer.transportFor(labUser));
 
   const onDiskError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
+  const onDamage = (text: string) => spec.log?.(`in the folder volumes, ${text}`);
   const disks = new Disks(
-    spec.volumesDisk && { disk: spec.volumesDisk, clock: machineWorld.clock, onError: onDiskError },
+    spec.volumesDisk && { disk: spec.volumesDisk, clock: machineWorld.clock, onError: onDiskError, onDamage },
   );
   await installStorage(labClient);
 

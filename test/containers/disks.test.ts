@@ -8,14 +8,16 @@ import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 function machine(seed = 1) {
   const { clock, disk: first } = createSimulatedWorld(seed);
   const errors: unknown[] = [];
+  const damages: string[] = [];
   const boot = (disk: typeof first) => ({
     disk,
-    disks: new Disks({ disk, clock, onError: (error) => errors.push(error) }),
+    disks: new Disks({ disk, clock, onError: (error) => errors.push(error), onDamage: (text) => damages.push(text) }),
   });
   let running = boot(first);
   return {
     clock,
     errors,
+    damages,
     disk: () => running.disk,
     disks: () => running.disks,
     async open(name = 'data') {
@@ -163,6 +165,21 @@ describe('a disk of the lab', () => {
     expect(() => filesOf(c).makeFolder('/x')).not.toThrow();
   });
 
+  it('counts the targets of links, also after a restart', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    files.rootVolume.bytesMax = 9_000;
+    expect(() => files.makeLink('é'.repeat(2048), '/a')).toThrow('File name too long');
+    files.makeLink('x'.repeat(4095), '/a');
+    files.makeHardLink('/a', '/b');
+    expect(() => files.makeLink('x'.repeat(1000), '/c')).toThrow('No space left on device');
+    files.rename('/b', '/c');
+    files.remove('/a');
+    await files.sync([files.rootVolume]);
+    host.crash();
+    expect([files.rootVolume.usedBytes, (await host.open()).volume.usedBytes]).toEqual([4095, 4095]);
+  });
+
   it('remembers which folders could write where', async () => {
     const host = machine();
     (await host.open()).noteWriters('/mnt/data', ['stranger']);
@@ -175,5 +192,52 @@ describe('a disk of the lab', () => {
       ['stranger'],
       [],
     ]);
+  });
+});
+
+describe('a journal that was changed on the machine', () => {
+  /** Makes one save for each list of files, spoils the journal, and starts again. */
+  async function reopen(saves: readonly string[], fileBytes: number, spoil: (bytes: Uint8Array) => Uint8Array) {
+    const host = machine();
+    const first = await host.open();
+    first.noteWriters('/', ['stranger']);
+    for (const names of saves) {
+      for (const name of names) filesOf(first).writeFile(`/${name}`, new Uint8Array(fileBytes).fill(7));
+      await first.volume.sync?.();
+    }
+    const [file = ''] = await host.disk().list('');
+    const spoiled = spoil(Uint8Array.from((await host.disk().read(file)) ?? []));
+    await host.disk().writeAtomic(file, spoiled);
+    host.crash();
+    const disk = await host.open();
+    const sizes = filesOf(disk)
+      .list('/')
+      .map((name) => filesOf(disk).readFile(`/${name}`).length);
+    return { host, disk, spoiled, sizes };
+  }
+  const flip = (bytes: Uint8Array, at: number) => bytes.map((byte, index) => (index === at ? byte ^ 1 : byte));
+
+  it('gives back the files before the damage with their notes, and is kept as a copy', async () => {
+    const { host, disk, spoiled, sizes } = await reopen(['abcd'], 8192, (bytes) => flip(bytes, 22_000));
+    expect([sizes, disk.writersAt('/')]).toEqual([[8192, 8192, 0, 0], ['stranger']]);
+    filesOf(disk).makeFolder('/new');
+    await disk.volume.sync?.();
+    const [file, copy = ''] = await host.disk().list('');
+    expect(await host.disk().read(copy)).toEqual(spoiled);
+    const text = `${file} is damaged after byte N of N. Files may be missing or cut short. The damaged file is kept as ${copy}`;
+    expect(host.damages.map((one) => one.replace(/\d+ of \d+/, 'N of N'))).toEqual([text]);
+    expect([disk.journal?.takeDamage(), disk.journal?.takeDamage()]).toEqual([host.damages[0], undefined]);
+  });
+
+  it('is reported wherever a bit has flipped, but not when its last save is cut short', async () => {
+    const { length } = (await reopen(['a', 'b'], 3, (bytes) => bytes)).spoiled;
+    const firstLength = (await reopen(['a'], 3, (bytes) => bytes)).spoiled.length;
+    for (let at = 0; at < length; at++) {
+      const flipped = await reopen(['a', 'b'], 3, (bytes) => flip(bytes, at));
+      expect(flipped.host.damages).toHaveLength(1);
+      if (at < firstLength) continue;
+      const torn = await reopen(['a', 'b'], 3, (bytes) => bytes.slice(0, at));
+      expect([flipped.sizes, torn.sizes, torn.host.damages]).toEqual([[3], [3], []]);
+    }
   });
 });

@@ -32,6 +32,11 @@ describe('the files of a Node.js program', () => {
     expect(await output(fsTour, { workingDir: '/work' })).toBe(real);
   });
 
+  it('refuse a link whose target is too long, and work afterwards', async () => {
+    const link = "try { fs.symlinkSync('x'.repeat(n), '/l'); console.log('made') } catch (e) { console.log(e.code) }";
+    expect(await output(`for (const n of [500000, 4096, 4095]) ${link}`)).toBe('ENAMETOOLONG\nENAMETOOLONG\nmade\n');
+  });
+
   it('keep every write of two busy programs on one volume, also after SIGKILL', async () => {
     const mounts = [{ containerPath: '/data', readOnly: false, sharedFolder: 'data' }];
     const append = "for (let i = 0; i < 100; i++) fs.appendFileSync('/data/log', 'x\\n');";

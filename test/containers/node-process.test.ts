@@ -38,6 +38,25 @@ describe('Node.js in a container', () => {
     expect(lab.runtime.containerStatus(kubia.id)).toMatchObject({ state: 'exited', exitCode: 143, reason: 'Error' });
   });
 
+  it('is refused while the nodes of the lab run 64 programs together, and starts when one has ended', async () => {
+    const real = createRealWorld('/nonexistent');
+    // These programs wait for their folder for ever, so they take no memory.
+    const world = { ...real, processes: { ...real.processes, makeFolder: () => new Promise<never>(() => undefined) } };
+    const processFiles = { ...preload };
+    const [full, other] = [createLab({ world, processFiles }), createLab({ world, processFiles })];
+    const config = { image: 'node', command: ['node', '-p', '1'] };
+    const ids: string[] = [];
+    while (ids.length < 64) ids.push((await full.run(config)).id);
+    const refused = await other.run(config);
+    await other.exit(refused.id);
+    expect(await other.log(refused.id)).toMatch(/^node: this lab runs at most 64 Node.js programs .* Lower replicas/);
+    await full.runtime.stopContainer(ids.pop() ?? '', 0);
+    const next = await other.run(config);
+    await other.runtime.stopContainer(next.id, 0);
+    expect(await other.log(next.id)).toBe('');
+    for (const id of ids) await full.runtime.stopContainer(id, 0);
+  });
+
   it('gets SIGUSR1 if it listens for it, and never opens a debugger', async () => {
     const lab = createLab({ processFiles: preload });
     const run = (script: string) => lab.run({ image: 'node:20', command: ['node', '-e', script] });

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -98,8 +98,33 @@ it(`keeps what sh, Node.js, Redis and PostgreSQL have stored on claims, over ${k
   console.log('stored, and never lost:', Object.fromEntries(stored));
 });
 
-async function createCounters(kubeconfig: string): Promise<void> {
-  const items = Object.entries(counters).flatMap(([name, container]) => [
+it('warns on the claim whose journal is damaged', async () => {
+  const data = path.join(folder, 'damaged');
+  const start = () => startCluster(program, folder, ['--data-dir', data, '--nodes', '1']);
+  const journals = async () =>
+    (await readdir(data, { recursive: true })).filter((name) => /claim-\w+\.journal$/.test(name));
+  const first = await start();
+  try {
+    await createCounters(first.kubeconfig, ['shell']);
+    await expect.poll(journals, { timeout: 30_000 }).toHaveLength(1);
+  } finally {
+    await first.stop();
+  }
+  const file = path.join(data, ...(await journals()));
+  await writeFile(file, (await readFile(file)).fill(0, 20, 21));
+  const second = await start();
+  const client = await connectTo(second.kubeconfig);
+  try {
+    const events = '/api/v1/events?fieldSelector=type=Warning,involvedObject.kind=PersistentVolumeClaim';
+    await expect.poll(() => client.text('GET', events), { timeout: 30_000 }).toContain('VolumeDamaged');
+  } finally {
+    client.close();
+    await second.stop();
+  }
+});
+
+async function createCounters(kubeconfig: string, names = Object.keys(counters)): Promise<void> {
+  const items = names.flatMap((name) => [
     {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
@@ -111,7 +136,7 @@ async function createCounters(kubeconfig: string): Promise<void> {
       kind: 'Pod',
       metadata: { name },
       spec: {
-        containers: [{ name, ...container, volumeMounts: [{ name, mountPath: '/data' }] }],
+        containers: [{ name, ...counters[name], volumeMounts: [{ name, mountPath: '/data' }] }],
         volumes: [{ name, persistentVolumeClaim: { claimName: name } }],
       },
     },

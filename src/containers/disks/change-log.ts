@@ -82,11 +82,14 @@ export class ChangeLog implements VolumeWatcher {
     }
   }
 
-  /** Returns a function that carries out records on the volume, which must be empty and not watched yet. */
-  replayer(): (record: ChangeRecord) => void {
+  /**
+   * Returns a function that carries out records on the volume, which must be empty and not watched yet. If their save
+   * is not whole, a file is only as long as the bytes that come, so that no zeros pass for its content.
+   */
+  replayer(): (record: ChangeRecord, isWhole: boolean) => void {
     const { volume } = this;
     const nodes = new Map<number, FileSystemNode>([[1, volume.root]]);
-    return (record) => {
+    return (record, isWhole) => {
       let node = nodes.get(record.node);
       if ('facts' in record) {
         const { kind, lengthBytes = 0, target = '', ...rest } = record.facts;
@@ -94,7 +97,7 @@ export class ChangeLog implements VolumeWatcher {
           kind === 'link'
             ? { kind, target, modifiedAtMs: 0 }
             : (kind === 'file' ? createFileNode : createFolderNode)(volume);
-        if (node.kind === 'file') volume.truncate(node, lengthBytes, 0);
+        if (node.kind === 'file' && isWhole) volume.truncate(node, lengthBytes, 0);
         nodes.set(record.node, Object.assign(node, rest));
         this.numbers.set(node, record.node);
         this.lastNumber = Math.max(this.lastNumber, record.node);

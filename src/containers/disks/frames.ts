@@ -5,10 +5,27 @@ import type { ChangeRecord } from './change-log.ts';
 export interface Frame {
   readonly records: readonly ChangeRecord[];
   readonly notes?: readonly string[];
+  /** The notes once more, ahead of the records. So files that are rescued from a damaged save have theirs. */
+  readonly earlyNotes?: readonly string[];
 }
 
 /** The checksum of all that follows it, the length of the JSON, and the length of the files' bytes after the JSON. */
 const headBytes = 12;
+
+/** The last bytes of a save. */
+const seal = encodeText('"isEndOfSave":true}');
+
+/** The frame that ends a save. */
+export function encodeLastFrame(notes: readonly string[], crc32: Checksum): Uint8Array {
+  const frame = { records: [], notes, isEndOfSave: true };
+  return encodeFrame(frame, crc32);
+}
+
+/** Tells if a save was written to its end in the bytes that can't be decoded. If not, a crash has cut it short. */
+export function hasEndOfSave(rest: Uint8Array): boolean {
+  const wrongAtEnd = seal.filter((byte, index) => byte !== rest[rest.length - seal.length + index]);
+  return wrongAtEnd.length <= 1 || Buffer.from(rest.buffer, rest.byteOffset, rest.length).includes(Buffer.from(seal));
+}
 
 /** The bytes of a frame. They share nothing with the records. */
 export function encodeFrame(frame: Frame, crc32: Checksum): Uint8Array {

@@ -7,6 +7,7 @@ import {
   createFileNode,
   createFolderNode,
   fileBytes,
+  linkBytes,
   setOwner,
 } from './nodes.ts';
 import { type User, rootUser } from '../process/user.ts';
@@ -190,9 +191,10 @@ export class FileSystem {
   }
 
   makeLink(target: string, path: string): void {
-    if (target.length > pathLengthMax) throw new FileError('ENAMETOOLONG');
+    const link = { kind: 'link', target, modifiedAtMs: this.nowMs() } as const;
+    if (linkBytes(link) >= pathLengthMax) throw new FileError('ENAMETOOLONG');
     if (this.walk(path, false) !== undefined) throw new FileError('EEXIST');
-    this.create(path, (_, folder) => this.made({ kind: 'link', target, modifiedAtMs: this.nowMs() }, folder));
+    this.create(path, (_, folder) => this.made(link, folder));
   }
 
   makeHardLink(existing: string, path: string): void {
@@ -222,6 +224,7 @@ export class FileSystem {
     folder.entries.delete(last.name);
     last.volume.watcher?.nodeChanged(folder, last.name);
     last.volume.forgetNode();
+    last.volume.give(linkBytes(last.node));
     folder.modifiedAtMs = this.nowMs();
     if (last.node.kind !== 'file' || last.node.owner !== last.volume) return;
     last.volume.give(last.node.lengthBytes);
@@ -246,10 +249,11 @@ export class FileSystem {
       if (old.node.kind !== 'folder' && last.node.kind === 'folder') throw new FileError('ENOTDIR');
       this.remove(old.path);
     }
-    this.create(to, (volume) => {
+    const moved = (volume: Volume) => {
       if (volume !== last.volume) throw new FileError('EXDEV');
       return last.node;
-    });
+    };
+    this.create(to, moved, true);
     const again = this.walk(from, false); // create() may have copied the folder that contains the source
     if (again === undefined) return;
     const folder = this.ownFolderAt(again.slice(0, -1));
@@ -394,8 +398,8 @@ export class FileSystem {
     return steps;
   }
 
-  /** Creates a node at a path that is not in use. Its folder must exist. */
-  private create(path: string, make: (volume: Volume, folder: FolderNode) => FileSystemNode): Step[] {
+  /** Creates a node at a path that is not in use. Its folder must exist. A node that is moved is counted already. */
+  private create(path: string, make: (volume: Volume, folder: FolderNode) => FileSystemNode, isMoved = false): Step[] {
     const trimmed = withoutEndSlashes(path);
     const slash = trimmed.lastIndexOf('/');
     const name = trimmed.slice(slash + 1);
@@ -410,11 +414,12 @@ export class FileSystem {
       return this.create(
         existing.target.startsWith('/') ? existing.target : joinPath(parent.path, existing.target),
         make,
+        isMoved,
       );
     this.check(parent, mayWrite);
     const folder = this.ownFolderAt(steps);
     const node = make(parent.volume, folder);
-    parent.volume.countNode();
+    parent.volume.countNode(isMoved ? 0 : linkBytes(node));
     folder.entries.set(name, node);
     parent.volume.watcher?.nodeChanged(folder, name);
     folder.modifiedAtMs = this.nowMs();

@@ -1,3 +1,5 @@
+import { encodeText } from '../../base/index.ts';
+
 /** An entry of a folder. If a node belongs to an image or another volume, a writer must copy it first. */
 export type FileSystemNode = FileNode | FolderNode | LinkNode | DeviceNode;
 
@@ -132,6 +134,9 @@ export function createFolderNode(owner: object | undefined, mode = 0o755, modifi
 export function createGeneratedFile(generate: () => Uint8Array, mode = 0o444): FileNode {
   return { kind: 'file', mode, modifiedAtMs: 0, data: noBytes, lengthBytes: 0, owner: undefined, generate };
 }
+
+/** What a node counts in its volume for being a link: the bytes of its target. */
+export const linkBytes = (node: FileSystemNode): number => (node.kind === 'link' ? encodeText(node.target).length : 0);
 
 /** Says who owns a node. For root, nothing is stored. */
 export function setOwner(node: FileSystemNode, uid: number, gid: number): void {

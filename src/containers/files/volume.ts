@@ -1,4 +1,12 @@
-import { type FileNode, type FileSystemNode, type FolderNode, FileError, createFolderNode, setOwner } from './nodes.ts';
+import {
+  type FileNode,
+  type FileSystemNode,
+  type FolderNode,
+  FileError,
+  createFolderNode,
+  linkBytes,
+  setOwner,
+} from './nodes.ts';
 
 /**
  * The size of one emptyDir, and of one file, in bytes. It is enough for a teaching lab,
@@ -66,7 +74,7 @@ export class Volume {
     const todo: FileSystemNode[] = [this.root];
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
       this.madeNodes++;
-      if (node.kind === 'file') this.usedBytes += node.lengthBytes;
+      this.usedBytes += node.kind === 'file' ? node.lengthBytes : linkBytes(node);
       if (node.kind === 'file' && seen.has(node)) node.names = (node.names ?? 1) + 1;
       seen.add(node);
       if (node.kind === 'folder')
@@ -128,9 +136,12 @@ export class Volume {
     this.usedBytes = Math.max(0, this.usedBytes - bytes);
   }
 
-  countNode(): void {
+  /** Counts a new name, and the bytes that come with it. Throws ENOSPC, and has then counted nothing. */
+  countNode(bytes = 0): void {
     if (this.madeNodes >= volumeNodesMax) throw new FileError('ENOSPC');
-    this.share(nodeBytes);
+    if (bytes > 0 && this.usedBytes + bytes > this.bytesMax) throw new FileError('ENOSPC');
+    this.share(nodeBytes + bytes);
+    this.usedBytes += bytes;
     this.madeNodes++;
   }
 

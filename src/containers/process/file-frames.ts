@@ -5,6 +5,8 @@
 
 /** The two lengths at the start of a frame. */
 export const frameHeadBytes = 8;
+/** The longest JSON of a call, in bytes. Two long paths fit. */
+export const jsonBytesMax = 64 * 1024;
 /** How many bytes one call reads or writes. */
 export const callBytesMax = 1024 * 1024;
 /** The descriptors of a container's files start here. Lower ones belong to the machine's process. */

@@ -1,10 +1,15 @@
 import type { ByteDuplex, ByteReader } from '../../base/index.ts';
 import { FileError } from '../files/nodes.ts';
-import { type Calls, callBytesMax, decodeFrame, encodeFrame, frameHeadBytes, frameLength } from './file-frames.ts';
+import {
+  type Calls,
+  callBytesMax,
+  decodeFrame,
+  encodeFrame,
+  frameHeadBytes,
+  frameLength,
+  jsonBytesMax,
+} from './file-frames.ts';
 import type { Process } from './process.ts';
-
-/** The longest JSON of a call, in bytes. Two long paths fit. */
-const jsonBytesMax = 64 * 1024;
 
 const text = (value: unknown) => typeof value === 'string' && !value.includes('\0');
 const count = (value: unknown) => Number.isSafeInteger(value) && (value as number) >= 0;

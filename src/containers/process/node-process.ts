@@ -21,7 +21,12 @@ const memoryBytesDefault = 512 * 1024 * 1024;
 
 /** How many Node.js programs one container may run at a time. Each takes 50 MiB of the machine, or more. */
 const programsMax = 16;
-/** These programs, each with the copy of its modules while it has one. */
+/** How many the whole lab may run at a time, in pods and in Docker together. That is over 3 GiB. */
+const labProgramsMax = 64;
+const labIsFullText = `node: this lab runs at most ${labProgramsMax} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count`;
+/** All runtimes of a lab share one ProcessFiles. */
+const labPrograms = new WeakMap<ProcessFiles, Set<Process>>();
+/** The running programs, each with the copy of its modules while it has one. */
 const nodeProcesses = new WeakMap<Process, CodeFolder | undefined>();
 
 /** Where Node.js programs get their files. */
@@ -60,6 +65,10 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
     if (launcher !== undefined) return launcher(process);
     if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
       return process.complain(`node: a container of this lab can run ${programsMax} Node.js programs at a time`, 126);
+    const running = labPrograms.get(files) ?? new Set();
+    if (running.size >= labProgramsMax) return process.complain(labIsFullText, 126);
+    labPrograms.set(files, running.add(process));
+    process.onExit(() => running.delete(process));
     nodeProcesses.set(process, undefined);
     return new NodeRun(world, files, process).run();
   };

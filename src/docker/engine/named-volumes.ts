@@ -78,7 +78,8 @@ export class NamedVolumes {
     if (file.endsWith('.tar')) return openKeptTree(this.around, file);
     const { world, log } = this.around;
     const volume = new Volume(undefined, { bytesMax: treeBytesMax });
-    const journal = new Journal(volume, file, { ...world, onError: (error) => log(`${file}: ${String(error)}`) });
+    const onError = (error: unknown) => log(`${file}: ${String(error)}`);
+    const journal = new Journal(volume, file, { ...world, onError, onDamage: log });
     await journal.load();
     journal.watch();
     this.journals.set(file, journal);

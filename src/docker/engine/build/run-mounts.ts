@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { createFolderNode, type FileSystem, resolvePath, Volume } from '../../../containers/index.ts';
+import { FileSystem, resolvePath, Volume } from '../../../containers/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
 import { refuse } from '../docker-error.ts';
 import { treeBytesMax } from '../files/file-tree.ts';
@@ -37,17 +37,22 @@ export async function planMount(
   if (containerPath === '/') refuse(400, `invalid mount target "/". Put a WORKDIR before it`);
   const mount = { containerPath, isBind: false, source: '', save: () => Promise.resolve() };
   if (type !== 'bind') {
-    const volume = new Volume(createFolderNode(undefined, 0o777), { bytesMax: treeBytesMax });
+    const volume = new Volume(undefined, { bytesMax: treeBytesMax });
     return [{ ...mount, readOnly: false, volume, digest: '' }];
   }
   const source = resolvePath('/', options.get('source') ?? '/');
-  const { path } = from.find(source) ?? refuse(400, `failed to compute cache key: "${source}": not found`);
+  const { path, node } = from.find(source) ?? refuse(400, `failed to compute cache key: "${source}": not found`);
+  const readOnly = options.get('rw') !== 'true';
+  const volume = new Volume(from.rootVolume.root, { bytesMax: treeBytesMax });
+  // A mount point keeps its node, so the volume must have its own copy before the first write. Any change makes one.
+  if (!readOnly && node.kind !== 'device')
+    new FileSystem(volume, new Map(), () => 0).setModified(path, node.modifiedAtMs);
   return [
     {
       ...mount,
       ...(path === '/' ? {} : { subPath: path.slice(1) }),
-      readOnly: options.get('rw') !== 'true',
-      volume: new Volume(from.rootVolume.root, { bytesMax: treeBytesMax }),
+      readOnly,
+      volume,
       digest: await digestOfFiles(from, [path], pause),
     },
   ];

@@ -7,6 +7,7 @@ import {
   encodeFrame,
   frameHeadBytes,
   frameLength,
+  jsonBytesMax,
 } from '../../file-frames.ts';
 import { inContainer, isInCodeFolder, pathText } from '../place.ts';
 
@@ -31,7 +32,10 @@ export function call<Name extends keyof Calls>(
   const args: unknown[] = [...rest];
   const written = args[args.length - 1] instanceof Uint8Array ? (args.pop() as Uint8Array) : undefined;
   const first = typeof subject === 'number' || name === 'symlink' ? subject : inContainer(subject);
-  const { value, bytes } = decodeFrame(exchange(encodeFrame([name, first, ...args], written)));
+  const request = encodeFrame([name, first, ...args], written);
+  // The runtime would close the channel. Only a path can make a call so long.
+  if (request.readUInt32LE(0) > jsonBytesMax) throw fileError('ENAMETOOLONG', syscall, subject);
+  const { value, bytes } = decodeFrame(exchange(request));
   const answer = value as FileAnswer;
   if (answer.code !== undefined)
     throw fileError(answer.code, syscall, subject, typeof args[0] === 'string' ? args[0] : undefined);
