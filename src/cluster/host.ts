@@ -194,6 +194,8 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
 const unconfinedText =
   "A program in a container can reach this user's files, because its Node.js has no permission model. Run only programs that you trust.";
 
+const storeIsFull = `${storeFolder}: database space exceeded. Nothing new can be stored until you delete objects.`;
+
 function sayOnce(log: (line: string) => void, line: string): () => void {
   let isSaid = false;
   return () => {
@@ -217,6 +219,7 @@ async function openStore({ world, salvage, log }: HostOptions): Promise<Store> {
         log(
           `${storeFolder}: nothing can be written any more: ${cause}. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
         ),
+      onFull: sayOnce(log, storeIsFull),
       hadData: (await world.disk.read(portFile)) !== undefined, // it is written after the store's first data
       ...(salvage === true
         ? {

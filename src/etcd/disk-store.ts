@@ -4,6 +4,7 @@ import { refusal, success } from './memory-store.ts';
 import type { Change } from './mvcc/mvcc.ts';
 import { openPast, type PastOptions } from './past/past.ts';
 import { firstRevision } from './past/segment.ts';
+import { Quota, quotaBytes } from './quota.ts';
 import { type Store, StoreError, type TxnResult } from './store.ts';
 import { openLastRevision } from './wal/last-revision.ts';
 import { openLog } from './wal/log.ts';
@@ -21,6 +22,10 @@ export interface DiskStoreOptions {
   readonly revive: Revive;
   /** A snapshot is made when the log is longer than the last snapshot and longer than this. */
   readonly logBytesMin?: number;
+  /** Beyond so many bytes of keys and values, writes that grow the store are refused. */
+  readonly quotaBytes?: number;
+  /** Called for each write that the quota refuses. */
+  readonly onFull?: () => void;
   /** True if the store is known to have had data. If it is empty now, it is damaged. */
   readonly hadData?: boolean;
   /** If given, a damaged store opens with everything that can be read. Called with a description of what is lost. */
@@ -53,7 +58,9 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
     onSalvage(describeDamages(damages));
   }
   const past = options.past && openPast(options.past, disk, options.revive);
-  const log = await openLog(disk, recovered, options.logBytesMin ?? logBytesMin, past?.takeReplaced);
+  const bytesMax = options.quotaBytes ?? quotaBytes;
+  const quota = new Quota(mvcc, bytesMax);
+  const log = await openLog(disk, recovered, options.logBytesMin ?? logBytesMin, bytesMax, past?.takeReplaced);
   if (recovered.obsolete.length > 0) past?.takeReplaced();
   const lastRevision = await openLastRevision(disk);
   const hub = new WatchHub(mvcc);
@@ -126,7 +133,12 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
       const refused = refusal(mvcc, request);
       if (refused !== undefined)
         return flushing === undefined ? Promise.resolve(refused) : flushing.then(() => refuseDurably(refused));
-      const change = mvcc.apply(request.operations);
+      const operations = quota.admit(request.operations);
+      if (operations instanceof StoreError) {
+        options.onFull?.();
+        return Promise.reject(operations);
+      }
+      const change = mvcc.apply(operations);
       if (change === undefined) return Promise.resolve(success(mvcc.revision, undefined));
       const answer = createDeferred<TxnResult>();
       try {
@@ -135,6 +147,7 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
         fail(error, [{ change, answer }]); // the change is in the head but can't be written to the log
         return answer.promise;
       }
+      quota.count(change);
       pending.push({ change, answer });
       flushing ??= flush();
       return answer.promise;

@@ -9,7 +9,7 @@ export interface Store {
   range(request: RangeRequest): Promise<RangeResult>;
   /**
    * Compares and writes in one step. Resolves when the change is durable; later reads and watches see it. Throws
-   * StoreError 'unavailable' if the disk failed.
+   * StoreError 'unavailable' if the disk failed, and 'no-space' if the write would grow a store that is full.
    */
   txn(request: TxnRequest): Promise<TxnResult>;
   /**
@@ -119,11 +119,11 @@ export interface StoreStatus {
 }
 
 /**
- * The store refused a request. compacted and future-revision: the store does not have the requested revision. Other
- * codes: the store does not work.
+ * The store refused a request. compacted and future-revision: the store does not have the requested revision.
+ * no-space: it is full. Other codes: the store does not work.
  */
 export class StoreError extends Error {
-  readonly code: 'compacted' | 'future-revision' | 'unavailable' | 'closed' | 'corrupt' | 'too-large';
+  readonly code: 'compacted' | 'future-revision' | 'unavailable' | 'closed' | 'corrupt' | 'too-large' | 'no-space';
   constructor(code: StoreError['code'], message: string) {
     super(message);
     this.name = 'StoreError';

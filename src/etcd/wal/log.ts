@@ -22,12 +22,14 @@ export interface Log {
 
 /**
  * Continues the log that recovery found. Starts a new log if a crash interrupted the last write. Removes files that a
- * snapshot has replaced, or leaves them to onReplaced if it is given.
+ * snapshot has replaced, or leaves them to onReplaced if it is given. A log that is longer than fileBytesMax takes no
+ * more writes while a snapshot is made, so that it can't grow without end.
  */
 export async function openLog(
   disk: Disk,
   recovered: Recovered,
   bytesMin: number,
+  fileBytesMax: number,
   onReplaced?: () => void,
 ): Promise<Log> {
   const { mvcc } = recovered;
@@ -71,6 +73,7 @@ export async function openLog(
       await file.sync();
     },
     async shorten(revision) {
+      if (file.lengthBytes > fileBytesMax) await snapshotting;
       if (snapshotting !== undefined || logBytes() <= bytesMax || name === logName(revision)) return;
       const next = await disk.openAppend(logName(revision)).catch(() => undefined);
       if (next === undefined) return postponeSnapshot();

@@ -1,0 +1,69 @@
+import type { Change, Mvcc } from './mvcc/mvcc.ts';
+import { type KeyValue, type Operation, StoreError } from './store.ts';
+
+/**
+ * How many bytes of keys and values the store on disk takes. etcd: --quota-backend-bytes. A snapshot holds the quota
+ * and its reserve at most, and a log twice as much. That must stay below 2 GiB, because recovery reads whole files.
+ */
+export const quotaBytes = 768 * 1024 * 1024;
+
+/** To clean up, keys must be able to grow a little. So smaller growth may go further beyond the quota. */
+const reserves = [
+  { growthBytes: 256, share: 1.25 }, // like the mark of a deletion, or a renewed Lease
+  { growthBytes: 4096, share: 1.125 }, // like the last status of a pod
+] as const;
+/** About what a record needs besides its key and its value. */
+const recordBytes = 48;
+
+/** Counts the bytes of the newest state. It only asks for the length of values that the log encodes anyway. */
+export class Quota {
+  private readonly mvcc: Mvcc;
+  private readonly bytesMax: number;
+  private bytes = 0;
+
+  constructor(mvcc: Mvcc, bytesMax: number) {
+    this.mvcc = mvcc;
+    this.bytesMax = bytesMax;
+    for (const state of mvcc.statesFrom('', mvcc.revision)) this.bytes += sizeOf(state);
+  }
+
+  /** Call it with every change. */
+  count({ events }: Change): void {
+    for (const { type, keyValue, previous } of events)
+      this.bytes += (type === 'put' ? sizeOf(keyValue) : 0) - (previous === undefined ? 0 : sizeOf(previous));
+  }
+
+  /** Returns the operations to apply as the next revision, or the refusal if there is no room for them. */
+  admit(operations: readonly Operation[]): readonly Operation[] | StoreError {
+    if (this.bytes < this.bytesMax) return operations;
+    const admitted: Operation[] = [];
+    for (const operation of operations) {
+      if (operation.type === 'delete') {
+        admitted.push(operation);
+        continue;
+      }
+      const previous = this.mvcc.head(operation.key);
+      if (previous === undefined) return this.refusal();
+      const value = operation.value(this.mvcc.revision + 1);
+      if (!this.hasRoomFor(value.bytes().length - previous.value.bytes().length)) return this.refusal();
+      admitted.push({ ...operation, value: () => value });
+    }
+    return admitted;
+  }
+
+  private hasRoomFor(growth: number): boolean {
+    return (
+      growth <= 0 ||
+      reserves.some(({ growthBytes, share }) => growth <= growthBytes && this.bytes < share * this.bytesMax)
+    );
+  }
+
+  private refusal(): StoreError {
+    return new StoreError(
+      'no-space',
+      `etcdserver: mvcc: database space exceeded: the lab stores at most ${Math.ceil(this.bytesMax / 2 ** 20)} MiB of objects. Delete what you don't need, first the workload that makes so many or so large objects`,
+    );
+  }
+}
+
+const sizeOf = ({ key, value }: KeyValue): number => recordBytes + key.length + value.bytes().length;
