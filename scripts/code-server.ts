@@ -108,12 +108,16 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     { stdio: ['ignore', options.logFile, options.logFile], detached: true, env: environment },
   );
   const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  // It has a process group of its own, so Ctrl-C does not reach it.
+  const kill = () => killGroup(child.pid, 'SIGKILL');
+  process.once('exit', kill);
   const stop = async () => {
     killGroup(child.pid, 'SIGTERM');
-    const timer = setTimeout(() => killGroup(child.pid, 'SIGKILL'), 3000);
+    const timer = setTimeout(kill, 3000);
     await exited;
     clearTimeout(timer);
-    killGroup(child.pid, 'SIGKILL'); // also ends extension hosts that are still running
+    kill(); // also ends extension hosts that are still running
+    process.off('exit', kill);
   };
   const deadline = Date.now() + 30_000;
   while (!(await answers(`http://${host}/healthz`))) {

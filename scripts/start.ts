@@ -4,7 +4,7 @@ import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { defaultDataFolder } from '../src/cli/data-folder.ts';
 import { buildAll } from './build.ts';
-import { type CodeServer, ensureCodeServer, freePort, startCodeServer } from './code-server.ts';
+import { type CodeServer, ensureCodeServer, freePort, type RunningCodeServer, startCodeServer } from './code-server.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';
 import { type DesktopCode, findDesktopCode } from './desktop-code.ts';
 import { profileFolder } from './profile-folder.ts';
@@ -104,13 +104,13 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
     logFile: openSync(path.join(root, '.vscode-test', 'start.log'), 'w'),
     port: portOf() ?? (await usualPort()),
   });
-  const running = await waitFor('Starting VS Code', starting, console.log).catch(fail);
+  let running: RunningCodeServer | undefined;
   const stop = async () => {
-    await running.stop();
+    await running?.stop(); // a server that is still starting ends with this process
     process.exit(0);
   };
-  process.on('SIGINT', () => void stop());
-  process.on('SIGTERM', () => void stop());
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stop());
+  running = await waitFor('Starting VS Code', starting, console.log).catch(fail);
   writeFileSync(path.join(server.folder, 'drydock.html'), trustingPage(workspace));
   console.log(
     `\nDrydock is ready. Open this in your browser:\n\n  ${running.url}_static/drydock.html\n\nIt answers on this machine only. Ctrl-C ends it and everything it started.`,

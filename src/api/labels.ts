@@ -6,6 +6,8 @@ export const labelZone = 'topology.kubernetes.io/zone';
 export const labelRegion = 'topology.kubernetes.io/region';
 export const labelNamespaceName = 'kubernetes.io/metadata.name';
 export const labelServiceName = 'kubernetes.io/service-name';
+/** Marks a pod that Drydock has started for a task of its own. The value names the task. */
+export const labelHelper = 'lab.drydock.dev/helper';
 export const labelEndpointSliceManagedBy = 'endpointslice.kubernetes.io/managed-by';
 export const labelHeadlessService = 'service.kubernetes.io/headless';
 export const labelControllerRevisionHash = 'controller-revision-hash';

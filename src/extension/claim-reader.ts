@@ -1,4 +1,4 @@
-import { claimNamesOf, isPodTerminal, type PersistentVolumeClaim, resourceRefs } from '../api/index.ts';
+import { claimNamesOf, isPodTerminal, labelHelper, type PersistentVolumeClaim, resourceRefs } from '../api/index.ts';
 import type { Client } from '../client/index.ts';
 import type { Clock } from '../world/index.ts';
 
@@ -44,7 +44,7 @@ export async function openClaimReader(
   let pod = await pods.create({
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { namespace, generateName: 'show-files-' },
+    metadata: { namespace, generateName: 'show-files-', labels: { [labelHelper]: 'show-files' } },
     spec: {
       ...(nodeName === undefined ? {} : { nodeName }),
       restartPolicy: 'Never',

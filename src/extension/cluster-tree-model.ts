@@ -1,6 +1,7 @@
 import {
   apiVersionOf,
   type Fault,
+  isPodTerminal,
   isSystemNamespace,
   type KubernetesObject,
   type ObjectRef,
@@ -260,9 +261,11 @@ function controlPlane(source: TreeSource): readonly TreeEntry[] {
 }
 
 function nodes(source: TreeSource): readonly TreeEntry[] {
+  // Finished pods are listed below their node, but not counted: they take no room there.
   const podCounts = new Map<string, number>();
   for (const pod of podsOf(source, () => true))
-    if (pod.spec?.nodeName !== undefined) podCounts.set(pod.spec.nodeName, (podCounts.get(pod.spec.nodeName) ?? 0) + 1);
+    if (pod.spec?.nodeName !== undefined)
+      podCounts.set(pod.spec.nodeName, (podCounts.get(pod.spec.nodeName) ?? 0) + (isPodTerminal(pod) ? 0 : 1));
   const lines = sortByName([...objectsOf(source, '', 'Node')]).map((node): TreeEntry => {
     const entry = objectEntry('node', node, source);
     const count = podCounts.get(node.metadata.name) ?? 0;
@@ -272,7 +275,7 @@ function nodes(source: TreeSource): readonly TreeEntry[] {
       icon: entry.icon === 'ok' ? 'node' : entry.icon,
       description,
       accessibleLabel: `${node.metadata.name} ${description}`,
-      expandable: count === 0 ? 'no' : 'collapsed',
+      expandable: podCounts.has(node.metadata.name) ? 'collapsed' : 'no',
       target: { kind: 'node', name: node.metadata.name },
     };
   });

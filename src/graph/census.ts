@@ -15,6 +15,7 @@ const goneMax = 50;
 interface Load {
   pods: number;
   cpuMilli: number;
+  memoryBytes: number;
 }
 
 /**
@@ -136,7 +137,7 @@ export class Census {
   }
 
   load(node: string): Readonly<Load> {
-    return this.loads.get(node) ?? { pods: 0, cpuMilli: 0 };
+    return this.loads.get(node) ?? { pods: 0, cpuMilli: 0, memoryBytes: 0 };
   }
 
   /** Finds a pod's uid by its name. */
@@ -284,9 +285,10 @@ export class Census {
     if (isDeleted === true || item.state === 'done' || item.isFailedTry) return;
     const node = item.node ?? '';
     let load = this.loads.get(node);
-    if (load === undefined) this.loads.set(node, (load = { pods: 0, cpuMilli: 0 }));
+    if (load === undefined) this.loads.set(node, (load = { pods: 0, cpuMilli: 0, memoryBytes: 0 }));
     load.pods += by;
     load.cpuMilli += by * item.cpuMilli;
+    load.memoryBytes += by * item.memoryBytes;
   }
 
   private join(): Joined {

@@ -60,6 +60,7 @@ export interface PodItem extends ItemBase {
   readonly revision?: string;
   /** The CPU that it asks for, in thousandths. */
   readonly cpuMilli: number;
+  readonly memoryBytes: number;
   /** ConfigMaps, Secrets and claims that it uses: `ConfigMap settings`. */
   readonly uses?: readonly string[];
 }
@@ -73,6 +74,7 @@ export interface NodeItem extends ItemBase {
   readonly isCordoned: boolean;
   /** The CPU that pods may ask for, in thousandths. */
   readonly cpuMilli: number;
+  readonly memoryBytes: number;
 }
 
 /** The controllers whose pods make a row. */
@@ -165,7 +167,7 @@ export interface ClockItem extends ItemBase {
 /** A claim, which is shown below the pods that use it. */
 export interface ClaimItem extends ItemBase {
   readonly kind: 'PersistentVolumeClaim';
-  /** Its volume and size, `pvc-eb0b3008 1Gi`, or else its phase. */
+  /** Its volume and size, `pvc-eb0b3008 1Gi`, or else its state as kubectl says it: `Pending`, `Terminating`. */
   readonly volume: string;
 }
 

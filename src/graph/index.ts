@@ -1,4 +1,4 @@
-export { isSystemNamespace } from '../api/index.ts';
+export { isSystemNamespace, labelHelper } from '../api/index.ts';
 export type * from './app.ts';
 export * from './census.ts';
 export * from './choose-level.ts';

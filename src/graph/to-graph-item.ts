@@ -18,6 +18,7 @@ import {
   type Pod,
   type PodTemplateSpec,
   quantityMilliValue,
+  quantityValue,
   type Service,
   type StatefulSet,
 } from '../api/index.ts';
@@ -131,6 +132,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
     image: imagesOf(spec.containers),
     labels: fewLabels(metadata.labels),
     cpuMilli: spec.containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu']), 0),
+    memoryBytes: spec.containers.reduce((sum, { resources }) => sum + bytes(resources?.requests?.['memory']), 0),
     ...(message === '' ? {} : { message: cut(message) }),
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
@@ -153,7 +155,8 @@ function messageOf({ status }: Pod): string {
 }
 
 /** The first part of a provisioned volume's name is enough to find it. */
-function volumeText({ spec, status }: PersistentVolumeClaim): string {
+function volumeText({ metadata, spec, status }: PersistentVolumeClaim): string {
+  if (metadata.deletionTimestamp !== undefined) return 'Terminating';
   if (status?.phase !== 'Bound') return status?.phase ?? 'Pending';
   return `${spec.volumeName?.replace(/^(pvc-\w{8})-.{27}$/, '$1')} ${status.capacity?.['storage']}`;
 }
@@ -179,13 +182,17 @@ function usesOf(pod: Pod): readonly string[] {
   return [...uses].slice(0, usesMax);
 }
 
-function nodeParts({ spec, status }: Node): Pick<NodeItem, 'state' | 'heardAt' | 'isCordoned' | 'cpuMilli'> {
+function nodeParts({
+  spec,
+  status,
+}: Node): Pick<NodeItem, 'state' | 'heardAt' | 'isCordoned' | 'cpuMilli' | 'memoryBytes'> {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   const isLost = ready?.status === 'Unknown';
   return {
     state: ready?.status === 'True' ? 'ready' : isLost ? 'lost' : 'notReady',
     isCordoned: spec?.unschedulable === true,
     cpuMilli: milli((status?.allocatable ?? status?.capacity)?.['cpu']),
+    memoryBytes: bytes((status?.allocatable ?? status?.capacity)?.['memory']),
     ...(isLost && ready.lastHeartbeatTime !== undefined ? { heardAt: String(ready.lastHeartbeatTime) } : {}),
   };
 }
@@ -310,6 +317,7 @@ function fullName(end: unknown): string {
 const podName = (end: unknown): string => ((end as AnyFields | undefined)?.['kind'] === 'Pod' ? fullName(end) : '');
 
 const milli = (quantity: unknown): number => (quantity === undefined ? 0 : quantityMilliValue(String(quantity)));
+const bytes = (quantity: unknown): number => (quantity === undefined ? 0 : quantityValue(String(quantity)));
 const cut = (text: string): string => (text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text);
 const fewLabels = (labels: Labels | undefined): Labels =>
   Object.fromEntries(Object.entries(labels ?? {}).slice(0, labelsMax));

@@ -1,3 +1,4 @@
+import { labelHelper } from '../../src/api/index.ts';
 import type { FaultItem, GraphItem, NodeItem, PodItem, WorkloadItem } from '../../src/graph/index.ts';
 import type { GraphHostMessage, GraphReason, ObjectRef } from '../../src/protocol/index.ts';
 
@@ -23,6 +24,7 @@ class Draft {
         state: 'ready',
         isCordoned: false,
         cpuMilli: 4000,
+        memoryBytes: 8 * 2 ** 30,
       });
   }
 
@@ -88,6 +90,7 @@ class Draft {
       image: 'nginx:1.27',
       labels: { app: name },
       cpuMilli: 200,
+      memoryBytes: 0,
       ...pod,
     };
     this.items.push(made);
@@ -196,8 +199,27 @@ function fourteen(): Draft {
 function scaled(): GraphScene {
   const draft = new Draft();
   draft.nodes(3);
-  draft.app('shop', 'Deployment', on(1, 2, 3, 1), { port: 80 });
-  draft.app('blog', 'Deployment', [{ node: 'node-2', uses: ['ConfigMap settings'] }]);
+  draft.app(
+    'shop',
+    'Deployment',
+    on(1, 2, 3, 1).map((pod) => ({ ...pod, memoryBytes: 3 * 2 ** 30 })),
+    { port: 80 },
+  );
+  draft.app('blog', 'Deployment', [{ node: 'node-2', uses: ['ConfigMap settings', 'PersistentVolumeClaim posts'] }]);
+  draft.app('kube-proxy', 'DaemonSet', on(1, 2, 3), { namespace: 'kube-system' });
+  draft.pod('show-files-x7k2p', { node: 'node-2', labels: { [labelHelper]: 'show-files' } });
+  const made = { apiVersion: 'v1', createdAt: '2026-01-05T15:00:00Z' };
+  draft.items.push(
+    {
+      ...made,
+      uid: 'posts',
+      kind: 'PersistentVolumeClaim',
+      namespace: 'default',
+      name: 'posts',
+      volume: 'Terminating',
+    },
+    { ...made, uid: 'clock', kind: 'Clock', name: 'cluster', speed: 20 },
+  );
   for (const [name, metrics] of [
     ['shop', 'cpu: 78%/50%'],
     ['blog', 'cpu: <unknown>/80%'],

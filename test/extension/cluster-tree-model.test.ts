@@ -132,6 +132,15 @@ describe('the Cluster tree', () => {
       'busy node-2 (NotReady · 0 pods)',
       'busy wait (Pending)',
     ]));
+  it('does not count finished pods, but lets the user open their node', () =>
+    check(
+      { kind: 'nodes' },
+      source({
+        Node: [{ kind: 'Node', metadata: { name: 'node-1' }, spec: {}, status: ready }],
+        Pod: ['Succeeded', 'Failed'].map((phase) => ({ ...pod(phase, 'node-1'), status: { phase } })),
+      }),
+      ['node node-1 (Ready · 0 pods) ▸'],
+    ));
   it('lists the pods of a node', () =>
     check({ kind: 'node', name: 'node-1' }, cluster, ['ok web-1 (Running · team-a)', 'ok web-2 (Running)']));
   it('lists namespaces, the system\u2019s last', () =>

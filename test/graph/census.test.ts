@@ -86,7 +86,7 @@ describe('the counts', () => {
     expect(countApp(census.apps[0] as never, nobodyIsLost)).toEqual({ pods: 2, ready: 1, broken: 1, done: 0 });
     census.update([], [first?.uid ?? ''], 0);
     expect(countApp(census.apps[0] as never, nobodyIsLost)).toEqual({ pods: 1, ready: 1, broken: 0, done: 0 });
-    expect(census.load('node-1')).toEqual({ pods: 1, cpuMilli: 100 });
+    expect(census.load('node-1')).toEqual({ pods: 1, cpuMilli: 100, memoryBytes: 50 });
   });
   it('do not believe pods on a node that nobody hears from', () => {
     const census = censusOf({ ...node('node-1'), state: 'lost' } as GraphItem, web, webSet, ...webPods);

@@ -15,6 +15,7 @@ export const node = (name: string): GraphItem => ({
   state: 'ready',
   isCordoned: false,
   cpuMilli: 4000,
+  memoryBytes: 8000,
 });
 
 export const pod = (name: string, rest: Partial<PodItem> = {}): PodItem => ({
@@ -26,6 +27,7 @@ export const pod = (name: string, rest: Partial<PodItem> = {}): PodItem => ({
   image: 'nginx',
   labels: {},
   cpuMilli: 100,
+  memoryBytes: 50,
   ...rest,
 });
 

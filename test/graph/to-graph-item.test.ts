@@ -30,6 +30,16 @@ describe('what the graph knows of an object', () => {
       state: 'ending',
     });
   });
+  it('a pod asks for the memory of all its containers', () => {
+    const containers = ['1Ki', '1k'].map((memory) => ({ name: memory, resources: { requests: { memory } } }));
+    expect(pod({}, { containers })).toMatchObject({ memoryBytes: 2024 });
+  });
+  it('a claim that was deleted says so, though it is still bound', () => {
+    const claim = { spec: { volumeName: 'disk' }, status: { phase: 'Bound' } };
+    expect(item('v1', 'PersistentVolumeClaim', claim, { deletionTimestamp: '2026-01-05T10:00:00Z' })).toMatchObject({
+      volume: 'Terminating',
+    });
+  });
   it('a static pod belongs to no controller, though its node owns it', () => {
     const ownerReferences = [{ kind: 'Node', uid: 'n', name: 'node-1', controller: true }];
     expect(pod({}, {}, { ownerReferences })).not.toHaveProperty('owner');

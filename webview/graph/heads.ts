@@ -15,6 +15,8 @@ const wordMin = 200;
 /** At the level of cells, names need this much room. */
 const labelWidth = 86;
 const barHeight = 24;
+/** From this share on, a narrow head says how full its node is, in place of the number of pods. */
+const fullMin = 0.5;
 
 /** The heads of the columns: the nodes, how full they are, and what is broken. */
 export interface Heads {
@@ -43,7 +45,8 @@ export function createHeads(corner: HTMLElement, silentMs: (node: string) => num
       const loads = scene.census.nodes.map(({ name }) => {
         const silent = silentMs(name);
         const seconds = silent === undefined ? '' : Math.round(silent / 1000);
-        return `${podsOf(name)} ${systemOf(name)} ${scene.census.load(name).cpuMilli} ${seconds}`;
+        const { cpuMilli, memoryBytes } = scene.census.load(name);
+        return `${podsOf(name)} ${systemOf(name)} ${cpuMilli} ${memoryBytes} ${seconds}`;
       });
       const now = [scene.version, podsOf(''), ...loads].join();
       if (now === seen) return;
@@ -83,8 +86,9 @@ interface Head {
   readonly pods: number;
   /** Pods of Kubernetes itself that are hidden. */
   readonly system: number;
-  /** How much of the node's CPU its pods ask for, from 0 to 1. */
+  /** How much of the node's CPU and memory its pods ask for, from 0 to 1. */
   readonly cpu: number;
+  readonly memory: number;
   /** What is wrong with the node, in a few words. */
   readonly trouble: string;
   readonly canHurry: boolean;
@@ -105,16 +109,29 @@ function describeHead(
   const [first] = column.nodes;
   const node = first === undefined ? undefined : nodes.get(first);
   if (node === undefined)
-    return { name: translate('Waiting'), pods, system, cpu: 0, trouble: '', canHurry: false, isCordoned: false };
-  const asked = column.nodes.reduce((sum, name) => sum + census.load(name).cpuMilli, 0);
-  const there = column.nodes.reduce((sum, name) => sum + (nodes.get(name)?.cpuMilli ?? 0), 0);
+    return {
+      name: translate('Waiting'),
+      pods,
+      system,
+      cpu: 0,
+      memory: 0,
+      trouble: '',
+      canHurry: false,
+      isCordoned: false,
+    };
+  const shareOf = (resource: 'cpuMilli' | 'memoryBytes') => {
+    const asked = column.nodes.reduce((sum, name) => sum + census.load(name)[resource], 0);
+    const there = column.nodes.reduce((sum, name) => sum + (nodes.get(name)?.[resource] ?? 0), 0);
+    return there === 0 ? 0 : asked / there;
+  };
   const isLost = column.nodes.some((name) => census.isLost(name));
   const silent = isLost ? silentMs(node.name) : undefined;
   return {
     name: columnName(column),
     pods,
     system,
-    cpu: there === 0 ? 0 : asked / there,
+    cpu: shareOf('cpuMilli'),
+    memory: shareOf('memoryBytes'),
     trouble: troubleOf(node, faults, isLost, silent),
     canHurry: isLost && can.hurry && census.all('Clock')[0]?.speed === 1,
     isCordoned: node.isCordoned,
@@ -139,10 +156,22 @@ function troubleOf(
 const countsText = ({ pods, system }: Head): string =>
   system === 0 ? podsText(pods) : `${podsText(pods)} ${translate('+{0} system', system)}`;
 
+const cpuText = ({ cpu }: Head): string => `CPU ${Math.round(cpu * 100)}%`;
+const memoryText = ({ memory }: Head): string => `${translate('Memory')} ${Math.round(memory * 100)}%`;
+/** The scarcer resource decides if another pod fits. */
+const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory);
+
+/** The line below the name of a node that is well. */
+function loadText(head: Head, width: number): string {
+  const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
+  if (width < wordMin && fullness(head) >= fullMin) return scarcer;
+  return width < wordMin && head.system > 0 ? countsText(head) : `${countsText(head)} · ${scarcer}`;
+}
+
 function headText(head: Head, isNode: boolean): string {
-  const { name, cpu, trouble, isCordoned } = head;
+  const { name, trouble, isCordoned } = head;
   const parts = [countsText(head)];
-  if (isNode) parts.push(`CPU ${Math.round(cpu * 100)}%`);
+  if (isNode) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
   if (isCordoned) parts.push(translate('takes no new pods'));
   return `${name}: ${parts.join(', ')}`;
@@ -150,13 +179,8 @@ function headText(head: Head, isNode: boolean): string {
 
 function nodeHead(head: Head, column: Column, index: number, node: NodeItem | undefined, scene: Scene): HTMLElement {
   const isSmall = column.width < smallMax;
-  const { trouble, cpu, pods, isCordoned } = head;
-  const usual =
-    node === undefined
-      ? translate('no node yet')
-      : head.system > 0 && column.width < wordMin
-        ? countsText(head) // the bar below shows the CPU
-        : `${countsText(head)} · CPU ${Math.round(cpu * 100)}%`;
+  const { trouble, pods, isCordoned } = head;
+  const usual = node === undefined ? translate('no node yet') : loadText(head, column.width);
   const words =
     trouble !== ''
       ? column.width < crossMax
@@ -167,7 +191,11 @@ function nodeHead(head: Head, column: Column, index: number, node: NodeItem | un
         : isSmall
           ? String(pods)
           : usual;
-  const line = element('div', { class: trouble !== '' ? 'state bad' : 'state', title: words }, words);
+  const line = element(
+    'div',
+    { class: trouble !== '' ? 'state bad' : 'state', title: headText(head, node !== undefined) },
+    words,
+  );
   const name = element(
     'div',
     { class: 'title' },
@@ -194,8 +222,8 @@ function nodeHead(head: Head, column: Column, index: number, node: NodeItem | un
     skip.addEventListener('click', () => scene.post({ type: 'hurry', speed: 20 }));
     line.append(' ', skip);
   }
-  const bar = element('div', { class: cpu > 0.95 ? 'cpu hot' : 'cpu' }, element('i', {}));
-  (bar.firstElementChild as HTMLElement).style.width = `${Math.min(100, cpu * 100)}%`;
+  const bar = element('div', { class: fullness(head) > 0.95 ? 'load hot' : 'load' }, element('i', {}));
+  (bar.firstElementChild as HTMLElement).style.width = `${Math.min(100, fullness(head) * 100)}%`;
   root.append(bar);
   if (!scene.can.break) return root;
   const label = translate('Break something on {0}', node.name);

@@ -44,6 +44,7 @@ function build(): void {
   const below = parts.map(({ root }) => root);
   document.body.replaceChildren(
     tools.root,
+    tools.fast,
     trust,
     notice,
     faults,

@@ -50,9 +50,11 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       put(y + (index === 0 ? 20 : 3), 'gen', label);
     });
   }
-  if (shape.usesY !== undefined)
-    put(shape.usesY, 'gen uses', ...autoscalerOf(app, scene), element('span', {}, usesText(app, scene))).style.width =
-      `${grid.width - grid.textX - 12}px`;
+  if (shape.usesY !== undefined) {
+    const words = usesText(app, scene);
+    const uses = element('span', words.includes('→ Terminating') ? { class: 'k warn' } : {}, words);
+    put(shape.usesY, 'gen uses', ...autoscalerOf(app, scene), uses).style.width = `${grid.width - grid.textX - 12}px`;
+  }
   return texts;
 }
 

@@ -2,6 +2,7 @@ import {
   type App,
   type Census,
   isSystemNamespace,
+  labelHelper,
   type Level,
   type Plan,
   type PlannedRow,
@@ -197,7 +198,7 @@ export class Stage {
     this.grid.setAttribute('aria-rowcount', String(plan.rows.length + 1));
     this.grid.setAttribute('aria-colcount', String(columns.length + 1));
     const shown = plan.rows.map(({ app }) => app);
-    const system = census.apps.filter((app) => isSystemNamespace(app.namespace) && !this.isShown(app));
+    const system = census.apps.filter((app) => isSystem(app) && !this.isShown(app));
     this.heads.update(scene, podsByNode(shown), podsByNode(system));
     this.empty.hidden = plan.rows.length > 0 || !this.isRunning;
     this.tools.update({
@@ -237,9 +238,10 @@ export class Stage {
     };
   }
 
-  private isShown({ namespace, name, kind }: App): boolean {
+  private isShown(app: App): boolean {
+    const { namespace, name, kind } = app;
     // This Service leads to the API server, and every cluster has it.
-    const isOwn = isSystemNamespace(namespace) || (kind === '' && namespace === 'default' && name === 'kubernetes');
+    const isOwn = isSystem(app) || (kind === '' && namespace === 'default' && name === 'kubernetes');
     return (this.filter.showsSystem || !isOwn) && !this.filter.hidden.has(namespace);
   }
 
@@ -284,8 +286,7 @@ export class Stage {
   /** Scrolls to an app, also if the user has hidden it. */
   private reveal(app: App): void {
     const { showsSystem } = this.filter;
-    if (!this.isShown(app))
-      this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystemNamespace(app.namespace) };
+    if (!this.isShown(app)) this.filter = { hidden: new Set(), showsSystem: showsSystem || isSystem(app) };
     this.change(() => undefined);
     requestAnimationFrame(() => this.scrollTo(app));
   }
@@ -373,3 +374,7 @@ export class Stage {
     else if (plan.level === 'cell') this.fold(app.id);
   }
 }
+
+/** True for the cluster's own apps, and for Drydock's helper pods. */
+const isSystem = ({ namespace, workloads }: App): boolean =>
+  isSystemNamespace(namespace) || (workloads.length === 1 && workloads[0]?.labels[labelHelper] !== undefined);

@@ -40,7 +40,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .docker .image { padding: 0 8px; border: 1px solid var(--line); border-radius: 10px; }
 .notice { display: flex; align-items: center; gap: 12px; flex: none; min-height: 36px; padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .trust, .faults { border-bottom-color: var(--yellow); justify-content: space-between; }
-.past { min-height: 30px; gap: 10px; font-size: 12px; border-bottom-color: var(--yellow); }
+.past, .fast { min-height: 30px; gap: 10px; font-size: 12px; border-bottom-color: var(--yellow); }
 
 .grid { position: relative; flex: 1; min-height: 0; overflow: hidden auto; scrollbar-gutter: auto; }
 .heads { position: sticky; top: 0; z-index: 4; height: 50px; background: var(--page); border-bottom: 1px solid var(--line); }
@@ -50,9 +50,11 @@ button[disabled] { opacity: .45; cursor: default; }
 .head .title { display: flex; align-items: center; font-weight: 600; font-size: 12px; line-height: 18px; }
 .head .title span { overflow: hidden; text-overflow: ellipsis; }
 .head .state { line-height: 16px; overflow: hidden; text-overflow: ellipsis; }
-.cpu { height: 3px; margin-top: 3px; border-radius: 1px; background: var(--line); }
-.cpu i { display: block; height: 3px; border-radius: 1px; background: var(--muted); }
-.cpu.hot i { background: var(--red); }
+.load { height: 3px; margin-top: 3px; border-radius: 1px; background: var(--line); }
+.load i { display: block; height: 3px; border-radius: 1px; background: var(--muted); }
+.load.hot i { background: var(--red); }
+.vscode-high-contrast .load, .vscode-high-contrast-light .load { background: none; }
+.vscode-high-contrast .load:not(.hot) i, .vscode-high-contrast-light .load:not(.hot) i { background: var(--vscode-foreground); }
 .break { flex: none; margin-left: auto; min-width: 24px; height: 20px; padding: 0 5px; border-radius: 3px; text-align: center; font-weight: 400; font-size: 11px; color: var(--muted); }
 .break svg { vertical-align: -2px; }
 .break:hover { color: inherit; }

@@ -17,6 +17,8 @@ export interface Tools {
   readonly root: HTMLElement;
   /** The button that chooses apps. On wide panels it stands in the graph's corner. */
   readonly apps: HTMLElement;
+  /** A line of its own, shown while the cluster's time runs fast. */
+  readonly fast: HTMLElement;
   update(state: ToolsState): void;
   setTabs(tabs: readonly HTMLElement[]): void;
 }
@@ -56,6 +58,8 @@ export function createTools(actions: ToolsActions): Tools {
   const summary = element('span', { class: 'summary' });
   const problems = element('button', { class: 'problems', onclick: () => actions.nextProblem() });
   const speed = element('button', { class: 'link', onclick: () => actions.hurry(1) });
+  const fast = element('div', { class: 'notice fast' }, speed);
+  fast.hidden = true;
   const slow = element(
     'button',
     { class: 'tab', 'aria-pressed': 'false', title: translate('Shows requests in slow motion') },
@@ -123,7 +127,6 @@ export function createTools(actions: ToolsActions): Tools {
     tabs,
     summary,
     problems,
-    speed,
     element('span', { class: 'space' }),
     slow,
     less,
@@ -133,6 +136,7 @@ export function createTools(actions: ToolsActions): Tools {
   return {
     root,
     apps,
+    fast,
     setTabs: (all) => tabs.replaceChildren(...all),
     update(state) {
       ({ level } = state);
@@ -149,7 +153,7 @@ export function createTools(actions: ToolsActions): Tools {
             : translate('{0} problems', state.problems);
       if (problems.textContent !== trouble) problems.textContent = trouble;
       problems.hidden = trouble === '';
-      speed.hidden = state.speed === 1;
+      fast.hidden = state.speed === 1;
       speed.textContent = translate('Time runs {0} times as fast. Back to normal', state.speed);
       const words = level === 'cell' ? translate('stronger: more pods') : translate('rows are apps, columns are nodes');
       if (hint.textContent !== words) hint.textContent = words;
