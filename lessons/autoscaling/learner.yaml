@@ -8,7 +8,14 @@ unknown:
 load:
   more: [{ speed: 20 }]
 nodes:
-  more: [{ speed: 20 }]
+  wrong:
+    # Takes the fix that the graph offers for a pod without room.
+    - do: [kubectl set resources deployment shop --requests=memory=512Mi]
+      meets: large
+      undo: [kubectl set resources deployment shop --requests=memory=3Gi]
+  more:
+    - { speed: 20 }
+    - { run: kubectl get events --field-selector reason=TriggeredScaleUp, until: pod/shop- }
 calm:
   wrong:
     - do: [kubectl delete hpa shop]

@@ -12,6 +12,7 @@ steps:
     right: count
   - id: hpa
     type: do
+    leavesRiddle: true
     ask:
       - { id: most, pattern: "[78]" }
     commands:
@@ -31,6 +32,7 @@ steps:
   - id: load
     type: do
     guess: guess
+    leavesRiddle: true
     commands:
       - { run: 'kubectl run load --image=busybox -- sh -c "while sleep 0.01; do wget -q -O- http://shop; done"', hasButton: true }
       - { run: kubectl top pods, shown: kubectl ___ pods }
@@ -43,12 +45,14 @@ steps:
     files: [files/nodes.yaml]
     commands:
       - { run: kubectl apply -f files/nodes.yaml, shown: "" }
-      - kubectl events
+      - kubectl get events --field-selector reason=TriggeredScaleUp
     options: [busy, pending]
     right: pending
     checks:
       - { id: added, event: TriggeredScaleUp, about: pods/shop- }
       - { id: ready, pods: app=shop, ready: "{{most}}", after: added }
+    keeps:
+      - { id: large, object: deployments.apps/shop, equals: { spec.template.spec.containers.0.resources.requests.memory: 3Gi } }
     picture: pictures/chain.svg
     covers: [nodes]
   - id: calm

@@ -63,9 +63,9 @@ steps:
     type: do
     commands:
       - kubectl create cronjob tick --image=busybox --schedule="*/1 * * * *" -- date
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl patch ___ --type=merge --patch-file=files/fast.yaml }
+      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }
       - { run: kubectl get jobs, shown: "" }
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl patch ___ --type=merge --patch-file=files/normal.yaml }
+      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/normal.yaml }
     options: [all, last, three]
     right: three
     checks:

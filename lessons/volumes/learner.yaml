@@ -28,8 +28,10 @@ grow:
   first:
     - { file: files/claim.yaml, replace: "storage: 1Gi", with: "storage: 2Gi" }
 reclaim:
+  sees: [RECLAIM POLICY]
   wrong:
     - { do: [kubectl delete pvc data --wait=false], meets: held }
   instead:
+    - kubectl get pv
     - kubectl delete deployment notes
     - { run: kubectl get pv, until: No resources found }

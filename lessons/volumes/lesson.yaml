@@ -61,9 +61,10 @@ steps:
   - id: reclaim
     type: observe
     commands:
+      - kubectl get pv
       - { run: kubectl delete deployment notes, shown: "" }
       - { run: kubectl delete pvc data, shown: "" }
-      - kubectl get pv
+      - { run: kubectl get pv, shown: "" }
     options: [stays, deleted]
     right: deleted
     checks:

@@ -47,6 +47,7 @@ export function toCourseView(
 function toLessonEntry(lesson: Lesson, progress: LessonProgress, glossary: readonly Term[]): CourseLessonView {
   const { id, title, summary, minutes, steps } = lesson;
   const doneCount = steps.filter((step) => progress.doneSteps.includes(step.id)).length;
+  const untouched = progress.isSkipped ? 'skipped' : 'new';
   // The search must not tell the cause of a broken cluster.
   const texts = steps.flatMap(({ body, result, today, compare, commands }) =>
     isBrokenCluster(lesson) ? [body] : [body, result, today, compare, ...commands.map(({ run }) => run)],
@@ -58,7 +59,7 @@ function toLessonEntry(lesson: Lesson, progress: LessonProgress, glossary: reado
     minutes,
     doneCount,
     stepCount: steps.length,
-    state: isLessonDone(lesson, progress) ? 'done' : doneCount > 0 ? 'begun' : 'new',
+    state: isLessonDone(lesson, progress) ? 'done' : doneCount > 0 ? 'begun' : untouched,
     isBrokenCluster: isBrokenCluster(lesson),
     terms: termsIn(texts, glossary).map((term) => term.id),
     words: plain([id, title, summary, ...texts].join(' ')).toLowerCase(),

@@ -324,7 +324,9 @@ class LessonHost implements Disposable {
     this.shown = shown;
     this.post({ type: 'lesson', lesson: view });
     this.point(view.step);
-    this.options.hide(view.obstacle?.button === undefined ? riddleOf(this.lesson, view.step) : undefined);
+    this.options.hide(
+      view.obstacle?.button === undefined ? riddleOf(this.lesson, view.step, this.state().step) : undefined,
+    );
   }
 
   /** Tells the graph what the visible texts speak of. */
@@ -332,7 +334,7 @@ class LessonHost implements Disposable {
     const { session } = this.options.cluster;
     const { lesson, progress } = this.state();
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
-    const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step) !== undefined;
+    const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
     this.options.point({ ...pointAt(step, lesson.namespace, this.pointed, refOf), hidesFaults });
   }
 

@@ -11,6 +11,7 @@ import {
   resourceRefs,
 } from '../api/index.ts';
 import type { Disposable } from '../base/index.ts';
+import { withLastApplied } from '../kubectl/index.ts';
 import { type Lesson, type LessonKind, type LessonResource, type LessonScene, valueAt } from '../lessons/index.ts';
 import { realClock } from '../world/real/index.ts';
 import { repairAll } from './break.ts';
@@ -122,12 +123,19 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
     apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } }, 'kubectl create namespace');
   const labels = { [lessonLabel]: lesson.id, ...(lesson.usesWholeCluster ? { [wholeClusterLabel]: lesson.id } : {}) };
   await applyNamespace({ ...labels, [unfinishedLabel]: 'true' });
+  // `kubectl apply` warns of an object without its annotation. In other lessons, that would only clutter the YAML.
+  const isAppliedAgain = lesson.steps.some(({ commands }) =>
+    commands.some(({ run }) => run.startsWith('kubectl apply')),
+  );
   for (const file of [...lesson.start, ...lesson.broken]) {
     const applied: KubernetesObject[] = [];
     for (const document of parseAllDocuments(await readFile(path.join(source, file), 'utf8'))) {
       if (document.errors[0] !== undefined) throw new Error(`${file}: ${document.errors[0].message}`);
-      const body = document.toJS() as NewObject | null;
-      if (body !== null) applied.push(await apply(body, `kubectl apply -f ${path.basename(file)}`));
+      const body = document.toJS() as KubernetesObject | null;
+      if (body !== null)
+        applied.push(
+          await apply(isAppliedAgain ? withLastApplied(body) : body, `kubectl apply -f ${path.basename(file)}`),
+        );
     }
     if (lesson.start.includes(file))
       for (const object of applied)

@@ -71,7 +71,9 @@ export function createLessonTree(
         case 'group': {
           const there = entry.group.lessons.flatMap((id) => lessons.get(id) ?? []);
           // The part in which the learner goes on is open.
-          const current = [...lessons.values()].find((lesson) => !isDone(lesson));
+          const current = [...lessons.values()].find(
+            (lesson) => !isDone(lesson) && !library.progressOf(lesson.id).isSkipped,
+          );
           const isOpen = entry.order === 'path' && current !== undefined && there.includes(current);
           return groupItem(entry, there.filter(isDone).length, there.length, isOpen);
         }

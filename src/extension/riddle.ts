@@ -1,5 +1,5 @@
 import { message, type Reason } from '../health/index.ts';
-import type { Lesson } from '../lessons/index.ts';
+import type { Lesson, LessonStep } from '../lessons/index.ts';
 import type { LessonStepView } from '../protocol/index.ts';
 
 /** The objects with a mistake that the learner looks for. */
@@ -12,13 +12,17 @@ export interface Riddle {
   readonly filesOf?: string;
 }
 
-/** The riddle of a step, until the learner solves it or opens a hint. Most steps have none. */
+/**
+ * The riddle of a step, until the learner solves it or opens a hint. Most steps have none. One that a step leaves for
+ * the next step is kept all the time.
+ */
 export function riddleOf(
   { id, namespace, resources }: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
   { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
+  { leavesRiddle }: Pick<LessonStep, 'leavesRiddle'>,
 ): Riddle | undefined {
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
-  if (!asksForCause || isDone || hints.length > 0) return undefined;
+  if (!leavesRiddle && (!asksForCause || isDone || hints.length > 0)) return undefined;
   const named = (isNamespace: boolean) =>
     resources.flatMap(({ resource, name }) =>
       name !== undefined && (resource === 'namespaces') === isNamespace ? [name] : [],

@@ -49,6 +49,12 @@ export function createWelcomePanel(options: WelcomePanelOptions): WelcomePanel {
     if (lesson === undefined) throw new Error(t('There is no lesson {0}.', firstLesson));
     return path.join(await library.folderOf(lesson), manifest);
   };
+  /** Marks the lessons before the first one about Kubernetes, so that the course map goes on after them. */
+  const skipDocker = async (isSkipped: boolean) => {
+    const ids = (await library.lessons()).map(({ id }) => id);
+    for (const id of ids.slice(0, ids.indexOf(firstLesson)))
+      library.keepProgress(id, { ...library.progressOf(id), isSkipped });
+  };
   const adopt = (panel: vscode.WebviewPanel) => {
     const disposables = new DisposableStore();
     let isReady = false;
@@ -92,6 +98,7 @@ export function createWelcomePanel(options: WelcomePanelOptions): WelcomePanel {
           }));
         case 'next':
         case 'skipDocker':
+          await skipDocker(message.type === 'skipDocker');
           await options.openLesson(message.type === 'next' ? 'why-containers' : firstLesson);
           return panel.dispose();
         case 'setLanguage':

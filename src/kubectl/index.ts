@@ -1,5 +1,6 @@
 export type { DescribeContext } from './describe/context.ts';
 export { describeObject } from './describe/describe-object.ts';
+export { withLastApplied } from './resources/last-applied.ts';
 export { discover } from './server/discovery.ts';
 
 // The built-in docker is made of the same parts.

@@ -29,6 +29,7 @@ export const fields = {
     'objects',
     'picture',
     'guess',
+    'leavesRiddle',
     'covers',
     'was',
   ],

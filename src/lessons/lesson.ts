@@ -68,6 +68,8 @@ export interface LessonStep {
   readonly compare: string | undefined;
   /** The id of the predict step whose guess this step confirms or refutes. */
   readonly guess: string | undefined;
+  /** It causes a problem that the next step is about. No view tells its cause or offers a fix. */
+  readonly leavesRiddle: boolean;
   /** The id of this step in the old, long lesson `first-app`. Its progress is carried over. */
   readonly was: string | undefined;
 }

@@ -172,6 +172,7 @@ function parseStep(
     covers: place.at('covers').texts(),
     compare: section.compare,
     guess: parseGuess(place.at('guess'), before),
+    leavesRiddle: place.at('leavesRiddle').flag(),
     was: place.at('was').optionalText(),
   };
   for (const [name, { line }] of section.named)

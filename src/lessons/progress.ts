@@ -25,6 +25,8 @@ export interface LessonProgress {
   readonly note: string;
   /** The lesson is done, and its objects are deleted. */
   readonly isCleanedUp: boolean;
+  /** The learner knows its matter already, so the course goes on after it. */
+  readonly isSkipped: boolean;
   /** The scene in which the steps were done. See LessonScene.set. */
   readonly sceneId: string | undefined;
   /** The baseline of the shown step. */
@@ -43,6 +45,7 @@ export const noProgress: LessonProgress = {
   commands: [],
   note: '',
   isCleanedUp: false,
+  isSkipped: false,
   sceneId: undefined,
   baseline: undefined,
 };
@@ -62,6 +65,7 @@ export function parseProgress(value: unknown): LessonProgress {
     commands: texts(fields['commands']),
     note: isText(fields['note']) ? fields['note'] : '',
     isCleanedUp: fields['isCleanedUp'] === true,
+    isSkipped: fields['isSkipped'] === true,
     sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
   };
@@ -81,6 +85,7 @@ export function mergeProgress(here: LessonProgress, imported: LessonProgress): L
   const notes = [here.note, imported.note];
   return {
     ...(imported.doneSteps.length > here.doneSteps.length ? imported : here),
+    isSkipped: here.isSkipped || imported.isSkipped,
     texts: { ...imported.texts, ...here.texts },
     note: notes.find((note) => notes.every((other) => note.includes(other))) ?? notes.join('\n'),
   };

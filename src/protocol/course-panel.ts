@@ -8,7 +8,7 @@ export interface CourseLessonView {
   readonly title: string;
   /** For a lesson that is coming: what is missing. */
   readonly summary: string;
-  readonly state: 'new' | 'begun' | 'done' | 'coming';
+  readonly state: 'new' | 'skipped' | 'begun' | 'done' | 'coming';
   readonly isBrokenCluster: boolean;
   readonly minutes: number;
   readonly stepCount: number;

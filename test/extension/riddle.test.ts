@@ -4,6 +4,7 @@ import { message, type Reason } from '../../src/health/index.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };
 const step = { type: 'repair' as const, isDone: false, hints: [], questions: [] };
+const plain = { leavesRiddle: false };
 const service = { apiVersion: 'v1', kind: 'Service', namespace: 'quiet-shop', name: 'shop' };
 const reason: Reason = {
   id: 'service-label',
@@ -17,7 +18,7 @@ const reason: Reason = {
 };
 
 describe('while a lesson asks the learner to find a mistake', () => {
-  const riddle = riddleOf(shop, step) ?? { namespaces: [], names: [] };
+  const riddle = riddleOf(shop, step, plain) ?? { namespaces: [], names: [] };
 
   it('the object is marked, but nothing says why or offers to mend it', () =>
     expect(withoutAnswer(reason, riddle)).toEqual({
@@ -45,17 +46,23 @@ describe('while a lesson asks the learner to find a mistake', () => {
 
   it('in the namespace default, only the objects of the lesson keep silent', () => {
     const typo = { group: '', resource: 'pods', name: 'typo', labelSelector: undefined };
-    const inDefault = riddleOf({ id: 'first', namespace: 'default', resources: [typo] }, step);
+    const inDefault = riddleOf({ id: 'first', namespace: 'default', resources: [typo] }, step, plain);
     expect(inDefault).toEqual({ namespaces: [], names: ['typo'], filesOf: 'first' });
     const idOf = (name: string) =>
       withoutAnswer({ ...reason, object: { ...service, namespace: 'default', name } }, inDefault ?? riddle).id;
     expect(['typo', 'web'].map(idOf)).toEqual(['riddle', 'service-label']);
   });
 
+  it('the step that causes the mistake does not give it away, not even when it is done', () =>
+    expect(riddleOf(shop, { ...step, type: 'do', isDone: true, hints: ['Wait.'] }, { leavesRiddle: true })).toEqual({
+      namespaces: ['quiet-shop'],
+      names: [],
+    }));
+
   it('a hint, the solution and other steps tell all', () =>
     expect([
-      riddleOf(shop, { ...step, hints: ['Whom does the Service know?'] }),
-      riddleOf(shop, { ...step, isDone: true }),
-      riddleOf(shop, { ...step, type: 'do' }),
+      riddleOf(shop, { ...step, hints: ['Whom does the Service know?'] }, plain),
+      riddleOf(shop, { ...step, isDone: true }, plain),
+      riddleOf(shop, { ...step, type: 'do' }, plain),
     ]).toEqual([undefined, undefined, undefined]));
 });

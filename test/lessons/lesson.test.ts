@@ -163,6 +163,7 @@ describe('checks', () => {
     result: undefined,
     compare: undefined,
     guess: undefined,
+    leavesRiddle: false,
     was: undefined,
     keeps: [],
     mistakes: [],

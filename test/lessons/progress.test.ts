@@ -26,6 +26,11 @@ describe('a file with progress', () => {
     expect(mergeProgress(noProgress, progress)).toEqual(progress);
   });
 
+  it('remembers that a lesson was skipped', () => {
+    const file = formatProgressFile(new Map([['docker-build', { ...noProgress, isSkipped: true }]]));
+    expect(mergeProgress(noProgress, parseProgressFile(file)?.get('docker-build') ?? noProgress).isSkipped).toBe(true);
+  });
+
   it('cannot put words into the commands of a lesson', async () => {
     const shop = { group: '', resource: 'services', name: 'shop', uid: '1', values: { 'spec.clusterIP': '; reboot' } };
     const lesson = personalLesson(await readLessonAt('kube-proxy', 'en'), {

@@ -21,7 +21,9 @@ const opener =
   () =>
     post({ type: 'openLesson', lessonId: id });
 const nextOf = ({ lessons }: CourseView) =>
-  lessons.find(({ state }) => state === 'begun') ?? lessons.find(({ state }) => state === 'new');
+  lessons.find(({ state }) => state === 'begun') ??
+  lessons.find(({ state }) => state === 'new') ??
+  lessons.find(({ state }) => state === 'skipped');
 
 /** How far the learner is, and the button to go on. */
 export function renderNext(course: CourseView, post: Post): HTMLElement {
@@ -83,6 +85,7 @@ function renderLessons(course: CourseView, lessons: readonly CourseLessonView[],
     const time = translate('{0} min', minutes);
     const facts = {
       new: time,
+      skipped: translate('skipped'),
       begun: `${doneCount}/${stepCount} · ${time}`,
       done: translate('done'),
       coming: translate('coming'),

@@ -58,7 +58,7 @@ export function renderStep(step: LessonStepView, parts: Parts, post: Post): read
   for (const { id, text, pattern, value } of step.asks)
     rendered.push(
       part(`ask ${id}`, [text, pattern], () =>
-        textField(text, value ?? '', (written) => post({ type: 'write', part: id, text: written }), pattern),
+        textField(inline(text), value ?? '', (written) => post({ type: 'write', part: id, text: written }), pattern),
       ),
     );
   if (step.files.length > 0) rendered.push(part('files', step.files, () => renderFiles(step.files, post)));
@@ -158,18 +158,24 @@ function renderQuestion(
 }
 
 /** A field for a line of text. An answer is sent when the learner presses Enter or leaves the field. */
-function textField(label: string, value: string, write: (text: string) => void, pattern?: string): HTMLElement {
+function textField(
+  label: readonly (Node | string)[],
+  value: string,
+  write: (text: string) => void,
+  pattern?: string,
+): HTMLElement {
+  const caption = element('span', {}, ...label);
   const input = element('input', {
     type: 'text',
     value,
     pattern,
     spellcheck: 'false',
     autocomplete: 'off',
-    'data-focus': label,
+    'data-focus': caption.textContent,
   });
   // A value of the learner counts at once, so that it shows in the commands while it is typed.
   input.addEventListener(pattern === undefined ? 'change' : 'input', () => write(input.value.trim()));
-  return element('label', { class: 'field' }, element('span', {}, label), input);
+  return element('label', { class: 'field' }, caption, input);
 }
 
 function renderFiles(files: readonly string[], post: Post): HTMLElement {
@@ -252,7 +258,11 @@ function renderCheck(
       ...inline(text),
       ...(answer === undefined
         ? []
-        : [textField(translate('Your answer'), answer, (written) => post({ type: 'write', part: id, text: written }))]),
+        : [
+            textField([translate('Your answer')], answer, (written) =>
+              post({ type: 'write', part: id, text: written }),
+            ),
+          ]),
       ...(missing === undefined ? [] : [element('span', { class: 'missing' }, missing)]),
     ),
   );

@@ -33,7 +33,7 @@ legend { padding: 0; margin: 0 0 8px; font-weight: 600; }
 .option:has(:focus-visible) { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
 .option input { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); outline: none; }
 .field { display: block; margin: 0 0 14px; }
-.field span { display: block; margin-bottom: 4px; }
+.field > span { display: block; margin-bottom: 4px; }
 .loading { display: flex; align-items: center; gap: 10px; }
 .ring { width: 20px; height: 20px; }
 input[type=text] { max-width: 320px; }

@@ -10,10 +10,8 @@ const questionsNow = () => [
     why: translate('An image never changes. Each container writes to files of its own.'),
   },
   {
-    text: translate(
-      'You have run {0}. On which port does the app listen inside the container?',
-      'docker run -p 8888:8080 app',
-    ),
+    text: translate('You have run this command. On which port does the app listen inside the container?'),
+    command: 'docker run -p 8888:8080 app',
     options: ['8080', '8888', '80'],
     right: 0,
     why: translate('The first number is the port of your computer. The second is that of the container.'),
@@ -30,6 +28,9 @@ const questionsNow = () => [
   },
 ];
 
+const asked = ({ text, command }: { readonly text: string; readonly command?: string }) =>
+  command === undefined ? [text] : [text, element('code', {}, command)];
+
 /** Three questions for those who know Docker. The result advises, but the learner chooses where to begin. */
 export class DockerTest {
   private readonly answers: number[] = [];
@@ -42,7 +43,11 @@ export class DockerTest {
   }
 
   /** The next question, or the result. */
-  view(): { readonly heading: string; readonly text: string; readonly buttons: readonly HTMLElement[] } {
+  view(): {
+    readonly heading: string;
+    readonly text: readonly (Node | string)[];
+    readonly buttons: readonly HTMLElement[];
+  } {
     const questions = questionsNow();
     const next = questions[this.answers.length];
     if (next !== undefined) {
@@ -52,13 +57,26 @@ export class DockerTest {
       };
       return {
         heading: translate('Question {0} of {1}', this.answers.length + 1, questions.length),
-        text: next.text,
+        text: asked(next),
         buttons: next.options.map((option, index) =>
           element('button', { class: 'option', onclick: answer(index) }, option),
         ),
       };
     }
-    const missed = questions.filter(({ right }, index) => this.answers[index] !== right);
+    const missed = questions.flatMap((question, index) => {
+      const { options, right, why } = question;
+      const answer = this.answers[index] ?? right;
+      if (answer === right) return [];
+      const verdict = translate('You chose “{0}”. The answer is “{1}”.', options[answer] ?? '', options[right] ?? '');
+      return element(
+        'span',
+        { class: 'missed' },
+        `${index + 1}. `,
+        ...asked(question),
+        element('strong', {}, verdict),
+        why,
+      );
+    });
     const knows = missed.length === 0;
     const way = (skipsDocker: boolean, look: string) =>
       element(
@@ -68,7 +86,7 @@ export class DockerTest {
       );
     return {
       heading: translate('{0} of {1} right', questions.length - missed.length, questions.length),
-      text: knows ? translate('You know all that the next lessons need.') : missed.map(({ why }) => why).join(' '),
+      text: knows ? [translate('You know all that the next lessons need.')] : missed,
       buttons: [way(knows, 'start'), way(!knows, 'link')],
     };
   }

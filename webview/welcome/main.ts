@@ -85,7 +85,8 @@ function render(): void {
   news.hidden = dockerTest !== undefined;
   if (dockerTest !== undefined) {
     const view = dockerTest.view();
-    [heading.textContent, text.textContent] = [view.heading, view.text];
+    heading.textContent = view.heading;
+    text.replaceChildren(...view.text);
     buttons.replaceChildren(...view.buttons);
     return;
   }

@@ -5,6 +5,9 @@ body { color: var(--vscode-foreground); background: var(--vscode-editor-backgrou
 main { box-sizing: border-box; min-height: 100%; max-width: 600px; display: flex; flex-direction: column; justify-content: center; align-items: flex-start; padding: 24px 36px 48px; }
 h1 { margin: 0 0 12px; font-size: 28px; line-height: 1.3; font-weight: 600; text-wrap: balance; }
 p { margin: 0; text-wrap: pretty; }
+code { display: block; width: fit-content; margin: 6px 0; padding: 2px 8px; border-radius: 3px; font-family: var(--vscode-editor-font-family); font-size: 0.92em; color: inherit; background: var(--vscode-textCodeBlock-background); }
+.missed, .missed strong { display: block; }
+.missed + .missed { margin-top: 14px; }
 .begin { flex-wrap: wrap; display: flex; align-items: center; gap: 14px; margin: 24px 0 18px; }
 .ring { width: 24px; height: 24px; }
 .ring[hidden] { display: none; }
