@@ -103,6 +103,8 @@ export class PodDriver {
   readonly containerIds = new Set<string>();
   private readonly context: NodeContext;
   private readonly store = new DisposableStore();
+  /** Resolves when the worker knows of all exits so far. That may wait for the disk. */
+  private exitsTold: Promise<void> | undefined;
   private readonly probers = new Map<string, Disposable>();
   /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
   private readonly volumes = new Map<string, VolumeFiles | undefined>();
@@ -167,7 +169,7 @@ export class PodDriver {
     const container = this.worker.container(state.name);
     // start() handles this exit.
     if (container?.phase.type !== 'running' || container.phase.run.containerId !== containerId) return;
-    void this.tellExit(state);
+    this.exitsTold = Promise.all([this.exitsTold, this.tellExit(state)]).then(() => undefined);
   }
 
   /** The id of the container whose log was requested. */
@@ -569,6 +571,7 @@ export class PodDriver {
     }
     const restMs = clock.nowMs() === begunMs ? graceMs : Math.max(graceMsMin, graceMs - (clock.nowMs() - begunMs));
     await runtime.stopContainer(containerId, restMs).catch(() => undefined); // it has already ended
+    await this.exitsTold; // otherwise the worker would ask again and again to stop a container that has ended
     if (message !== '') this.input({ type: 'stopped', container: name });
   }
 
