@@ -6,4 +6,4 @@ relay:
   sees: ["system:kube-scheduler"]
 start:
   wrong:
-    - { do: [kubectl get events], meets: order }
+    - { do: [kubectl get events], meets: deleted }

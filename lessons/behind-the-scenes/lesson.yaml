@@ -42,7 +42,9 @@ steps:
     options: [scheduler, kubectl, kubelet]
     right: kubelet
     checks:
-      - { id: order, order: [Pulling, Pulled, Created, Started], about: pods/kubia- }
+      # The events of the last step's pod may come late, so they count only after a deletion.
+      - { id: deleted, event: Killing, about: pods/kubia- }
+      - { id: order, order: [Pulling, Pulled, Created, Started], about: pods/kubia-, after: deleted }
     covers: [agent, cri, image-missing-pulled, container-made-started]
   - id: story
     type: explain
