@@ -169,7 +169,7 @@ export class PodDriver {
     const container = this.worker.container(state.name);
     // start() handles this exit.
     if (container?.phase.type !== 'running' || container.phase.run.containerId !== containerId) return;
-    this.exitsTold = Promise.all([this.exitsTold, this.tellExit(state)]).then(() => undefined);
+    void this.tellExit(state);
   }
 
   /** The id of the container whose log was requested. */
@@ -626,7 +626,13 @@ export class PodDriver {
     this.input({ type: 'heldBack', container, message: `${message}: ${places}` });
   }
 
-  private async tellExit(state: ContainerState): Promise<void> {
+  private tellExit(state: ContainerState): Promise<void> {
+    const told = this.collectExit(state);
+    this.exitsTold = Promise.allSettled([this.exitsTold, told]).then(() => undefined);
+    return told;
+  }
+
+  private async collectExit(state: ContainerState): Promise<void> {
     if (this.wasHeldBack(state)) return;
     const spec = containerSpec(this.pod, state.name);
     let run = runOf(state, state.id, spec, state.imageId, this.context.clock.nowMs());
