@@ -131,7 +131,7 @@ export interface Processes {
   makeFolder(parent: string): Promise<ProgramFolder>;
   /**
    * Starts a Node.js program. It gets no environment variables. It may read only its own folder and code, and may not
-   * start programs or threads. Its file descriptor 3 is a message channel with lines of JSON in both directions.
+   * start programs or threads. It writes messages as lines of JSON to its file descriptor 3, and reads them from 5.
    */
   fork(spec: ForkSpec): ChildProcess;
   /** How many bytes this process itself uses for objects and buffers, and when Node.js would end it. */
@@ -172,6 +172,8 @@ export interface ForkSpec {
    * system can measure it.
    */
   readonly memoryBytesMax: number;
+  /** Called for every message of the program. Check it: the program may send anything. */
+  readonly onMessage?: (message: unknown) => void;
 }
 
 export interface ChildProcess {
@@ -182,8 +184,6 @@ export interface ChildProcess {
   /** The program's file descriptor 4, on which it can wait for an answer without its event loop. */
   readonly calls: ByteDuplex;
   send(message: unknown): void;
-  /** Called for every message of the program. Check it: the program may send anything. */
-  onMessage(listener: (message: unknown) => void): Disposable;
   /** Resolves when the process has ended and all its messages were delivered. */
   readonly exited: Promise<ProcessExit>;
   /**

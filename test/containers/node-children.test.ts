@@ -54,12 +54,13 @@ async function main() {
   const worker = new threads.Worker(__filename, { workerData: 2n });
   worker.postMessage(3n);
   say(String(await once(worker, 'message')));
+  worker.postMessage('fail');
   await once(worker, 'exit').catch(ofError);
   cp.spawn('sleep', ['2'], { stdio: 'ignore', detached: true }).on('exit', () => say('too late')).unref();
 }
-if (!threads.isMainThread) threads.parentPort.once('message', (factor) => {
+if (!threads.isMainThread) threads.parentPort.on('message', (factor) => {
+  if (factor === 'fail') throw new Error('of the thread');
   threads.parentPort.postMessage(factor * threads.workerData);
-  setTimeout(() => { throw new Error('of the thread'); }, 20);
 });
 else if (process.send) process.on('message', (map) => process.send([...map, process.argv[2]]));
 else main();`;

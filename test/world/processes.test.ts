@@ -1,6 +1,6 @@
 import { execFileSync, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -103,6 +103,29 @@ describe('programs of Node.js', () => {
     const child = processes.fork({ entryPath, folder: own, heapMiBMax: 64, memoryBytesMax: 2 ** 30 });
     expect(decodeText((await child.stdout.read()) ?? new Uint8Array())).toBe('a\n');
     expect(await child.exited).toEqual({ code: 0, signal: undefined, isOutOfMemory: false });
+    await own.remove();
+  });
+
+  it('get their last words through, even if the lab answers when they have ended', async () => {
+    const entryPath = await writeProgram(
+      'last-words.js',
+      `const fs = require('fs');
+      fs.writeSync(3, '0\\n');
+      while (!fs.existsSync('heard'));
+      for (let count = 1; count < 100; count++) fs.writeSync(3, count + '\\n');`,
+    );
+    const processes = createProcesses(system);
+    const own = await processes.makeFolder(path.join(folder, 'programs'));
+    const heard: unknown[] = [];
+    const onMessage = (message: unknown) => {
+      if (heard.push(message) > 1) return;
+      writeFileSync(path.join(own.path, 'heard'), '');
+      while (isRunning(child.pid));
+      child.send('too late');
+    };
+    const child = processes.fork({ entryPath, folder: own, heapMiBMax: 64, memoryBytesMax: 2 ** 30, onMessage });
+    await child.exited;
+    expect(heard).toEqual([...Array(100).keys()]);
     await own.remove();
   });
 

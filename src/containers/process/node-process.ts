@@ -146,19 +146,19 @@ class NodeRun {
       codeFolder,
       heapMiBMax: Math.max(16, Math.floor((memoryBytesMax / 1024 / 1024) * 0.8)),
       memoryBytesMax,
+      onMessage: (value) => {
+        const message = parseChildMessage(value);
+        if (message?.type === 'usage') onUsage(message);
+        else if (message !== undefined) this.receive(message);
+      },
     });
     this.child = child;
+    const onUsage = followUsage(process);
     process.onExit(() => {
       child.kill('SIGKILL');
       this.network.dispose();
     });
     this.forwardSignals(child);
-    const onUsage = followUsage(process);
-    child.onMessage((value) => {
-      const message = parseChildMessage(value);
-      if (message?.type === 'usage') onUsage(message);
-      else if (message !== undefined) this.receive(message);
-    });
     void this.feedStdin(child);
     const fileCalls = createFileCalls(system);
     void serveFiles(process, child.calls, {

@@ -52,7 +52,7 @@ export function createProcesses(system: System): Processes {
     const child = spawn(spec.node?.path ?? process.execPath, args, {
       cwd: spec.folder.path,
       env: { ELECTRON_RUN_AS_NODE: '1' }, // with this variable, Electron's binary runs as Node.js; a normal Node.js ignores it
-      stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
+      stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
       windowsHide: true,
     });
     const program: Running = { child, memoryBytesMax: spec.memoryBytesMax, isOutOfMemory: false };
@@ -64,10 +64,11 @@ export function createProcesses(system: System): Processes {
       child.once('exit', end);
       child.once('error', () => end(127, null));
     });
-    const channel = (child.stdio as NodeChild['stdio'] | undefined)?.[3] as Duplex | undefined;
-    if (channel === undefined) throw new Error('the system refuses to start another process');
-    channel.on('error', () => undefined); // the program has ended, which `exited` reports
-    const silent = new Promise<void>((resolve) => channel.once('close', resolve));
+    // One pipe for each direction: a failed write closes a pipe, and the program's last messages may still be unread.
+    const [, , , messages, calls, answers] = (child.stdio ?? []) as readonly unknown[] as readonly Duplex[];
+    if (!messages || !calls || !answers) throw new Error('the system refuses to start another process');
+    answers.on('error', () => undefined); // the program has ended, which `exited` reports
+    const silent = readMessages(messages, answers, (message) => spec.onMessage?.(message));
     const exited = Promise.all([ended, silent]).then(([exit]) => ({ ...exit, isOutOfMemory: program.isOutOfMemory }));
     if (child.pid !== undefined) {
       running.set(child.pid, program);
@@ -78,11 +79,10 @@ export function createProcesses(system: System): Processes {
       stdin: toByteWriter(child.stdin as Writable),
       stdout: toByteReader(child.stdout as Readable),
       stderr: toByteReader(child.stderr as Readable),
-      calls: { reader: toByteReader(child.stdio[4] as Duplex), writer: toByteWriter(child.stdio[4] as Duplex) },
+      calls: { reader: toByteReader(calls), writer: toByteWriter(calls) },
       send(message) {
-        if (channel.writable) channel.write(`${JSON.stringify(message)}\n`);
+        if (answers.writable) answers.write(`${JSON.stringify(message)}\n`);
       },
-      onMessage: (listener) => readMessages(channel, listener),
       exited,
       kill(signal) {
         if (signal !== 'SIGKILL' && !system.hasSignals) return false;

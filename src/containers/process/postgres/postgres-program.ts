@@ -57,7 +57,6 @@ export function createPostgresProgram(world: World, processFiles: ProcessFiles |
       heapMiBMax: 512,
       memoryBytesMax: postgresMemoryBytesMax,
     });
-    child.onMessage(() => undefined);
     void child.exited.then(() => folder.remove());
     process.onExit(() => {
       child.kill('SIGKILL');

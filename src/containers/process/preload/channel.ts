@@ -3,9 +3,10 @@ import { writeSync } from 'node:fs';
 import { guardHandles } from './handles.ts';
 import type { Answer, ChildMessage, HostMessage } from '../node-messages.ts';
 
-/** The file descriptor of the message channel to the runtime. It has lines of JSON in both directions. */
+/** Messages are lines of JSON. They go to the runtime through this file descriptor, and come through `socket`. */
 const descriptor = 3;
-const socket = new net.Socket({ fd: descriptor, readable: true, writable: true });
+const toRuntime = new net.Socket({ fd: descriptor, readable: false, writable: true }).on('error', () => undefined);
+const socket = new net.Socket({ fd: 5, readable: true, writable: false });
 guardHandles(socket);
 const waiting = new Map<number, (answer: Answer) => void>();
 /** The requests that keep the program running. */
@@ -38,7 +39,7 @@ function settle(answer: Answer): void {
 
 /** Sends a message to the runtime. */
 export function tell(message: ChildMessage): void {
-  socket.write(`${JSON.stringify(message)}\n`);
+  toRuntime.write(`${JSON.stringify(message)}\n`);
 }
 
 /** Sends a message before it returns, for a program that is about to end. */
