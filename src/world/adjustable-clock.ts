@@ -58,6 +58,7 @@ export function createAdjustableClock(base: Clock): AdjustableClock {
     },
     nowMs: () => base.nowMs() + forwardMs + gained(),
     elapsedMs: () => base.elapsedMs() + gained(),
+    holdFor: base.holdFor,
     schedule(delayMs, run) {
       if (delayMs <= 0) return base.schedule(0, run);
       const timer: Timer = { dueMs: clock.elapsedMs() + delayMs, run, wait: undefined };

@@ -1,5 +1,6 @@
 import type { ByteDuplex, ByteReader, ByteWriter, Checksum, Disposable } from '../base/index.ts';
 import type { NodeBinary } from './packages.ts';
+import type { Tls } from './tls.ts';
 
 /** Ports to everything that is not pure. Each port has a real and a simulated driver. */
 export interface World {
@@ -8,6 +9,7 @@ export interface World {
   readonly disk: RootDisk;
   readonly sockets: Sockets;
   readonly processes: Processes;
+  readonly tls: Tls;
 }
 
 /** The clock of the lab. All times are in milliseconds. */
@@ -22,6 +24,8 @@ export interface Clock {
   schedule(delayMs: number, run: () => void): Disposable;
   /** Resolves after delayMs, or as soon as the signal aborts. */
   sleep(delayMs: number, signal?: AbortSignal): Promise<void>;
+  /** Only a simulated clock has this: it stands still until the machine has done some work, such as compressing. */
+  readonly holdFor?: ((work: Promise<unknown>) => void) | undefined;
 }
 
 export interface Random {

@@ -5,6 +5,7 @@ import { createProcesses } from './processes.ts';
 import { realRandom } from './random.ts';
 import { realSockets } from './sockets.ts';
 import { system } from './systems/index.ts';
+import { createTls } from './tls.ts';
 
 const realProcesses = createProcesses(system);
 
@@ -16,6 +17,7 @@ export function createRealWorld(diskFolder: string): World {
     disk: createRealDisk(diskFolder),
     sockets: realSockets,
     processes: realProcesses,
+    tls: createTls(),
   };
 }
 
@@ -23,6 +25,7 @@ export { realClock } from './clock.ts';
 export { isAlive } from './is-alive.ts';
 export { lockHolder } from './lock.ts';
 export { createPackages } from './packages/machine-packages.ts';
+export { toNodeDuplex } from './node-duplex.ts';
 export { realRandom } from './random.ts';
 export { toByteReader, toByteWriter } from './streams.ts';
 export { openTextFolder } from './folder.ts';

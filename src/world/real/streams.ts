@@ -63,10 +63,12 @@ export function toByteWriter(stream: Writable): ByteWriter {
   };
   stream.on('close', close);
   stream.on('error', close);
-  stream.on('drain', () => {
+  const drained = () => {
     drain?.resolve();
     drain = undefined;
-  });
+  };
+  stream.on('drain', drained);
+  stream.on('finish', drained); // after its end, a stream reports no drain
   return {
     write(chunk) {
       if (closed || stream.writableEnded || stream.destroyed) return Promise.reject(new StreamClosedError());

@@ -30,7 +30,18 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
   let jumpedMs = 0;
   let sequence = 0;
   let cancelledCount = 0;
+  let held: Promise<unknown>[] = [];
 
+  /** Lets every promise settle that can: the microtask queue is empty when a macrotask runs. */
+  const settle = async (): Promise<void> => {
+    await nextTurn();
+    while (held.length > 0) {
+      const work = held;
+      held = [];
+      await Promise.allSettled(work);
+      await nextTurn();
+    }
+  };
   const nextTimer = (limitMs: number): Timer | undefined => {
     for (let timer = timers.peek(); timer !== undefined && timer.dueMs <= limitMs; timer = timers.peek()) {
       timers.pop();
@@ -62,6 +73,7 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
           resolve();
         });
       }),
+    holdFor: (work) => void held.push(work),
     async advance(durationMs) {
       const end = now + durationMs;
       await settle();
@@ -96,7 +108,6 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
   return clock;
 }
 
-/** Lets every promise settle that can: the microtask queue is empty when a macrotask runs. */
-function settle(): Promise<void> {
+function nextTurn(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,4 +1,5 @@
 import { type ByteDuplex, createDuplexPair } from '../../base/index.ts';
+import { createTls } from '../real/tls.ts';
 import { SocketError, type Sockets, type World } from '../world.ts';
 import { createSimulatedClock, type SimulatedClock } from './clock.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
@@ -19,12 +20,14 @@ const firstFreePort = 32_768;
 
 /**
  * A world in which a seed decides everything: time is virtual, sockets and disk are in memory, and processes can't be
- * started.
+ * started. TLS is the real one, so its keys and encrypted bytes differ in each run.
  */
 export function createSimulatedWorld(seed: number): SimulatedWorld {
   const random = createSeededRandom(seed);
+  const clock = createSimulatedClock(startMs);
   return {
-    clock: createSimulatedClock(startMs),
+    clock,
+    tls: createTls(clock.holdFor),
     random,
     disk: createSimulatedDisk(createSeededRandom(seed ^ 0x5eed)),
     sockets: createSimulatedSockets(),

@@ -9,7 +9,7 @@ import {
 } from 'node:tls';
 import type { ClusterDialer } from '../../../client/index.ts';
 import type { ClusterAddress } from '../../outbound.ts';
-import { toNodeDuplex } from '../streams/node-duplex.ts';
+import { toNodeDuplex } from '../../../world/real/index.ts';
 import { describeWrongName, toError } from './failure.ts';
 
 /** The most unused connections to a server. Kubernetes: utilnet.SetTransportDefaults, MaxIdleConnsPerHost 25. */

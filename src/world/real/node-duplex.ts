@@ -1,5 +1,5 @@
 import { Duplex } from 'node:stream';
-import { type ByteDuplex, StreamClosedError } from '../../../base/index.ts';
+import { type ByteDuplex, StreamClosedError } from '../../base/index.ts';
 
 /** A connection as a Node.js stream, for Node.js' HTTP client and TLS. */
 export function toNodeDuplex(connection: ByteDuplex): Duplex {

@@ -1,0 +1,110 @@
+import { createPrivateKey, createPublicKey, generateKeyPair, randomBytes, sign, X509Certificate } from 'node:crypto';
+import { isIP, isIPv4 } from 'node:net';
+import { promisify } from 'node:util';
+import { type Certificate, type CertificateSpec, type Tls, TlsError } from '../tls.ts';
+
+const dayMs = 24 * 60 * 60 * 1000;
+/** The last moment that a certificate can name. */
+const lastMs = Date.UTC(9999, 11, 31);
+/** The last numbers of the object identifiers 2.5.4.x. */
+const attributes: Readonly<Record<string, number>> = { CN: 3, C: 6, L: 7, ST: 8, O: 10, OU: 11 };
+const curveBits: Readonly<Record<string, number>> = { prime256v1: 256, secp384r1: 384, secp521r1: 521 };
+
+/** See Tls.readCertificate. */
+export function readCertificate(pem: string | Uint8Array): Certificate | undefined {
+  const parsed = attempt(() => new X509Certificate(pem));
+  const publicKey = attempt(() => parsed?.publicKey);
+  if (parsed === undefined || publicKey === undefined) return undefined;
+  const { modulusLength, namedCurve = '' } = publicKey.asymmetricKeyDetails ?? {};
+  return {
+    subject: parsed.subject?.split('\n') ?? [],
+    issuer: parsed.issuer?.split('\n') ?? [],
+    alternativeNames: parsed.subjectAltName?.split(', ') ?? [],
+    notBeforeMs: Date.parse(parsed.validFrom),
+    notAfterMs: Date.parse(parsed.validTo),
+    serialNumber: parsed.serialNumber,
+    fingerprint: parsed.fingerprint256,
+    key: { type: publicKey.asymmetricKeyType ?? '', bits: modulusLength ?? curveBits[namedCurve] ?? 256 },
+    isAuthority: parsed.ca,
+    pem: parsed.toString(),
+    nameFor: (host) => attempt(() => (isIP(host) === 0 ? parsed.checkHost(host) : parsed.checkIP(host))),
+  };
+}
+
+/** See Tls.checkIdentity. */
+export const checkIdentity: Tls['checkIdentity'] = ({ certificatePem, keyPem }) => {
+  const certificate = attempt(() => new X509Certificate(certificatePem));
+  if (certificate === undefined) return 'certificate';
+  const key = attempt(() => createPrivateKey(keyPem));
+  if (key === undefined) return 'key';
+  return attempt(() => certificate.checkPrivateKey(key)) === true ? undefined : 'mismatch';
+};
+
+/** See Tls.makeKey. */
+export async function makeKey(rsaBits?: number): Promise<string> {
+  const generate = promisify(generateKeyPair);
+  const { privateKey } = await (rsaBits === undefined
+    ? generate('ec', { namedCurve: 'P-256' })
+    : generate('rsa', { modulusLength: rsaBits }));
+  return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
+/** See Tls.makeCertificate. As with `openssl req -x509`, the certificate is its own authority. RFC 5280, 4.1. */
+export function makeCertificate({ keyPem, subject, alternativeNames, days }: CertificateSpec): string {
+  const key = attempt(() => createPrivateKey(keyPem));
+  if (key?.asymmetricKeyType !== 'rsa' && key?.asymmetricKeyType !== 'ec') throw new TlsError('unsupported key');
+  // sha256WithRSAEncryption or ecdsa-with-SHA256
+  const algorithm = hex(
+    key.asymmetricKeyType === 'rsa' ? '300d06092a864886f70d01010b0500' : '300a06082a8648ce3d040302',
+  );
+  const attribute = ([type, value]: readonly [string, string]) =>
+    sequence(der(0x06, Buffer.of(0x55, 4, attributes[type] ?? 3)), der(type === 'C' ? 0x13 : 0x0c, Buffer.from(value)));
+  const name = sequence(...subject.map((pair) => der(0x31, attribute(pair))));
+  const hosts = alternativeNames.map((host) =>
+    isIPv4(host) ? der(0x87, Buffer.from(host.split('.').map(Number))) : der(0x82, Buffer.from(host)),
+  );
+  const extensions = [hex('300f0603551d130101ff040530030101ff')]; // basicConstraints, critical, CA:TRUE
+  if (hosts.length > 0) extensions.push(sequence(hex('0603551d11'), der(0x04, sequence(...hosts))));
+  const nowMs = Date.now();
+  const content = sequence(
+    hex('a003020102'), // version 3
+    der(0x02, Buffer.of(0x40), randomBytes(19)),
+    algorithm,
+    name,
+    sequence(time(nowMs), time(Math.min(lastMs, nowMs + days * dayMs))),
+    name,
+    createPublicKey(key).export({ type: 'spki', format: 'der' }),
+    der(0xa3, sequence(...extensions)),
+  );
+  const signature = der(0x03, Buffer.of(0), sign('sha256', content, key));
+  return new X509Certificate(sequence(content, algorithm, signature)).toString();
+}
+
+function time(ms: number): Buffer {
+  const digits = `${new Date(ms).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
+  return digits < '2050' ? der(0x17, Buffer.from(digits.slice(2))) : der(0x18, Buffer.from(digits));
+}
+
+function sequence(...parts: Uint8Array[]): Buffer {
+  return der(0x30, ...parts);
+}
+
+function der(tag: number, ...parts: Uint8Array[]): Buffer {
+  const content = Buffer.concat(parts);
+  const digits: number[] = [];
+  for (let rest = content.length; rest > 0; rest >>= 8) digits.unshift(rest & 255);
+  const length = content.length < 128 ? [content.length] : [0x80 | digits.length, ...digits];
+  return Buffer.concat([Buffer.of(tag, ...length), content]);
+}
+
+function hex(text: string): Buffer {
+  return Buffer.from(text, 'hex');
+}
+
+function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
