@@ -29,7 +29,7 @@ import { startNodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
-import { type NodeContext, PodDriver } from './pod/pod-driver.ts';
+import { type DriverContext, PodDriver } from './pod/pod-driver.ts';
 import type { DnsSettings } from './pod/sandbox-config.ts';
 import { podRequests } from './pod/qos.ts';
 import { createStatusManager } from './pod/status-manager.ts';
@@ -120,7 +120,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     new AttachedDisks({ ...storage, informers: factory, onUseChanged: () => nodeManager.reportSoon(), onError }),
   );
 
-  const context: NodeContext = {
+  const context: DriverContext = {
     storage: { ...storage, attached, machineId: identity.machineId },
     clock,
     machineClock: options.machineClock ?? clock,
@@ -235,7 +235,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
   store.add(
     runtime.onContainerEvent((event) => {
-      if (event.type === 'exited') byContainer.get(event.containerId)?.containerExited(event.containerId);
+      if (event.type === 'exited') byContainer.get(event.containerId)?.containers.exited(event.containerId);
     }),
   );
   const nodeManager = store.add(

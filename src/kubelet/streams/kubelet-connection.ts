@@ -81,7 +81,11 @@ export function createKubeletConnection({
       const id = runningContainer(name, containerName, missing);
       await folderTrust.known(streams.folders ?? []);
       // The input may contain a program, and this container would run it.
-      if (streams.stdin !== undefined && !folderTrust.isTrusted(streams.folders ?? []) && findPod(name)?.isTrusted())
+      if (
+        streams.stdin !== undefined &&
+        !folderTrust.isTrusted(streams.folders ?? []) &&
+        findPod(name)?.volumes.isTrusted()
+      )
         throw newStatusError(403, 'Forbidden', `${untrustedText}: until then nothing can be typed into this container`);
       return { exitCode: await runtime.attach(id, io(streams)) };
     },
@@ -144,7 +148,7 @@ function logContainerId(driver: PodDriver, containerName: string, previous: bool
     const id =
       container.phase.type === 'waiting' && isDead
         ? container.newestRun?.containerId
-        : driver.containerId(container, true);
+        : driver.containers.containerId(container, true);
     if (id === undefined || container.last === undefined)
       throw badRequest(`previous terminated container "${containerName}" in pod "${podName}" not found`);
     return id;

@@ -1,0 +1,63 @@
+import { type Container, quantityMilliValue, quantityValue } from '../../api/index.ts';
+import type { ContainerConfig } from '../../containers/index.ts';
+import { objectTexts } from '../volumes/object-data.ts';
+import { buildEnvironment, environmentRecord, expand } from './environment.ts';
+import type { DrivenPod } from './node-context.ts';
+import { ownPrograms } from './own-programs.ts';
+import type { PodVolumes } from './pod-volumes.ts';
+import { runAs, verifyRunAsNonRoot } from './security-context.ts';
+
+/**
+ * Builds the runtime's config of a container. Throws ContainerConfigError.
+ * Kubernetes: kuberuntime_container.go, generateContainerConfig.
+ */
+export async function containerConfig(
+  owner: DrivenPod,
+  volumes: PodVolumes,
+  spec: Container,
+  attempt: number,
+  imageUser: string | undefined,
+): Promise<ContainerConfig> {
+  const { pod, context } = owner;
+  const { namespace = '' } = pod.metadata;
+  volumes.noteWriters();
+  await context.folderTrust.known(volumes.folders());
+  const variables = await context.serviceVariables(pod);
+  const environment = buildEnvironment({
+    pod,
+    container: spec,
+    podIp: owner.podIp,
+    hostIp: context.hostIp,
+    nodeName: context.nodeName,
+    allocatable: context.allocatable,
+    serviceVariables: variables,
+    data(kind, name) {
+      const object =
+        kind === 'ConfigMap' ? context.configMaps.peek(namespace, name) : context.secrets.peek(namespace, name);
+      return object === undefined ? undefined : objectTexts(kind, object);
+    },
+  });
+  const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
+  const { cpu, memory } = spec.resources?.limits ?? {};
+  verifyRunAsNonRoot(pod, spec, imageUser);
+  const user = runAs(pod, spec);
+  return {
+    name: spec.name,
+    attempt,
+    image: spec.image ?? '',
+    ...(spec.command === undefined || spec.command.length === 0 ? {} : { command: expanded(spec.command) }),
+    ...(spec.args === undefined || spec.args.length === 0 ? {} : { args: expanded(spec.args) }),
+    ...(spec.workingDir === undefined || spec.workingDir === '' ? {} : { workingDir: spec.workingDir }),
+    mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)),
+    environment: environmentRecord(environment),
+    stdin: spec.stdin ?? false,
+    stdinOnce: spec.stdinOnce ?? false,
+    tty: spec.tty ?? false,
+    terminationMessagePath: spec.terminationMessagePath ?? '/dev/termination-log',
+    readOnlyRootFilesystem: spec.securityContext?.readOnlyRootFilesystem ?? false,
+    ...(user === undefined ? {} : { runAs: user }),
+    trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
+    ...(memory === undefined ? {} : { memoryLimitBytes: quantityValue(memory) }),
+    ...(cpu === undefined ? {} : { cpuLimitCores: quantityMilliValue(cpu) / 1000 }),
+  };
+}

@@ -1,0 +1,202 @@
+import { DisposableStore, messageOf } from '../../base/index.ts';
+import { type Container, foldersOf, type Volume } from '../../api/index.ts';
+import type { Mount } from '../../containers/index.ts';
+import { fileMode } from '../volumes/file-modes.ts';
+import { storedMounts } from '../volumes/stored-mounts.ts';
+import { isStored, mountStored, type StoredVolume } from '../volumes/stored-volumes.ts';
+import type { VolumeFiles } from '../volumes/volume-files.ts';
+import {
+  MountFailure,
+  objectReferences,
+  replaceFiles,
+  VolumeError,
+  volumeFiles,
+  type VolumeSources,
+} from '../volumes/volumes.ts';
+import { ContainerConfigError } from './environment.ts';
+import type { DrivenPod } from './node-context.ts';
+import { resolveSubPath } from './sub-path.ts';
+
+/** Kubernetes: the volume manager's back-off. */
+const mountBackoffMsInitial = 500;
+const mountBackoffMsMax = 122_000;
+
+/** The volumes of one pod, and the folders that their files came from. Kubernetes: kubelet/volumemanager. */
+export class PodVolumes {
+  private readonly owner: DrivenPod;
+  /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
+  private readonly volumes = new Map<string, VolumeFiles | undefined>();
+  /** The volumes whose files outlive the pod, by name. Most pods have none. */
+  private stored: Map<string, StoredVolume> | undefined;
+  private mountBackoffMs = mountBackoffMsInitial;
+  private holds: DisposableStore | undefined;
+
+  constructor(owner: DrivenPod) {
+    this.owner = owner;
+  }
+
+  /** Gets the files of all volumes, and tells the worker the result. */
+  async mount(): Promise<void> {
+    const { configMaps, secrets, tokens } = this.owner.context;
+    const { namespace = '' } = this.owner.pod.metadata;
+    const references = objectReferences(this.owner.pod);
+    if (this.holds === undefined) {
+      this.holds = new DisposableStore();
+      for (const name of references.configMaps) this.holds.add(configMaps.hold(namespace, name, () => this.refresh()));
+      for (const name of references.secrets) this.holds.add(secrets.hold(namespace, name, () => this.refresh()));
+    }
+    let problem: string | undefined;
+    try {
+      await Promise.all([
+        ...[...references.configMaps].map((name) => configMaps.get(namespace, name)),
+        ...[...references.secrets].map((name) => secrets.get(namespace, name)),
+        ...references.tokens.map(({ audience, expirationSeconds }) =>
+          tokens.request(this.owner.pod, audience, expirationSeconds, () => this.refresh()),
+        ),
+      ]);
+    } catch (error) {
+      problem = messageOf(error);
+    }
+    const failed: string[] = [];
+    for (const volume of this.owner.pod.spec.volumes ?? []) {
+      try {
+        if (isStored(volume)) {
+          await this.mountStored(volume);
+          continue;
+        }
+        if (problem !== undefined && volume.emptyDir === undefined) throw new VolumeError(problem);
+        const files = volumeFiles(volume, this.volumeSources());
+        const live = this.volumes.get(volume.name);
+        if (live !== undefined && files !== undefined) replaceFiles(live, files);
+        else this.volumes.set(volume.name, files);
+      } catch (error) {
+        failed.push(MountFailure.of(volume.name, error).message);
+      }
+    }
+    if (failed.length === 0) return this.owner.input({ type: 'volumesMounted' });
+    if (this.owner.worker.isFinished) return;
+    for (const message of failed) this.owner.tell('Warning', 'FailedMount', message);
+    this.owner.input({ type: 'volumesFailed', retryMs: this.mountBackoffMs });
+    this.mountBackoffMs = Math.min(this.mountBackoffMs * 2, mountBackoffMsMax);
+  }
+
+  private async mountStored(volume: Volume): Promise<void> {
+    if (this.stored?.has(volume.name) || this.owner.worker.isFinished) return;
+    const { storage } = this.owner.context;
+    const stored = await mountStored(this.owner.pod, volume, storage, () => this.owner.worker.isFinished);
+    (this.stored ??= new Map()).set(volume.name, stored);
+  }
+
+  private volumeSources(): VolumeSources {
+    const { namespace = '' } = this.owner.pod.metadata;
+    return {
+      pod: this.owner.pod,
+      configMap: (name) => this.owner.context.configMaps.peek(namespace, name),
+      secret: (name) => this.owner.context.secrets.peek(namespace, name),
+      token: (audience) => this.owner.context.tokens.token(this.owner.pod, audience),
+      allocatable: this.owner.context.allocatable,
+      hostIp: this.owner.context.hostIp,
+      podIp: this.owner.podIp === '' ? undefined : this.owner.podIp,
+    };
+  }
+
+  /**
+   * Updates mounted files after a ConfigMap, Secret, token or label has changed. If a volume fails, its files stay as
+   * they were.
+   */
+  refresh(): void {
+    for (const volume of this.owner.pod.spec.volumes ?? []) {
+      const live = this.volumes.get(volume.name);
+      if (live === undefined) continue;
+      try {
+        replaceFiles(live, volumeFiles(volume, this.volumeSources()) ?? live);
+      } catch (error) {
+        if (!(error instanceof VolumeError)) throw error;
+      }
+    }
+    this.trustChanged();
+  }
+
+  /** The runtime's mounts for one volumeMount. Throws ContainerConfigError. */
+  mountsOf(
+    mount: NonNullable<Container['volumeMounts']>[number],
+    environment: ReadonlyMap<string, string>,
+  ): Mount | readonly Mount[] {
+    const stored = this.stored?.get(mount.name);
+    if (stored !== undefined)
+      return storedMounts(
+        stored,
+        mount.mountPath,
+        resolveSubPath(mount, environment) ?? '',
+        stored.readOnly || (mount.readOnly ?? false),
+      );
+    if (!this.volumes.has(mount.name))
+      throw new ContainerConfigError(`cannot find volume "${mount.name}" to mount into container`);
+    const files = this.volumes.get(mount.name);
+    const subPath = resolveSubPath(mount, environment);
+    const group = this.owner.pod.spec.securityContext?.fsGroup;
+    const volume = this.owner.pod.spec.volumes?.find(({ name }) => name === mount.name);
+    return {
+      containerPath: mount.mountPath,
+      readOnly: files !== undefined || (mount.readOnly ?? false),
+      // As upstream, files below a subPath are never updated after the container has started.
+      ...(files === undefined
+        ? { sharedFolder: mount.name }
+        : { files: subPath === undefined ? files : new Map(files) }),
+      ...(files === undefined || volume === undefined ? {} : { fileMode: (path: string) => fileMode(volume, path) }),
+      ...(group === undefined ? {} : { group }),
+      ...(subPath === undefined ? {} : { subPath }),
+    };
+  }
+
+  /** True if programs from the pod, or from its volumes and variables, may run. */
+  isTrusted(): boolean {
+    return this.owner.context.folderTrust.isTrusted(this.folders());
+  }
+
+  /**
+   * The folders that the pod, its files and its variables came from, if these folders were not trusted at that time.
+   */
+  folders(): readonly string[] {
+    const { configMaps, secrets } = this.owner.context;
+    const { namespace = '' } = this.owner.pod.metadata;
+    const references = objectReferences(this.owner.pod);
+    const sources = [
+      this.owner.pod,
+      ...[...references.configMaps].map((name) => configMaps.peek(namespace, name)),
+      ...[...references.secrets].map((name) => secrets.peek(namespace, name)),
+    ];
+    const writers = [...(this.stored?.values() ?? [])].flatMap(({ disk, path }) => disk.writersAt(path));
+    return [...sources.flatMap((object) => (object === undefined ? [] : foldersOf(object))), ...writers];
+  }
+
+  /** What the pod writes into its volumes comes from the pod's folders, so pods that read it must trust them too. */
+  noteWriters(): void {
+    if (this.stored === undefined) return;
+    const folders = this.folders();
+    const { initContainers = [], containers, ephemeralContainers = [] } = this.owner.pod.spec;
+    for (const { name, readOnly } of [...initContainers, ...containers, ...ephemeralContainers].flatMap(
+      (one) => one.volumeMounts ?? [],
+    )) {
+      const stored = this.stored.get(name);
+      if (stored !== undefined && !stored.readOnly && !readOnly) stored.disk.noteWriters(stored.path, folders);
+    }
+  }
+
+  /** Call this when the folders may have changed. */
+  trustChanged(): void {
+    this.noteWriters();
+    this.owner.input({ type: 'trustChanged' });
+  }
+
+  /** Resolves when the files of stored volumes are on disk. If that fails, the journal tries again. */
+  async sync(): Promise<void> {
+    for (const { disk } of this.stored?.values() ?? []) await disk.volume.sync?.().catch(() => undefined);
+  }
+
+  /** Stops following ConfigMaps and Secrets. */
+  release(): void {
+    this.holds?.dispose();
+    this.holds = undefined;
+  }
+}
