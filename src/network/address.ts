@@ -48,3 +48,10 @@ export function cidrContains(cidr: Cidr, ip: number): boolean {
 export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || host.startsWith('127.');
 }
+
+/** Eight hex digits that look random but depend only on the text, for names and MAC addresses (FNV-1a). */
+export function hashOf(text: string): string {
+  let hash = 0x811c9dc5;
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
+  return (hash >>> 0).toString(16).padStart(8, '0');
+}

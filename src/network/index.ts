@@ -11,3 +11,6 @@ export * from './service-catalog.ts';
 export { type Trouble, Troubles, Way } from './trouble.ts';
 export { connectError, notFoundError } from './errors.ts';
 export { establish, NetNamespace } from './net-namespace.ts';
+export type { NetworkNode } from './network-node.ts';
+export type * from './packet.ts';
+export type { Flow } from './wire.ts';

@@ -1,5 +1,7 @@
 import { type ByteDuplex, type ByteReader, type ByteWriter, createDuplexPair } from '../base/index.ts';
+import { hashOf } from './address.ts';
 import { addressInUseError, resetError } from './errors.ts';
+import type { Packet } from './packet.ts';
 import type { PodConnection, PodListener } from './pod-network.ts';
 import type { Trouble, Way } from './trouble.ts';
 
@@ -43,6 +45,11 @@ export class NetNamespace {
     this.pod = pod;
   }
 
+  /** The name of the node's end of the cable to this pod. */
+  get veth(): string {
+    return `veth${hashOf(`${this.ip} ${this.pod?.name}`)}`;
+  }
+
   /** Listens on a port; 0 picks a free one. Throws EADDRINUSE. */
   listen(owner: string, port: number, onConnection: Listener['onConnection'], loopbackOnly: boolean): PodListener {
     const chosen = port === 0 ? this.ephemeralPort() : port;
@@ -61,6 +68,11 @@ export class NetNamespace {
   listenerAt(port: number, viaLoopback: boolean): Listener | undefined {
     const listener = this.listeners.get(port);
     return listener === undefined || (listener.loopbackOnly && !viaLoopback) ? undefined : listener;
+  }
+
+  /** True if something takes a packet for this port. */
+  accepts(protocol: Packet['protocol'], port: number, viaLoopback: boolean): boolean {
+    return protocol === 'ICMP' || (protocol === 'TCP' && this.listenerAt(port, viaLoopback) !== undefined);
   }
 
   ephemeralPort(): number {
@@ -112,6 +124,7 @@ export function establish(
   server: ConnectionEnd,
   wayThere: Way<Trouble>,
   wayBack: Way<Trouble>,
+  onClose?: () => void,
 ): readonly [ByteDuplex, ByteDuplex] {
   const [near, far] = createDuplexPair();
   let openDirections = 2;
@@ -129,6 +142,7 @@ export function establish(
     if (openDirections !== 0) return;
     client?.namespace.release(connection);
     server.namespace.release(connection);
+    onClose?.();
   };
   client?.namespace.hold(connection, client.owner);
   server.namespace.hold(connection, server.owner);

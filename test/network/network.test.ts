@@ -272,3 +272,48 @@ describe('Services', () => {
     });
   });
 });
+
+describe('The way of a packet', () => {
+  const hopsOf = (from: PodNetwork, ip: string, port: number) => {
+    const hops: string[] = [];
+    network.tracePacket(from.ip, 'TCP', ip, port, ({ node, place, after, rule, verdict }) =>
+      hops.push([node, place.slice(0, 4), after.destinationIp, rule, verdict].filter(Boolean).join(' ')),
+    );
+    return hops;
+  };
+
+  it('leads through the bridges and along the route to the other node', () => {
+    const [a, b] = [addPod(one, 'a'), addPod(two, 'b')];
+    greet(b, 'b');
+    expect(hopsOf(a, b.ip, 8080)).toEqual([
+      'node-1 eth0 10.244.1.2',
+      'node-1 veth 10.244.1.2',
+      'node-1 cni0 10.244.1.2',
+      'node-1 eth0 10.244.1.2 10.244.1.0/24 via 172.18.0.3 dev eth0',
+      'node-2 eth0 10.244.1.2',
+      'node-2 cni0 10.244.1.2 10.244.1.0/24 dev cni0 proto kernel scope link src 10.244.1.1',
+      'node-2 veth 10.244.1.2',
+      'node-2 eth0 10.244.1.2 delivered',
+    ]);
+  });
+
+  it('passes the filter after the Service rules, once on each side', async () => {
+    const [a, b] = [addPod(one, 'a'), addPod(two, 'b')];
+    greet(b, 'b');
+    one.setRules(tableOf([newService('web', {}), newSlice('web', [{ addresses: [b.ip] }])]));
+    const asked: string[] = [];
+    network.setFilter({
+      allows(packet, from, to, direction) {
+        asked.push(`${direction} ${from?.pod?.name} ${to?.pod?.name}:${packet.destinationPort}`);
+        return direction === 'Egress';
+      },
+    });
+    const answer = get(a, '10.96.0.20', 80);
+    await world.clock.advance(127_000);
+    expect([await answer, ...new Set(asked)]).toEqual([
+      'connect ETIMEDOUT 10.96.0.20:80',
+      'Egress a b:8080',
+      'Ingress a b:8080',
+    ]);
+  });
+});

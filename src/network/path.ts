@@ -1,0 +1,200 @@
+import { cidrContains, isLoopback, parseIpv4 } from './address.ts';
+import { arpTimeoutMs } from './errors.ts';
+import type { NetNamespace } from './net-namespace.ts';
+import type { Arrival, Packet, Trace, Translation, Verdict } from './packet.ts';
+import { formatRoute, type Route, type Router, type Topology } from './topology.ts';
+
+/** Who sends a packet: a pod or a node, or the real machine through a node (then namespace is undefined). */
+export interface Sender {
+  readonly node: Router;
+  readonly namespace: NetNamespace | undefined;
+  /** The sandbox, for namespaces that several share. */
+  readonly owner: string;
+}
+
+/** What became of a packet. */
+export interface Fate {
+  readonly verdict: Verdict;
+  /** The packet at the end of its way. */
+  readonly packet: Packet;
+  /** The Service rule that matched. */
+  readonly translation: Translation | undefined;
+  /** Where the packet arrived, also if nothing listens there. */
+  readonly receiver: NetNamespace | undefined;
+  /** For unreachable: how long the sender waits for that answer. */
+  readonly delayMs: number;
+}
+
+/** Makes a packet with the source address that Linux would choose. */
+export function newPacket(
+  topology: Topology,
+  { node, namespace }: Sender,
+  protocol: Packet['protocol'],
+  destinationIp: string,
+  destinationPort: number,
+  sourcePort = protocol === 'ICMP' ? 0 : (namespace ?? node.namespace).ephemeralPort(),
+): Packet {
+  let sourceIp = namespace?.ip ?? topology.machineIp;
+  if (isLoopback(destinationIp)) sourceIp = '127.0.0.1';
+  else if (namespace === node.namespace) sourceIp = topology.routeTo(node, destinationIp).sourceIp;
+  return { protocol, sourceIp, sourcePort, destinationIp, destinationPort };
+}
+
+/**
+ * The way of one packet: out of its pod, then on each node through the Service rules and along a route, and into the
+ * receiver. It takes no time and sends nothing. The caller owes the translation its onClose.
+ */
+export function follow(topology: Topology, sender: Sender, packet: Packet, trace?: Trace): Fate {
+  const walk = new Walk(topology, sender, packet, trace);
+  const pod = sender.namespace?.pod === undefined ? undefined : sender.namespace;
+  if (pod !== undefined && (isLoopback(packet.destinationIp) || packet.destinationIp === pod.ip))
+    return walk.deliver(pod, 'lo');
+  if (pod !== undefined) walk.leave(pod);
+  for (;;) {
+    const rule = walk.translate();
+    if (rule === 'reject') return walk.end('refused');
+    if (rule === 'drop') return walk.end('dropped');
+    if (pod !== undefined && walk.node === sender.node && !walk.allows('Egress')) return walk.end('dropped');
+    const route = walk.route();
+    if (route.device === 'lo') return walk.deliver(walk.node.namespace, 'INPUT');
+    if (route.device === 'cni0') return walk.enterPod(route);
+    if (!walk.cross(route)) return walk.lose(route);
+  }
+}
+
+/** The port on which flannel's vxlan devices talk to each other. */
+const vxlanPort = 8472;
+
+/** A packet on its way. Each method is one step, and tells the trace about it. */
+class Walk {
+  node: Router;
+  private packet: Packet;
+  private translation: Translation | undefined;
+  private mustMasquerade = false;
+  private readonly topology: Topology;
+  private readonly client: Arrival['client'];
+  private readonly trace: Trace | undefined;
+
+  constructor(topology: Topology, { node, namespace }: Sender, packet: Packet, trace: Trace | undefined) {
+    this.topology = topology;
+    this.node = node;
+    this.packet = packet;
+    this.trace = trace;
+    this.client = namespace === undefined ? 'outside' : namespace.pod === undefined ? 'node' : 'pod';
+  }
+
+  leave(pod: NetNamespace): void {
+    if (this.trace === undefined) return;
+    this.tell('eth0');
+    this.tell(pod.veth);
+    this.tell('cni0');
+  }
+
+  /** Asks the node's Service rules. A packet is translated only once. */
+  translate(): Translation['kind'] | undefined {
+    if (this.translation !== undefined) return undefined;
+    const { destinationIp, protocol, destinationPort } = this.packet;
+    // Node ports also answer on the node's loopback (route_localnet), unless a program listens there.
+    const isToNode = isLoopback(destinationIp)
+      ? !this.node.namespace.accepts(protocol, destinationPort, true)
+      : this.topology.namespaces.get(destinationIp) === this.node.namespace;
+    const translation = this.node.translator.translate(this.packet, { client: this.client, isToNode }, this.trace);
+    this.translation = translation;
+    if (translation?.kind === 'forward') {
+      this.packet = { ...this.packet, destinationIp: translation.ip, destinationPort: translation.port };
+      this.mustMasquerade = translation.masquerade;
+    }
+    return translation?.kind;
+  }
+
+  allows(direction: 'Egress' | 'Ingress'): boolean {
+    const { filter, namespaces } = this.topology;
+    if (filter === undefined) return true;
+    const { sourceIp, destinationIp } = this.packet;
+    return filter.allows(this.packet, namespaces.get(sourceIp), namespaces.get(destinationIp), direction, this.trace);
+  }
+
+  /** Finds the route. A masqueraded packet gets the address of the route's device. */
+  route(): Route {
+    const before = this.packet;
+    const { destinationIp } = before;
+    if (isLoopback(destinationIp)) return { destination: '127.0.0.0/8', device: 'lo', sourceIp: '127.0.0.1' };
+    const route = this.topology.routeTo(this.node, destinationIp);
+    if (!this.mustMasquerade) return route;
+    this.mustMasquerade = false;
+    this.packet = { ...before, sourceIp: route.sourceIp };
+    this.trace?.({ node: this.node.name, place: 'KUBE-POSTROUTING', before, after: this.packet, rule: 'MASQUERADE' });
+    return route;
+  }
+
+  /** Takes the packet to the next node. Returns false if the route leads to none. */
+  cross(route: Route): boolean {
+    const next = this.topology.nodeAt(route.via ?? this.packet.destinationIp);
+    if (next === undefined) return false;
+    if (this.trace !== undefined) this.tellCrossing(this.trace, route, next);
+    this.node = next;
+    return true;
+  }
+
+  enterPod(route: Route): Fate {
+    const pod = this.topology.namespaces.get(this.packet.destinationIp);
+    if (pod === undefined) return this.lose(route);
+    if (this.trace !== undefined) this.tell('cni0', formatRoute(route));
+    if (!this.allows('Ingress')) return this.end('dropped');
+    if (this.trace !== undefined) this.tell(pod.veth);
+    return this.deliver(pod, 'eth0');
+  }
+
+  deliver(receiver: NetNamespace, place: string): Fate {
+    const { protocol, destinationIp, destinationPort } = this.packet;
+    const isOpen = receiver.accepts(protocol, destinationPort, isLoopback(destinationIp));
+    this.tell(place, isOpen ? undefined : 'nothing listens on this port', isOpen ? 'delivered' : 'refused');
+    return this.end(isOpen ? 'delivered' : 'refused', receiver);
+  }
+
+  /** Nobody has the address. The lab is offline, so that is also true of every address outside. */
+  lose(route: Route): Fate {
+    const address = parseIpv4(this.packet.destinationIp) ?? -1;
+    // Without a rule, a packet for a Service address leaves through the default route and nobody answers.
+    const verdict = cidrContains(this.topology.services, address) ? 'dropped' : 'unreachable';
+    if (this.trace !== undefined) this.tell(route.device, formatRoute(route), verdict);
+    return this.end(verdict, undefined, cidrContains(this.topology.pods, address) ? arpTimeoutMs : 0);
+  }
+
+  end(verdict: Verdict, receiver?: NetNamespace, delayMs = 0): Fate {
+    return { verdict, packet: this.packet, translation: this.translation, receiver, delayMs };
+  }
+
+  private tell(place: string, rule?: string, verdict?: Verdict): void {
+    const { packet } = this;
+    this.trace?.({
+      node: this.node.name,
+      place,
+      before: packet,
+      after: packet,
+      ...(rule === undefined ? {} : { rule }),
+      ...(verdict === undefined ? {} : { verdict }),
+    });
+  }
+
+  private tellCrossing(trace: Trace, route: Route, next: Router): void {
+    const { node, packet } = this;
+    const rule = formatRoute(route);
+    if (route.device !== 'flannel.1') {
+      trace({ node: node.name, place: 'eth0', before: packet, after: packet, rule });
+      trace({ node: next.name, place: 'eth0', before: packet, after: packet });
+      return;
+    }
+    const outer: Packet = {
+      protocol: 'UDP',
+      sourceIp: node.internalIp,
+      sourcePort: 49_152 + (packet.sourcePort % 16_384), // Linux takes a hash of the inner packet
+      destinationIp: next.internalIp,
+      destinationPort: vxlanPort,
+    };
+    trace({ node: node.name, place: 'flannel.1', before: packet, after: outer, rule });
+    trace({ node: node.name, place: 'eth0', before: outer, after: outer });
+    trace({ node: next.name, place: 'eth0', before: outer, after: outer });
+    trace({ node: next.name, place: 'flannel.1', before: outer, after: packet });
+  }
+}

@@ -1,0 +1,115 @@
+import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './address.ts';
+import type { NetNamespace } from './net-namespace.ts';
+import type { PacketFilter, Translator } from './packet.ts';
+
+/** How packets for pods travel between nodes: by plain routes, or wrapped in UDP. The names are flannel's. */
+export type Backend = 'host-gw' | 'vxlan';
+
+/** A node, as packets meet it. */
+export interface Router {
+  readonly name: string;
+  readonly internalIp: string;
+  readonly podCidr: string;
+  /** The address of the bridge cni0. */
+  readonly bridgeIp: string;
+  readonly namespace: NetNamespace;
+  readonly translator: Translator;
+}
+
+/** One line of a routing table. */
+export interface Route {
+  /** A CIDR, or "default". */
+  readonly destination: string;
+  readonly via?: string;
+  readonly device: 'lo' | 'eth0' | 'cni0' | 'flannel.1';
+  /** The address of the device: the source of what the node itself sends this way. */
+  readonly sourceIp: string;
+}
+
+/** The nodes, who has which address, and the routes that follow from that. Kubernetes: the CNI plug-in's daemon. */
+export class Topology {
+  backend: Backend = 'host-gw';
+  filter: PacketFilter | undefined;
+  /** The real machine. It is the default gateway of the nodes. */
+  readonly machineIp: string;
+  readonly services: Cidr;
+  readonly pods: Cidr;
+  /** The namespace behind each address of a pod or a node. */
+  readonly namespaces = new Map<string, NetNamespace>();
+  private readonly nodes = new Map<string, { readonly router: Router; readonly pods: Cidr }>();
+
+  constructor(machineIp: string, clusterCidr: string, serviceCidr: string) {
+    this.machineIp = machineIp;
+    this.pods = parseCidr(clusterCidr);
+    this.services = parseCidr(serviceCidr);
+  }
+
+  add(router: Router): void {
+    this.nodes.set(router.name, { router, pods: parseCidr(router.podCidr) });
+    for (const ip of addressesOf(router)) this.namespaces.set(ip, router.namespace);
+  }
+
+  remove(router: Router): void {
+    this.nodes.delete(router.name);
+    for (const ip of addressesOf(router)) if (this.namespaces.get(ip) === router.namespace) this.namespaces.delete(ip);
+  }
+
+  /** The node that has this address, or whose pod has it. */
+  nodeAt(ip: string): Router | undefined {
+    return this.nodes.get(this.namespaces.get(ip)?.nodeName ?? '')?.router;
+  }
+
+  /** The route that a node takes to an address. */
+  routeTo(node: Router, ip: string): Route {
+    const namespace = this.namespaces.get(ip);
+    if (namespace === node.namespace) return { destination: ip, device: 'lo', sourceIp: ip };
+    if (namespace?.ip === ip && namespace.pod === undefined) return linkRoute(node);
+    const peer = this.nodeAt(ip) ?? this.nodeWithRange(ip);
+    if (peer !== undefined) return this.podRoute(node, peer);
+    return cidrContains(parseCidr(nodeCidrOf(node)), parseIpv4(ip) ?? -1) ? linkRoute(node) : this.defaultRoute(node);
+  }
+
+  private nodeWithRange(ip: string): Router | undefined {
+    const value = parseIpv4(ip);
+    if (value === undefined || !cidrContains(this.pods, value)) return undefined;
+    for (const { router, pods } of this.nodes.values()) if (cidrContains(pods, value)) return router;
+    return undefined;
+  }
+
+  private defaultRoute(node: Router): Route {
+    return { destination: 'default', via: this.machineIp, device: 'eth0', sourceIp: node.internalIp };
+  }
+
+  /** The way from a node to the pods of peer. */
+  private podRoute(node: Router, peer: Router): Route {
+    const destination = peer.podCidr;
+    if (peer === node) return { destination, device: 'cni0', sourceIp: node.bridgeIp };
+    return this.backend === 'vxlan'
+      ? { destination, via: tunnelIpOf(peer), device: 'flannel.1', sourceIp: tunnelIpOf(node) }
+      : { destination, via: peer.internalIp, device: 'eth0', sourceIp: node.internalIp };
+  }
+}
+
+/** The line that `ip route` prints. */
+export function formatRoute({ destination, via, device, sourceIp }: Route): string {
+  if (via === undefined) return `${destination} dev ${device} proto kernel scope link src ${sourceIp}`;
+  return `${destination} via ${via} dev ${device}${device === 'flannel.1' ? ' onlink' : ''}`;
+}
+
+/** The address of a node's flannel.1: the first of its range. */
+function tunnelIpOf(node: Router): string {
+  return node.podCidr.slice(0, node.podCidr.indexOf('/'));
+}
+
+function addressesOf(node: Router): readonly string[] {
+  return [node.internalIp, node.bridgeIp, tunnelIpOf(node)];
+}
+
+/** All nodes are on one link, a /16. */
+function nodeCidrOf(node: Router): string {
+  return `${formatIpv4(parseCidr(`${node.internalIp}/16`).first)}/16`;
+}
+
+function linkRoute(node: Router): Route {
+  return { destination: nodeCidrOf(node), device: 'eth0', sourceIp: node.internalIp };
+}
