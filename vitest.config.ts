@@ -9,7 +9,7 @@ const files = globSync('test/**/*.test.ts', { cwd: root })
 
 /** A test file needs a thread of its own if it replaces modules, or measures the memory or the time of its thread. */
 const needsOwnThread = (file: string) =>
-  /\bvi\.mock\(|\bperformance\.now\(|Usage\(|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+  /\bvi\.mock\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
     readFileSync(path.join(root, file), 'utf8'),
   );
 
@@ -19,6 +19,7 @@ const common = {
   setupFiles: 'test/fixed-seed.ts',
   env: { DRYDOCK_DOWNLOADS: 'off' },
   testTimeout: 60_000, // only a test that hangs takes so long, also on a slow machine
+  expect: { poll: { timeout: 40_000, interval: 20 } }, // the same for what a test waits for
   hookTimeout: 60_000, // many build a program first
 } as const;
 

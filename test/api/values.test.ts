@@ -26,6 +26,7 @@ import {
   sameValue,
   subtractQuantities,
 } from '../../src/api/index.ts';
+import { computedMs } from '../containers/holds.ts';
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -144,10 +145,10 @@ describe('quantities', () => {
     expect(['1.1', '100m', '1', '1500u'].map(quantityMilliValue)).toEqual([1100, 100, 1000, 2]);
   });
   it('cost nothing where a text has a million digits', () => {
-    const start = performance.now();
+    const start = computedMs();
     expect(canonicalQuantity(`0.${'0'.repeat(1_000_000)}1`)).toBe('1n');
     expect(canonicalQuantity('9'.repeat(1_000_000))).toBe('9223372036854775807');
-    expect(performance.now() - start).toBeLessThan(500);
+    expect(computedMs() - start).toBeLessThan(500);
   });
 
   const texts = fc

@@ -39,9 +39,7 @@ describe.skipIf(node === undefined)('drydock up as a Windows process', () => {
     await run('kubectl run kubia --image=luksa/kubia');
     await run(`kubectl run once --image=node --restart=Never --command -- node -e 'process.exitCode = 3'`);
     await run('kubectl wait pod/kubia --for=condition=Ready --timeout=30s');
-    await expect
-      .poll(() => run('kubectl exec kubia -- curl -s localhost:8080'), { timeout: 20_000 })
-      .toBe("You've hit kubia\n");
+    await expect.poll(() => run('kubectl exec kubia -- curl -s localhost:8080')).toBe("You've hit kubia\n");
     await run('kubectl wait pod/once --for=jsonpath={.status.phase}=Failed --timeout=30s');
     expect(await run('kubectl get pod once -o jsonpath={.status.containerStatuses[0].state.terminated.exitCode}')).toBe(
       '3\n',

@@ -99,7 +99,7 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
     await core.createNamespacedConfigMap({ namespace, body });
     await core.replaceNamespacedConfigMap({ name: 'watched', namespace, body: { ...body, data: { color: 'red' } } });
     await core.deleteNamespacedConfigMap({ name: 'watched', namespace });
-    await expect.poll(() => seen, { timeout: 5000 }).toEqual(['add watched', 'update watched', 'delete watched']);
+    await expect.poll(() => seen).toEqual(['add watched', 'update watched', 'delete watched']);
     await informer.stop();
   });
 
@@ -176,7 +176,7 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
         },
       },
     });
-    await expect.poll(() => phaseOf('talk'), { timeout: 10_000 }).toMatch(/Running|Succeeded/);
+    await expect.poll(() => phaseOf('talk')).toMatch(/Running|Succeeded/);
     const followed = new PassThrough();
     await new Log(config).log(namespace, 'talk', 'c', followed, { follow: true });
     expect(await text(followed)).toBe('1\n2\n3\n');
@@ -288,10 +288,10 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
       () => undefined,
     );
     await expect
-      .poll(() => seen, { timeout: 5000 })
+      .poll(() => seen)
       .toEqual(['ADDED first', 'ADDED second', 'BOOKMARK {"k8s.io/initial-events-end":"true"}']);
     await core.deleteNamespacedConfigMap({ name: 'first', namespace });
-    await expect.poll(() => seen.at(-1), { timeout: 5000 }).toBe('DELETED first');
+    await expect.poll(() => seen.at(-1)).toBe('DELETED first');
     controller.abort();
   });
 
@@ -329,13 +329,11 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
         body: { apiVersion: 'clients.example.com/v1', kind: 'Boat', metadata: { name }, spec },
       });
     await expect
-      .poll(
-        () =>
-          custom.listNamespacedCustomObject(place).then(
-            () => 'served',
-            () => 'not yet',
-          ),
-        { timeout: 5000 },
+      .poll(() =>
+        custom.listNamespacedCustomObject(place).then(
+          () => 'served',
+          () => 'not yet',
+        ),
       )
       .toBe('served');
     expect(await create('sloop', {})).toMatchObject({ spec: { sails: 1 } });

@@ -76,7 +76,7 @@ describe('A window whose folder is not trusted', () => {
   };
   const becomes = (app: string, state: string, restarts = 0) =>
     vi.waitFor(async () => expect(await stateOf(app)).toEqual([expect.any(String), state, restarts]), {
-      timeout: 15_000,
+      timeout: 40_000,
       interval: 100,
     });
   const exec = (config: KubeConfig, pod: string, command: string[]) =>
@@ -137,7 +137,7 @@ describe('A window whose folder is not trusted', () => {
       const { status } = await api.readCertificateSigningRequest({ name });
       expect(status?.certificate).toBeDefined();
       return Buffer.from(status?.certificate ?? '', 'base64');
-    });
+    }, 40_000);
     expect(new X509Certificate(pem).subject.split('\n')).toContain('O=lab.drydock.dev:folder:shop');
   });
 

@@ -46,7 +46,7 @@ it('closes its store and unlocks its folder if the cluster cannot start', async 
   await expect(starting).rejects.toThrow('no more lines');
   expect([openAtFailure, [...openFiles]]).toEqual([2, []]);
   // A program that another test starts holds all our descriptors for a moment.
-  (await vi.waitFor(() => world.disk.lock(), 5000)).dispose();
+  (await vi.waitFor(() => world.disk.lock(), 40_000)).dispose();
   await rm(folder, { recursive: true, force: true });
 });
 

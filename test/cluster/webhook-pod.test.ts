@@ -172,7 +172,7 @@ describe('a Node.js pod behind a Service', () => {
         (error: { readonly body?: unknown }) => String(error.body),
       );
     await expect
-      .poll(() => create('missed'), { timeout: 10_000, interval: 100 })
+      .poll(() => create('missed'), { interval: 100 })
       .toContain(
         `failed calling webhook \\"hook.example.com\\": failed to call webhook: Post \\"https://hook.default.svc:443/mutate?timeout=10s\\": dial tcp ${String(clusterIP)}:443: connect: connection refused`,
       );

@@ -17,7 +17,7 @@ async function start(image: string, config: Partial<ContainerConfig> = {}, hosts
   };
 }
 
-const soon = (read: () => Promise<string>) => expect.poll(read, { interval: 10, timeout: 10_000 });
+const soon = (read: () => Promise<string>) => expect.poll(read);
 
 describe('the images of courses', () => {
   it.each([

@@ -15,8 +15,7 @@ it.each([
 ])('%s answers %i of 6 requests well', async (image, goodAnswers, good, bad) => {
   const lab = createLab({ processFiles: preload });
   const { id } = await lab.run({ image }, { hostname: 'web' });
-  for (let tries = 0; !(await lab.log(id)).includes('starting') && tries < 500; tries++)
-    await new Promise((resolve) => setTimeout(resolve, 20));
+  await expect.poll(() => lab.log(id)).toContain('starting');
   const script =
     'until curl -s localhost:8080; do sleep 0.05; done; for i in 2 3 4 5 6; do curl -s localhost:8080; done';
   const { stdout } = await lab.exec(id, ['bash', '-c', script]);

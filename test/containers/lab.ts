@@ -146,7 +146,7 @@ export function filesMount(
 
 /** Resolves once a container's log has a text. */
 export async function logHas(lab: Lab, id: string, text: string): Promise<void> {
-  for (let tries = 0; tries < 200; tries++) {
+  for (let tries = 0; tries < 2000; tries++) {
     if ((await lab.log(id)).includes(text)) return;
     await new Promise((resolve) => setTimeout(resolve, 20));
   }

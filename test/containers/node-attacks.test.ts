@@ -140,11 +140,13 @@ describe('a Node.js program that attacks the machine', () => {
     await logHas(lab, run.id, 'up');
     const delay = monitorEventLoopDelay({ resolution: 1 });
     delay.enable();
-    const memoryBytes = process.memoryUsage.rss();
+    // Only of this thread: other tests run in the same process.
+    const heldBytes = () => process.memoryUsage().heapUsed + process.memoryUsage().external;
+    const memoryBytes = heldBytes();
     await new Promise((resolve) => setTimeout(resolve, 1000));
     delay.disable();
     expect(delay.percentile(50) / 1e6).toBeLessThan(20);
-    expect(process.memoryUsage.rss() - memoryBytes).toBeLessThan(50e6);
+    expect(heldBytes() - memoryBytes).toBeLessThan(50e6);
     await lab.runtime.stopContainer(run.id, 0);
     expect(lab.runtime.containerStatus(run.id)).toMatchObject({ exitCode: 137 });
   });

@@ -19,12 +19,9 @@ describe('Node.js in a container', () => {
     const kubia = await lab.run({ image: 'luksa/kubia' }, { hostname: 'kubia-dbfj2' });
     await logHas(lab, kubia.id, 'starting');
     const client = await lab.run({ image: 'curlimages/curl', command: ['sleep', '1000'] });
-    let answer = await lab.exec(client.id, ['curl', '-s', `http://${kubia.sandbox.ip}:8080`]);
-    for (let tries = 0; answer.code === 7 && tries < 50; tries++) {
-      await new Promise((resolve) => setTimeout(resolve, 20));
-      answer = await lab.exec(client.id, ['curl', '-s', `http://${kubia.sandbox.ip}:8080`]);
-    }
-    expect(answer).toEqual({ stdout: "You've hit kubia-dbfj2\n", stderr: '', code: 0 });
+    await expect
+      .poll(() => lab.exec(client.id, ['curl', '-s', `http://${kubia.sandbox.ip}:8080`]))
+      .toEqual({ stdout: "You've hit kubia-dbfj2\n", stderr: '', code: 0 });
     expect(await lab.exec(kubia.id, ['/bin/bash', '-c', 'curl -s localhost:8080'])).toEqual({
       stdout: "You've hit kubia-dbfj2\n",
       stderr: '',
@@ -175,9 +172,9 @@ describe('Node.js in a container', () => {
       return run.id;
     };
     const polite = await start("process.on('SIGTERM', () => process.exit(3)); setInterval(() => {}, 1000)");
-    const plain = await start('setTimeout(() => { while (true); }, 50)');
+    const plain = await start('setImmediate(() => { while (true); })');
     const short = await start('process.exitCode = 7');
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await lab.exit(short);
     await Promise.all([polite, plain].map((id) => lab.runtime.stopContainer(id, 5000)));
     expect(await Promise.all([polite, plain, short].map((id) => lab.exit(id)))).toEqual([3, 143, 7]);
   });

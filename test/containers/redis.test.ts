@@ -49,7 +49,7 @@ describe('redis', () => {
     if (isRecording) {
       const real = spawn('redis-server', ['--port', '16379', '--bind', '127.0.0.1', '--save', '']);
       onTestFinished(() => void real.kill());
-      await vi.waitFor(() => wireAnswers(16379, 'ping'), 5000);
+      await vi.waitFor(() => wireAnswers(16379, 'ping'), 40_000);
       const sh = (script: string) =>
         `${execFileSync('sh', ['-c', script.replaceAll('redis-cli', 'redis-cli -p 16379')])}`;
       writeTranscript(

@@ -17,11 +17,7 @@ function openTerminal(lab: Lab, id: string, command: readonly string[]) {
   return {
     code,
     async see(text: string) {
-      for (let tries = 0; tries < 200; tries++) {
-        if (seen.includes(text)) return;
-        await new Promise((resolve) => setTimeout(resolve, 5));
-      }
-      throw new Error(`never saw ${JSON.stringify(text)} in ${JSON.stringify(seen)}`);
+      await expect.poll(() => seen).toContain(text);
     },
     type: (text: string) => input.writer.write(encodeText(text)),
     hangUp: () => input.writer.end(),

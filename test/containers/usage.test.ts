@@ -61,9 +61,9 @@ describe('what a container uses', () => {
     const silent = await run('Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)');
     const stats = ({ id }: { id: string }) => lab.runtime.containerStats(id);
     try {
-      await expect.poll(() => stats(fat)?.memoryBytes, { timeout: 20_000 }).toBeGreaterThan(1e8);
-      await expect.poll(() => stats(fat)?.cpuMs, { timeout: 20_000 }).toBeGreaterThan(20);
-      await expect.poll(() => stats(silent)?.cpuMs, { timeout: 20_000 }).toBeGreaterThan(200);
+      await expect.poll(() => stats(fat)?.memoryBytes).toBeGreaterThan(1e8);
+      await expect.poll(() => stats(fat)?.cpuMs).toBeGreaterThan(20);
+      await expect.poll(() => stats(silent)?.cpuMs).toBeGreaterThan(200);
     } finally {
       for (const { sandbox } of [fat, silent]) await lab.runtime.removePodSandbox(sandbox.id);
       await preload.dispose();

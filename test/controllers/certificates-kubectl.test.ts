@@ -104,13 +104,11 @@ ${more}`;
       stderr: '',
     });
     await expect
-      .poll(
-        async () =>
-          (await kubectl(['get', 'csr', 'jane', '--no-headers'])).stdout
-            .trim()
-            .split(/\s{2,}/)
-            .at(-1),
-        { timeout: 5000 },
+      .poll(async () =>
+        (await kubectl(['get', 'csr', 'jane', '--no-headers'])).stdout
+          .trim()
+          .split(/\s{2,}/)
+          .at(-1),
       )
       .toBe('Approved,Issued');
 

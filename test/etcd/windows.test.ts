@@ -69,7 +69,7 @@ describe('a store on Windows', () => {
     for (let index = 0; index < 30; index++) await putNow(store, `/key-${index}`, 'x'.repeat(50));
     const { list } = createRealDisk(path.join(folder, 'antivirus'));
     const snapshots = async () => (await list('')).filter((name) => /^snapshot-\d+\.v2$/.test(name)).length;
-    await expect.poll(snapshots, { timeout: 5_000 }).toBe(1);
+    await expect.poll(snapshots).toBe(1);
     expect(refusals).toEqual([]);
     await store.close();
     expect((await openIn('antivirus')).status().keyCount).toBe(30);

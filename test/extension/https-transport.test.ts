@@ -176,21 +176,24 @@ describe('the transport over HTTPS', () => {
     await serve((request) => {
       request.stream.respond({ ':status': 200 });
       request.stream.write(event('ADDED', 'a'));
-      setTimeout(() => server.cut(), 10);
     });
     const { seen, until } = watch();
+    await until(1);
+    server.cut();
     await until(2);
     expect(seen[1]).toMatch(/^closed: 503 ServiceUnavailable/);
   });
 
   it('is silent after a watch was disposed', async () => {
+    let stream: FakeRequest['stream'] | undefined;
     await serve((request) => {
-      request.stream.respond({ ':status': 200 });
-      request.stream.write(event('ADDED', 'a'));
-      setTimeout(() => request.stream.end(event('ADDED', 'b')), 10);
+      stream = request.stream;
+      stream.respond({ ':status': 200 });
+      stream.write(event('ADDED', 'a'));
     });
     const { seen, until, disposable } = watch();
     await until(1);
+    stream?.end(event('ADDED', 'b'));
     disposable.dispose();
     await new Promise((resolve) => setTimeout(resolve, 40));
     expect(seen).toEqual(['ADDED a']);

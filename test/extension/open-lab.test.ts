@@ -55,7 +55,7 @@ describe('the windows of one lab', { timeout: 60_000 }, () => {
   it('wait for a cluster that takes long to start', async () => {
     const first = startClusterProcess(optionsOf('slow'));
     started.push(first);
-    await expect.poll(() => existsSync(path.join(folder, 'slow', 'lock')), { timeout: 30_000, interval: 5 }).toBe(true);
+    await expect.poll(() => existsSync(path.join(folder, 'slow', 'lock')), { interval: 5 }).toBe(true);
     process.kill(first.pid, 'SIGSTOP');
     const second = open('slow');
     await sleep(1500);

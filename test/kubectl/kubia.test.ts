@@ -56,7 +56,7 @@ describe('the course, typed into our kubectl', () => {
       .split('\n')
       .filter((name) => name !== '');
   const whenReady = async (count: number) => {
-    await expect.poll(readyPods, { timeout: 20_000, interval: 100 }).toHaveLength(count);
+    await expect.poll(readyPods, { interval: 100 }).toHaveLength(count);
     return readyPods();
   };
 
@@ -87,12 +87,10 @@ describe('the course, typed into our kubectl', () => {
       'service/kubia-http exposed\n',
     );
     await expect
-      .poll(
-        () =>
-          run(
-            `kubectl get endpointslices -l kubernetes.io/service-name=kubia-http -o jsonpath='{.items[*].endpoints[*].addresses[0]}' | wc -w`,
-          ),
-        { timeout: 10_000 },
+      .poll(() =>
+        run(
+          `kubectl get endpointslices -l kubernetes.io/service-name=kubia-http -o jsonpath='{.items[*].endpoints[*].addresses[0]}' | wc -w`,
+        ),
       )
       .toBe('3\n');
 
@@ -122,7 +120,7 @@ describe('the course, typed into our kubectl', () => {
 
     expect(await run('kubectl delete rc kubia')).toBe('replicationcontroller "kubia" deleted\n');
     await expect
-      .poll(() => run('kubectl get pods -l app=kubia'), { timeout: 40_000, interval: 200 })
+      .poll(() => run('kubectl get pods -l app=kubia'), { interval: 200 })
       .toBe('No resources found in default namespace.\n');
   }, 90_000);
 

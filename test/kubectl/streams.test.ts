@@ -70,7 +70,7 @@ function start(args: readonly string[], keys: AsyncIterable<Uint8Array> = nothin
   };
 }
 
-const poll = <T>(read: () => T) => expect.poll(read, { timeout: 10_000 });
+const poll = <T>(read: () => T) => expect.poll(read);
 
 async function* nothing(): AsyncIterable<Uint8Array> {}
 

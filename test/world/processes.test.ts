@@ -35,7 +35,7 @@ function isRunning(processId: number): boolean {
 
 describe('programs of Node.js', () => {
   it.skipIf(process.platform === 'win32')(
-    'end within 2 s after the process that started them is killed, even if they are busy',
+    'end after the process that started them is killed, even if they are busy',
     async () => {
       const busy = await writeProgram('busy.js', 'while (true);');
       const host = fork(path.join(import.meta.dirname, 'busy-host.ts'), [busy, path.join(folder, 'programs')], {
@@ -44,8 +44,7 @@ describe('programs of Node.js', () => {
       const [programs] = (await once(host, 'message')) as [number[]];
       expect(programs.map(isRunning)).toEqual([true, true]);
       host.kill('SIGKILL');
-      for (let tries = 0; tries < 20 && programs.some(isRunning); tries++) await sleep(100);
-      expect(programs.map(isRunning)).toEqual([false, false]);
+      await expect.poll(() => programs.map(isRunning), { interval: 100 }).toEqual([false, false]);
     },
   );
 

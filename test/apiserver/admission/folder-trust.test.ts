@@ -132,7 +132,7 @@ describe('what comes from a folder that is not trusted', () => {
     );
     const target = { group: 'example.com', version: 'v1', resource: 'crontabs', namespace: 'default' };
     const body = { apiVersion: 'example.com/v1', kind: 'CronTab', metadata: { name: 'ours' } };
-    const ours = (await vi.waitFor(() => request({ verb: 'create', ...target, body }))).object as Loose;
+    const ours = (await vi.waitFor(() => request({ verb: 'create', ...target, body }), 40_000)).object as Loose;
     expect(foldersIn(ours)).toBe(undefined);
     expect(foldersIn(await controller.create('pods', simplePod('a', ownedBy('example.com/v1', ours))))).toBe('shop');
   });

@@ -314,9 +314,7 @@ describe('an API server behind this one', () => {
         'False FailedDiscoveryCheck: failing or missing response from https://10.96.0.77:8443/apis/wh.example.com/v1: bad status from https://10.96.0.77:8443/apis/wh.example.com/v1: 500',
       );
     serves = true;
-    await expect
-      .poll(() => availability('v1.wh.example.com'), { timeout: 3000 })
-      .toBe('True Passed: all checks passed');
+    await expect.poll(() => availability('v1.wh.example.com')).toBe('True Passed: all checks passed');
   });
 
   it("is asked as its caller, without the caller's credentials, by the front proxy", async () => {
@@ -475,9 +473,7 @@ describe('an API server behind this one', () => {
     });
     await expect.poll(() => availability('v1.wh.example.com')).toMatch(/^False FailedDiscoveryCheck/);
     serves = true;
-    await expect
-      .poll(() => availability('v1.wh.example.com'), { timeout: 3000 })
-      .toBe('True Passed: all checks passed');
+    await expect.poll(() => availability('v1.wh.example.com')).toBe('True Passed: all checks passed');
     expect((await json('GET', path))['status'].conditions.map(({ type }: { type: string }) => type)).toEqual([
       'Available',
       'StatusUpdated',
