@@ -22,16 +22,13 @@ import {
 } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
-import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
+import { claimObjects } from '../shared/owners.ts';
 import { createPodControl } from '../shared/pod-control.ts';
 import { isPodActive } from '../shared/pods.ts';
 import { ReplacedVersions } from '../shared/replaced-versions.ts';
-import { unlessGone } from '../shared/retry.ts';
-import { slowStartBatch } from '../shared/slow-start.ts';
 import type { RecentFailures } from './backoff.ts';
 import { isOurs, isTracked, trackingFinalizer, untrack } from './finalizer.ts';
 import { countStatus } from './metrics.ts';
-import type { NewPod } from './new-pod.ts';
 import { type JobPlan, planJob } from './plan.ts';
 
 /** News of pods is collected for this time. Kubernetes: SyncJobBatchPeriod. */
@@ -73,37 +70,29 @@ export const startJobController: StartController = ({ client, clock, informers, 
       },
     }),
   );
+  disposables.add(podInformer.addEventHandler(expectations.podHandler));
   disposables.add(
     podInformer.addEventHandler({
-      onAdd(pod) {
-        expectations.creationObserved(controllerOf(pod)?.uid ?? '');
-        onPod(pod, 0);
-      },
+      onAdd: (pod) => onPod(pod, 0),
       onUpdate(old, pod) {
         if (controllerOf(old)?.uid !== controllerOf(pod)?.uid) onPod(old, batchMs);
         // A pod that has lost its finalizer can be counted at once.
         onPod(pod, isTracked(old) && !isTracked(pod) ? 0 : batchMs);
       },
-      onDelete(pod) {
-        expectations.deletionObserved(controllerOf(pod)?.uid ?? '', pod.metadata.uid);
-        onPod(pod, batchMs);
-      },
+      onDelete: (pod) => onPod(pod, batchMs),
     }),
   );
   disposables.add(runWorkers({ queue, concurrency: 5, reconcile }));
   return disposables;
 
   function onPod(pod: Pod, delayMs: number): void {
-    const { namespace = '', labels, uid, deletionTimestamp } = pod.metadata;
+    const { namespace = '', labels } = pod.metadata;
     const owner = controllerOf(pod);
     if (owner === undefined) {
       for (const job of jobInformer.lister.listNamespace(namespace))
         if (!isJobFinished(job) && selectorOf(job.spec.selector).matches(labels))
           queue.addAfter(objectKey(job), batchMs);
-    } else if (owner.kind === jobs.kind) {
-      if (deletionTimestamp !== undefined) expectations.deletionObserved(owner.uid, uid);
-      queue.addAfter(`${namespace}/${owner.name}`, delayMs);
-    }
+    } else if (owner.kind === jobs.kind) queue.addAfter(`${namespace}/${owner.name}`, delayMs);
   }
 
   async function reconcile(key: string): Promise<ReconcileResult> {
@@ -134,8 +123,11 @@ export const startJobController: StartController = ({ client, clock, informers, 
     const untracked = new Set([...plan.untrack, ...plan.remove.filter(isTracked)]);
     // An active pod may have ended a moment ago. It must keep its finalizer then, so that its result is not lost.
     await Promise.all([...untracked].map((pod) => untrack(podClient, pod, { ifUnchanged: isPodActive(pod) })));
-    if (plan.remove.length > 0) await removePods(job, plan.remove);
-    if (plan.create.length > 0) await createPods(job, plan.create);
+    await expectations.changePods(job.metadata.uid, {
+      creations: plan.create.map((pod) => () => podControl.create(job, pod.template, pod.generateName)),
+      doomed: plan.remove,
+      deletePod: (pod) => podControl.delete(job, pod),
+    });
   }
 
   function claimPods(job: Job): Promise<Pod[]> {
@@ -153,36 +145,6 @@ export const startJobController: StartController = ({ client, clock, informers, 
       matches: (pod) => selector.matches(pod.metadata.labels),
       finalizer: trackingFinalizer,
     });
-  }
-
-  async function removePods(job: Job, doomed: readonly Pod[]): Promise<void> {
-    const { uid } = job.metadata;
-    expectations.expectDeletions(
-      uid,
-      doomed.map((pod) => pod.metadata.uid),
-    );
-    await Promise.all(
-      doomed.map(async (pod) => {
-        await unlessGone(
-          podControl.delete(job, pod).catch((error: unknown) => {
-            expectations.deletionObserved(uid, pod.metadata.uid);
-            throw error;
-          }),
-        );
-      }),
-    );
-  }
-
-  async function createPods(job: Job, wanted: readonly NewPod[]): Promise<void> {
-    const { uid } = job.metadata;
-    expectations.expectCreations(uid, wanted.length);
-    let next = 0;
-    const { successes, error } = await slowStartBatch(wanted.length, () => {
-      const { template, generateName } = wanted[next++] as NewPod;
-      return podControl.create(job, template, generateName);
-    });
-    expectations.creationObserved(uid, wanted.length - successes);
-    if (error !== undefined && !isNamespaceTerminating(error)) throw error;
   }
 };
 

@@ -12,9 +12,8 @@ import {
 } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
-import { claimObjects, isNamespaceTerminating } from '../shared/owners.ts';
+import { claimObjects } from '../shared/owners.ts';
 import { availableInMs, isPodActive } from '../shared/pods.ts';
-import { slowStartBatch } from '../shared/slow-start.ts';
 import type { ReplicaKind, ReplicaOwner } from './kind.ts';
 import { createPodControl } from '../shared/pod-control.ts';
 import { podsToDelete } from '../shared/ranking.ts';
@@ -62,20 +61,19 @@ export function startReplicaController<T extends ReplicaOwner>(
       onAdd: (owner) => queue.add(objectKey(owner)),
       onUpdate: (_old, owner) => queue.add(objectKey(owner)),
       onDelete(owner) {
-        expectations.forget(objectKey(owner));
+        expectations.forget(owner.metadata.uid);
         queue.add(objectKey(owner));
       },
     }),
   );
+  disposables.add(podInformer.addEventHandler(expectations.podHandler));
   disposables.add(
     podInformer.addEventHandler({
       onAdd(pod) {
         if (pod.metadata.deletionTimestamp !== undefined) return podGone(pod);
         const key = ownerKey(pod);
         if (key === 'orphan') return enqueueMatching(pod);
-        if (key === undefined) return;
-        expectations.creationObserved(key);
-        queue.add(key);
+        if (key !== undefined) queue.add(key);
       },
       onUpdate(old, pod) {
         const labelsChanged = old.metadata.labels !== pod.metadata.labels;
@@ -108,9 +106,7 @@ export function startReplicaController<T extends ReplicaOwner>(
 
   function podGone(pod: Pod): void {
     const key = ownerKey(pod);
-    if (key === undefined || key === 'orphan') return;
-    expectations.deletionObserved(key, objectKey(pod));
-    queue.add(key);
+    if (key !== undefined && key !== 'orphan') queue.add(key);
   }
 
   function enqueueMatching(orphan: Pod): void {
@@ -123,11 +119,10 @@ export function startReplicaController<T extends ReplicaOwner>(
   async function reconcile(key: string): Promise<ReconcileResult> {
     const owner = owners.lister.getByKey(key);
     if (owner === undefined) {
-      expectations.forget(key);
       rests.delete(key);
       return reconciled;
     }
-    const needsSync = expectations.satisfied(key);
+    const needsSync = expectations.satisfied(owner.metadata.uid);
     const rest = rests.get(key);
     const isSame = rest?.seen.uid === owner.metadata.uid && rest.seen.generation === owner.metadata.generation;
     const restMs = isSame ? rest.untilMs - clock.elapsedMs() : 0;
@@ -135,7 +130,7 @@ export function startReplicaController<T extends ReplicaOwner>(
     // Meanwhile it goes on creating the pods that the pass has found missing.
     const count = needsSync ? Math.min(rest.missing, burstReplicas) : 0;
     rest.missing -= count;
-    if (count > 0 && (await createReplicas(key, owner, count)) !== undefined) rests.delete(key);
+    if (count > 0 && (await changeReplicas(owner, count, [])) !== undefined) rests.delete(key);
     return { requeueAfterMs: restMs };
   }
 
@@ -157,7 +152,7 @@ export function startReplicaController<T extends ReplicaOwner>(
       matches: (pod) => selector.matches(pod.metadata.labels),
     });
     let error: unknown;
-    if (needsSync && owner.metadata.deletionTimestamp === undefined) error = await manageReplicas(key, owner, replicas);
+    if (needsSync && owner.metadata.deletionTimestamp === undefined) error = await manageReplicas(owner, replicas);
     const difference = replicas.length - (owner.spec.replicas ?? 1);
     const failure: ManageFailure | undefined =
       error === undefined || difference === 0
@@ -186,34 +181,19 @@ export function startReplicaController<T extends ReplicaOwner>(
   }
 
   /** Creates or deletes pods until there are spec.replicas. Returns the first error. Kubernetes: manageReplicas. */
-  async function manageReplicas(key: string, owner: T, replicas: readonly Pod[]): Promise<unknown> {
+  async function manageReplicas(owner: T, replicas: readonly Pod[]): Promise<unknown> {
     const missing = (owner.spec.replicas ?? 1) - replicas.length;
-    if (missing > 0) return createReplicas(key, owner, Math.min(missing, burstReplicas));
-    if (missing < 0) return deleteReplicas(key, owner, replicas, Math.min(-missing, burstReplicas));
-    return undefined;
+    const count = Math.min(Math.abs(missing), burstReplicas);
+    if (missing === 0) return undefined;
+    if (missing > 0) return changeReplicas(owner, count, []);
+    return changeReplicas(owner, 0, podsToDelete(replicas, relatedPods(owner), count, clock.nowMs()));
   }
 
-  async function createReplicas(key: string, owner: T, count: number): Promise<unknown> {
-    expectations.expectCreations(key, count);
-    const { successes, error } = await slowStartBatch(count, () => podControl.create(owner, owner.spec.template ?? {}));
-    if (successes < count) expectations.creationObserved(key, count - successes);
-    // If the namespace is being deleted, every creation fails, and another try would not help.
-    return isNamespaceTerminating(error) ? undefined : error;
-  }
-
-  async function deleteReplicas(key: string, owner: T, replicas: readonly Pod[], count: number): Promise<unknown> {
-    const doomed = podsToDelete(replicas, relatedPods(owner), count, clock.nowMs());
-    expectations.expectDeletions(key, doomed.map(objectKey));
-    let firstError: unknown;
-    await Promise.all(
-      doomed.map((pod) =>
-        podControl.delete(owner, pod).catch((error: unknown) => {
-          expectations.deletionObserved(key, objectKey(pod));
-          if (!hasReason(error, 'NotFound')) firstError ??= error;
-        }),
-      ),
-    );
-    return firstError;
+  function changeReplicas(owner: T, createCount: number, doomed: readonly Pod[]): Promise<unknown> {
+    const creations = new Array(createCount).fill(() => podControl.create(owner, owner.spec.template ?? {}));
+    return expectations
+      .changePods(owner.metadata.uid, { creations, doomed, deletePod: (pod) => podControl.delete(owner, pod) })
+      .catch((error: unknown) => error);
   }
 
   /** Active pods of a Deployment's old and new ReplicaSets together. Kubernetes: getIndirectlyRelatedPods. */

@@ -3,7 +3,6 @@ import {
   controllerOf,
   controllerRevisions,
   foldersOf,
-  hasReason,
   type KubernetesObject,
   type Pod,
   pods,
@@ -30,7 +29,6 @@ import { type History, type HistoryKind, recordTemplate, type SetWithHistory } f
 import { claimObjects, isNamespaceTerminating } from './owners.ts';
 import { availableInMs } from './pods.ts';
 import { unlessGone } from './retry.ts';
-import { slowStartBatch } from './slow-start.ts';
 
 /** What differs between DaemonSets and StatefulSets. */
 export interface SetKind<T extends SetWithHistory> extends HistoryKind<T> {
@@ -101,14 +99,8 @@ export function startSetController<T extends SetWithHistory>(
     onDelete: enqueueOwner,
   };
   disposables.add(revisionInformer.addEventHandler(wakeOwners));
+  disposables.add(podInformer.addEventHandler(expectations.podHandler));
   disposables.add(podInformer.addEventHandler(wakeOwners));
-  disposables.add(
-    podInformer.addEventHandler({
-      onAdd: (pod) => expectations.creationObserved(controllerOf(pod)?.uid ?? ''),
-      onUpdate: (_old, pod) => pod.metadata.deletionTimestamp !== undefined && podGone(pod),
-      onDelete: podGone,
-    }),
-  );
   disposables.add(context.runWorkers({ queue, concurrency, reconcile }));
   return { sets: sets.lister, enqueue, dispose: () => disposables.dispose() };
 
@@ -129,10 +121,6 @@ export function startSetController<T extends SetWithHistory>(
       if (selectorOf(set.spec.selector).matches(labels)) enqueue(objectKey(set));
   }
 
-  function podGone(pod: Pod): void {
-    expectations.deletionObserved(controllerOf(pod)?.uid ?? '', pod.metadata.uid);
-  }
-
   async function reconcile(key: string): Promise<ReconcileResult> {
     for (const cache of caches) if (!cache.hasSynced) await cache.waitForSync();
     const set = sets.lister.getByKey(key);
@@ -149,7 +137,8 @@ export function startSetController<T extends SetWithHistory>(
         set,
         pods: ownPods,
         history: await recordTemplate(client, kind, set, await claim(set, controllerRevisions)),
-        changePods: (creations, doomed, deletePod) => changePods(set, creations, doomed, deletePod),
+        changePods: (creations, doomed, deletePod) =>
+          expectations.changePods(set.metadata.uid, { creations, doomed, deletePod }),
         writeStatus: (status) => writeStatus(set, status),
       });
     } catch (error) {
@@ -181,29 +170,6 @@ export function startSetController<T extends SetWithHistory>(
       candidates: [...lister.byIndex(byControllerUid, uid), ...lister.byIndex(byControllerUid, orphansIn(namespace))],
       matches: ({ metadata }) => selector.matches(metadata.labels) && mayOwn(name, metadata.name),
     });
-  }
-
-  async function changePods(set: T, ...[creations, doomed, deletePod]: Parameters<SetPass<T>['changePods']>) {
-    const { uid } = set.metadata;
-    expectations.expect(
-      uid,
-      creations.length,
-      doomed.map((pod) => pod.metadata.uid),
-    );
-    const errors: unknown[] = [];
-    const next = creations.values();
-    const { successes, error } = await slowStartBatch(creations.length, async () => next.next().value?.());
-    expectations.creationObserved(uid, creations.length - successes);
-    if (error !== undefined) errors.push(error);
-    await Promise.all(
-      doomed.map((pod) =>
-        deletePod(pod).catch((failure: unknown) => {
-          expectations.deletionObserved(uid, pod.metadata.uid);
-          if (!hasReason(failure, 'NotFound')) errors.push(failure);
-        }),
-      ),
-    );
-    if (errors.length > 0) throw errors[0];
   }
 
   async function writeStatus(set: T, numbers: NonNullable<T['status']>): Promise<void> {
