@@ -159,5 +159,6 @@ const scoreReasons = (): Readonly<Record<string, string>> => ({
   PodTopologySpread: translate('Away from its siblings'),
   InterPodAffinity: translate('Near the pods that it prefers'),
   NodeResourcesBalancedAllocation: translate('CPU and memory used evenly'),
+  VolumeLocality: translate('Its volume is already there'),
   ImageLocality: translate('The image is already there'),
 });

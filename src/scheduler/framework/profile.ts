@@ -19,6 +19,7 @@ import { schedulingGates } from '../plugins/scheduling-gates/scheduling-gates.ts
 import { taintToleration } from '../plugins/taint-toleration/taint-toleration.ts';
 import { createNodeVolumeLimits } from '../plugins/node-volume-limits/node-volume-limits.ts';
 import { createVolumeBinding } from '../plugins/volume-binding/volume-binding.ts';
+import { createVolumeLocality } from '../plugins/volume-locality/volume-locality.ts';
 import { createVolumeRestrictions } from '../plugins/volume-restrictions/volume-restrictions.ts';
 import { createVolumeZone } from '../plugins/volume-zone/volume-zone.ts';
 import type { VolumeCache } from '../cache/volume-cache.ts';
@@ -72,6 +73,10 @@ export function defaultProfile(sources: ProfileSources): Profile {
 }
 
 function volumePlugins(volumes: VolumeCache | undefined): Profile {
+  if (volumes === undefined) return [];
   const makers = [createVolumeRestrictions, createNodeVolumeLimits, createVolumeBinding, createVolumeZone];
-  return volumes === undefined ? [] : makers.map((create) => ({ plugin: create(volumes), weight: 0 }));
+  return [
+    ...makers.map((create) => ({ plugin: create(volumes), weight: 0 })),
+    { plugin: createVolumeLocality(volumes), weight: 13 }, // more than all other weights together
+  ];
 }
