@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Node, Pod } from '../../src/api/index.ts';
+import type { Node, Pod, ReplicaSet } from '../../src/api/index.ts';
+import { labIsFullText } from '../../src/containers/process/node-process.ts';
 import { type HealthView, logFacts, reasonOf } from '../../src/health/index.ts';
 import { tell } from './clinic.ts';
 
@@ -117,4 +118,24 @@ Node.js v24.1.0
   expect(port('Server running on 5000')).toBe(5000);
   expect(port('started in 1234 ms')).toBeUndefined();
   expect(port('connected to db:5432')).toBeUndefined();
+});
+
+it('a Node.js program more than the lab runs', () => {
+  const pod = waiting('CrashLoopBackOff', '');
+  Object.assign(pod.status?.containerStatuses?.[0] ?? {}, { lastState: { terminated: { exitCode: 126 } } });
+  const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(labIsFullText) });
+  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
+    'crash-lab-full',
+    'The lab cannot run more Node.js programs at a time. Ask for fewer pods, or delete pods and containers that you do not need.',
+  ]);
+});
+
+it('a ReplicaSet whose pods the full store refuses, like its events', () => {
+  const conditions = [{ type: 'ReplicaFailure', message: 'etcdserver: mvcc: database space exceeded' }];
+  const set = { metadata: { name: 'web', uid: '1' }, spec: { replicas: 3 }, status: { replicas: 1, conditions } };
+  const reason = reasonOf(set as unknown as ReplicaSet, 'ReplicaSet', view);
+  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
+    'store-full',
+    'The cluster has no room to store more objects. Delete what you do not need, first the workload with the most or the largest objects.',
+  ]);
 });

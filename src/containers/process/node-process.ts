@@ -23,7 +23,8 @@ const memoryBytesDefault = 512 * 1024 * 1024;
 const programsMax = 16;
 /** How many the whole lab may run at a time, in pods and in Docker together. That is over 3 GiB. */
 const labProgramsMax = 64;
-const labIsFullText = `node: this lab runs at most ${labProgramsMax} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count`;
+/** src/health knows this case by the words “this lab runs at most”. */
+export const labIsFullText = `node: this lab runs at most ${labProgramsMax} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count`;
 /** All runtimes of a lab share one ProcessFiles. */
 const labPrograms = new WeakMap<ProcessFiles, Set<Process>>();
 /** The running programs, each with the copy of its modules while it has one. */

@@ -116,6 +116,13 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
         : {}),
       short: message('cannot start'),
     };
+  if (exitCode === 126 && view.logOf(pod, container.spec.name)?.line?.includes('this lab runs at most'))
+    return {
+      id: 'crash-lab-full',
+      sentence: message('The lab cannot run more Node.js programs at a time.'),
+      more: message('Ask for fewer pods, or delete pods and containers that you do not need.'),
+      short: message('lab is full'),
+    };
   switch (exitCode) {
     case 0:
       return {

@@ -9,14 +9,20 @@ interface Workload extends KubernetesObject {
   readonly spec?: { readonly replicas?: number };
   readonly status?: {
     readonly replicas?: number;
+    readonly conditions?: readonly { readonly message?: string }[];
     readonly currentNumberScheduled?: number;
     readonly desiredNumberScheduled?: number;
   };
 }
 
+const storeIsFull = 'database space exceeded';
+
 /** A workload that may not create its pods: a quota, a policy or a missing service account refuses them. */
 export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, view: HealthView): Reason | undefined {
-  const said = view.warningsOf(workload).find(({ reason }) => reason === 'FailedCreate')?.message;
+  // A full store takes no new event, but it still takes the condition ReplicaFailure.
+  const said =
+    (workload as Workload).status?.conditions?.find((condition) => condition.message?.includes(storeIsFull))?.message ??
+    view.warningsOf(workload).find(({ reason }) => reason === 'FailedCreate')?.message;
   if (said === undefined) return undefined;
   const [count, wanted] = kind === 'Job' ? podsOfJob(workload as Job) : podsOfSet(workload as Workload);
   if (count >= wanted) return undefined;
@@ -32,6 +38,15 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
     proof: { label: message('The API server says'), parts: [{ text }] },
     fixes: [openManifest(ref)],
   };
+  if (text.includes(storeIsFull))
+    return {
+      ...about,
+      id: 'store-full',
+      health: 'error',
+      sentence: message('The cluster has no room to store more objects.'),
+      more: message('Delete what you do not need, first the workload with the most or the largest objects.'),
+      short: message('lab is full'),
+    };
   const quota = /^exceeded quota: ([^,]+), requested: (.*), used: (.*), limited: (.*)$/.exec(text);
   if (quota === null)
     return {
