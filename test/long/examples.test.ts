@@ -37,6 +37,7 @@ const waits: Readonly<Record<string, readonly string[]>> = {
   'indexed-batch': ['wait', '--for=condition=Complete', 'job/squares'],
   'log-agent': ['rollout', 'status', 'daemonset/log-agent'],
   'nightly-report': ['wait', '--for=create', 'cronjob/report'],
+  'peer-job': ['wait', '--for=condition=Complete', 'job/rower'],
 };
 
 describe('independent tools work with the examples', () => {

@@ -13,6 +13,8 @@ import type { PodVolumes } from './pod-volumes.ts';
 const syncBackoffMs = 10_000;
 /** A container gets at least this time to end after its preStop hook. Kubernetes: minimumGracePeriodInSeconds. */
 const graceMsMin = 2_000;
+/** About how long a real kubelet takes to notice that a pod has ended, and to take its address away. */
+const lingerMs = 2_000;
 
 /** Starts and stops the containers of one pod, and tells its worker how they end. Kubernetes: kubelet/kuberuntime. */
 export class PodContainers {
@@ -216,6 +218,19 @@ export class PodContainers {
       run = { ...run, message: await endOfLog(this.owner.context.runtime, state.id) };
     // When the API says that a container has ended, its files are on disk.
     await this.volumes.sync();
+    if (run.exitCode === 0 && this.hasPeers(state.name)) await this.linger();
     this.owner.input({ type: 'exited', container: state.name, run });
+  }
+
+  /** The pods of a Job that find each other by name count on this: the first that is done can be reached a while longer. */
+  private hasPeers(container: string): boolean {
+    const { subdomain, restartPolicy, containers } = this.owner.pod.spec;
+    return Boolean(subdomain) && restartPolicy !== 'Always' && containers.some(({ name }) => name === container);
+  }
+
+  private async linger(): Promise<void> {
+    const over = new AbortController();
+    await Promise.race([this.terminating.promise, this.owner.context.clock.sleep(lingerMs, over.signal)]);
+    over.abort();
   }
 }
