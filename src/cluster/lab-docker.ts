@@ -7,10 +7,9 @@ import {
 } from '../api/index.ts';
 import type { Certificates } from '../apiserver/http/index.ts';
 import { type Disposable, DisposableStore, messageOf } from '../base/index.ts';
-import { createClient, createInformerFactory } from '../client/index.ts';
+import { createClient, createFolderTrust, createInformerFactory } from '../client/index.ts';
 import { familiarName, kernelRelease, parseImageReference, type RuntimeOptions } from '../containers/index.ts';
 import { type Engine, type EngineOptions, loadEngine, openDoor } from '../docker/engine/index.ts';
-import { createFolderTrust } from '../kubelet/index.ts';
 import { openMachineFolder } from '../world/real/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createDockerLists, type DockerLists, type Shown } from './lab/shown-objects.ts';

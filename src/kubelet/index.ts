@@ -1,4 +1,3 @@
 export * from './kubelet.ts';
 export type { StaticPod } from './node/static-pods.ts';
 export { kubeletVersion, nodeAllocatable, nodeLabels, type NodeSettings } from './node/node-status.ts';
-export { createFolderTrust } from './folder-trust.ts';

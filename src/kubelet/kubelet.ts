@@ -18,11 +18,11 @@ import {
   objectKey,
   type PodName,
   type Transport,
+  createFolderTrust,
 } from '../client/index.ts';
 import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../world/index.ts';
 import { admitHostPorts, admitPod } from './admission.ts';
-import { createFolderTrust } from './folder-trust.ts';
 import { createImageManager } from './images.ts';
 import { createMemoryPressure } from './node/memory-pressure.ts';
 import { startNodeManager } from './node/node-manager.ts';

@@ -1,6 +1,7 @@
-import { type LoadBalancerStatus, sameValue, type Service, services } from '../../api/index.ts';
+import { foldersOf, type LoadBalancerStatus, sameValue, type Service, services } from '../../api/index.ts';
 import { DisposableStore } from '../../base/index.ts';
 import {
+  createFolderTrust,
   objectKey,
   objectReference,
   onEveryChange,
@@ -41,6 +42,10 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     const informer = informers.informer(services);
     /** The Services that lack a port. */
     const incomplete = new Set<string>();
+    const retryIncomplete = (): void => {
+      for (const key of incomplete) queue.add(key);
+    };
+    const trust = createFolderTrust(informers, retryIncomplete);
     const onChange = (service: Service): void => {
       if (involvesLoadBalancer(service)) queue.add(objectKey(service));
     };
@@ -54,7 +59,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       incomplete.delete(key);
       if (service !== undefined && wantsLoadBalancer(service)) return ensure(key, service);
       provider.remove(key);
-      for (const other of incomplete) queue.add(other);
+      retryIncomplete();
       if (service === undefined || !hasFinalizer(service)) return reconciled;
       tell(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
       const finalizers = (service.metadata.finalizers ?? []).filter((each) => each !== finalizer);
@@ -64,7 +69,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     }
 
     async function ensure(key: string, service: Service): Promise<ReconcileResult> {
-      const problems = await provider.ensure(key, service);
+      const problems = await openPorts(key, service);
       const status = statusOf(service, provider.address, problems);
       if (!hasFinalizer(service) || !sameValue(status, service.status?.loadBalancer)) {
         await write(service, [...new Set([...(service.metadata.finalizers ?? []), finalizer])], status);
@@ -76,6 +81,16 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       if (problems.every((problem) => problem === undefined)) return reconciled;
       incomplete.add(key);
       return { requeueAfterMs: retryPortMs };
+    }
+
+    /** A folder that is not trusted may not choose a port of the machine: it could pose as a database there. */
+    async function openPorts(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]> {
+      await trust.known(foldersOf(service));
+      const untrusted = trust.untrusted(foldersOf(service));
+      if (untrusted.length === 0) return provider.ensure(key, service);
+      provider.remove(key);
+      const problem = { reason: 'WaitingForTrust', message: `you have not trusted ${untrusted.join(', ')}` };
+      return (service.spec.ports ?? []).map(() => problem);
     }
 
     /** The controller may write only the status, and the finalizers go along with it. */

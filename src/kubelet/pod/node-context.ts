@@ -1,8 +1,7 @@
 import type { ConfigMap, Pod, Secret } from '../../api/index.ts';
-import type { ClusterDialer, EventRecorder } from '../../client/index.ts';
+import type { ClusterDialer, EventRecorder, FolderTrust } from '../../client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { FolderTrust } from '../folder-trust.ts';
 import type { ImageManager } from '../images.ts';
 import type { ObjectCache } from '../object-cache.ts';
 import type { NodeStorage } from '../volumes/stored-volumes.ts';

@@ -1,9 +1,15 @@
 import { type ByteDuplex, type ByteReader, createBytePipe, encodeText } from '../../base/index.ts';
 import { newStatusError, parseOptionalTime, type Pod, type StatusError } from '../../api/index.ts';
-import type { ExitResult, KubeletConnection, LogOptions, PodName, ProcessStreams } from '../../client/index.ts';
+import type {
+  ExitResult,
+  FolderTrust,
+  KubeletConnection,
+  LogOptions,
+  PodName,
+  ProcessStreams,
+} from '../../client/index.ts';
 import { type ContainerLogOptions, RuntimeError, type RuntimeService, untrustedText } from '../../containers/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { FolderTrust } from '../folder-trust.ts';
 import type { StaticPod } from '../node/static-pods.ts';
 import { containerSpec } from '../pod/pod-facts.ts';
 import type { PodDriver } from '../pod/pod-driver.ts';

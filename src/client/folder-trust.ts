@@ -1,5 +1,5 @@
 import { type Folder, folders } from '../api/index.ts';
-import type { Informer, InformerFactory } from '../client/index.ts';
+import type { Informer, InformerFactory } from './informer.ts';
 
 /**
  * Knows which folders are trusted, for pods and requests that come from a folder. Starts to watch Folder objects only
