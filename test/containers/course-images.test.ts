@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ContainerConfig } from '../../src/containers/index.ts';
-import { createLab } from './lab.ts';
+import { createLab, filesMount } from './lab.ts';
 
 const lab = createLab();
 lab.network.serveDns({ service: () => undefined, slices: () => [] });
@@ -57,6 +57,10 @@ describe('the images of courses', () => {
     ['kiamol/ch03-sleep', 'which curl nslookup', '/usr/bin/curl\n/bin/nslookup\n'],
     ['alicek106/alpine-wget', 'which wget', '/bin/wget\n'],
     ['gcr.io/google-containers/busybox', 'echo hi', 'hi\n'],
+    ['kiamol/ch09-vweb:v2', 'curl -s localhost/v.txt', 'v2\n'],
+    ['luksa/quote-writer:0.1', 'wc -l < /var/local/output/quote', '1\n'],
+    ['arisu1000/simple-container-app', 'curl -s localhost:8080/env | grep HOSTNAME', 'HOSTNAME=pod-x\n'],
+    ['luksa/quiz-api:0.1', 'curl -s localhost:8080 | cut -d: -f1', 'This is a placeholder\n'],
     ['mongo:4', 'mongo', 'mongo: mongo is only a placeholder in this lab. postgres and redis work.\n'],
     [
       'wordpress:5.9.1-php8.1-apache',
@@ -80,6 +84,36 @@ describe('the images of courses', () => {
     const { ip } = await start('mysql:8', { environment: { MYSQL_ROOT_PASSWORD: 'x' } });
     const { sh } = await start('busybox');
     await soon(() => sh(`nc ${ip} 3306 | grep -o 'This is a placeholder'`)).toBe('This is a placeholder\n');
+  });
+
+  it('ask other servers for parts of their page, but never in a circle', async () => {
+    const environment = { QUOTE_URL: 'http://localhost:9090/quote', QUIZ_URL: 'http://localhost:1' };
+    const { sh } = await start('luksa/kiada:0.5', { args: ['--listen-port', '9090'], environment });
+    const head = 'Version 0.5, in the pod pod-x\nClient IP: 127.0.0.1\n';
+    await soon(() => sh('curl -s localhost:9090')).toBe(
+      `${head}Quote: ${head}Quiz: not available (connect ECONNREFUSED 127.0.0.1:1)\n`,
+    );
+  });
+
+  it('compute pi in a server, or once', async () => {
+    const { sh } = await start('kiamol/ch05-pi', { command: ['dotnet', 'Pi.Web.dll', '-m', 'web'] });
+    await soon(() => sh('curl -s localhost?dp=4; dotnet Pi.Web.dll -m console -dp 10')).toBe('3.1416\n3.1415926536\n');
+  });
+
+  it('fail after the number of calls that a variable names', async () => {
+    const { sh } = await start('kiamol/ch03-numbers-api', { environment: { FailAfterCallCount: '1' } });
+    await soon(() => sh('curl -s localhost/healthz')).toBe('Healthy\n');
+    expect(await sh('curl -s localhost/rng; curl -s localhost/healthz')).toMatch(/^\d+\npod-x has failed\.\n$/);
+  });
+
+  it('keep a to-do list in the file that its settings name', async () => {
+    const settings = { ConnectionStrings: { ToDoDb: 'Filename=/tmp/list' }, ConfigController: { Enabled: true } };
+    const mounts = [filesMount('/app/config', { 'config.json': JSON.stringify(settings) })];
+    const { sh } = await start('kiamol/ch04-todo-list', { mounts });
+    await soon(() => sh('curl -s localhost/config')).toBe('Pod: pod-x\nDatabase:Provider: File\n');
+    expect(await sh('curl -sd "item=<row>" localhost; cat /tmp/list; curl -s localhost | grep row')).toBe(
+      '<row>\n<p>&#60;row&#62;</p>\n',
+    );
   });
 
   it('count in redis, and read the guestbook from a follower', async () => {

@@ -1,9 +1,12 @@
-import { decodeText, messageOf } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import type { Process, Program } from '../process/process.ts';
 import { flag, serve, text } from './demo-servers.ts';
-import { sendRequest } from './http/http-client.ts';
 import { type App, escapeHtml, htmlPage } from './http/html-page.ts';
-import { countVotes, storingApps } from './storing-apps.ts';
+import { digitsMax, pi } from './perl.ts';
+import { countVotes, formOf, storingApps } from './storing-apps.ts';
+import { askServer, readText, templatePage as page } from './template-page.ts';
+import { todoApp } from './todo-app.ts';
+import { doWork } from './work.ts';
 
 const petFile = '/var/data/kubia.txt';
 const colors = new Map(
@@ -17,19 +20,6 @@ const colors = new Map(
   }),
 );
 
-function readText({ system: { files } }: Process, path: string): string | undefined {
-  return files.find(path)?.node.kind === 'file' ? decodeText(files.readFile(path).subarray(0, 64 * 1024)) : undefined;
-}
-
-/** Answers with a file of /pages, in which {hostname} stands for the pod's name. */
-const page: App =
-  (process) =>
-  ({ path }) => {
-    const own = /^\/\w{1,50}$/.test(path) ? readText(process, `/pages${path}`) : undefined;
-    const body = (own ?? readText(process, '/pages/index') ?? '').replaceAll('{hostname}', process.system.hostname);
-    return body.startsWith('<') ? { ...htmlPage(''), body } : text(body);
-  };
-
 const pet: App =
   (process) =>
   ({ method, body }) => {
@@ -42,22 +32,45 @@ const pet: App =
 
 const petData = (process: Process) => readText(process, petFile) ?? 'No data posted yet';
 
-async function askPeer(process: Process, host: string): Promise<string> {
-  const response = await sendRequest(process, {
-    method: 'GET',
-    host,
-    port: 8080,
-    target: '/data',
-    headers: [['Host', host]],
-  });
-  const first = await response.body.next().finally(response.close);
-  return first.done === true ? '' : decodeText(first.value);
+/** Pi with so many decimal places, or with as many as the lab computes. */
+async function piText(process: Process, wanted: string | null | undefined): Promise<string> {
+  const places = Math.max(0, Number.parseInt(wanted ?? '', 10) || 6);
+  const digits = await doWork(process, pi(Math.min(places + 1, digitsMax)));
+  return `${digits}\n${places < digitsMax ? '' : `The lab computes at most ${digitsMax} digits.\n`}`;
 }
 
 const apps = new Map(
   Object.entries<App>({
     ...storingApps,
     page,
+    todo: todoApp,
+    placeholder: (process) => {
+      process.post(1, readText(process, '/pages/index') ?? '');
+      return page(process);
+    },
+    static: (process) => () =>
+      text(`${flag(process, 'response-text') ?? ''}\n`, Number(flag(process, 'response-code')) || 200),
+    pi: (process) => async (request) => text(await piText(process, formOf(request).get('dp'))),
+    inspector: (process) => (request) =>
+      request.path === '/env'
+        ? text([...process.environment].map(([name, value]) => `${name}=${value}\n`).join(''))
+        : request.path === '/volume-config'
+          ? text(readText(process, formOf(request).get('path') ?? '') ?? '')
+          : page(process)(request),
+    kiada: (process) => (request) => {
+      const failsAtMs = process.startedAtMs + Number(process.variable('FAIL_AFTER_SECONDS')) * 1000;
+      return process.system.nowMs() >= failsAtMs ? text('FAIL_AFTER_SECONDS is over.\n', 500) : page(process)(request);
+    },
+    // After FailAfterCallCount numbers it fails, and so does its probe.
+    numbers: (process) => {
+      let left = Number(process.variable('FailAfterCallCount')) || Number.POSITIVE_INFINITY;
+      return ({ path }) => {
+        if (left <= 0) return text(`${process.system.hostname} has failed.\n`, 500);
+        if (path === '/healthz') return text('Healthy\n');
+        left--;
+        return text(`${Math.floor(process.system.host.random.next() * 100)}\n`);
+      };
+    },
     'kubia-pet': pet,
     'kubia-pet-peers': (process) => async (request) => {
       if (request.method === 'POST') return pet(process)(request);
@@ -65,7 +78,7 @@ const apps = new Map(
       let lines = '';
       for (const peer of process.system.network.query('kubia.default.svc.cluster.local', 'SRV').answers) {
         if (peer.type === 'SRV')
-          lines += `- ${peer.target}: ${await askPeer(process, peer.target).catch((error) => `Error: ${messageOf(error)}`)}\n`;
+          lines += `- ${peer.target}: ${await askServer(process, `${peer.target}:8080/data`).catch((error) => `Error: ${messageOf(error)}`)}\n`;
       }
       return text(
         `You've hit ${process.system.hostname}\nData stored in the cluster:\n${lines || 'No peers discovered.'}`,
@@ -103,9 +116,18 @@ const apps = new Map(
   }),
 );
 
+/** The port that an option or a variable of the original app names. */
+function chosenPort(process: Process): string | undefined {
+  const chosen = flag(process, 'listen-port') ?? flag(process, 'listen-address') ?? process.variable('ASPNETCORE_URLS');
+  return /(?:^|:)(\d{1,5})$/.exec(chosen ?? '')?.[1];
+}
+
 /** `course-app NAME PORT`: the app of a book or a course. */
 export const courseApp: Program = (process) => {
-  const [, name = '', port] = process.args;
+  const [, name = '', usualPort] = process.args;
+  const port = chosenPort(process) ?? usualPort;
+  if (name === 'pi' && flag(process, 'm') !== 'web')
+    return piText(process, flag(process, 'dp')).then((digits) => process.print(digits).then(() => 0));
   process.post(
     1,
     `This is the lab's own version of this image's app.${port === '0' ? '' : ` Listening on port ${port}.`}\n`,

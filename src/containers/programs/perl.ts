@@ -2,7 +2,7 @@ import type { Program } from '../process/process.ts';
 import { doWork, type Work } from './work.ts';
 
 /** More digits take seconds, and printing them would hold the cluster. */
-const digitsMax = 20_000;
+export const digitsMax = 20_000;
 /** Computed beyond the last digit, so that the errors of all divisions do not reach it. */
 const spareDigits = 20;
 
@@ -16,17 +16,16 @@ export const perl: Program = async (process) => {
       2,
     );
   if (digits > digitsMax) return process.complain(`perl: the lab computes at most ${digitsMax} digits of pi`, 2);
-  const text = await doWork(process, pi(digits));
-  await process.print(`${digits === 1 ? text : `3.${text.slice(1)}`}${match[1]?.includes('l') ? '\n' : ''}`);
+  await process.print(`${await doWork(process, pi(digits))}${match[1]?.includes('l') ? '\n' : ''}`);
   return 0;
 };
 
 /** The first digits of pi, the last one rounded. Machin's formula: pi = 16 arctan(1/5) - 4 arctan(1/239). */
-function* pi(digits: number): Work<string> {
+export function* pi(digits: number): Work<string> {
   const spare = 10n ** BigInt(spareDigits);
   const one = 10n ** BigInt(digits - 1) * spare;
   const value = 16n * (yield* arctanOfInverse(5n, one)) - 4n * (yield* arctanOfInverse(239n, one));
-  return ((value + spare / 2n) / spare).toString();
+  return digits === 1 ? '3' : `3.${((value + spare / 2n) / spare).toString().slice(1)}`;
 }
 
 function* arctanOfInverse(x: bigint, one: bigint): Work<bigint> {

@@ -6,7 +6,9 @@ import type { HttpRequest } from './http/http-server.ts';
 import { connectToPostgres, sqlText } from './postgres/postgres-client.ts';
 import { askRedis } from './redis/redis-client.ts';
 
-const formOf = ({ query, body }: HttpRequest) => new URLSearchParams(`${query}&${decodeText(body.subarray(0, 8192))}`);
+/** The fields of a request's query and form. */
+export const formOf = ({ query, body }: HttpRequest): URLSearchParams =>
+  new URLSearchParams(`${query}&${decodeText(body.subarray(0, 8192))}`);
 const redisHost = (process: Process, usual: string) => process.variable('REDIS_HOST') ?? usual;
 
 /** Writes to the leader, and reads from a follower. */

@@ -9,6 +9,7 @@ import {
   debianRelease,
   gnuLayer,
 } from './base.ts';
+import { bookImages } from './book-images.ts';
 import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
@@ -99,6 +100,7 @@ export const catalog: Catalog = {
     ...kubiaImages,
     ...demoImages,
     ...courseImages,
+    ...bookImages,
     {
       names: [
         'registry.k8s.io/e2e-test-images/busybox:1.29-4',

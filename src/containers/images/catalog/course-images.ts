@@ -1,28 +1,9 @@
 // The small apps of books and courses. Names, ports, variables and answers are the originals'; the programs are ours.
-import type { ImageConfig, ImageSpec, Layer } from '../image.ts';
-import { alpineLayer, busyboxLayer, commandsIn, debianLayer, script } from './base.ts';
+import type { ImageSpec } from '../image.ts';
+import { alpineLayer, commandsIn, script } from './base.ts';
+import { app, image, loop, page, placeholder } from './course-parts.ts';
 import { redisFamily } from './databases.ts';
 import { nginxFamily } from './nginx.ts';
-
-const tools = commandsIn('/usr/bin', ['curl', 'wget', 'nc']);
-
-/** `names` has spaces between them. */
-function image(names: string, config: Partial<ImageConfig>, files: Layer = {}): ImageSpec {
-  return { names: names.split(' '), config, layers: [debianLayer, tools, files] };
-}
-
-/** An app of programs/course-apps.ts. */
-function app(names: string, name: string, port: number, files: Layer = {}): ImageSpec {
-  const config = { entrypoint: ['/course-app', name, `${port}`], exposedPorts: port === 0 ? [] : [`${port}/tcp`] };
-  return image(names, config, { '/course-app': { program: 'course-app' }, ...files });
-}
-
-/** An app that gives the same answer to all paths. */
-const page = (names: string, port: number, text: string) => app(names, 'page', port, { '/pages/index': text });
-
-function loop(names: string, commands: string): ImageSpec {
-  return { names: names.split(' '), config: { entrypoint: ['/bin/sh', '-c', commands] }, layers: [busyboxLayer] };
-}
 
 function nginxAnswering(names: string, text: string): ImageSpec {
   const { config, layers } = nginxFamily.image({ version: '1.26.0', variant: '' });
@@ -102,13 +83,26 @@ export const courseImages: readonly ImageSpec[] = [
     ],
     ...nginxFamily.image({ version: '1.11.1', variant: '' }),
   },
-  loop(
+  placeholder(
     [
       'quay.io/fluentd_elasticsearch/fluentd:v2.5.2 quay.io/fluentd_elasticsearch/fluentd:v2.6.0',
       'quay.io/fluentd_elasticsearch/fluentd:v5.0.1 fluent/fluentd',
       'registry.k8s.io/fluentd-elasticsearch:1.20 k8s.gcr.io/fluentd-elasticsearch:1.20',
+      'fluent/fluentd-kubernetes-daemonset:elasticsearch fluent/fluentd-kubernetes-daemonset:v1-debian-elasticsearch',
     ].join(' '),
-    'trap exit TERM; echo "This is a placeholder: the lab does not have Fluentd. It collects no logs."; sleep infinity & wait',
+    'Fluentd',
+    'It collects no logs.',
+  ),
+  placeholder(
+    'fluent/fluent-bit fluent/fluent-bit:1.4.6 fluent/fluent-bit:1.8.11',
+    'Fluent Bit',
+    'It collects no logs.',
+  ),
+  placeholder(
+    'gcr.io/google_containers/volume-nfs:0.8 registry.k8s.io/volume-nfs:0.8 arisu1000/nfs-server',
+    'an NFS server',
+    'Volumes of the kind nfs work without one, with any address.',
+    2049,
   ),
   nginxAnswering(
     'nginxdemos/hello:plain-text nginxdemos/hello',
@@ -158,6 +152,7 @@ export const courseImages: readonly ImageSpec[] = [
     80,
     '<!DOCTYPE html>\n<blockquote>\n\t<p>Hello,  {hostname}</p>\t</blockquote>\n',
   ),
+  page('alicek106/ingress-annotation-test:0.0', 5000, 'This is {hostname}\n'),
   { names: ['alicek106/alpine-wget'], config: { command: ['/bin/sh'] }, layers: [alpineLayer] },
   image('tutum/curl alicek106/ubuntu:curl alicek106/rr-test:curl', { command: ['/bin/bash'] }),
 

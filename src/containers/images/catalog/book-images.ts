@@ -1,0 +1,96 @@
+// Stand-ins for the apps of four books. They have the originals' names, ports and settings; programs and texts are ours.
+import type { ImageSpec } from '../image.ts';
+import { script } from './base.ts';
+import { app, image, loop, page, placeholder } from './course-parts.ts';
+import { nginxFamily } from './nginx.ts';
+
+const ownVersion = `echo "This is the lab's own version of this image's app."`;
+const stress = { '/bin/stress': { program: 'stress' } };
+
+const kiadaPage = (version: string) => `Version ${version}, in the pod {hostname}
+Node: {$NODE_NAME}
+Pod IP: {$POD_IP}
+Client IP: {client}
+Status: {$INITIAL_STATUS_MESSAGE}
+Quote: {@QUOTE_URL}
+Quiz: {@QUIZ_URL}
+Node agent: {@NODE_AGENT_URL}
+`;
+
+/** Each version takes what it needs from the pod's variables, so they differ only in their number. */
+const kiada = (tag: string, names = `luksa/kiada:${tag}`) =>
+  app(names, 'kiada', 8080, { '/pages/index': kiadaPage(tag), '/pages/healthz/ready': 'Ready\n' });
+
+/** An nginx with files of its own. */
+function site(names: string, pages: Readonly<Record<string, string>>): ImageSpec {
+  const { config, layers } = nginxFamily.image({ version: '1.17.10', variant: 'alpine' });
+  const files = Object.entries(pages).map(([name, text]) => [`/usr/share/nginx/html/${name}`, text]);
+  return { names: names.split(' '), config, layers: [...layers, Object.fromEntries(files)] };
+}
+
+const heading = (text: string) => `<h1>${text}</h1>\n<p>This is the lab's own version of this image's page.</p>\n`;
+
+export const bookImages: readonly ImageSpec[] = [
+  // Kubernetes in Action, second edition
+  ...['0.1', '0.1-slim', '0.2', '0.3', '0.4', '0.5', '0.5.1', '0.6', '0.7', '0.8', '0.9'].map((tag) => kiada(tag)),
+  kiada('0.1', 'luksa/kiada'),
+  loop(
+    'luksa/quote-writer:0.1',
+    `trap exit TERM; ${ownVersion}; while fortune > /var/local/output/quote; do sleep 60 & wait; done`,
+    { '/bin/fortune': { program: 'fortune' }, '/var/local/output/': '' },
+  ),
+  placeholder('luksa/quiz-api:0.1 luksa/quiz-api:0.2', 'the quiz', 'It needs MongoDB.', 8080),
+  loop(
+    'luksa/quiz-initdb-script-installer:0.1',
+    `echo "// This is a placeholder: the lab does not have the quiz." | tee /initdb.d/insert-questions.js`,
+    { '/initdb.d/': '' },
+  ),
+  loop('luksa/init-demo:0.1', `${ownVersion}; for i in $(seq \${1:-5}); do echo "Step $i"; sleep 1; done`),
+  loop('luksa/network-connectivity-checker:0.1', `${ownVersion}; ping -c 1 \${1:-localhost}`),
+  page('luksa/node-agent:0.1', 80, 'Agent {hostname}\nNode: {$NODE_NAME}\n'),
+  app('luksa/static-http-server:0.1', 'static', 8080),
+
+  // Learn Kubernetes in a Month of Lunches
+  site('kiamol/ch02-hello-kiamol', { 'index.html': heading('Hello!') }),
+  page('kiamol/ch02-whoami', 80, 'This is {hostname}\n'),
+  app('kiamol/ch03-numbers-api', 'numbers', 80),
+  app(
+    'kiamol/ch03-numbers-web kiamol/ch03-numbers-web:v2',
+    'page',
+    80,
+    { '/pages/index': 'Your number: {@RngApi__Url}\nFrom {hostname}\n' },
+    { RngApi__Url: 'http://numbers-api/rng' },
+  ),
+  app('kiamol/ch04-todo-list', 'todo', 80, { '/app/': '' }),
+  image(
+    'kiamol/ch05-pi',
+    { command: ['dotnet', 'Pi.Web.dll'], exposedPorts: ['80/tcp'] },
+    { '/course-app': { program: 'course-app' }, '/usr/bin/dotnet': script('exec /course-app pi 80 "$@"') },
+  ),
+  loop(
+    'kiamol/ch07-timecheck',
+    `trap exit TERM; ${ownVersion}; while date "+The time is %T" >> /logs/timecheck.log; do sleep 5 & wait; done`,
+    { '/logs/': '' },
+  ),
+  ...['v1', 'v2'].map((tag) => site(`kiamol/ch09-vweb:${tag}`, { 'index.html': heading(tag), 'v.txt': `${tag}\n` })),
+  loop('kiamol/ch09-vweb:v3', `${ownVersion}; echo "This version is broken on purpose." >&2; exit 1`),
+  loop(
+    'kiamol/ch12-memory-allocator',
+    `${ownVersion}; size=10; while stress --vm 1 --vm-bytes \${size}M --timeout 5 > /dev/null; do echo "Has $size MiB"; size=$((size + 10)); done`,
+    stress,
+  ),
+  loop('kiamol/ch19-stress', `${ownVersion}; exec stress --vm 1 --vm-bytes \${MEMORY_STRESS_MB:-100}M`, stress),
+
+  // The Kubernetes Book
+  ...['1.0', '2.0', 'latest', 'text-dev', 'text-prod', 'shield-01', 'shield-ingress', 'hydra-ingress'].map((tag) =>
+    page(`nigelpoulton/k8sbook:${tag}`, 8080, heading(`Version ${tag}, in the pod {hostname}`)),
+  ),
+  page('nigelpoulton/k8s-deep-dive:0.1 nigelpoulton/web-app:1.0', 8080, heading('The pod {hostname}')),
+
+  // 쿠버네티스 입문
+  ...['latest', 'v0.1', 'v0.2'].map((tag) =>
+    app(`arisu1000/simple-container-app:${tag}`, 'inspector', 8080, {
+      '/pages/index': `Version ${tag}, in the pod {hostname}\n`,
+    }),
+  ),
+];
