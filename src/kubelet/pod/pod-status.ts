@@ -151,6 +151,14 @@ function podPhase(facts: PodFacts): string {
   return restartPolicy === 'Never' ? 'Failed' : 'Running';
 }
 
+/** Kubernetes: status_manager.go, hasPodInitialized. */
+function isInitialized({ containers }: PodFacts): boolean {
+  return (
+    containers.some(({ kind, hasRun }) => kind === 'main' && hasRun) ||
+    containers.every((container) => container.kind !== 'init' || isCompleted(container))
+  );
+}
+
 function isCompleted(container: ContainerFacts): boolean {
   return container.phase.type === 'exited' && container.phase.run.exitCode === 0;
 }
@@ -238,11 +246,11 @@ function containerStatus(facts: PodFacts, container: ContainerFacts): ContainerS
   return status;
 }
 
-function containerState(facts: PodFacts, { phase, newestRun }: ContainerFacts): ContainerState {
+function containerState(facts: PodFacts, { kind, phase, newestRun }: ContainerFacts): ContainerState {
   if (phase.type === 'running') return { running: { startedAt: formatTime(phase.run.startedAtMs) } };
   if (phase.type === 'exited') return { terminated: terminatedState(phase.run, formatTime) };
-  if (facts.isTerminal && facts.containers.some((container) => container.hasRun)) {
-    // when the pod has ended, no container may be shown as waiting
+  if (facts.isTerminal && facts.containers.some(({ hasRun }) => hasRun) && (kind !== 'main' || isInitialized(facts))) {
+    // when the pod has ended, only containers whose turn never came may be shown as waiting
     return {
       terminated:
         newestRun?.exitCode === undefined
