@@ -9,6 +9,7 @@ import {
   refKey,
 } from '../api/index.ts';
 import { type Health, outsideAddresses, type Reason, stateOf, untrustedFoldersOf } from '../health/index.ts';
+import { menuWords } from '../protocol/index.ts';
 import type { ServedResource } from './discovery.ts';
 import { say, sayAll } from './say.ts';
 
@@ -115,8 +116,6 @@ const clusterKinds: ReadonlySet<string> = new Set([
   'CertificateSigningRequest',
 ]);
 /** Workloads with a number of replicas. */
-const scalable: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
-const withPods: ReadonlySet<string> = new Set(['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']);
 
 /** The lines below an entry. Undefined: the top lines. */
 export function treeChildren(target: TreeTarget | undefined, id: string, source: TreeSource): readonly TreeEntry[] {
@@ -404,11 +403,7 @@ function objectEntry(
     .join(' · ');
   const title = `${kind} ${namespace === undefined ? '' : `${namespace}/`}${ref.name}`;
   const words = [
-    'object',
-    kind,
-    ...(scalable.has(kind) ? ['scalable'] : []),
-    ...(withPods.has(kind) ? ['logs'] : []),
-    ...(kind === 'Pod' || kind === 'Service' || kind === 'Deployment' ? ['forward'] : []),
+    ...menuWords(kind),
     ...(outsideAddresses(object, kind).length > 0 ? ['browsable'] : []),
     ...(kind === 'Pod' && untrustedFoldersOf(object as Pod) !== undefined ? ['waitsForTrust'] : []),
   ];

@@ -437,6 +437,9 @@ class LessonHost implements Disposable {
     const command = this.state().step.commands.find(({ run }) => run === text);
     if (command === undefined) throw new ProtocolError('the step has no such command');
     const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
+    // The step's file may cover the graph. Now that it is applied, the graph has more to show.
+    if (/^kubectl (?:apply|create|replace) .*-f\b/.test(text) && !hasUnsavedFile())
+      this.options.uncoverGraph(this.panel.viewColumn);
     await this.options.terminal.type(text, true, await this.place(name));
   }
 
@@ -467,3 +470,5 @@ class LessonHost implements Disposable {
     });
   }
 }
+
+const hasUnsavedFile = () => vscode.window.visibleTextEditors.some(({ document }) => document.isDirty);

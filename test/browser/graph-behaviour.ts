@@ -32,6 +32,17 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await page.locator('[role=menuitem]', { hasText: repair.label }).click();
   assert.deepEqual((await panel.sent()).at(-1), { type: 'choose', ref, id: repair.id });
 
+  // A right-click tells VS Code which object its menu is for.
+  const menuFor = async (selector: string) => {
+    await page.locator(selector).first().dispatchEvent('contextmenu');
+    return JSON.parse((await page.locator('[data-vscode-context]').getAttribute('data-vscode-context')) ?? '')
+      .drydockItem;
+  };
+  assert.equal(await menuFor('.pod'), 'object Pod logs forward');
+  assert.equal(await menuFor('.service'), 'object Service forward');
+  assert.equal(await menuFor('[role=rowheader]'), 'object ReplicationController scalable');
+  assert.equal(await menuFor('.head[data-column="1"]'), 'object Node');
+
   // A box opens below the pod, and Escape closes it. The focus stays.
   await page.locator('[role=gridcell]').first().focus();
   await page.keyboard.press('Enter');

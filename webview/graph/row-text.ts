@@ -136,6 +136,7 @@ function serviceOf(
       ? element('span', { class: 'k' }, 'Service')
       : element('span', { class: 'k', title: hosts.join(', ') }, `${host} →`);
   const name = element('span', { class: 'service', title: addressOf(service) }, from, ` ${addressOf(service)}`);
+  name.dataset['service'] = service.uid;
   const more = element('span', { class: 'k', title: app.services.map(addressOf).join(', ') }, `+${others}`);
   return [
     name,

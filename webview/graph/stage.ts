@@ -27,6 +27,7 @@ import { OpenBoxes } from './open-boxes.ts';
 import { createPicture } from './picture.ts';
 import { Reasons } from './reasons.ts';
 import { createRequests, requestStepMs } from './request-dots.ts';
+import { prepareContextMenu } from './context-menu.ts';
 import { objectKey, type Scene } from './scene.ts';
 import { silentMs } from './silence.ts';
 import { podsIn } from './speech.ts';
@@ -344,6 +345,9 @@ export class Stage {
       close: (place) => this.close(place),
     });
     grid.addEventListener('click', (event) => this.click(event));
+    grid.addEventListener('contextmenu', ({ target }) =>
+      prepareContextMenu(grid, target, this.census === this.live ? this.scene : undefined),
+    );
     grid.addEventListener('focusin', () => keepTabStop(grid));
     grid.addEventListener('scroll', () => this.requestFrame(), { passive: true });
     new ResizeObserver(() => this.requestFrame()).observe(grid);
@@ -368,7 +372,7 @@ export class Stage {
     if (app === undefined) return;
     const pod = target.closest<HTMLElement>('.pod')?.dataset['pod'];
     if (pod !== undefined) return this.change(() => this.boxes.toggle(app, pod));
-    if (target.closest('[role=rowheader], .missing') !== null) this.openCell({ row, column: -1 });
+    if (target.closest('[role=rowheader], .missing, .service') !== null) this.openCell({ row, column: -1 });
     // A row of cells unfolds in place. A click on a free place folds it again.
     else if (target instanceof HTMLCanvasElement) this.change(() => this.unfolded.add(app.id));
     else if (plan.level === 'cell') this.fold(app.id);

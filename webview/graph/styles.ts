@@ -101,6 +101,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .text span { overflow: hidden; text-overflow: ellipsis; }
 .text .rate { margin-left: auto; overflow: visible; }
 .narrow .text .rate { margin: 0; }
+.text .service { pointer-events: auto; }
 .narrow .text b ~ .service { margin-left: 8px; }
 .cell .text { line-height: 15px; }
 .cell .text b { font-size: 11px; font-weight: 400; }
