@@ -15,6 +15,7 @@ import type { Sample, Scenario } from './bench/sample.ts';
 import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureFdatasync } from './bench/fdatasync.ts';
 import { measureLargeStore } from './bench/store.ts';
+import { measureNetwork } from './bench/network.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureWindow } from './bench/window.ts';
@@ -23,7 +24,7 @@ import { root } from './root.ts';
 
 /*
  * bench [cluster] [store] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window] [containers]
- * [workloads] [largest]: runs these benchmarks; without a name, all but largest.
+ * [network] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -61,6 +62,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   kubectl: () => measureKubectl(folder),
   containers: () => measureContainers(folder),
   traffic: measureTraffic,
+  network: measureNetwork,
   decisions: measureDecisions,
   workloads: () => bundle('workloads/sample').then(() => measureWorkloads(folder)),
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),

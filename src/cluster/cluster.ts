@@ -1,11 +1,5 @@
 import { type Disposable, DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
-import {
-  type ComponentHealth,
-  hasReason,
-  type NewObject,
-  type Service,
-  type StoppableComponent,
-} from '../api/index.ts';
+import { type ComponentHealth, hasReason, type StoppableComponent } from '../api/index.ts';
 import {
   type ApiServer,
   type ApiServerOptions,
@@ -21,14 +15,7 @@ import { Disks } from '../containers/index.ts';
 import { installStorage } from './storage-addon.ts';
 import { type CertificateSigner, startControllers } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
-import {
-  createNetwork,
-  createServiceCatalog,
-  LoadBalancers,
-  type Network,
-  startDns,
-  Troubles,
-} from '../network/index.ts';
+import { createNetwork, createServiceCatalog, LoadBalancers, type Network, Troubles } from '../network/index.ts';
 import { type Scheduler, startScheduler } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type Disk, type World } from '../world/index.ts';
 import { createComponentLog } from './component-log.ts';
@@ -46,6 +33,7 @@ import {
   type MachinesSpec,
   nodeSourceAfter,
 } from './machines.ts';
+import { followNetworkSettings, installNetwork } from './network-addon.ts';
 import { createSwitch, type Switch } from './switch.ts';
 
 const serviceCidr = '10.96.0.0/12';
@@ -151,7 +139,7 @@ export async function startCluster({
     etcd: log('etcd'),
     scheduler: log('kube-scheduler'),
     controllers: log('kube-controller-manager'),
-    dns: log('coredns'),
+    dns: createComponentLog('coredns', clock, () => undefined), // it may have a line for each question
     proxy: log('kube-proxy'),
   };
   const clusterCidr = clusterCidrFor(spec.nodes);
@@ -212,6 +200,8 @@ export async function startCluster({
   const catalog = components.add(
     createServiceCatalog({ transport: proxyTransport, world, onError: (error) => logs.proxy.error(String(error)) }),
   );
+  if (spec.systemPods !== false)
+    components.add(followNetworkSettings({ client: labClient, clock, network, dnsLog: logs.dns }));
   /** Starts a component, and reports its health while it runs. */
   const supervised = (name: string, start: () => Disposable) => () => {
     const component = start();
@@ -222,7 +212,13 @@ export async function startCluster({
     });
   };
   const controlPlane: readonly (readonly [StoppableComponent, Switch])[] = [
-    ['coredns', createSwitch(() => startDns({ network, catalog }))],
+    [
+      'coredns',
+      createSwitch(() => {
+        network.serveDns(catalog, (line) => logs.dns.info(line));
+        return toDisposable(() => network.serveDns(undefined));
+      }),
+    ],
     [
       'kube-controller-manager',
       createSwitch(
@@ -292,7 +288,7 @@ export async function startCluster({
   let isStopping = false;
   const adminTransport = apiServer.transportFor(admin);
   components.add(markControlPlane(adminTransport, controlPlaneNode));
-  if (spec.systemPods !== false) await createDnsService(adminTransport, network.dnsIp);
+  if (spec.systemPods !== false) await installNetwork(createClient(adminTransport), network.dnsIp, clusterCidr);
   const ready = machines.ready();
   void ready.then(() => {
     if (isStopping) return;
@@ -351,34 +347,4 @@ function markControlPlane(transport: Transport, name: string): Disposable {
     },
   );
   return watch;
-}
-
-/** Creates the Service through which pods reach DNS, as kubeadm does. The network itself answers at its address. */
-async function createDnsService(transport: Transport, clusterIP: string): Promise<void> {
-  const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
-  const body: NewObject<Service> = {
-    apiVersion: 'v1',
-    kind: 'Service',
-    metadata: { name: 'kube-dns', namespace: 'kube-system', labels },
-    spec: {
-      clusterIP,
-      selector: { 'k8s-app': 'kube-dns' },
-      ports: [
-        { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
-        { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
-      ],
-    },
-  };
-  try {
-    await transport.request({
-      verb: 'create',
-      group: '',
-      version: 'v1',
-      resource: 'services',
-      namespace: 'kube-system',
-      body,
-    });
-  } catch (error) {
-    if (!hasReason(error, 'AlreadyExists') && !hasReason(error, 'Invalid')) throw error; // it exists already, or another Service has its address
-  }
 }

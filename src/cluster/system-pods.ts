@@ -1,4 +1,5 @@
 import type { StaticPod } from '../kubelet/index.ts';
+import { dnsPodIp } from '../network/index.ts';
 import type { ComponentLog } from './component-log.ts';
 
 /** The version of Drydock. Kubelets report it as the version of their container runtime. */
@@ -28,7 +29,7 @@ export function systemPods(index: number, logs: SystemLogs): readonly StaticPod[
     pod('kube-apiserver', logs.apiServer, tier('kube-apiserver')),
     pod('kube-controller-manager', logs.controllers, tier('kube-controller-manager')),
     pod('kube-scheduler', logs.scheduler, tier('kube-scheduler')),
-    pod('coredns', logs.dns, { 'k8s-app': 'kube-dns' }),
+    { ...pod('coredns', logs.dns, { 'k8s-app': 'kube-dns' }), podIp: dnsPodIp },
     proxy,
   ];
 }

@@ -1,33 +1,74 @@
 import type { EndpointSlice, Service } from '../api/index.ts';
 import { parseIpv4 } from './address.ts';
+import { type DnsAnswer, type DnsRecord, type DnsType, isDnsName } from './dns-message.ts';
 import { endpointIsReady } from './service-rules.ts';
 
 /** The current Services and EndpointSlices, from which the DNS makes its answers. */
 export interface ServiceView {
   service(namespace: string, name: string): Service | undefined;
+  services(): Iterable<Service>;
   slices(namespace: string, serviceName: string): readonly EndpointSlice[];
-}
-
-export type DnsRecord =
-  | { readonly name: string; readonly type: 'A'; readonly address: string }
-  | { readonly name: string; readonly type: 'CNAME'; readonly target: string }
-  | {
-      readonly name: string;
-      readonly type: 'SRV';
-      readonly priority: 0;
-      readonly weight: number;
-      readonly port: number;
-      readonly target: string;
-    };
-
-export interface DnsAnswer {
-  readonly rcode: 'NOERROR' | 'NXDOMAIN';
-  readonly answers: readonly DnsRecord[];
 }
 
 const nameError: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
 const noData: DnsAnswer = { rcode: 'NOERROR', answers: [] };
 const cnameDepthMax = 8;
+/** The version of Kubernetes' specification of DNS. */
+const schemaVersion = '1.1.0';
+
+/**
+ * CoreDNS's plug-in kubernetes: answers with authority for the cluster's domain, and for the reverse names of its
+ * addresses. Returns undefined for other names. The name is in lower case and has no final dot.
+ */
+export function answerInZone(
+  view: ServiceView,
+  { domain, ttl }: { readonly domain: string; readonly ttl: number },
+  name: string,
+  type: DnsType | undefined,
+  nowMs: number,
+): DnsAnswer | undefined {
+  const isInDomain = name === domain || name.endsWith(`.${domain}`);
+  const answer = isInDomain ? resolveName(view, domain, name, type) : answerReverse(view, domain, name, type);
+  if (answer === undefined) return undefined;
+  const soa: DnsRecord = {
+    name: domain,
+    type: 'SOA',
+    target: `ns.dns.${domain}`,
+    mailbox: `hostmaster.${domain}`,
+    numbers: [Math.floor(nowMs / 1000), 7200, 1800, 86_400, ttl],
+  };
+  const answers = name === domain && type === 'SOA' ? [soa] : answer.answers;
+  const timed = (records: readonly DnsRecord[]) => records.map((record) => ({ ...record, ttl }));
+  return {
+    rcode: answer.rcode,
+    isAuthoritative: true,
+    answers: timed(answers),
+    authorities: answers.length === 0 ? timed([soa]) : [],
+    additionals: timed(addressesOfTargets(view, domain, answers)),
+  };
+}
+
+/** An answer for SRV also has the addresses of its targets, if they are few. */
+function addressesOfTargets(view: ServiceView, domain: string, answers: readonly DnsRecord[]): readonly DnsRecord[] {
+  const targets = new Set(answers.flatMap((record) => (record.type === 'SRV' ? [record.target] : [])));
+  return targets.size > 32 ? [] : [...targets].flatMap((target) => resolveName(view, domain, target, 'A').answers);
+}
+
+/** Answers 10.0.96.10.in-addr.arpa with the name of the Service, or the names of the endpoints, at this address. */
+function answerReverse(view: ServiceView, domain: string, name: string, type: DnsType | undefined) {
+  if (type !== 'PTR' || !name.endsWith('.in-addr.arpa')) return undefined;
+  const ip = name.split('.').slice(0, -2).reverse().join('.');
+  const answers: DnsRecord[] = [];
+  for (const service of view.services()) {
+    const base = `${service.metadata.name}.${service.metadata.namespace}.svc.${domain}`;
+    if (service.spec.clusterIP === ip) answers.push({ name, type, target: base });
+    const slices = view.slices(service.metadata.namespace ?? '', service.metadata.name);
+    if (!slices.some(({ endpoints }) => endpoints?.some(({ addresses }) => addresses.includes(ip)))) continue;
+    const endpoint = endpointsOf(view, service).find((candidate) => candidate.ip === ip);
+    if (endpoint !== undefined) answers.push({ name, type, target: `${endpoint.hostname}.${base}` });
+  }
+  return answers.length === 0 ? undefined : { ...noData, answers };
+}
 
 /**
  * Answers one fully qualified name (a final dot is allowed) in the cluster's zone. Other names get NXDOMAIN: the lab is
@@ -37,12 +78,14 @@ export function resolveName(
   view: ServiceView,
   clusterDomain: string,
   name: string,
-  type: 'A' | 'SRV' | 'CNAME',
+  type: DnsType | undefined,
   depth = 0,
 ): DnsAnswer {
   const fqdn = (name.endsWith('.') ? name.slice(0, -1) : name).toLowerCase();
   if (fqdn === clusterDomain || fqdn === `svc.${clusterDomain}` || fqdn === `pod.${clusterDomain}`) return noData;
   if (!fqdn.endsWith(`.${clusterDomain}`)) return nameError;
+  if (fqdn === `dns-version.${clusterDomain}`)
+    return type === 'TXT' ? { ...noData, answers: [{ name: fqdn, type, text: schemaVersion }] } : noData;
   const labels = fqdn.slice(0, -clusterDomain.length - 1).split('.');
   const kind = labels.pop();
   const namespace = labels.pop();
@@ -74,7 +117,7 @@ export function resolveName(
       rcode: 'NOERROR',
       answers: endpoints.map((endpoint) => ({ name: fqdn, type: 'A', address: endpoint.ip })),
     };
-  if (type === 'CNAME') return noData;
+  if (type !== 'SRV') return noData;
   return srv(
     fqdn,
     endpoints.flatMap((endpoint) =>
@@ -83,7 +126,7 @@ export function resolveName(
   );
 }
 
-function answerPod(fqdn: string, label: string, type: string): DnsAnswer {
+function answerPod(fqdn: string, label: string, type: DnsType | undefined): DnsAnswer {
   const ip = label.replaceAll('-', '.');
   if (parseIpv4(ip) === undefined) return nameError;
   return type === 'A' ? { rcode: 'NOERROR', answers: [{ name: fqdn, type: 'A', address: ip }] } : noData;
@@ -95,11 +138,12 @@ function answerExternalName(
   fqdn: string,
   service: Service,
   labels: readonly string[],
-  type: 'A' | 'SRV' | 'CNAME',
+  type: DnsType | undefined,
   depth: number,
 ): DnsAnswer {
   if (labels.length > 0) return nameError;
-  const target = service.spec.externalName ?? '';
+  const target = (service.spec.externalName ?? '').replace(/\.$/, '');
+  if (!isDnsName(target)) return { rcode: 'SERVFAIL', answers: [] };
   const cname: DnsRecord = { name: fqdn, type: 'CNAME', target };
   if (type !== 'A' || depth >= cnameDepthMax) return { rcode: 'NOERROR', answers: [cname] };
   if (parseIpv4(target) !== undefined) return { rcode: 'NOERROR', answers: [cname] };
@@ -114,7 +158,7 @@ function answerPort(
   fqdn: string,
   port: string | undefined,
   protocol: string | undefined,
-  type: string,
+  type: DnsType | undefined,
 ): DnsAnswer {
   const matches = (name: string | undefined, portProtocol: string | undefined) =>
     port === undefined || ((name ?? '') === port && (portProtocol ?? 'TCP').toLowerCase() === protocol);

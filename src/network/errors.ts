@@ -24,6 +24,11 @@ export function notFoundError(name: string): NetworkError {
   return new NetworkError('ENOTFOUND', `getaddrinfo ENOTFOUND ${name}`);
 }
 
+/** The error when no nameserver gives an answer. Most programs treat it like a name that does not exist. */
+export function noAnswerError(name: string): NetworkError {
+  return new NetworkError('ENOTFOUND', `getaddrinfo EAI_AGAIN ${name}`);
+}
+
 /** The error when another program already listens on the port in this network namespace. */
 export function addressInUseError(ip: string, port: number): NetworkError {
   return new NetworkError('EADDRINUSE', `listen EADDRINUSE: address already in use ${ip}:${port}`);

@@ -14,3 +14,7 @@ export { establish, NetNamespace } from './net-namespace.ts';
 export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';
 export type { Flow } from './wire.ts';
+export { type DnsRecord, type DnsType, dnsTypes, rcodes } from './dns-message.ts';
+export { dnsPodIp } from './pod-view.ts';
+export { UdpSocket } from './udp.ts';
+export { defaultCorefile } from './corefile.ts';

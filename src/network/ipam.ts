@@ -15,14 +15,16 @@ export interface Ipam {
 }
 
 /** Creates an IPAM for a pod CIDR, e.g. 10.244.1.0/24. Pods never get .0, .255 and .1, which is the bridge. */
-export function createIpam(podCidr: string): Ipam {
+export function createIpam(podCidr: string, reservedIp = ''): Ipam {
   const { first, last } = parseCidr(podCidr);
   const used = new Set<number>();
   const freed: number[] = [];
+  const reserved = parseIpv4(reservedIp);
   let fresh = first + 2;
   return {
     gatewayIp: formatIpv4(first + 1),
     allocate() {
+      if (fresh === reserved) fresh++;
       const ip = fresh < last ? fresh++ : freed.shift();
       if (ip === undefined) return undefined;
       used.add(ip);

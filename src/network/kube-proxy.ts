@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, toDisposable } from '../base/index.ts';
+import { type Disposable, DisposableStore } from '../base/index.ts';
 import { createClient, createEventRecorder, type Transport } from '../client/index.ts';
 import type { World } from '../world/index.ts';
 import type { Network } from './network.ts';
@@ -55,16 +55,4 @@ export function startProxy({ transport, world, network, nodeName, catalog, log }
   );
   store.add(source.onTable((table) => network.node(nodeName)?.setRules(table)));
   return { ready: source.waitForSync(), dispose: () => store.dispose() };
-}
-
-/** Serves the cluster DNS from a catalog until it is disposed. Kubernetes: CoreDNS. */
-export function startDns({
-  network,
-  catalog,
-}: {
-  readonly network: Network;
-  readonly catalog: ServiceCatalog;
-}): Disposable {
-  network.serveDns(catalog);
-  return toDisposable(() => network.serveDns(undefined));
 }

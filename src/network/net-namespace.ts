@@ -4,6 +4,7 @@ import { addressInUseError, resetError } from './errors.ts';
 import type { Packet } from './packet.ts';
 import type { PodConnection, PodListener } from './pod-network.ts';
 import type { Trouble, Way } from './trouble.ts';
+import type { UdpSocket } from './udp.ts';
 
 const ephemeralPortFirst = 32_768;
 const ephemeralPortLast = 60_999;
@@ -35,6 +36,7 @@ export class NetNamespace {
   readonly nodeName: string;
   /** The pod. Undefined for the namespace of a node. */
   readonly pod: PodIdentity | undefined;
+  private udp: Map<number, UdpSocket> | undefined;
   private readonly listeners = new Map<number, Listener>();
   private readonly connections = new Map<Connection, string>();
   private nextEphemeralPort = ephemeralPortFirst;
@@ -43,6 +45,12 @@ export class NetNamespace {
     this.ip = ip;
     this.nodeName = nodeName;
     this.pod = pod;
+  }
+
+  /** By port. The sockets enter and leave by themselves. */
+  get udpSockets(): Map<number, UdpSocket> {
+    this.udp ??= new Map();
+    return this.udp;
   }
 
   /** The name of the node's end of the cable to this pod. */
@@ -72,14 +80,16 @@ export class NetNamespace {
 
   /** True if something takes a packet for this port. */
   accepts(protocol: Packet['protocol'], port: number, viaLoopback: boolean): boolean {
-    return protocol === 'ICMP' || (protocol === 'TCP' && this.listenerAt(port, viaLoopback) !== undefined);
+    if (protocol === 'ICMP') return true;
+    const socket = (protocol === 'TCP' ? this.listeners : this.udp)?.get(port);
+    return socket !== undefined && (viaLoopback || !socket.loopbackOnly);
   }
 
   ephemeralPort(): number {
     for (let tries = ephemeralPortFirst; tries <= ephemeralPortLast; tries++) {
       const port = this.nextEphemeralPort;
       this.nextEphemeralPort = port === ephemeralPortLast ? ephemeralPortFirst : port + 1;
-      if (!this.listeners.has(port)) return port;
+      if (!this.listeners.has(port) && this.udp?.has(port) !== true) return port;
     }
     throw addressInUseError(this.ip, 0);
   }
@@ -95,12 +105,14 @@ export class NetNamespace {
   /** Closes the listeners of one owner and resets its connections. */
   end(owner: string): void {
     for (const [port, listener] of this.listeners) if (listener.owner === owner) this.listeners.delete(port);
+    for (const socket of this.udp?.values() ?? []) if (socket.owner === owner) socket.dispose();
     for (const [connection, holder] of [...this.connections]) if (holder === owner) connection.reset();
   }
 
   /** Closes all listeners and resets all connections. */
   endAll(): void {
     this.listeners.clear();
+    for (const socket of this.udp?.values() ?? []) socket.dispose();
     for (const connection of [...this.connections.keys()]) connection.reset();
   }
 

@@ -2,7 +2,7 @@ import type { ClusterDialer } from '../client/index.ts';
 import { createIpam, type Ipam } from './ipam.ts';
 import { NetNamespace } from './net-namespace.ts';
 import { type Cni, NetworkError, type PodNetwork } from './pod-network.ts';
-import { type NetworkParts, PodView } from './pod-view.ts';
+import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { NodeRules } from './proxy/node-rules.ts';
 import { resolverConfig } from './resolver.ts';
 import type { RuleTable } from './service-rules.ts';
@@ -54,7 +54,7 @@ export class BridgedNode implements NetworkNode, Router {
     this.podCidr = podCidr;
     this.parts = parts;
     this.onRules = onRules;
-    this.ipam = createIpam(podCidr);
+    this.ipam = createIpam(podCidr, dnsPodIp);
     this.bridgeIp = this.ipam.gatewayIp;
     this.namespace = new NetNamespace(internalIp, name);
     this.translator = new NodeRules(name, parts.world);

@@ -2,15 +2,20 @@ import { type ByteDuplex, type Disposable, DisposableStore, Emitter, type Listen
 import type { ClusterDialer } from '../client/index.ts';
 import type { World } from '../world/index.ts';
 import { formatIpv4, isLoopback, parseIpv4 } from './address.ts';
-import { type DnsAnswer, resolveName, type ServiceView } from './dns.ts';
+import { defaultBlocks, parseCorefile } from './corefile.ts';
+import type { DnsAnswer, DnsType } from './dns-message.ts';
+import { DnsServer } from './dns-server.ts';
+import { resolveName, type ServiceView } from './dns.ts';
 import { connectError, notFoundError } from './errors.ts';
+import { NetNamespace } from './net-namespace.ts';
 import { BridgedNode, type NetworkNode, type NetworkNodeOptions } from './network-node.ts';
 import { createNodePortGateway, type NodePortGateway, type NodePortProblem } from './node-port-gateway.ts';
 import type { AddressOwner, Packet, PacketFilter, Trace, Verdict } from './packet.ts';
 import { follow, newPacket } from './path.ts';
-import type { NetworkParts } from './pod-view.ts';
+import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
+import { resolverConfig } from './resolver.ts';
 import { emptyRuleTable, judge } from './service-rules.ts';
-import { Topology } from './topology.ts';
+import { type Backend, type Router, Topology } from './topology.ts';
 import type { Trouble } from './trouble.ts';
 import { type Flow, Wire } from './wire.ts';
 
@@ -43,10 +48,14 @@ export interface Network extends ClusterDialer, Disposable {
   dial(host: string, port: number): Promise<ByteDuplex>;
   /** Connects to a node port like a client outside of the cluster. */
   dialNodePort(port: number): Promise<ByteDuplex>;
-  /** Sets where the cluster DNS reads Services. undefined stops the DNS, and every name fails. Kubernetes: CoreDNS. */
-  serveDns(view: ServiceView | undefined): void;
-  /** Asks the cluster DNS one question. */
-  query(name: string, type: 'A' | 'SRV' | 'CNAME'): DnsAnswer;
+  /** Starts the cluster DNS in its pod. undefined stops it, and every name fails. Kubernetes: CoreDNS. */
+  serveDns(view: ServiceView | undefined, log?: (line: string) => void): void;
+  /** Gives the DNS another Corefile. If it has a problem, returns that, and the old one stays. */
+  configureDns(corefile: string): string | undefined;
+  /** Reads the answer for a name of the cluster, without a packet. */
+  query(name: string, type: DnsType): DnsAnswer;
+  /** Changes how packets for pods travel between nodes. Open connections go on. */
+  setBackend(backend: Backend): void;
   /** Breaks something, in place of what was broken before. undefined repairs everything. */
   setTrouble(trouble: Trouble | undefined): void;
   /** Sets the filter that each packet of a pod must pass. undefined lets all pass. */
@@ -87,7 +96,9 @@ class ClusterNetwork implements Network, NetworkParts {
   private readonly store = new DisposableStore();
   private readonly nodePortProblems = this.store.add(new Emitter<NodePortProblem>());
   private readonly gateway: NodePortGateway | undefined;
-  private dnsView: ServiceView | undefined;
+  private readonly dnsPod = new NetNamespace(dnsPodIp, 'node-1', { namespace: 'kube-system', name: 'coredns-node-1' });
+  private dnsBlocks = defaultBlocks();
+  private dns: { readonly view: ServiceView; readonly server: DnsServer } | undefined;
   readonly onNodePortProblem = this.nodePortProblems.event;
 
   constructor(options: NetworkOptions) {
@@ -152,14 +163,42 @@ class ClusterNetwork implements Network, NetworkParts {
     return this.wire.connect({ node, namespace: undefined, owner: '' }, node.internalIp, port);
   }
 
-  serveDns(view: ServiceView | undefined): void {
-    this.dnsView = view;
+  serveDns(view: ServiceView | undefined, log?: (line: string) => void): void {
+    const { topology, dnsPod: namespace, nodesByName } = this;
+    this.dns?.server.dispose();
+    namespace.endAll();
+    this.dns = topology.dns = undefined;
+    topology.namespaces.delete(namespace.ip);
+    if (view === undefined) return;
+    topology.namespaces.set(namespace.ip, namespace);
+    topology.dns = { ip: this.dnsIp, pod: namespace };
+    const sender = {
+      namespace,
+      owner: '',
+      /** It sends only after a question, and that came from a node. */
+      get node() {
+        return topology.nodeAt(namespace.ip) ?? (nodesByName.values().next().value as Router);
+      },
+    };
+    const pod = new PodView(this, sender, 'coredns', resolverConfig([], '', this), new Map());
+    this.dns = { view, server: new DnsServer(pod, this.world.clock, { view, log, blocks: () => this.dnsBlocks }) };
   }
 
-  query(name: string, type: 'A' | 'SRV' | 'CNAME'): DnsAnswer {
-    return this.dnsView === undefined
+  configureDns(corefile: string): string | undefined {
+    const parsed = parseCorefile(corefile);
+    if ('problem' in parsed) return parsed.problem;
+    this.dnsBlocks = parsed.blocks;
+    return undefined;
+  }
+
+  query(name: string, type: DnsType): DnsAnswer {
+    return this.dns === undefined
       ? { rcode: 'NXDOMAIN', answers: [] }
-      : resolveName(this.dnsView, this.clusterDomain, name, type);
+      : resolveName(this.dns.view, this.clusterDomain, name, type);
+  }
+
+  setBackend(backend: Backend): void {
+    this.topology.backend = backend;
   }
 
   setTrouble(trouble: Trouble | undefined): void {
@@ -192,6 +231,7 @@ class ClusterNetwork implements Network, NetworkParts {
 
   dispose(): void {
     this.setTrouble(undefined);
+    this.serveDns(undefined);
     for (const name of [...this.nodesByName.keys()]) this.removeNode(name);
     this.store.dispose();
   }

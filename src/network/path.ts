@@ -1,7 +1,7 @@
 import { cidrContains, isLoopback, parseIpv4 } from './address.ts';
 import { arpTimeoutMs } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import type { Arrival, Packet, Trace, Translation, Verdict } from './packet.ts';
+import type { Arrival, Hop, Packet, Trace, Translation, Verdict } from './packet.ts';
 import { formatRoute, type Route, type Router, type Topology } from './topology.ts';
 
 /** Who sends a packet: a pod or a node, or the real machine through a node (then namespace is undefined). */
@@ -21,6 +21,8 @@ export interface Fate {
   readonly translation: Translation | undefined;
   /** Where the packet arrived, also if nothing listens there. */
   readonly receiver: NetNamespace | undefined;
+  /** How many nodes have routed the packet. */
+  readonly nodeCount: number;
   /** For unreachable: how long the sender waits for that answer. */
   readonly delayMs: number;
 }
@@ -71,6 +73,7 @@ class Walk {
   private packet: Packet;
   private translation: Translation | undefined;
   private mustMasquerade = false;
+  private nodeCount = 1;
   private readonly topology: Topology;
   private readonly client: Arrival['client'];
   private readonly trace: Trace | undefined;
@@ -98,7 +101,7 @@ class Walk {
     const isToNode = isLoopback(destinationIp)
       ? !this.node.namespace.accepts(protocol, destinationPort, true)
       : this.topology.namespaces.get(destinationIp) === this.node.namespace;
-    const translation = this.node.translator.translate(this.packet, { client: this.client, isToNode }, this.trace);
+    const translation = this.translationOf({ client: this.client, isToNode });
     this.translation = translation;
     if (translation?.kind === 'forward') {
       this.packet = { ...this.packet, destinationIp: translation.ip, destinationPort: translation.port };
@@ -122,7 +125,9 @@ class Walk {
     const route = this.topology.routeTo(this.node, destinationIp);
     if (!this.mustMasquerade) return route;
     this.mustMasquerade = false;
-    this.packet = { ...before, sourceIp: route.sourceIp };
+    // Two senders may use the same port. For UDP, the port is all that tells their answers apart.
+    const sourcePort = before.protocol === 'UDP' ? this.node.namespace.ephemeralPort() : before.sourcePort;
+    this.packet = { ...before, sourceIp: route.sourceIp, sourcePort };
     this.trace?.({ node: this.node.name, place: 'KUBE-POSTROUTING', before, after: this.packet, rule: 'MASQUERADE' });
     return route;
   }
@@ -133,6 +138,7 @@ class Walk {
     if (next === undefined) return false;
     if (this.trace !== undefined) this.tellCrossing(this.trace, route, next);
     this.node = next;
+    this.nodeCount++;
     return true;
   }
 
@@ -162,7 +168,26 @@ class Walk {
   }
 
   end(verdict: Verdict, receiver?: NetNamespace, delayMs = 0): Fate {
-    return { verdict, packet: this.packet, translation: this.translation, receiver, delayMs };
+    const { packet, translation, nodeCount } = this;
+    return { verdict, packet, translation, receiver, nodeCount, delayMs };
+  }
+
+  /** While the DNS runs, its address leads to it even if its Service has no endpoint: at the start, or without its node. */
+  private translationOf(arrival: Arrival): Translation | undefined {
+    const { node, packet, trace } = this;
+    const { dns } = this.topology;
+    if (packet.destinationIp !== dns?.ip || packet.destinationPort !== 53)
+      return node.translator.translate(packet, arrival, trace);
+    const hops: Hop[] = [];
+    const translation = node.translator.translate(packet, arrival, trace && ((hop) => hops.push(hop)));
+    if (translation?.kind === 'forward') {
+      for (const hop of hops) trace?.(hop);
+      return translation;
+    }
+    const { ip } = dns.pod;
+    const after = { ...packet, destinationIp: ip };
+    trace?.({ node: node.name, place: 'PREROUTING', before: packet, after, rule: "the lab's own way to CoreDNS" });
+    return { kind: 'forward', servicePortName: 'kube-system/kube-dns:dns', ip, port: 53, masquerade: false };
   }
 
   private tell(place: string, rule?: string, verdict?: Verdict): void {

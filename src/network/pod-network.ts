@@ -1,5 +1,5 @@
 import type { ByteDuplex, Disposable } from '../base/index.ts';
-import type { DnsAnswer, DnsRecord } from './dns.ts';
+import type { DnsMessage, DnsType } from './dns-message.ts';
 
 /** One pod's network namespace. Programs in its containers listen and connect through it. */
 export interface PodNetwork {
@@ -21,12 +21,57 @@ export interface PodNetwork {
   connect(host: string, port: number): Promise<ByteDuplex>;
   /** Looks up a name's addresses, with the pod's search domains (ndots:5). Rejects with a NetworkError ENOTFOUND. */
   lookup(name: string): Promise<readonly string[]>;
-  /** Asks the pod's nameserver for a full name, without search domains and without /etc/hosts. */
-  query(name: string, type: DnsRecord['type']): DnsAnswer;
+  /**
+   * Asks a nameserver for a full name, without search domains and without /etc/hosts. Rejects with a NetworkError:
+   * ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT, or ENOTFOUND if the text can't be a name.
+   */
+  query(name: string, type: DnsType, options?: QueryOptions): Promise<DnsReply>;
+  /** The full names that a look-up of this name tries, in order. */
+  searchNames(name: string): readonly string[];
+  /** Opens a UDP socket; port 0 picks a free one. Throws a NetworkError EADDRINUSE. */
+  bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket;
+  /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
+  ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
   /** Addresses of the nameservers. */
   readonly nameservers: readonly string[];
   /** The text of /etc/resolv.conf. */
   readonly resolvConf: string;
+}
+
+export interface QueryOptions {
+  /** Default: the pod's nameservers, one after the other. */
+  readonly server?: string | undefined;
+  readonly port?: number | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly overTcp?: boolean;
+  /** Offers EDNS with this size. */
+  readonly udpBytes?: number;
+}
+
+/** The answer of a nameserver, and how it came. */
+export interface DnsReply extends DnsMessage {
+  readonly server: string;
+  readonly overTcp: boolean;
+  readonly bytes: number;
+}
+
+/** What a UDP socket hears. A handler may be called before `send` returns. */
+export interface DatagramHandlers {
+  readonly onDatagram: (datagram: {
+    readonly data: Uint8Array;
+    readonly remoteIp: string;
+    readonly remotePort: number;
+  }) => void;
+  /** ICMP says that a datagram did not arrive: ECONNREFUSED or EHOSTUNREACH. */
+  readonly onError?: (error: NetworkError) => void;
+  /** The socket was closed, by its program or with its pod. */
+  readonly onClose?: () => void;
+  readonly loopbackOnly?: boolean;
+}
+
+export interface DatagramSocket extends PodListener {
+  /** Sends at most 65,507 bytes to an address. Nothing says that they have arrived. */
+  send(data: Uint8Array, ip: string, port: number): void;
 }
 
 export interface PodConnection extends ByteDuplex {

@@ -1,13 +1,26 @@
 import type { ByteDuplex } from '../base/index.ts';
 import type { World } from '../world/index.ts';
 import { isLoopback, parseIpv4 } from './address.ts';
-import type { DnsAnswer, DnsRecord } from './dns.ts';
+import { askDns } from './dns-client.ts';
+import { type DnsType, dnsTypes, isDnsName } from './dns-message.ts';
+import { notFoundError } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Sender } from './path.ts';
-import type { PodConnection, PodListener, PodNetwork } from './pod-network.ts';
-import { formatResolvConf, lookupAddresses, type ResolverConfig } from './resolver.ts';
+import type {
+  DatagramHandlers,
+  DatagramSocket,
+  DnsReply,
+  PodConnection,
+  PodListener,
+  PodNetwork,
+  QueryOptions,
+} from './pod-network.ts';
+import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './resolver.ts';
 import type { Topology } from './topology.ts';
 import type { Wire } from './wire.ts';
+
+/** The address of CoreDNS's pod: the last of the first node. */
+export const dnsPodIp = '10.244.0.254';
 
 /** What the nodes and pods of one network share. */
 export interface NetworkParts {
@@ -16,13 +29,13 @@ export interface NetworkParts {
   readonly wire: Wire;
   readonly clusterDomain: string;
   readonly dnsIp: string;
-  query(name: string, type: DnsRecord['type']): DnsAnswer;
 }
 
 /** The network as the programs of one pod see it. */
 export class PodView implements PodNetwork {
   readonly ip: string;
   readonly hostname: string;
+  private questionCount = 0;
   private readonly parts: NetworkParts;
   private readonly sender: Sender & { readonly namespace: NetNamespace };
   private readonly resolver: ResolverConfig;
@@ -60,26 +73,59 @@ export class PodView implements PodNetwork {
     return this.sender.namespace.listen(this.sender.owner, port, onConnection, options?.loopbackOnly ?? false);
   }
 
+  bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket {
+    return this.parts.wire.bindUdp(this.sender, port, handlers);
+  }
+
+  ping(ip: string): ReturnType<PodNetwork['ping']> {
+    return this.parts.wire.ping(this.sender, ip);
+  }
+
   async connect(host: string, port: number): Promise<ByteDuplex> {
-    return this.parts.wire.connect(this.sender, this.addressesOf(host)[0] ?? host, port);
+    const ip = this.knownAddressOf(host) ?? (await this.lookup(host))[0] ?? host;
+    return this.parts.wire.connect(this.sender, ip, port);
   }
 
   async lookup(name: string): Promise<readonly string[]> {
-    return this.addressesOf(name);
+    const known = this.knownAddressOf(name);
+    return known === undefined ? lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A')) : [known];
   }
 
-  query(name: string, type: DnsRecord['type']): DnsAnswer {
-    // Every other nameserver is outside the cluster, and the lab is offline.
-    return this.nameservers.includes(this.parts.dnsIp)
-      ? this.parts.query(name, type)
-      : { rcode: 'NXDOMAIN', answers: [] };
+  searchNames(name: string): readonly string[] {
+    return candidateNames(this.resolver, name);
   }
 
-  private addressesOf(name: string): readonly string[] {
-    if (isLoopback(name)) return [name === 'localhost' ? '127.0.0.1' : name];
-    if (parseIpv4(name) !== undefined) return [name];
-    const alias = name === this.hostname ? this.ip : this.aliases.get(name.toLowerCase());
-    if (alias !== undefined) return [alias];
-    return lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A'));
+  async query(text: string, type: DnsType, options: QueryOptions = {}): Promise<DnsReply> {
+    const name = text.endsWith('.') ? text.slice(0, -1) : text;
+    let failure: unknown = notFoundError(text);
+    if (!isDnsName(name)) throw failure;
+    // Ids only have to differ, and the world's random numbers stay the same with and without look-ups.
+    const id = (++this.questionCount * 40_503) % 65_536;
+    const { port = 53, overTcp = false, udpBytes } = options;
+    const question = {
+      id,
+      isResponse: false,
+      name,
+      type: dnsTypes[type],
+      rcode: 'NOERROR',
+      answers: [],
+      udpBytes,
+    } as const;
+    const timeoutMs = options.timeoutMs ?? Math.min(optionOf(this.resolver, 'timeout') || 5, 30) * 1000;
+    for (const server of options.server === undefined ? this.nameservers : [options.server]) {
+      try {
+        return await askDns(this, this.parts.world.clock, question, { server, port, timeoutMs, overTcp });
+      } catch (error) {
+        failure = error;
+      }
+    }
+    throw failure;
+  }
+
+  /** The address of a name that needs no nameserver. */
+  private knownAddressOf(name: string): string | undefined {
+    if (isLoopback(name)) return name === 'localhost' ? '127.0.0.1' : name;
+    if (parseIpv4(name) !== undefined) return name;
+    return name === this.hostname ? this.ip : this.aliases.get(name.toLowerCase());
   }
 }

@@ -1,5 +1,6 @@
-import { notFoundError } from './errors.ts';
-import type { DnsAnswer } from './dns.ts';
+import { type DnsAnswer, isDnsName } from './dns-message.ts';
+import { noAnswerError, notFoundError } from './errors.ts';
+import { NetworkError } from './pod-network.ts';
 
 /** The content of /etc/resolv.conf. */
 export interface ResolverConfig {
@@ -62,19 +63,34 @@ export function formatResolvConf({ nameservers, searches, options }: ResolverCon
 /** The names that the resolver tries, in order. With fewer dots than ndots, it tries the search domains first. */
 export function candidateNames(config: ResolverConfig, name: string): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
-  const ndots = Number(config.options.find((option) => option.startsWith('ndots:'))?.slice('ndots:'.length) ?? 1);
+  const ndots = optionOf(config, 'ndots') ?? 1;
   const searched = config.searches.map((search) => `${name}.${search}`);
   return name.split('.').length - 1 >= ndots ? [name, ...searched] : [...searched, name];
 }
 
-/** Looks up the addresses of a name like getaddrinfo. Throws ENOTFOUND. `ask` sends one query for A records. */
-export function lookupAddresses(
+/** The number of an option such as ndots:5. */
+export function optionOf({ options }: ResolverConfig, name: string): number | undefined {
+  const value = Number(options.findLast((option) => option.startsWith(`${name}:`))?.slice(name.length + 1));
+  return Number.isInteger(value) && value >= 0 ? value : undefined;
+}
+
+/**
+ * Looks up the addresses of a name like getaddrinfo. `ask` sends one question for A records. Rejects with ENOTFOUND.
+ * As in musl, the first question without an answer ends the search.
+ */
+export async function lookupAddresses(
   config: ResolverConfig,
   name: string,
-  ask: (fqdn: string) => DnsAnswer,
-): readonly string[] {
-  for (const candidate of candidateNames(config, name)) {
-    const addresses = ask(candidate).answers.flatMap((record) => (record.type === 'A' ? [record.address] : []));
+  ask: (fqdn: string) => Promise<DnsAnswer>,
+): Promise<readonly string[]> {
+  for (const candidate of candidateNames(config, name).filter(isDnsName)) {
+    const { rcode, answers } = await ask(candidate).catch((error: unknown) => {
+      if (!(error instanceof NetworkError)) throw error;
+      // A nameserver outside can't be reached, because the lab is offline. No name exists there.
+      throw error.code === 'EHOSTUNREACH' ? notFoundError(name) : noAnswerError(name);
+    });
+    if (rcode !== 'NOERROR' && rcode !== 'NXDOMAIN') throw noAnswerError(name);
+    const addresses = answers.flatMap((record) => (record.type === 'A' ? [record.address] : []));
     if (addresses.length > 0) return addresses;
   }
   throw notFoundError(name);

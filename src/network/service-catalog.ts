@@ -102,6 +102,7 @@ export function createServiceCatalog({ transport, world, onError }: ServiceCatal
   return {
     waitForSync: () => ready,
     service: (namespace, name) => serviceInformer.lister.get(namespace, name),
+    services: () => serviceInformer.lister.list(),
     slices: (namespace, name) => [...sliceInformer.lister.byIndex('service', `${namespace}/${name}`)],
     get table() {
       return table;

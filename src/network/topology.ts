@@ -30,6 +30,8 @@ export interface Route {
 export class Topology {
   backend: Backend = 'host-gw';
   filter: PacketFilter | undefined;
+  /** The address of the cluster DNS and its pod, while it runs. */
+  dns: { readonly ip: string; readonly pod: NetNamespace } | undefined;
   /** The real machine. It is the default gateway of the nodes. */
   readonly machineIp: string;
   readonly services: Cidr;
@@ -64,7 +66,8 @@ export class Topology {
     const namespace = this.namespaces.get(ip);
     if (namespace === node.namespace) return { destination: ip, device: 'lo', sourceIp: ip };
     if (namespace?.ip === ip && namespace.pod === undefined) return linkRoute(node);
-    const peer = this.nodeAt(ip) ?? this.nodeWithRange(ip);
+    // Only the DNS outlives its node, as the rest of the control plane does. Then each node has it on its own bridge.
+    const peer = this.nodeAt(ip) ?? (namespace === undefined ? this.nodeWithRange(ip) : node);
     if (peer !== undefined) return this.podRoute(node, peer);
     return cidrContains(parseCidr(nodeCidrOf(node)), parseIpv4(ip) ?? -1) ? linkRoute(node) : this.defaultRoute(node);
   }

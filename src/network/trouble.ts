@@ -4,6 +4,8 @@ import type { Clock } from '../world/index.ts';
 export interface Trouble {
   /** How much longer a packet needs from one node to another, in milliseconds. Infinity: it is lost. */
   linkDelayMs(from: string, to: string): number;
+  /** The share of the packets from one node to another that is lost, from 0 to less than 1. Default 0. */
+  linkLoss?(from: string, to: string): number;
   /** How long the pod with this address takes to read what has arrived. Infinity: it never does. */
   readDelayMs(ip: string): number;
 }
@@ -49,10 +51,13 @@ const sendBufferBytes = 256 * 1024;
 export class Way<T> {
   private readonly troubles: Troubles<T>;
   private readonly delayOf: (trouble: T) => number;
+  private readonly resendMs: (() => number) | undefined;
   private last: Promise<void> | undefined;
   private travellingBytes = 0;
 
-  constructor(troubles: Troubles<T>, delayOf: (trouble: T) => number) {
+  /** resendMs is asked once for each thing: how much later it arrives because it was lost and sent again. */
+  constructor(troubles: Troubles<T>, delayOf: (trouble: T) => number, resendMs?: () => number) {
+    this.resendMs = resendMs;
     this.troubles = troubles;
     this.delayOf = delayOf;
   }
@@ -65,7 +70,8 @@ export class Way<T> {
   /** Calls deliver on arrival. Resolves when the sender may go on: at once, until its buffer is full. */
   send(bytes: number, deliver: () => unknown): Promise<void> {
     this.travellingBytes += bytes;
-    const arrival = this.troubles.arrival(this.delayOf);
+    const resendMs = this.resendMs?.() ?? 0;
+    const arrival = this.troubles.arrival((trouble) => this.delayOf(trouble) + resendMs);
     const delivered: Promise<void> = (this.last ?? Promise.resolve())
       .then(() => arrival)
       .then(deliver)

@@ -5,8 +5,16 @@ import { connectError, synTimeoutMs } from './errors.ts';
 import { establish, type NetNamespace } from './net-namespace.ts';
 import type { Packet } from './packet.ts';
 import { type Fate, follow, newPacket, type Sender } from './path.ts';
+import type { DatagramHandlers, PodNetwork } from './pod-network.ts';
 import type { Topology } from './topology.ts';
 import { type Trouble, Troubles, Way } from './trouble.ts';
+import { type Carrier, UdpSocket } from './udp.ts';
+
+/** After how long Linux sends a lost SYN again, and lost data. */
+const synResendMs = 1_000;
+const dataResendMs = 200;
+/** How many datagrams can be on slow ways at a time. More are lost. */
+const travellingMax = 1_000;
 
 /** One connection attempt and its outcome. */
 export interface Flow {
@@ -26,6 +34,7 @@ export interface Flow {
 export class Wire {
   readonly flows = new Emitter<Flow>();
   readonly troubles: Troubles<Trouble>;
+  private travellingCount = 0;
   private readonly topology: Topology;
   private readonly world: Pick<World, 'clock' | 'random'>;
 
@@ -41,12 +50,12 @@ export class Wire {
     const fate = follow(this.topology, sender, sent);
     const { receiver } = fate;
     if (receiver === undefined) return this.fail(sender, sent, fate);
-    const from = sender.node.name;
-    const to = receiver.nodeName;
-    if (this.troubles.current === undefined || from === to) return this.open(sender, sent, fate, receiver);
+    const here = sender.node.namespace;
+    if (this.troubleBetween(here, receiver) === undefined) return this.open(sender, sent, fate, receiver);
     // The handshake needs the way there and back.
+    const resendMs = this.resendMs(synResendMs, () => this.isLost(here, receiver) || this.isLost(receiver, here));
     return this.troubles
-      .arrival((trouble) => trouble.linkDelayMs(from, to) + trouble.linkDelayMs(to, from), synTimeoutMs)
+      .arrival(() => this.delayMs(here, receiver) + this.delayMs(receiver, here) + resendMs, synTimeoutMs)
       .then((hasArrived) =>
         hasArrived
           ? this.open(sender, sent, fate, receiver)
@@ -54,17 +63,93 @@ export class Wire {
       );
   }
 
+  /** Opens a UDP socket. Throws EADDRINUSE. */
+  bindUdp(sender: Sender & { readonly namespace: NetNamespace }, port: number, handlers: DatagramHandlers): UdpSocket {
+    const { namespace, owner } = sender;
+    return new UdpSocket(namespace, owner, port, handlers, {
+      clock: this.world.clock,
+      find: (ip, port, sourcePort) =>
+        this.findPeer(sender, newPacket(this.topology, sender, 'UDP', ip, port, sourcePort)),
+      carry: (to, deliver) => {
+        if (this.troubles.current === undefined) return deliver();
+        const delayMs = this.delayMs(namespace, to) + this.troubles.current.readDelayMs(to.ip);
+        if (delayMs === Number.POSITIVE_INFINITY || this.isLost(namespace, to)) return;
+        if (delayMs === 0) return deliver();
+        if (this.travellingCount >= travellingMax) return;
+        this.travellingCount++;
+        // A repair lets it arrive at once, so that no timer outlives the network.
+        void this.troubles
+          .arrival(() => delayMs)
+          .then(() => {
+            this.travellingCount--;
+            deliver();
+          });
+      },
+    });
+  }
+
+  /** Sends an ICMP echo request. */
+  ping(sender: Sender, ip: string): ReturnType<PodNetwork['ping']> {
+    const { receiver, nodeCount } = follow(this.topology, sender, newPacket(this.topology, sender, 'ICMP', ip, 0));
+    const here = sender.node.namespace;
+    if (receiver === undefined || this.isLost(here, receiver) || this.isLost(receiver, here)) return undefined;
+    const delayMs = this.delayMs(here, receiver) + this.delayMs(receiver, here);
+    // A bridge is not a router, and neither is a node for its own packets.
+    const routerCount = nodeCount === 1 ? 0 : Number(sender.namespace !== here) + Number(receiver.pod !== undefined);
+    return delayMs === Number.POSITIVE_INFINITY ? undefined : { delayMs, routerCount };
+  }
+
+  private findPeer(sender: Sender, sent: Packet): ReturnType<Carrier['find']> {
+    const fate = follow(this.topology, sender, sent);
+    const { verdict, packet, receiver, translation } = fate;
+    if (translation?.kind === 'forward') translation.onClose?.();
+    // Look-ups come before most connections. They would hide those among the flows.
+    if (sent.destinationPort !== 53) this.report(sender, sent, fate, verdict === 'delivered' ? 'connected' : verdict);
+    if (verdict !== 'delivered') return verdict;
+    const socket = receiver?.udpSockets.get(packet.destinationPort);
+    return socket === undefined ? 'refused' : { socket, sourceIp: packet.sourceIp, sourcePort: packet.sourcePort };
+  }
+
+  /** The trouble of the link between two nodes. The DNS is part of the control plane, which has ways of its own. */
+  private troubleBetween(from: NetNamespace, to: NetNamespace): Trouble | undefined {
+    const dns = this.topology.dns?.pod;
+    return from.nodeName === to.nodeName || from === dns || to === dns ? undefined : this.troubles.current;
+  }
+
+  private delayMs(from: NetNamespace, to: NetNamespace): number {
+    return this.troubleBetween(from, to)?.linkDelayMs(from.nodeName, to.nodeName) ?? 0;
+  }
+
+  /** Decides by chance if one packet is lost. */
+  private isLost(from: NetNamespace, to: NetNamespace): boolean {
+    const loss = this.troubleBetween(from, to)?.linkLoss?.(from.nodeName, to.nodeName) ?? 0;
+    return loss > 0 && this.world.random.next() < loss;
+  }
+
+  /** How long TCP needs until a packet gets through. After each loss it waits twice as long as before. */
+  private resendMs(firstMs: number, isLost: () => boolean): number {
+    let sumMs = 0;
+    for (let waitMs = firstMs; sumMs + waitMs < synTimeoutMs && isLost(); waitMs *= 2) sumMs += waitMs;
+    return sumMs;
+  }
+
+  private way(from: NetNamespace, to: NetNamespace, readerIp?: string): Way<Trouble> {
+    return new Way(
+      this.troubles,
+      (trouble) => this.delayMs(from, to) + (readerIp === undefined ? 0 : trouble.readDelayMs(readerIp)),
+      () => this.resendMs(dataResendMs, () => this.isLost(from, to)),
+    );
+  }
+
   private open(sender: Sender, sent: Packet, fate: Fate, receiver: NetNamespace): Promise<ByteDuplex> {
     const { packet, translation } = fate;
     const listener = receiver.listenerAt(packet.destinationPort, isLoopback(packet.destinationIp));
     if (listener === undefined) return this.fail(sender, sent, { ...fate, verdict: 'refused' });
-    const from = sender.node.name;
-    const to = receiver.nodeName;
     const [near, far] = establish(
       sender.namespace && { namespace: sender.namespace, owner: sender.owner },
       { namespace: receiver, owner: listener.owner },
-      new Way(this.troubles, (trouble) => linkDelayMs(trouble, from, to) + trouble.readDelayMs(receiver.ip)),
-      new Way(this.troubles, (trouble) => linkDelayMs(trouble, to, from)),
+      this.way(sender.node.namespace, receiver, receiver.ip),
+      this.way(receiver, sender.node.namespace),
       translation?.kind === 'forward' ? translation.onClose : undefined,
     );
     this.report(sender, sent, fate, 'connected');
@@ -102,7 +187,3 @@ export class Wire {
 }
 
 const errorCodes = { refused: 'ECONNREFUSED', unreachable: 'EHOSTUNREACH', dropped: 'ETIMEDOUT' } as const;
-
-function linkDelayMs(trouble: Trouble, from: string, to: string): number {
-  return from === to ? 0 : trouble.linkDelayMs(from, to);
-}

@@ -3,7 +3,7 @@ import type { ContainerConfig } from '../../src/containers/index.ts';
 import { createLab, filesMount } from './lab.ts';
 
 const lab = createLab();
-lab.network.serveDns({ service: () => undefined, slices: () => [] });
+lab.network.serveDns({ service: () => undefined, services: () => [], slices: () => [] });
 
 /** Starts an image, and returns a way to run scripts in it. */
 async function start(image: string, config: Partial<ContainerConfig> = {}, hosts: Record<string, string> = {}) {

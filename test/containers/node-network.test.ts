@@ -137,7 +137,7 @@ describe("a Node.js program's network", () => {
     const script = `
       const dns = require('dns'), { promisify } = require('util');
       const name = 'web.default.svc.cluster.local', resolver = new dns.promises.Resolver();
-      resolver.setServers(['127.0.0.1']);
+      resolver.setServers(['127.0.0.1']); // the pod's own, not the machine's
       const called = (run) => new Promise((resolve) => run((error, ...values) => resolve(error ?? values)));
       (async () => {
         for (const ask of [
@@ -162,19 +162,37 @@ describe("a Node.js program's network", () => {
       '[[{"address":"10.96.0.20","ttl":30}]]',
       '"queryA ENOTFOUND web"',
       '["10.96.0.20"]',
-      '["10.96.0.20"]',
+      '"queryA ECONNREFUSED web.default.svc.cluster.local"',
       '[{"name":"web.default.svc.cluster.local","port":8080,"priority":0,"weight":100}]',
       '[[{"name":"web.default.svc.cluster.local","port":8443,"priority":0,"weight":100}]]',
       '"queryMx ENODATA web.default.svc.cluster.local"',
       '"queryAaaa ENODATA web.default.svc.cluster.local"',
       '"queryTxt ENOTFOUND example.com"',
-      '"getHostByAddr ENOTFOUND 10.96.0.20"',
+      '["web.default.svc.cluster.local"]',
       '"getnameinfo ENOTFOUND 127.0.0.1"',
       '10.96.0.10',
     ]);
   });
 
-  it("has its own local sockets, none of the machine's, and no UDP", async () => {
+  it('sends datagrams by name, answers them, and ends when its sockets are closed', async () => {
+    const script = `
+      const dgram = require('dgram');
+      const server = dgram.createSocket('udp4', (message, { address, port }) => server.send(['got ', message], port, address));
+      server.bind(7000, () => {
+        dgram.createSocket('udp4').on('error', (error) => {
+          console.log(error.message);
+          const client = dgram.createSocket('udp4', (message, { port }) => {
+            console.log(String(message), port);
+            client.close();
+            server.close(() => console.log('closed'));
+          });
+          client.send(Buffer.from('xhello'), 1, 5, 7000, require('os').hostname());
+        }).bind(7000);
+      });`;
+    expect(await createLabRun(script)).toBe('bind EADDRINUSE 0.0.0.0:7000\ngot hello 7000\nclosed\n');
+  });
+
+  it("has its own local sockets and its own UDP, none of the machine's", async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'drydock-sockets-'));
     const name = path.join(folder, 'docker.sock');
     let strangers = 0;
@@ -185,17 +203,18 @@ describe("a Node.js program's network", () => {
     const script = `
       const net = require('net'), http = require('http'), dgram = require('dgram');
       const failure = (emitter) => new Promise((resolve) => emitter.on('error', (error) => resolve(error.code)));
+      const lonely = dgram.createSocket('udp4');
       (async () => {
         console.log(await failure(net.connect('${name}')), await failure(net.connect({ path: '../../../../../..${name}' })),
           await failure(http.get({ socketPath: '${name}' })),
-          await failure(dgram.createSocket('udp4').send('x', ${udp.address().port}, '127.0.0.1')));
+          await (lonely.connect(${udp.address().port}, () => lonely.send('x')), failure(lonely)));
         const server = http.createServer((request, response) => response.end('hello')).listen('/tmp/app.sock', () => {
           console.log(server.address());
           http.get({ socketPath: '/tmp/app.sock' }, (response) => response.on('data', (data) => { console.log(String(data)); process.exit(); }));
         });
       })();`;
     const run = await createLabRun(script);
-    expect(run).toBe('ENOENT ENOENT ENOENT EPERM\n/tmp/app.sock\nhello\n');
+    expect(run).toBe('ENOENT ENOENT ENOENT ECONNREFUSED\n/tmp/app.sock\nhello\n');
     expect(strangers).toBe(0);
     machine.close();
     udp.close();

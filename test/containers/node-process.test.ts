@@ -331,19 +331,17 @@ describe('Node.js in a container', () => {
     expect(await lab.exit(run.id)).toBe(0);
   });
 
-  it('has no UDP, no shared memory and no native addons', async () => {
+  it('has no shared memory and no native addons', async () => {
     const lab = createLab({ processFiles: preload });
     const script = `
       try { new (require('worker_threads').Worker)('1', { eval: true, workerData: new SharedArrayBuffer(1) }); } catch (error) { console.log(error.message); }
-      try { process.dlopen({}, '/app/node_modules/@img/sharp/lib/sharp.node'); } catch (error) { console.log(error.message); }
-      require('dgram').createSocket('udp4').on('error', (error) => { console.log(error.message); }).bind(9997, '0.0.0.0');`;
+      try { process.dlopen({}, '/app/node_modules/@img/sharp/lib/sharp.node'); } catch (error) { console.log(error.message); }`;
     const run = await lab.run({ image: 'node:20', command: ['node', '-e', script] });
     expect(await lab.exit(run.id)).toBe(0);
     expect(await lab.log(run.id)).toBe(
       [
         "#<SharedArrayBuffer> could not be cloned. In this lab, a worker thread is a process. It can't get shared memory or a MessagePort.",
         "@img/sharp is a native addon, which can't run in this lab. Use a package that is written in JavaScript or WebAssembly.",
-        "bind EPERM: this lab's network has no UDP",
         '',
       ].join('\n'),
     );

@@ -5,7 +5,7 @@ import type { Transport } from '../../src/client/index.ts';
 import { createRegistry, createRuntime, imageCatalog } from '../../src/containers/index.ts';
 import { openMemoryStore } from '../../src/etcd/index.ts';
 import { type Kubelet, startKubelet } from '../../src/kubelet/index.ts';
-import { createNetwork, createServiceCatalog, startDns, startProxy } from '../../src/network/index.ts';
+import { createNetwork, createServiceCatalog, startProxy } from '../../src/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
 
 let world: SimulatedWorld;
@@ -33,7 +33,7 @@ beforeEach(async () => {
     world,
     onError: (error) => problems.push(String(error)),
   });
-  startDns({ network, catalog });
+  network.serveDns(catalog);
   const registry = createRegistry(imageCatalog);
   kubelets = [0, 1].map((index) => {
     const name = `node-${index + 1}`;

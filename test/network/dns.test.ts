@@ -35,9 +35,9 @@ const ask = (name: string, type: 'A' | 'SRV' | 'CNAME' = 'A') => {
     ...answers.map((record) =>
       record.type === 'A'
         ? record.address
-        : record.type === 'CNAME'
-          ? record.target
-          : `${record.port} ${record.target}`,
+        : record.type === 'SRV'
+          ? `${record.port} ${record.target}`
+          : 'target' in record && record.target,
     ),
   ];
 };

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { type ByteDuplex, decodeText, encodeText } from '../../src/base/index.ts';
 import { createNetwork, type Flow, type Network, type NetworkNode, type PodNetwork } from '../../src/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
-import { newService, newSlice, tableOf, viewOf } from './objects.ts';
+import { addPod, newService, newSlice, tableOf, viewOf } from './objects.ts';
 
 let world: SimulatedWorld;
 let network: Network;
@@ -15,18 +15,6 @@ beforeEach(() => {
   one = network.addNode({ name: 'node-1', internalIp: '172.18.0.2', podCidr: '10.244.0.0/24' });
   two = network.addNode({ name: 'node-2', internalIp: '172.18.0.3', podCidr: '10.244.1.0/24' });
 });
-
-const addPod = (node: NetworkNode, name: string, more: { hostNetwork?: boolean } = {}): PodNetwork =>
-  node.cni.add({
-    sandboxId: name,
-    namespace: 'default',
-    name,
-    hostname: name,
-    hostNetwork: false,
-    dnsSearches: [],
-    hostAliases: [],
-    ...more,
-  });
 
 /** A server that greets each client with its own name and the client's address. */
 function greet(pod: PodNetwork, name: string, port = 8080): void {

@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice, Service, ServiceSpec } from '../../src/api/index.ts';
-import type { CompiledService, ServiceView } from '../../src/network/index.ts';
+import type { CompiledService, NetworkNode, PodNetwork, ServiceView } from '../../src/network/index.ts';
 import { compileService, emptyRuleTable, updateRuleTable } from '../../src/network/index.ts';
 
 const metadata = (name: string) => ({
@@ -9,6 +9,19 @@ const metadata = (name: string) => ({
   resourceVersion: '1',
   creationTimestamp: '2026-01-01T00:00:00Z',
 });
+
+/** Gives a pod of the namespace default its network. */
+export function addPod(node: NetworkNode, name: string, { hostNetwork = false } = {}): PodNetwork {
+  return node.cni.add({
+    sandboxId: name,
+    namespace: 'default',
+    name,
+    hostname: name,
+    hostNetwork,
+    dnsSearches: [],
+    hostAliases: [],
+  });
+}
 
 export function newService(name: string, spec: Partial<ServiceSpec>): Service {
   return {
@@ -38,6 +51,7 @@ export function viewOf(services: readonly Service[], slices: readonly EndpointSl
   return {
     service: (namespace, name) =>
       services.find((service) => service.metadata.namespace === namespace && service.metadata.name === name),
+    services: () => services,
     slices: (_namespace, name) =>
       slices.filter((slice) => slice.metadata.labels?.['kubernetes.io/service-name'] === name),
   };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createNetwork, createServiceCatalog, startDns, startProxy } from '../../src/network/index.ts';
+import { createNetwork, createServiceCatalog, startProxy } from '../../src/network/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { FakeApi } from '../client/fake-api.ts';
 import { newService, newSlice } from './objects.ts';
@@ -10,7 +10,7 @@ it('kube-proxy programs every node from one shared catalog, the DNS answers from
   api.put('services', newService('web', {}));
   const network = createNetwork({ world, clusterCidr: '10.244.0.0/16', serviceCidr: '10.96.0.0/12' });
   const catalog = createServiceCatalog({ transport: api, world });
-  startDns({ network, catalog });
+  network.serveDns(catalog);
   const names = ['node-1', 'node-2', 'node-3'];
   const proxies = names.map((nodeName, index) => {
     network.addNode({ name: nodeName, internalIp: `172.18.0.${index + 2}`, podCidr: `10.244.${index}.0/24` });

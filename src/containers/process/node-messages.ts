@@ -1,3 +1,4 @@
+import type { DnsRecord } from '../../network/index.ts';
 import type { ChildExit } from './file-frames.ts';
 import type { User } from './user.ts';
 
@@ -50,18 +51,6 @@ export interface StartMessage {
   readonly memoryBytesMax: number;
 }
 
-/** A record of the cluster DNS. */
-export type DnsRecord =
-  | { readonly type: 'A'; readonly address: string }
-  | { readonly type: 'CNAME'; readonly target: string }
-  | {
-      readonly type: 'SRV';
-      readonly priority: number;
-      readonly weight: number;
-      readonly port: number;
-      readonly target: string;
-    };
-
 export type ChildMessage =
   /** isConfined: Node.js keeps the program inside its folder. */
   | { readonly type: 'ready'; readonly isConfined: boolean }
@@ -91,7 +80,24 @@ export type ChildMessage =
   /** The child has connected for an answered `connect`, from this port of the machine. */
   | { readonly type: 'connected'; readonly id: number; readonly localPort: number }
   | { readonly type: 'lookup'; readonly id: number; readonly name: string }
-  | { readonly type: 'query'; readonly id: number; readonly name: string; readonly recordType: DnsRecord['type'] };
+  | {
+      readonly type: 'query';
+      readonly id: number;
+      readonly name: string;
+      readonly recordType: string;
+      readonly server: string;
+    }
+  /** Opens a UDP socket. Its id names it in `datagram`, `receive` and `close`. */
+  | { readonly type: 'bind'; readonly id: number; readonly port: number; readonly loopbackOnly: boolean }
+  | {
+      readonly type: 'datagram';
+      readonly socket: number;
+      readonly data: string;
+      readonly ip: string;
+      readonly port: number;
+    }
+  /** Asks for the next datagram. */
+  | { readonly type: 'receive'; readonly id: number; readonly socket: number };
 
 /**
  * The length of the first part of every connection to a child: token, and the peer's address and port, padded with
@@ -121,7 +127,10 @@ const fields: { readonly [Type in ChildMessage['type']]: Readonly<Record<string,
   connect: { id: 'number', host: 'string', port: 'number' },
   connected: { id: 'number', localPort: 'number' },
   lookup: { id: 'number', name: 'string' },
-  query: { id: 'number', name: 'string', recordType: 'string' },
+  query: { id: 'number', name: 'string', recordType: 'string', server: 'string' },
+  bind: { id: 'number', port: 'number', loopbackOnly: 'boolean' },
+  datagram: { socket: 'number', data: 'string', ip: 'string', port: 'number' },
+  receive: { id: 'number', socket: 'number' },
 };
 
 /**

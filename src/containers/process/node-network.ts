@@ -1,6 +1,14 @@
 import { type ByteDuplex, encodeText, joinDuplexes, StreamClosedError } from '../../base/index.ts';
-import { NetworkError, type PodConnection, type PodListener, type PodNetwork } from '../../network/index.ts';
+import {
+  type DnsType,
+  dnsTypes,
+  NetworkError,
+  type PodConnection,
+  type PodListener,
+  type PodNetwork,
+} from '../../network/index.ts';
 import type { SocketListener, Sockets } from '../../world/index.ts';
+import { NodeDatagrams } from './node-datagrams.ts';
 import { type ChildMessage, type HostMessage, connectionHeadBytes } from './node-messages.ts';
 import { listenShared } from './shared-port.ts';
 
@@ -24,6 +32,7 @@ export class NodeNetwork {
   private readonly network: PodNetwork;
   private readonly token: string;
   private readonly send: (message: HostMessage) => void;
+  private readonly datagrams: NodeDatagrams;
   private readonly listeners = new Map<number, Listening>();
   /** The child connects to this port. Opened for the first connection. */
   private door: Promise<SocketListener> | undefined;
@@ -42,9 +51,11 @@ export class NodeNetwork {
     this.network = network;
     this.token = token;
     this.send = send;
+    this.datagrams = new NodeDatagrams(network, send);
   }
 
   receive(message: ChildMessage): void {
+    this.datagrams.receive(message);
     switch (message.type) {
       case 'listen':
         this.listen(message);
@@ -70,24 +81,38 @@ export class NodeNetwork {
           (error: unknown) => this.fail(message.id, error),
         );
         return;
-      case 'query': {
-        const { rcode, answers } = this.network.query(message.name, message.recordType);
-        if (rcode === 'NOERROR') this.send({ type: 'answer', id: message.id, records: answers });
-        else this.send({ type: 'answer', id: message.id, error: { code: 'ENOTFOUND' } });
-      }
+      case 'query':
+        this.query(message);
     }
   }
 
   /** Call this when the child has ended. */
   dispose(): void {
     this.isOver = true;
+    this.datagrams.dispose();
     for (const { listener } of this.listeners.values()) listener.dispose();
     for (const outer of [...this.expected.values(), ...this.announced.values()]) this.drop(outer);
     void this.door?.then((door) => door.dispose()).catch(() => undefined); // the door could not be opened
   }
 
   private fail(id: number, error: unknown): void {
-    this.send({ type: 'answer', id, error: { code: error instanceof NetworkError ? error.code : 'ECONNREFUSED' } });
+    const code = error instanceof NetworkError ? error.code : 'ECONNREFUSED';
+    this.send({ type: 'answer', id, error: { code: String(error).includes(' EAI_AGAIN ') ? 'EAI_AGAIN' : code } });
+  }
+
+  /** server is empty, or an address with or without a port. The codes are those of c-ares. */
+  private query({ id, name, recordType, server }: Extract<ChildMessage, { type: 'query' }>): void {
+    const [ip, port = '53'] = server.split(':');
+    const type = Object.hasOwn(dnsTypes, recordType) ? (recordType as DnsType) : 'ANY';
+    const fail = (code: string) => this.send({ type: 'answer', id, error: { code } });
+    this.network.query(name, type, { server: ip || undefined, port: Number(port) }).then(
+      ({ rcode, answers }) => {
+        if (rcode === 'NOERROR') this.send({ type: 'answer', id, records: answers });
+        else fail(rcode === 'NXDOMAIN' ? 'ENOTFOUND' : `E${rcode}`);
+      },
+      ({ code }: NetworkError) =>
+        fail(code === 'ETIMEDOUT' ? 'ETIMEOUT' : code === 'ENOTFOUND' ? 'EBADNAME' : 'ECONNREFUSED'),
+    );
   }
 
   /** Opens the port in the pod at once. Connections wait until the child's real socket is open. */

@@ -76,7 +76,8 @@ const apps = new Map(
       if (request.method === 'POST') return pet(process)(request);
       if (request.path === '/data') return text(petData(process));
       let lines = '';
-      for (const peer of process.system.network.query('kubia.default.svc.cluster.local', 'SRV').answers) {
+      const reply = await process.system.network.query('kubia.default.svc.cluster.local', 'SRV').catch(() => undefined);
+      for (const peer of reply?.answers ?? []) {
         if (peer.type === 'SRV')
           lines += `- ${peer.target}: ${await askServer(process, `${peer.target}:8080/data`).catch((error) => `Error: ${messageOf(error)}`)}\n`;
       }

@@ -116,7 +116,7 @@ const applets: Readonly<Record<string, Program>> = {
   od: bytes.od,
   hexdump: bytes.od,
   cmp: bytes.cmp,
-  nslookup: network.nslookup,
+  nslookup: lazyProgram(async () => (await import('./dns-commands.ts')).nslookup),
   wget,
   nc: network.nc,
   ping: network.ping,

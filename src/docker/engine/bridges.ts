@@ -2,6 +2,7 @@ import type { ByteDuplex } from '../../base/index.ts';
 import {
   type Cni,
   connectError,
+  dnsTypes,
   establish,
   formatIpv4,
   NetNamespace,
@@ -11,6 +12,7 @@ import {
   type PodNetwork,
   type Trouble,
   Troubles,
+  UdpSocket,
   Way,
 } from '../../network/index.ts';
 import { refuse } from './docker-error.ts';
@@ -153,6 +155,8 @@ export class Bridges implements Cni {
       [...self.endpoints].flatMap(([network, own]) =>
         this.endpointsIn(network).map((other) => ({ ...other, network, ownIp: own.ip })),
       );
+    const reach = (ip: string) =>
+      ip.startsWith('127.') ? { member: self, ownIp: '127.0.0.1' } : neighbours().find((one) => one.ip === ip);
     const named = (name: string) => {
       const wanted = name.toLowerCase().replace(/\.$/, '');
       const found = neighbours().filter(
@@ -176,14 +180,39 @@ export class Bridges implements Cni {
       lookup,
       listen: (port, onConnection, options) =>
         self.namespace.listen('', port, onConnection, options?.loopbackOnly === true),
-      query(name, type) {
-        const answers = named(name).map((address) => ({ name, type: 'A' as const, address }));
-        return { rcode: answers.length === 0 ? 'NXDOMAIN' : 'NOERROR', answers: type === 'A' ? answers : [] };
+      async query(name, type) {
+        const found = named(name).map((address) => ({ name, type: 'A' as const, address }));
+        const rcode = found.length === 0 ? 'NXDOMAIN' : 'NOERROR';
+        const answers = type === 'A' ? found : [];
+        return {
+          id: 0,
+          isResponse: true,
+          name,
+          type: dnsTypes[type],
+          rcode,
+          answers,
+          server: nameserver,
+          overTcp: false,
+          bytes: 0,
+        };
       },
+      searchNames: (name) => [name],
+      ping: (ip) => (reach(ip) === undefined ? undefined : { delayMs: 0, routerCount: 0 }),
+      bindUdp: (ownPort, handlers) =>
+        new UdpSocket(self.namespace, '', ownPort, handlers, {
+          clock: this.around.world.clock,
+          carry: (_to, deliver) => deliver(),
+          find(ip, port, sourcePort) {
+            const other = reach(ip);
+            if (other === undefined) return 'unreachable';
+            const { namespace } = other.member;
+            const socket = namespace.accepts('UDP', port, ip.startsWith('127.')) && namespace.udpSockets.get(port);
+            return socket ? { socket, sourceIp: other.ownIp, sourcePort } : 'refused';
+          },
+        }),
       connect: async (host, port) => {
         const [ip = ''] = await lookup(host === '::1' || host === '0.0.0.0' ? 'localhost' : host);
-        if (ip.startsWith('127.')) return this.connect(self, '127.0.0.1', self, ip, port);
-        const other = neighbours().find((one) => one.ip === ip);
+        const other = reach(ip);
         if (other === undefined) throw connectError('EHOSTUNREACH', ip, port);
         return this.connect(self, other.ownIp, other.member, ip, port);
       },

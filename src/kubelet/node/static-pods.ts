@@ -14,6 +14,8 @@ export interface StaticPod {
   readonly command: readonly string[];
   /** Default: component and tier=control-plane, as with kubeadm. */
   readonly labels?: Readonly<Record<string, string>>;
+  /** Its address in the pod network. Default: it uses the node's network. */
+  readonly podIp?: string;
   /** Reads the component's own log. Follows options such as follow and tailLines as far as it can. */
   readonly readLog: (options: LogOptions) => ByteReader;
 }
@@ -96,7 +98,7 @@ export function startStaticPods({
     if (store.isDisposed) return;
     if (mirror === undefined) {
       if (pod !== undefined) run(create(name, pod)); // deleting a mirror pod does not end the static pod
-    } else if (pod === undefined || mirror.metadata.deletionTimestamp !== undefined) {
+    } else if (pod === undefined || mirror.metadata.deletionTimestamp !== undefined || isOutdated(mirror, pod)) {
       run(pods.delete(mirror.metadata, { gracePeriodSeconds: 0, preconditions: { uid: mirror.metadata.uid } }));
     } else run(writeStatus(mirror));
   };
@@ -110,6 +112,11 @@ export function startStaticPods({
     find: (name) => byName.get(name),
     dispose: () => store.dispose(),
   };
+}
+
+/** The spec of a pod can't change, so such a mirror pod is replaced. */
+function isOutdated(mirror: Pod, pod: StaticPod): boolean {
+  return (mirror.spec.hostNetwork === true) !== (pod.podIp === undefined);
 }
 
 function mirrorPod(name: string, pod: StaticPod, node: Node, startMs: number) {
@@ -132,7 +139,7 @@ function mirrorPod(name: string, pod: StaticPod, node: Node, startMs: number) {
     },
     spec: {
       containers: [{ name: pod.name, image: pod.image, command: pod.command, imagePullPolicy: 'IfNotPresent' }],
-      hostNetwork: true,
+      ...(pod.podIp === undefined ? { hostNetwork: true } : {}),
       nodeName,
       priorityClassName: 'system-node-critical',
       restartPolicy: 'Always',
@@ -156,8 +163,8 @@ function mirrorStatus(mirror: Pod, pod: StaticPod, hostIp: string, startMs: numb
     conditions,
     hostIP: hostIp,
     hostIPs: [{ ip: hostIp }],
-    podIP: hostIp,
-    podIPs: [{ ip: hostIp }],
+    podIP: pod.podIp ?? hostIp,
+    podIPs: [{ ip: pod.podIp ?? hostIp }],
     startTime: time,
     containerStatuses: [
       {

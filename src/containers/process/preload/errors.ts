@@ -2,9 +2,9 @@ import os from 'node:os';
 
 /** Makes an error like those that Node.js makes from a system error. */
 export function networkError(code: string, syscall: string, host: string, port: number): Error {
-  const isName = code === 'ENOTFOUND';
+  const isName = code === 'ENOTFOUND' || code === 'EAI_AGAIN';
   const text = isName
-    ? `getaddrinfo ENOTFOUND ${host}`
+    ? `getaddrinfo ${code} ${host}`
     : syscall === 'listen'
       ? `listen EADDRINUSE: address already in use ${host}:${port}`
       : `connect ${code} ${host}:${port}`;
@@ -12,7 +12,7 @@ export function networkError(code: string, syscall: string, host: string, port: 
   return Object.assign(
     new Error(text),
     isName
-      ? { errno: -3008, code, syscall: 'getaddrinfo', hostname: host }
+      ? { errno: code === 'ENOTFOUND' ? -3008 : -3001, code, syscall: 'getaddrinfo', hostname: host }
       : { errno: errno === undefined ? undefined : -errno, code, syscall, address: host, port },
   );
 }

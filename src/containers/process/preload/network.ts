@@ -204,7 +204,7 @@ function readConnectArguments(args: readonly unknown[]): { options: ConnectOptio
 }
 
 /** Reads a port. Throws a RangeError like Node.js. */
-function checkPort(value: unknown, name: string): number {
+export function checkPort(value: unknown, name: string): number {
   const port = typeof value === 'string' && value.trim() === '' ? Number.NaN : Number(value);
   if (Number.isInteger(port) && port >= 0 && port < 65536) return port;
   const received = inspect(value);

@@ -7,6 +7,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import type { StartMessage } from '../node-messages.ts';
 import { listenToRuntime, tell } from './channel.ts';
 import { patchChildren } from './children.ts';
+import { patchDatagrams } from './datagrams.ts';
 import { patchFiles } from './files.ts';
 import { findModulesInContainer } from './find-modules.ts';
 import { joinParent } from './forked.ts';
@@ -37,6 +38,7 @@ function start(message: StartMessage): void {
   patchNetwork(message, joinParent());
   patchThreads();
   patchNames(message);
+  patchDatagrams();
   patchFiles();
   refuseUnsupported();
   waitForReaders();

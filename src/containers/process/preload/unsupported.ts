@@ -1,7 +1,6 @@
-import dgram from 'node:dgram';
 import Module from 'node:module';
 
-/** Makes native addons and UDP fail with a clear error, because a pod does not have them here. */
+/** Makes native addons fail with a clear error, because a pod does not have them here. */
 export function refuseUnsupported(): void {
   process.dlopen = (_module, file) => {
     const name = /.*node_modules[\\/]((?:@[^\\/]+.)?[^\\/]+)/.exec(file)?.[1] ?? file;
@@ -9,17 +8,6 @@ export function refuseUnsupported(): void {
     throw Object.assign(new Error(text), { code: 'ERR_DLOPEN_FAILED' });
   };
   muteInspector();
-  const noUdp = (syscall: string) =>
-    function (this: dgram.Socket) {
-      process.nextTick(() =>
-        this.emit(
-          'error',
-          Object.assign(new Error(`${syscall} EPERM: this lab's network has no UDP`), { code: 'EPERM', syscall }),
-        ),
-      );
-      return this;
-    };
-  Object.assign(dgram.Socket.prototype, { bind: noUdp('bind'), send: noUdp('send'), connect: noUdp('connect') });
 }
 
 /** pm2 and other monitors connect to the inspector at their start, which Node.js would refuse with an exception. */

@@ -24,23 +24,6 @@ export async function withTimeout<T>(
   }
 }
 
-export const nslookup: Program = async (process) => {
-  const name = process.args.slice(1).find((arg) => !arg.startsWith('-'));
-  if (name === undefined) return process.complain('Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]');
-  const server = /nameserver (\S+)/.exec(process.system.network.resolvConf)?.[1] ?? '127.0.0.1';
-  await printText(process, `Server:\t\t${server}\nAddress:\t${server}:53\n\n`);
-  try {
-    for (const address of await process.block(process.system.network.lookup(name)))
-      await printText(process, `Name:\t${name}\nAddress: ${address}\n`);
-    await printText(process, '\n');
-    return 0;
-  } catch (error) {
-    if (!(error instanceof NetworkError)) throw error;
-    await printText(process, `** server can't find ${name}: NXDOMAIN\n\n`);
-    return 1;
-  }
-};
-
 /** The text of strerror for a network error. */
 export function errorText(error: NetworkError): string {
   switch (error.code) {
@@ -145,21 +128,6 @@ async function relay(process: Process, connection: ByteDuplex, readsInput: boole
   connection.writer.end();
 }
 
-/** Checks if an address is reachable, by connecting to it. A refused connection means that it is. */
-async function isReachable(process: Process, address: string, timeoutMs: number): Promise<boolean> {
-  if (address === process.system.network.ip || address.startsWith('127.')) return true;
-  try {
-    const connection = await withTimeout(process, process.system.network.connect(address, 7), timeoutMs);
-    if (connection === 'late') return false;
-    connection.reader.cancel();
-    connection.writer.end();
-    return true;
-  } catch (error) {
-    if (!(error instanceof NetworkError)) throw error;
-    return error.code === 'ECONNREFUSED' || error.code === 'ECONNRESET';
-  }
-}
-
 export const ping: Program = async (process) => {
   const options = parseOptions(process.args.slice(1), 'c:i:W:w:s:q46n');
   const host = options.operands[0] ?? '';
@@ -190,14 +158,19 @@ export const ping: Program = async (process) => {
   for (let sequence = 0; sequence < count; sequence++) {
     const startMs = process.system.nowMs();
     sent++;
-    if (await isReachable(process, address, timeoutMs)) {
+    const answer = process.system.network.ping(address);
+    const isLast = sequence + 1 >= count;
+    if (answer !== undefined && answer.delayMs <= timeoutMs) {
+      if (answer.delayMs > 0) await process.sleep(answer.delayMs);
       received++;
-      await printText(
-        process,
-        `64 bytes from ${address}: seq=${sequence} ttl=64 time=${(process.system.nowMs() - startMs).toFixed(3)} ms\n`,
-      );
-    }
-    if (sequence + 1 < count) await process.sleep(Math.max(0, intervalMs - (process.system.nowMs() - startMs)));
+      const time = (process.system.nowMs() - startMs).toFixed(3);
+      if (!options.has('q'))
+        await printText(
+          process,
+          `64 bytes from ${address}: seq=${sequence} ttl=${64 - answer.routerCount} time=${time} ms\n`,
+        );
+    } else if (isLast) await process.sleep(received > 0 ? intervalMs : timeoutMs);
+    if (!isLast) await process.sleep(Math.max(0, intervalMs - (process.system.nowMs() - startMs)));
   }
   await summary();
   return received > 0 ? 0 : 1;

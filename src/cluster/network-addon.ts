@@ -1,0 +1,99 @@
+import { type ConfigMap, configMaps, hasReason, services } from '../api/index.ts';
+import { type Disposable, DisposableStore, messageOf } from '../base/index.ts';
+import { type Client, createEventRecorder, createInformerFactory } from '../client/index.ts';
+import { defaultCorefile, type Network } from '../network/index.ts';
+import type { Clock } from '../world/index.ts';
+import type { ComponentLog } from './component-log.ts';
+
+const namespace = 'kube-system';
+const dnsSettings = 'coredns';
+const cniSettings = 'kube-flannel-cfg';
+const cniKey = 'net-conf.json';
+
+/** Creates the Service and the settings of DNS, as kubeadm does, and the settings of the pod network, as flannel does. */
+export async function installNetwork(client: Client, dnsIp: string, clusterCidr: string): Promise<void> {
+  const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
+  const settings = (name: string, data: Record<string, string>) =>
+    client.resource(configMaps).create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
+  const creations = [
+    client.resource(services).create({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'kube-dns', namespace, labels },
+      spec: {
+        clusterIP: dnsIp,
+        selector: { 'k8s-app': 'kube-dns' },
+        ports: [
+          { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
+          { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
+        ],
+      },
+    }),
+    settings(dnsSettings, { Corefile: defaultCorefile }),
+    settings(cniSettings, {
+      [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
+    }),
+  ];
+  const ignoreExisting = (error: unknown) => {
+    if (!hasReason(error, 'AlreadyExists', 'Invalid')) throw error; // Invalid: another Service has the address
+  };
+  await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
+}
+
+export interface NetworkAddonOptions {
+  readonly client: Client;
+  readonly clock: Clock;
+  readonly network: Network;
+  readonly dnsLog: ComponentLog;
+}
+
+/**
+ * Applies the ConfigMaps of CoreDNS and flannel whenever they change. If one is wrong, it gets an event, and the old
+ * settings stay. They also stay if it is deleted.
+ */
+export function followNetworkSettings(options: NetworkAddonOptions): Disposable {
+  const { client, clock, network, dnsLog } = options;
+  const store = new DisposableStore();
+  let corefile = defaultCorefile;
+  const recorder = store.add(createEventRecorder({ client, clock, component: 'network' }));
+  const applyCorefile = (text = '') => {
+    if (text === corefile) return undefined;
+    corefile = text;
+    const problem = network.configureDns(text);
+    if (problem === undefined) dnsLog.info('Reloading complete');
+    else dnsLog.error(`Restart failed: ${problem}`);
+    return problem;
+  };
+  const apply = ({ metadata: { name, uid }, data }: ConfigMap) => {
+    const problem = name === dnsSettings ? applyCorefile(data?.['Corefile']) : applyBackend(network, data?.[cniKey]);
+    if (problem === undefined) return;
+    const message = `${problem}. The old settings stay.`;
+    recorder.event(
+      { apiVersion: 'v1', kind: 'ConfigMap', namespace, name, uid },
+      'Warning',
+      'InvalidSettings',
+      message,
+    );
+  };
+  const informers = store.add(createInformerFactory({ client, clock }));
+  for (const name of [dnsSettings, cniSettings]) {
+    const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
+    store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings) }));
+  }
+  informers.start();
+  return store;
+}
+
+/** Returns the problem, if there is one. */
+function applyBackend(network: Network, text = ''): string | undefined {
+  let type: unknown;
+  try {
+    type = (JSON.parse(text) as { Backend?: { Type?: unknown } } | null)?.Backend?.Type;
+  } catch (error) {
+    return `${cniKey} is not JSON: ${messageOf(error)}`;
+  }
+  if (type !== 'host-gw' && type !== 'vxlan')
+    return `unknown backend type: ${JSON.stringify(type ?? '')}. This lab has "host-gw" and "vxlan"`;
+  network.setBackend(type);
+  return undefined;
+}
