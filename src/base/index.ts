@@ -11,6 +11,7 @@ export * from './disposable.ts';
 export * from './emitter.ts';
 export * from './freeze.ts';
 export * from './heap.ts';
+export * from './http2.ts';
 export * from './json-equal.ts';
 export * from './message-of.ts';
 export * from './metrics/families.ts';

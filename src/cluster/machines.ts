@@ -165,7 +165,7 @@ export function createMachines(options: MachinesOptions): Machines {
     if (running === undefined) return;
     if (damage.isStopped(name)) return void stopNode(name);
     running.proxy.set(!damage.isProxyStopped(name));
-    running.kubelet.setMemoryPressure(damage.isOutOfMemory(name));
+    running.kubelet.forcePressures(damage.pressuresOf(name));
     running.kubelet.stopStaticPods(
       damage.isProxyStopped(name) ? new Set([...damage.components, 'kube-proxy']) : damage.components,
     );

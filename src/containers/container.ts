@@ -6,7 +6,7 @@ import {
   createDeferred,
   decodeText,
 } from '../base/index.ts';
-import type { ContainerConfig, ContainerState, ExecStreams } from './cri.ts';
+import type { ContainerConfig, ContainerState, ContainerStats, ExecStreams } from './cri.ts';
 import type { StoredImage } from './images/node-images.ts';
 import { ContainerLog, type LogStream } from './logs/container-log.ts';
 import { FunctionOutput, type OpenFile, StreamInput, StreamOutput, DeviceFile } from './process/open-file.ts';
@@ -70,6 +70,13 @@ export class Container {
 
   get isRunning(): boolean {
     return this.current.state === 'running';
+  }
+
+  stats(): ContainerStats {
+    return {
+      ...this.system.stats(),
+      diskBytes: this.log.textBytes + (this.system.filesIfMade?.rootVolume.usedBytes ?? 0),
+    };
   }
 
   /** True if the container runs an image of the lab, and the pod adds no programs to it. */
@@ -193,6 +200,7 @@ export class Container {
   private output(stream: LogStream, chunk: Uint8Array): Promise<void> | undefined {
     if (this.config.onOutput !== undefined) return this.config.onOutput(stream, chunk);
     this.log.append(stream, chunk, this.system.nowMs());
+    if (this.log.hasRotated) this.system.noteLimit('log');
     if (this.attached === undefined || this.attached.size === 0) return undefined;
     const writes: Promise<void>[] = [];
     for (const io of this.attached) {

@@ -21,6 +21,10 @@ export interface RuntimeService {
   stopContainer(containerId: string, graceMs: number): Promise<void>;
   removeContainer(containerId: string): Promise<void>;
   containerStatus(containerId: string): ContainerState | undefined;
+  /** The bytes in each of the pod's shared folders, by name. */
+  sharedFolderBytes(sandboxId: string): ReadonlyMap<string, number>;
+  /** Calls the listener when containers may need much more memory, disk or processes. Idle containers cause no call. */
+  onGrowth(listener: () => void): Disposable;
   /** What a container uses. Undefined if it does not run. */
   containerStats(containerId: string): ContainerStats | undefined;
   listContainers(sandboxId: string): readonly ContainerState[];
@@ -48,6 +52,8 @@ export interface ImageService {
   /** Returns the image if it is already on the node. */
   imageStatus(image: string): ImageState | undefined;
   listImages(): readonly ImageState[];
+  /** Removes an image with all its names. Containers that use it go on. */
+  removeImage(imageId: string): void;
 }
 
 export interface ImageState {
@@ -93,6 +99,10 @@ export interface PodSandboxConfig {
   readonly dnsSearches: readonly string[];
   /** Lines to add to /etc/hosts: an IP and its names. */
   readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];
+  /** Settings of the kernel, by their names with dots. */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** True if the containers see each other's processes. */
+  readonly sharesProcesses?: boolean;
   /** Which ports of the node lead to which ports of the container. */
   readonly portMappings: readonly {
     readonly hostPort: number;
@@ -125,6 +135,10 @@ export interface ContainerConfig {
   readonly readOnlyRootFilesystem: boolean;
   /** The user and the groups of the container's processes. Default: those of the image. */
   readonly runAs?: { readonly uid?: number; readonly gid?: number; readonly groups: readonly number[] };
+  /** Default: containerd's capabilities. */
+  readonly privileges?: Privileges;
+  /** The id of a container whose processes this one sees. */
+  readonly targetId?: string;
   readonly memoryLimitBytes?: number;
   /** It slows down the lab's own programs, but not Node.js. */
   readonly cpuLimitCores?: number;
@@ -134,6 +148,16 @@ export interface ContainerConfig {
   readonly layer?: Volume;
   /** For Docker: takes the output instead of the log. The program waits for the result. */
   readonly onOutput?: (stream: 'stdout' | 'stderr', chunk: Uint8Array) => Promise<void> | undefined;
+}
+
+/** What the processes of a container may do. */
+export interface Privileges {
+  readonly isPrivileged: boolean;
+  /** Capabilities without CAP_, or ALL. */
+  readonly add: readonly string[];
+  readonly drop: readonly string[];
+  /** True if a program with the setuid bit does not get the rights of its owner. */
+  readonly noNewPrivileges: boolean;
 }
 
 /**
@@ -155,6 +179,8 @@ export interface Mount {
   readonly readOnly: boolean;
   /** The name of a folder that the pod's containers share (emptyDir). */
   readonly sharedFolder?: string;
+  /** The size of that folder, if it is smaller than the lab's limit. */
+  readonly sharedBytesMax?: number;
   /** Or a folder that outlives the pod. */
   readonly volume?: Volume;
   /** Or the logs of the node's containers, in the folders `pods` and `containers`. */
@@ -202,12 +228,18 @@ export interface ContainerStats {
   readonly cores: number;
   readonly windowMs: number;
   readonly memoryBytes: number;
+  /** Its log, and what it has written outside of volumes. */
+  readonly diskBytes: number;
+  readonly processes: number;
 }
 
 export interface ContainerEvent {
-  readonly type: 'started' | 'exited';
+  /** limited: the container has come to one of the lab's limits for the first time. */
+  readonly type: 'started' | 'exited' | 'limited';
   readonly sandboxId: string;
   readonly containerId: string;
+  /** Which limit, in a sentence. */
+  readonly message?: string;
 }
 
 export interface ExecStreams {

@@ -17,7 +17,7 @@ import {
 } from './cri.ts';
 import { deviceMount, fileMount, toMountPoint } from './files/mounts.ts';
 import { type MountPoint, FileSystem } from './files/file-system.ts';
-import { FileError } from './files/nodes.ts';
+import { createFolderNode, FileError } from './files/nodes.ts';
 import { type Machine, procMount } from './files/proc.ts';
 import { LogFiles } from './logs/log-files.ts';
 import { Volume } from './files/volume.ts';
@@ -34,9 +34,11 @@ import type { ImageRegistry } from './images/image-registry.ts';
 import { type ProcessFiles, createNodeProgram, untrustedText } from './process/node-process.ts';
 import { fetchNodeVersion } from './process/node-versions.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
+import { PodKernel } from './process/pod-kernel.ts';
+import type { ProcessTable } from './process/process-table.ts';
 import type { Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
-import { containerUser, namedUser } from './process/user.ts';
+import { containerUser, namedUser, rootUser } from './process/user.ts';
 import { type FindResult, System, type SystemHost } from './process/system.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import { programs } from './programs/programs.ts';
@@ -76,7 +78,10 @@ interface Sandbox {
   readonly id: string;
   readonly config: PodSandboxConfig;
   readonly network: PodNetwork;
+  readonly kernel: PodKernel;
   readonly containers: Set<Container>;
+  /** Only if the containers share their processes. */
+  processes: ProcessTable | undefined;
   readonly hostPorts: readonly Disposable[];
   sharedFolders: Map<string, Volume> | undefined;
   hostsFile: MountPoint | undefined;
@@ -126,6 +131,7 @@ class Runtime implements RuntimeService {
   private readonly sandboxes = new Map<string, Sandbox>();
   private readonly containers = new Map<string, Container>();
   private readonly events = new Emitter<ContainerEvent>();
+  private readonly growth = new Emitter<void>();
   private logFiles: LogFiles | undefined;
   private nodeNetwork: PodNetwork | undefined;
   private readonly nodeProgram: Program;
@@ -153,11 +159,21 @@ class Runtime implements RuntimeService {
       ]),
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),
+      dateOffsetMs: 0,
+      onGrowth: () => this.growth.fire(),
+      onLimit: (containerId, message) => {
+        const sandboxId = this.containers.get(containerId)?.sandboxId;
+        if (sandboxId !== undefined) this.events.fire({ type: 'limited', sandboxId, containerId, message });
+      },
     };
   }
 
   onContainerEvent(listener: (event: ContainerEvent) => void): Disposable {
     return this.events.event(listener);
+  }
+
+  onGrowth(listener: () => void): Disposable {
+    return this.growth.event(listener);
   }
 
   // --- sandboxes
@@ -185,7 +201,9 @@ class Runtime implements RuntimeService {
       id,
       config,
       network,
+      kernel: new PodKernel(config),
       containers: new Set(),
+      processes: undefined,
       hostPorts,
       sharedFolders: undefined,
       hostsFile: undefined,
@@ -198,7 +216,11 @@ class Runtime implements RuntimeService {
     const sandbox = this.sandboxes.get(sandboxId);
     if (sandbox === undefined || sandbox.isStopped) return;
     sandbox.isStopped = true;
-    for (const container of sandbox.containers) container.signal('KILL');
+    for (const container of sandbox.containers) {
+      container.signal('KILL');
+      container.system.dropFiles();
+    }
+    sandbox.sharedFolders = undefined;
     for (const hostPort of sandbox.hostPorts) hostPort.dispose();
     this.spec.cni.remove(sandboxId);
   }
@@ -231,9 +253,11 @@ class Runtime implements RuntimeService {
     const id = this.makeId();
     const system = new System(this.host, {
       containerId: id,
-      hostname: sandbox.config.hostname,
+      kernel: sandbox.kernel,
       network: sandbox.network,
-      user: containerUser(image.image.root, image.image.config.user, config.runAs),
+      user: containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges),
+      privileges: config.privileges,
+      sharedTable: this.sharedTable(sandbox, config),
       memoryLimitBytes: config.memoryLimitBytes,
       coresMax: Math.min(config.cpuLimitCores || Number.POSITIVE_INFINITY, this.spec.machine.cpus),
       imageRoot: image.image.root,
@@ -320,7 +344,12 @@ class Runtime implements RuntimeService {
 
   containerStats(containerId: string): ContainerStats | undefined {
     const container = this.containers.get(containerId);
-    return container?.isRunning === true ? container.system.stats() : undefined;
+    return container?.isRunning === true ? container.stats() : undefined;
+  }
+
+  sharedFolderBytes(sandboxId: string): ReadonlyMap<string, number> {
+    const folders = this.sandboxes.get(sandboxId)?.sharedFolders ?? [];
+    return new Map([...folders].map(([name, { usedBytes }]) => [name, usedBytes]));
   }
 
   listContainers(sandboxId: string): readonly ContainerState[] {
@@ -419,6 +448,13 @@ class Runtime implements RuntimeService {
     return container;
   }
 
+  /** The processes that a new container joins: those of its whole pod, or of its target. */
+  private sharedTable(sandbox: Sandbox, { targetId = '' }: ContainerConfig): ProcessTable | undefined {
+    if (sandbox.config.sharesProcesses === true) return (sandbox.processes ??= pauseProcesses(this.host, sandbox));
+    const target = this.containers.get(targetId);
+    return target?.isRunning === true ? target.system.table : undefined;
+  }
+
   private openLogFiles(): Volume {
     if (this.logFiles !== undefined) return this.logFiles.volume;
     const files = new LogFiles(() => this.spec.world.clock.nowMs());
@@ -444,12 +480,12 @@ class Runtime implements RuntimeService {
         path,
         toMountPoint(
           mount.isNodeLogs ? { ...mount, volume: this.openLogFiles() } : mount,
-          (name) => sharedFolder(sandbox, name),
+          (name) => watched(sharedFolder(sandbox, name), system),
           nowMs,
         ),
       );
     }
-    const root = config.layer ?? new Volume(image.image.root);
+    const root = config.layer ?? watched(new Volume(image.image.root), system);
     const files = new FileSystem(root, mounts, () => system.nowMs());
     for (const path of mounts.keys()) {
       const parent = path.slice(0, path.lastIndexOf('/'));
@@ -535,6 +571,38 @@ function containerEnvironment(
   for (const name in config.environment) environment.set(name, config.environment[name] as string);
   if (!environment.has('HOME')) environment.set('HOME', system.spec.user.home);
   return environment;
+}
+
+/** A table whose first process is the pod's pause container. */
+function pauseProcesses(host: SystemHost, { id, kernel, network }: Sandbox): ProcessTable {
+  const imageRoot = createFolderNode(undefined);
+  const system = new System(host, {
+    containerId: id,
+    kernel,
+    network,
+    user: { ...rootUser, uid: 65535, gid: 65535, groups: [65535] },
+    privileges: undefined,
+    sharedTable: undefined,
+    memoryLimitBytes: undefined,
+    coresMax: 1,
+    imageRoot,
+    mountPaths: [],
+    makeFiles: () => new FileSystem(new Volume(imageRoot), new Map(), () => 0),
+  });
+  const pause = system.spawn(() => 'resident', {
+    args: ['/pause'],
+    environment: new Map(),
+    workingFolder: '/',
+    files: [],
+  });
+  pause.signal = () => undefined; // containers can't end their pod
+  return system.table;
+}
+
+/** Lets the node know when a volume grows, and names the container when it is full. */
+function watched(volume: Volume, system: System): Volume {
+  volume.onGrowth = (isFull) => (isFull ? system.noteLimit('files') : system.host.onGrowth());
+  return volume;
 }
 
 function sharedFolder(sandbox: Sandbox, name: string): Volume {

@@ -153,7 +153,7 @@ export function treeChildren(target: TreeTarget | undefined, id: string, source:
 function topLevel(source: TreeSource): readonly TreeEntry[] {
   const { text } = source;
   const nodeList = [...objectsOf(source, '', 'Node')];
-  const readyCount = nodeList.filter((node) => stateOf(node, 'Node').health === 'ok').length;
+  const readyCount = nodeList.filter((node) => stateOf(node, 'Node').text.startsWith('Ready')).length;
   return [
     section('controlPlane', text('Control plane'), source.version, { kind: 'controlPlane' }, 'collapsed'),
     section(

@@ -24,6 +24,7 @@ import { deletionReason } from './rules/deletion.ts';
 import { idleReason } from './rules/idle.ts';
 import { failedJobReason } from './rules/job.ts';
 import { nodeReason } from './rules/node.ts';
+import { pressureReason } from './rules/pressure.ts';
 import { refusedReason } from './rules/refused.ts';
 import { rolloutReason } from './rules/rollout.ts';
 import { serviceReason } from './rules/service.ts';
@@ -80,7 +81,7 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
     case 'HorizontalPodAutoscaler':
       return autoscalerReason(object as HorizontalPodAutoscaler, view);
     case 'Node':
-      return nodeReason(object as Node, view);
+      return nodeReason(object as Node, view) ?? pressureReason(object as Node);
     case 'PersistentVolume':
       return volumeReason(object as PersistentVolume);
     case 'PersistentVolumeClaim':

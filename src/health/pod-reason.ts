@@ -10,6 +10,7 @@ import { otherReason, trustReason } from './rules/other.ts';
 import { pendingReason } from './rules/pending.ts';
 import { gatedReason } from './rules/placement.ts';
 import { podVolumeReason, waitsBrieflyForClaims } from './rules/pod-volumes.ts';
+import { evictedReason } from './rules/pressure.ts';
 import { probeReason } from './rules/probe.ts';
 import { initReason, schedulerReason } from './rules/waiting.ts';
 import { refOf, sourceOf } from './template-of.ts';
@@ -18,6 +19,7 @@ import type { HealthView } from './viewed-objects.ts';
 /** The first rule that knows the reason decides. A failed check comes before the crash that it causes. */
 const rules: readonly ((pod: Pod, view: HealthView) => Reason | undefined)[] = [
   lostReason,
+  evictedReason,
   trustReason,
   imageReason,
   podVolumeReason,

@@ -12,6 +12,7 @@ import {
 } from '../api/index.ts';
 import { outsideAddresses } from './outside-address.ts';
 import type { ObjectState } from './reason.ts';
+import { pressureOf } from './pressure-of.ts';
 
 /**
  * How an object is, from the object alone. The text has kubectl's words, and is empty for kinds without a state. Cheap
@@ -123,10 +124,11 @@ function jobState(spec: Fields, status: Fields): ObjectState {
 }
 
 /** A cordoned node is as its user wants it. Kubernetes: pkg/printers/internalversion, printNode. */
-function nodeState({ spec, status }: Node): ObjectState {
+function nodeState(node: Node): ObjectState {
+  const { spec, status } = node;
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
   const suffix = spec?.unschedulable === true ? ',SchedulingDisabled' : '';
-  if (ready === 'True') return { health: 'ok', text: `Ready${suffix}` };
+  if (ready === 'True') return { health: pressureOf(node) === undefined ? 'ok' : 'warning', text: `Ready${suffix}` };
   return { health: ready === undefined ? 'busy' : 'error', text: `NotReady${suffix}` };
 }
 

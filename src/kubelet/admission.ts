@@ -1,5 +1,6 @@
 import type { ContainerPort, Pod } from '../api/index.ts';
 import { podRequests } from './pod/qos.ts';
+import { sysctlsOf } from './pod/security-context.ts';
 
 /** How much of a node its pods use. */
 export interface NodeUsage {
@@ -42,6 +43,16 @@ export function admitHostPorts(pod: Pod, others: Iterable<{ readonly pod: Pod }>
   if (!wanted.some((one) => taken.some((other) => isSamePort(one, other)))) return undefined;
   const message = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports";
   return { reason: 'NodePorts', message };
+}
+
+/** The settings of the kernel that can't disturb other pods. Kubernetes: kubelet/sysctl, SafeSysctlAllowlist. */
+const safeSysctls =
+  /^(?:kernel\.shm_rmid_forced|net\.ipv4\.(?:ip_local_port_range|ip_local_reserved_ports|ip_unprivileged_port_start|ping_group_range|tcp_(?:syncookies|keepalive_(?:time|intvl|probes)|fin_timeout|[rw]mem)))$/;
+
+/** Refuses a pod with an unsafe sysctl. */
+export function admitSysctls(pod: Pod): Rejection | undefined {
+  const unsafe = sysctlsOf(pod).find(([name]) => !safeSysctls.test(name));
+  return unsafe && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${unsafe[0]}" not allowlisted` };
 }
 
 const hostPortsOf = ({ spec }: Pod) =>

@@ -36,9 +36,11 @@ interface Failure {
 export function createImageManager({
   images,
   clock,
+  onUse,
 }: {
   readonly images: ImageService;
   readonly clock: Clock;
+  readonly onUse: (imageId: string) => void;
 }): ImageManager {
   const failures = new Map<string, Map<string, Failure>>();
 
@@ -65,6 +67,7 @@ export function createImageManager({
         'Pulled',
         `Successfully pulled image "${image}" in ${took} (${took} including waiting). Image size: ${state.sizeBytes} bytes.`,
       );
+      onUse(state.id);
       return { type: 'present', image: state };
     } catch (error) {
       const message = messageOf(error);
@@ -101,6 +104,7 @@ export function createImageManager({
           'Pulled',
           `Container image "${image}" already present on machine and can be accessed by the pod`,
         );
+        onUse(present.id);
         return { type: 'present', image: present };
       }
       if (policy === 'Never') {

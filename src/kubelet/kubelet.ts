@@ -22,9 +22,11 @@ import {
 } from '../client/index.ts';
 import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../world/index.ts';
-import { admitHostPorts, admitPod } from './admission.ts';
+import { admitHostPorts, admitPod, admitSysctls } from './admission.ts';
+import { EvictionManager } from './eviction/eviction-manager.ts';
+import { createImageCollector } from './eviction/image-collector.ts';
+import { type Pressure, refuseUnderPressure } from './eviction/pressures.ts';
 import { createImageManager } from './images.ts';
-import { createMemoryPressure } from './node/memory-pressure.ts';
 import { startNodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
@@ -44,7 +46,7 @@ const secondLookMs = 1000;
 export interface KubeletOptions {
   /** Must connect with the identity system:node:<name>. */
   readonly transport: Transport;
-  readonly world: Pick<World, 'clock' | 'random'>;
+  readonly world: Pick<World, 'clock' | 'random' | 'tls'>;
   /** The clock of the real machine, if the world's can run faster. Default: the world's. */
   readonly machineClock?: Clock;
   readonly node: NodeSettings;
@@ -71,8 +73,8 @@ export interface Kubelet extends Disposable {
   readonly ready: Promise<void>;
   /** The number of pods that this kubelet manages, including finished ones. */
   readonly podCount: number;
-  /** Says whether the node is short of memory. Then the kubelet evicts pods. */
-  setMemoryPressure(isShort: boolean): void;
+  /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
+  forcePressures(pressures: readonly Pressure[]): void;
   /** Static pods with these names do not run now. All others do. */
   stopStaticPods(names: ReadonlySet<string>): void;
   /** Stops at once, like a node that loses its power: writes nothing more and ends every sandbox. */
@@ -105,13 +107,17 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   };
   let staticPods: StaticPods | undefined;
   let stoppedStaticPods: ReadonlySet<string> = new Set();
-  const memoryPressure = store.add(
-    createMemoryPressure({
+  const imageCollector = store.add(createImageCollector(options.images, clock, admitted));
+  const eviction = store.add(
+    new EvictionManager({
       clock,
       recorder,
+      runtime,
       nodeName: settings.name,
-      pods: () => [...admitted].filter(({ worker }) => !worker.isTerminating).map(({ pod }) => pod),
-      evict: (pod, rejection) => drivers.get(pod.metadata.uid)?.input({ type: 'evict', ...rejection }),
+      memoryBytes: settings.memoryBytes,
+      pods: admitted,
+      removeUnusedImages: imageCollector.removeUnused,
+      onChange: () => nodeManager.reportSoon(),
     }),
   );
 
@@ -127,8 +133,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     runtime,
     recorder,
     allocatable,
-    images: createImageManager({ images: options.images, clock }),
+    images: createImageManager({ images: options.images, clock, onUse: imageCollector.noteUse }),
     dialer: options.dialer,
+    tls: world.tls,
     configMaps: store.add(createObjectCache({ client, clock, ref: configMaps })),
     secrets: store.add(createObjectCache({ client, clock, ref: secrets })),
     tokens: store.add(createTokenManager({ transport, clock })),
@@ -180,7 +187,10 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     const isNew = pod.status?.startTime === undefined;
     const rejection =
       isNew && pod.metadata.deletionTimestamp === undefined
-        ? (memoryPressure.refuse(pod) ?? admitPod(pod, usage, capacity) ?? admitHostPorts(pod, admitted))
+        ? (refuseUnderPressure(pod, eviction.reported) ??
+          admitSysctls(pod) ??
+          admitPod(pod, usage, capacity) ??
+          admitHostPorts(pod, admitted))
         : undefined;
     if (rejection !== undefined && !isSecondLook) return addAgainLater(pod);
     const driver = new PodDriver(pod, context);
@@ -206,6 +216,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       });
     }
     account(driver, 1);
+    eviction.watch(pod);
     driver.input({ type: 'updated', pod, byOthers: false });
   };
   const update = (pod: Pod) => {
@@ -235,7 +246,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
   store.add(
     runtime.onContainerEvent((event) => {
-      if (event.type === 'exited') byContainer.get(event.containerId)?.containers.exited(event.containerId);
+      const { containers } = byContainer.get(event.containerId) ?? {};
+      if (event.type === 'exited') containers?.exited(event.containerId);
+      else if (event.type === 'limited') containers?.limited(event.containerId, event.message ?? '');
     }),
   );
   const nodeManager = store.add(
@@ -249,7 +262,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
         ...identity,
         runtimeVersion: options.runtimeVersion,
         images: options.images.listImages(),
-        hasMemoryPressure: memoryPressure.isReported,
+        pressures: eviction.reported,
         volumesInUse: attached.inUse,
       }),
     }),
@@ -297,8 +310,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       return drivers.size;
     },
     dispose,
-    setMemoryPressure(isShort) {
-      if (!store.isDisposed) memoryPressure.set(isShort);
+    forcePressures(pressures) {
+      if (!store.isDisposed) eviction.force(pressures);
     },
     stopStaticPods(names) {
       if (names.size === 0 && stoppedStaticPods.size === 0) return;

@@ -95,6 +95,14 @@ export class FakeRuntime implements RuntimeService, ImageService {
   containerStatus(id: string) {
     return this.containers.get(id)?.state;
   }
+  sharedFolderBytes() {
+    return new Map<string, number>();
+  }
+
+  onGrowth() {
+    return { dispose: () => undefined };
+  }
+
   containerStats() {
     return undefined;
   }
@@ -146,6 +154,10 @@ export class FakeRuntime implements RuntimeService, ImageService {
   imageStatus(image: string) {
     return this.images.get(image);
   }
+  removeImage(imageId: string) {
+    for (const [name, { id }] of this.images) if (id === imageId) this.images.delete(name);
+  }
+
   listImages() {
     return [...this.images.values()];
   }

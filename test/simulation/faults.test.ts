@@ -290,7 +290,10 @@ describe('A Fault', () => {
     await lab.advance(15_000);
     const evicted = async () => (await all()).filter(({ status }) => status?.reason === 'Evicted');
     expect((await evicted()).map(({ status }) => [status?.phase, status?.message])).toEqual([
-      ['Failed', 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. '],
+      [
+        'Failed',
+        'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. Container c was using 1Mi, request is 0, has larger consumption of memory. ',
+      ],
     ]);
     await lab.advance(15_000);
     const node = await client.resource(nodes).get({ name: 'node-2' });

@@ -50,6 +50,10 @@ export function faultWord({ type, node, peer, component = '' }: FaultItem, name?
       return translate('its CPU is used up');
     case 'MemoryPressure':
       return translate('its memory is full');
+    case 'DiskPressure':
+      return translate('its disk is full');
+    case 'PIDPressure':
+      return translate('too many processes');
     case 'PodStuck':
       return translate('does not answer');
     case 'PodMemory':

@@ -15,6 +15,8 @@ const faultTypes = [
   'NetworkSlow',
   'CPUPressure',
   'MemoryPressure',
+  'DiskPressure',
+  'PIDPressure',
   'PodStuck',
   'PodMemory',
 ] as const;
@@ -54,6 +56,8 @@ const fieldsOf: Readonly<Record<FaultType, { readonly needs: readonly Field[]; r
     NetworkSlow: { needs: ['node', 'latency'], mayHave: ['peer'] },
     CPUPressure: { needs: ['node'] },
     MemoryPressure: { needs: ['node'] },
+    DiskPressure: { needs: ['node'] },
+    PIDPressure: { needs: ['node'] },
     PodStuck: { needs: ['pod'], mayHave: ['namespace'] },
     PodMemory: { needs: ['pod'], mayHave: ['namespace'] },
   };
@@ -79,7 +83,7 @@ const schema = addSchema(
               ...text,
               enum: faultTypes,
               description:
-                'NodeStopped: the node loses its power. ComponentStopped: a component of Kubernetes does not run. NetworkCut: nothing gets through between two nodes, or between a node and the control plane. NetworkSlow: the same way is slow. CPUPressure: pods on the node that request no CPU answer late. MemoryPressure: the node runs out of memory. PodStuck: the pod accepts connections but does not answer. PodMemory: the pod fills its memory and is killed.',
+                'NodeStopped: the node loses its power. ComponentStopped: a component of Kubernetes does not run. NetworkCut: nothing gets through between two nodes, or between a node and the control plane. NetworkSlow: the same way is slow. CPUPressure: pods on the node that request no CPU answer late. MemoryPressure, DiskPressure, PIDPressure: the node runs out of memory, of disk space, or of process numbers. PodStuck: the pod accepts connections but does not answer. PodMemory: the pod fills its memory and is killed.',
             },
             node: { ...text, description: 'Name of the node.' },
             peer: {

@@ -1,4 +1,5 @@
 import { type Fault, parseDuration, type StoppableComponent } from '../../api/index.ts';
+import { type Pressure, pressures } from '../../kubelet/index.ts';
 import type { Trouble } from '../../network/index.ts';
 
 /** Something never arrives. */
@@ -21,7 +22,7 @@ export interface Damage {
   isKubeletStopped(node: string): boolean;
   /** True if the node's rules for Services stay as they are. */
   isProxyStopped(node: string): boolean;
-  isOutOfMemory(node: string): boolean;
+  pressuresOf(node: string): readonly Pressure[];
   /** How much longer the way between a node and the control plane is, in milliseconds. lost: it is cut. */
   controlDelayMs(node: string): number;
   /** Undefined if the network is whole. */
@@ -61,7 +62,7 @@ function sumOf(faults: readonly ActiveFault[]): Damage {
     isStopped: (node) => has(node, 'NodeStopped'),
     isKubeletStopped: (node) => has(node, 'ComponentStopped', 'kubelet'),
     isProxyStopped: (node) => has(node, 'ComponentStopped', 'kube-proxy') || delayMs(node, undefined) === lost,
-    isOutOfMemory: (node) => has(node, 'MemoryPressure'),
+    pressuresOf: (node) => pressures.filter((type) => has(node, type)),
     controlDelayMs: (node) => delayMs(node, undefined),
     network: wires.some(({ spec }) => spec.peer !== undefined) || slowPods.length > 0 ? network : undefined,
   };

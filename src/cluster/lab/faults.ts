@@ -165,6 +165,10 @@ function effectText({ type, node, peer = 'the control plane', component, pod, la
       return `Pods on node "${node}" that request no CPU answer late.`;
     case 'MemoryPressure':
       return `Node "${node}" has almost no memory left.`;
+    case 'DiskPressure':
+      return `Node "${node}" has almost no disk space left.`;
+    case 'PIDPressure':
+      return `Node "${node}" can start almost no more processes.`;
     case 'PodStuck':
       return `Pod "${pod}" accepts connections and does not answer.`;
     case 'PodMemory':

@@ -10,7 +10,7 @@ import {
   linkBytes,
   setOwner,
 } from './nodes.ts';
-import { type User, rootUser } from '../process/user.ts';
+import { may, type User, rootUser } from '../process/user.ts';
 import type { Volume } from './volume.ts';
 
 const linksFollowedMax = 40; // Linux: MAXSYMLINKS
@@ -262,11 +262,15 @@ export class FileSystem {
     last.volume.forgetNode();
   }
 
-  /** Gives a file to another user and group. Only root may do so. */
+  /** Gives a file to another user and group. Without CHOWN, an owner may only choose one of its own groups. */
   changeOwner(path: string, uid: number | undefined, gid: number | undefined): void {
     const steps = this.walk(path, true);
     if (steps === undefined) throw new FileError('ENOENT');
-    if (this.user.uid !== 0) throw new FileError('EPERM');
+    const { user } = this;
+    const { uid: oldUid = 0, gid: oldGid = 0 } = lastStep(steps).node;
+    const staysOwn =
+      user.uid === oldUid && (uid ?? oldUid) === oldUid && [oldGid, ...user.groups].includes(gid ?? oldGid);
+    if (!staysOwn && !may(user, 'CHOWN')) throw new FileError('EPERM');
     const node = this.ownLast(steps);
     setOwner(node, uid ?? node.uid ?? 0, gid ?? node.gid ?? 0);
   }
@@ -306,14 +310,15 @@ export class FileSystem {
   }
 
   private owns(node: FileSystemNode): boolean {
-    return this.user.uid === 0 || this.user.uid === (node.uid ?? 0);
+    return this.user.uid === (node.uid ?? 0) || may(this.user, 'FOWNER');
   }
 
   /** Throws EACCES if the user may not read or write a node. Linux: inode_permission. */
   private check({ node, readOnly }: Pick<Found, 'node' | 'readOnly'>, access: number): void {
-    if (this.user.uid === 0 || (node.kind !== 'file' && node.kind !== 'folder')) return;
+    if (may(this.user, 'DAC_OVERRIDE') || (node.kind !== 'file' && node.kind !== 'folder')) return;
+    if (access === mayRead && may(this.user, 'DAC_READ_SEARCH')) return;
     if (readOnly && access === mayWrite) throw new FileError('EROFS');
-    const shift = this.owns(node) ? 6 : this.user.groups.includes(node.gid ?? 0) ? 3 : 0;
+    const shift = this.user.uid === (node.uid ?? 0) ? 6 : this.user.groups.includes(node.gid ?? 0) ? 3 : 0;
     if (((node.mode >> shift) & access) !== access) throw new FileError('EACCES');
   }
 

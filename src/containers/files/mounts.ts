@@ -93,6 +93,7 @@ const readOnlyVolume = new Volume(createFolderNode(undefined), { readOnly: true 
 export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volume, nowMs: number): MountPoint {
   const volume = mount.sharedFolder === undefined ? mount.volume : sharedFolder(mount.sharedFolder);
   if (volume !== undefined) {
+    volume.bytesMax = Math.min(volume.bytesMax, mount.sharedBytesMax ?? volume.bytesMax);
     if (mount.group !== undefined) {
       setOwner(volume.root, 0, mount.group);
       volume.root.mode |= 0o2000; // everything below gets the same group

@@ -1,7 +1,7 @@
 import { encodeText } from '../../base/index.ts';
 import type { Process } from '../process/process.ts';
 import type { System } from '../process/system.ts';
-import type { User } from '../process/user.ts';
+import { capabilityMask } from '../process/capabilities.ts';
 import { type FileSystemNode, type FolderEntries, FileError, createGeneratedFile } from './nodes.ts';
 import type { MountPoint } from './file-system.ts';
 import { readOnlyFolder } from './mounts.ts';
@@ -27,6 +27,7 @@ export function procMount(system: System, machine: Machine): MountPoint {
         'loadavg',
         'version',
         'mounts',
+        'sys',
         ...system.processes.map((process) => String(process.pid)),
       ],
       (name) => {
@@ -51,8 +52,10 @@ export function procMount(system: System, machine: Machine): MountPoint {
             return textFile(() => `Linux version ${kernelRelease} (simulated)\n`);
           case 'mounts':
             return textFile(() => mountLines(system));
+          case 'sys':
+            return sysctlNode(system, '');
           case 'self':
-            return processFolder(system.process(1));
+            return processFolder(system.main);
           default:
             return /^\d+$/.test(name) ? processFolder(system.process(Number(name))) : undefined;
         }
@@ -83,7 +86,7 @@ function typeOf(source: string): string {
 
 /** How long the container has been running, in seconds. */
 export function uptimeSeconds(system: System): number {
-  const first = system.process(1);
+  const first = system.main;
   return first === undefined ? 0 : (system.nowMs() - first.startedAtMs) / 1000;
 }
 
@@ -94,7 +97,7 @@ function processFolder(process: Process | undefined): FileSystemNode | undefined
     comm: () => `${(process.args[0] ?? '').split('/').pop()?.slice(0, 15) ?? ''}\n`,
     environ: () => [...process.environment].map(([name, value]) => `${name}=${value}\0`).join(''),
     status: () =>
-      `Name:\t${(process.args[0] ?? '').split('/').pop()}\nState:\tS (sleeping)\nPid:\t${process.pid}\nPPid:\t${process.parent?.pid ?? 0}\n${userLines(process.system.spec.user)}`,
+      `Name:\t${(process.args[0] ?? '').split('/').pop()}\nState:\tS (sleeping)\nPid:\t${process.pid}\nPPid:\t${process.parent?.pid ?? 0}\n${rightsLines(process.system)}`,
   };
   return {
     kind: 'folder',
@@ -108,9 +111,36 @@ function processFolder(process: Process | undefined): FileSystemNode | undefined
   };
 }
 
-function userLines({ uid, gid, groups }: User): string {
+function rightsLines({ spec: { user, privileges } }: System): string {
+  const { uid, gid, groups, capabilities } = user;
+  const [none, own] = [capabilityMask([]), capabilityMask(uid === 0 ? capabilities : [])];
   const four = (id: number) => Array.from({ length: 4 }, () => id).join('\t');
-  return `Uid:\t${four(uid)}\nGid:\t${four(gid)}\nGroups:\t${groups.join(' ')} \n`;
+  const fields = {
+    Uid: four(uid),
+    Gid: four(gid),
+    Groups: `${groups.join(' ')} `,
+    CapInh: none,
+    CapPrm: own,
+    CapEff: own,
+    CapBnd: capabilityMask(capabilities),
+    CapAmb: none,
+    NoNewPrivs: Number(privileges?.noNewPrivileges === true),
+  };
+  return Object.entries(fields)
+    .map(([name, value]) => `${name}:\t${value}\n`)
+    .join('');
+}
+
+/** A file or folder of /proc/sys. `prefix` is its name with dots, and with one more at the end. */
+function sysctlNode(system: System, prefix: string): FileSystemNode | undefined {
+  const { sysctls } = system.spec.kernel;
+  const value = sysctls.get(prefix.slice(0, -1));
+  if (value !== undefined) return textFile(() => `${value}\n`);
+  const below = [...sysctls.keys()].filter((name) => name.startsWith(prefix));
+  if (below.length === 0) return undefined;
+  const names = () => [...new Set(below.map((name) => name.slice(prefix.length).split('.', 1).join('')))];
+  const entries = lazyFolder(names, (name) => sysctlNode(system, `${prefix}${name}.`));
+  return { kind: 'folder', mode: 0o555, modifiedAtMs: 0, owner: undefined, entries };
 }
 
 function textFile(generate: () => string): FileSystemNode {

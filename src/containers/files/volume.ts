@@ -45,6 +45,8 @@ export class Volume {
   watcher: VolumeWatcher | undefined;
   /** Resolves when all changes so far are on the machine's disk. Undefined: the volume is only in memory. */
   sync: (() => Promise<void>) | undefined;
+  /** Is told before the volume grows, and when it refuses to. */
+  onGrowth: ((isFull: boolean) => void) | undefined;
   private madeNodes = 0;
   private pool: VolumePool | undefined;
 
@@ -126,7 +128,8 @@ export class Volume {
 
   /** Counts bytes as used. Throws ENOSPC if the volume is full. */
   take(bytes: number): void {
-    if (this.usedBytes + bytes > this.bytesMax) throw new FileError('ENOSPC');
+    if (this.usedBytes + bytes > this.bytesMax) this.refuse();
+    this.onGrowth?.(false);
     this.share(bytes);
     this.usedBytes += bytes;
   }
@@ -138,8 +141,8 @@ export class Volume {
 
   /** Counts a new name, and the bytes that come with it. Throws ENOSPC, and has then counted nothing. */
   countNode(bytes = 0): void {
-    if (this.madeNodes >= volumeNodesMax) throw new FileError('ENOSPC');
-    if (bytes > 0 && this.usedBytes + bytes > this.bytesMax) throw new FileError('ENOSPC');
+    if (this.madeNodes >= volumeNodesMax) this.refuse();
+    if (bytes > 0 && this.usedBytes + bytes > this.bytesMax) this.refuse();
     this.share(nodeBytes + bytes);
     this.usedBytes += bytes;
     this.madeNodes++;
@@ -153,7 +156,7 @@ export class Volume {
   /** Writes at a position and makes the file longer if needed. Throws ENOSPC. */
   writeAt(node: FileNode, position: number, chunk: Uint8Array, nowMs: number): void {
     const end = position + chunk.length;
-    if (end > volumeBytesMax) throw new FileError('ENOSPC');
+    if (end > volumeBytesMax) this.refuse();
     if (end > node.lengthBytes) this.take((end - node.lengthBytes) * (node.names ?? 1));
     this.watcher?.bytesChanged(node, Math.min(position, node.lengthBytes), end);
     if (end > node.data.length) {
@@ -180,6 +183,11 @@ export class Volume {
     }
     node.modifiedAtMs = nowMs;
     this.watcher?.nodeChanged(node);
+  }
+
+  private refuse(): never {
+    this.onGrowth?.(true);
+    throw new FileError('ENOSPC');
   }
 
   private share(bytes: number): void {

@@ -60,6 +60,9 @@ export function createImageService(options: {
     listImages() {
       return [...store.byName.values()].map((stored) => stored.state);
     },
+    removeImage(imageId) {
+      for (const [name, { state }] of store.byName) if (state.id === imageId) store.byName.delete(name);
+    },
   };
 
   function resolve(reference: ImageReference): { image: Image; isPlaceholder: boolean } {

@@ -38,6 +38,16 @@ export class ContainerLog {
   private follower: ((record: LogRecord) => void) | undefined;
   private waiting: Deferred<void> | undefined;
 
+  /** True if old lines were removed. */
+  get hasRotated(): boolean {
+    return this.dropped > 0;
+  }
+
+  /** The size of the text that is kept. */
+  get textBytes(): number {
+    return this.totalBytes - this.records.length * recordBytes;
+  }
+
   append(stream: LogStream, chunk: Uint8Array, timeMs: number): void {
     const open = this.openLines?.[stream];
     const bytes = open === undefined ? chunk : concatBytes([open, chunk]);

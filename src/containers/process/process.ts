@@ -226,7 +226,9 @@ export class Process {
 
   /** Says what this process uses from now on. */
   use(use: SteadyUse): void {
-    if (this.exitCode === undefined) this.system.usage.setSteady(this.pid, use, this.system.nowMs());
+    if (this.exitCode !== undefined) return;
+    this.system.usage.setSteady(this.pid, use, this.system.nowMs());
+    this.system.host.onGrowth();
   }
 
   // --- descriptors

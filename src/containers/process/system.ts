@@ -1,7 +1,7 @@
 import type { Clock, Processes, Random } from '../../world/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
-import type { ContainerStats } from '../cri.ts';
+import type { ContainerStats, Privileges } from '../cri.ts';
 import {
   type DeviceName,
   type DeviceNode,
@@ -23,6 +23,9 @@ import {
   slicePauseMs,
   stepsPerSlice,
 } from './process.ts';
+import type { PodKernel } from './pod-kernel.ts';
+import { ProcessTable } from './process-table.ts';
+import { asOwner } from './set-user.ts';
 import type { SignalName } from './signals.ts';
 import { Usage } from './usage.ts';
 import type { User } from './user.ts';
@@ -36,6 +39,16 @@ export const programMark = '#!drydock ';
 /** Each process is reckoned with this much memory, besides what it reports. */
 const processBytes = 1024 * 1024;
 
+/** From so many processes on, a container may fill its node's table. */
+const manyProcesses = 32;
+
+/** What a learner is told when a container comes to one of the lab's limits. */
+const limitTexts = {
+  log: "The container's log is full, so its oldest lines are removed",
+  processes: `The container has ${processesMax} processes, and may not start more`,
+  files: 'The container has written as much as the lab allows: No space left on device',
+};
+
 /** What all containers of one runtime share. */
 export interface SystemHost {
   readonly clock: Clock;
@@ -46,14 +59,23 @@ export interface SystemHost {
   readonly ignoresSignalsAtInit: boolean;
   /** The memory of the process that runs all of the lab's programs. */
   readonly memory: Processes['ownMemory'];
+  /** How far `date -s` has moved the node's time. Only `date` shows that. */
+  dateOffsetMs: number;
+  /** Called when a container may need much more memory, disk or processes. */
+  onGrowth(): void;
+  /** Called once for each limit that a container comes to. */
+  onLimit(containerId: string, message: string): void;
 }
 
 /** What a container's system is made from. */
 export interface SystemSpec {
   readonly containerId: string;
-  readonly hostname: string;
+  readonly kernel: PodKernel;
   readonly network: PodNetwork;
   readonly user: User;
+  readonly privileges: Privileges | undefined;
+  /** The processes of other containers that this one joins. */
+  readonly sharedTable: ProcessTable | undefined;
   readonly memoryLimitBytes: number | undefined;
   /** The CPU limit, or else the processors of the machine. */
   readonly coresMax: number;
@@ -80,8 +102,13 @@ export class System {
   readonly host: SystemHost;
   readonly spec: SystemSpec;
   ranOutOfMemory = false;
-  private table: Map<number, Process> | undefined;
-  private nextPid = 1;
+  /** The container's first process. When it ends, the others end too. */
+  main: Process | undefined;
+  readonly table: ProcessTable;
+  /** The pod's network with the rights of the user. */
+  readonly network: PodNetwork;
+  private processCount = 0;
+  private limitsTold: Set<string> | undefined;
   private fileSystem: FileSystem | undefined;
   private sliceLeft = 1;
   private pausedUntilMs = 0;
@@ -91,6 +118,8 @@ export class System {
   constructor(host: SystemHost, spec: SystemSpec) {
     this.host = host;
     this.spec = spec;
+    this.table = spec.sharedTable ?? new ProcessTable();
+    this.network = spec.kernel.networkFor(spec.user, spec.network);
     this.createdAtMs = host.clock.nowMs();
   }
 
@@ -98,12 +127,8 @@ export class System {
     return this.host.clock;
   }
 
-  get network(): PodNetwork {
-    return this.spec.network;
-  }
-
   get hostname(): string {
-    return this.spec.hostname;
+    return this.spec.kernel.hostname;
   }
 
   get ignoresSignalsAtInit(): boolean {
@@ -121,6 +146,11 @@ export class System {
     return this.fileSystem;
   }
 
+  /** Frees the memory of the files. Call this when the container has ended. */
+  dropFiles(): void {
+    this.fileSystem = undefined;
+  }
+
   /** True if something is mounted at, above or below a path. The image's files there may then be hidden. */
   hasMountNear(path: string): boolean {
     return this.spec.mountPaths.some(
@@ -133,8 +163,14 @@ export class System {
   }
 
   /** The same container as another user sees it. Processes that are started through it have this user. */
-  asUser(user: User): System {
-    const own = { spec: { ...this.spec, user }, files: this.files.asUser(user) };
+  asUser(other: User): System {
+    const { spec } = this;
+    const user = { ...other, capabilities: spec.user.capabilities };
+    const own = {
+      spec: { ...spec, user },
+      files: this.files.asUser(user),
+      network: spec.kernel.networkFor(user, spec.network),
+    };
     return new Proxy(this, { get: (system, key) => Reflect.get(Object.hasOwn(own, key) ? own : system, key) });
   }
 
@@ -144,19 +180,24 @@ export class System {
     return this.usageIfMade;
   }
 
-  stats(): ContainerStats {
+  stats(): Omit<ContainerStats, 'diskBytes'> {
     const stats = (this.usageIfMade ?? new Usage(this.createdAtMs, this.spec.coresMax)).stats(this.nowMs());
-    return { ...stats, memoryBytes: stats.memoryBytes + (this.table?.size ?? 0) * processBytes };
+    return {
+      ...stats,
+      memoryBytes: stats.memoryBytes + this.processCount * processBytes,
+      processes: this.processCount,
+    };
   }
 
   // --- processes
 
+  /** The processes that the container sees. They may belong to other containers of its pod. */
   get processes(): readonly Process[] {
-    return this.table === undefined ? [] : [...this.table.values()];
+    return [...this.table.values()];
   }
 
   process(pid: number): Process | undefined {
-    return this.table?.get(pid);
+    return this.table.get(pid);
   }
 
   /** Creates a process and runs a program in it. Throws ProcessLimitError if the container has too many processes. */
@@ -168,21 +209,25 @@ export class System {
 
   /** Creates a process without starting it. */
   createProcess(spec: ProcessSpec): Process {
-    this.table ??= new Map();
-    if (this.table.size >= processesMax) {
+    if (this.processCount >= processesMax) {
+      this.noteLimit('processes');
       for (const file of spec.files) file?.release();
       throw new ProcessLimitError();
     }
-    const process = new Process(this, this.nextPid++, spec);
+    const process = new Process(this, this.table.nextPid++, spec);
+    this.main ??= process;
+    if (++this.processCount >= manyProcesses) this.host.onGrowth();
     this.table.set(process.pid, process);
     return process;
   }
 
   /** Call this when a process has ended. If it was the first one, the container and all its processes end. */
   forget(process: Process): void {
-    this.table?.delete(process.pid);
+    this.table.delete(process.pid);
+    this.processCount--;
     this.usageIfMade?.setSteady(process.pid, undefined, this.nowMs());
-    if (process.pid === 1) for (const other of this.processes) other.signal('KILL');
+    if (process !== this.main) return;
+    for (const other of this.processes) if (process.pid === 1 || other.system.main === process) other.signal('KILL');
   }
 
   signalGroup(group: number, signal: SignalName): void {
@@ -191,7 +236,14 @@ export class System {
 
   noteOutOfMemory(process: Process): void {
     process.ranOutOfMemory = true;
-    if (process.pid === 1) this.ranOutOfMemory = true;
+    if (process === this.main) this.ranOutOfMemory = true;
+  }
+
+  /** Says that the container has come to one of the lab's limits. */
+  noteLimit(limit: keyof typeof limitTexts): void {
+    if (this.limitsTold?.has(limit)) return;
+    (this.limitsTold ??= new Set()).add(limit);
+    this.host.onLimit(this.spec.containerId, limitTexts[limit]);
   }
 
   /** Counts one step as processor time. Returns how long the caller must pause: mostly 0. */
@@ -251,7 +303,9 @@ export class System {
     if (!line.startsWith('#!')) return { error: 'exec format error' };
     if (line.startsWith(programMark)) {
       const program = this.host.programs.get(line.slice(programMark.length).trim());
-      return program === undefined ? { error: 'exec format error' } : { program, args };
+      if (program === undefined) return { error: 'exec format error' };
+      const setsUser = (node.mode & 0o4000) !== 0 && this.spec.privileges?.noNewPrivileges !== true;
+      return { program: setsUser ? asOwner(program, node.uid ?? 0) : program, args };
     }
     if (depth >= 4) return { error: 'exec format error' };
     const [interpreter = '', ...options] = line.slice(2).trim().split(/\s+/);

@@ -47,7 +47,7 @@ export class Usage {
     this.steadyCores = [...this.steady.values()].reduce((sum, { cores }) => sum + cores, 0);
   }
 
-  stats(nowMs: number): ContainerStats {
+  stats(nowMs: number): Omit<ContainerStats, 'diskBytes' | 'processes'> {
     const { perMs: cores, windowMs } = this.window.rate(nowMs);
     const memoryBytes = [...this.steady.values()].reduce((sum, use) => sum + use.memoryBytes, 0);
     return { cpuMs: this.cpuMsAt(nowMs), cores, windowMs, memoryBytes };

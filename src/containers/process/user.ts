@@ -1,5 +1,6 @@
 import { decodeText } from '../../base/index.ts';
-import type { ContainerConfig } from '../cri.ts';
+import type { ContainerConfig, Privileges } from '../cri.ts';
+import { type Capability, capabilitiesOf, defaultCapabilities } from './capabilities.ts';
 import { type FileSystemNode, type FolderNode, fileBytes } from '../files/nodes.ts';
 
 /** The user that all processes of a container run as. */
@@ -9,17 +10,29 @@ export interface User {
   /** All groups with `gid`, sorted. */
   readonly groups: readonly number[];
   readonly home: string;
+  /** The capabilities of the container. Only root has them. Linux: the bounding set. */
+  readonly capabilities: readonly string[];
 }
 
 /** The user of most images. */
-export const rootUser: User = { uid: 0, gid: 0, groups: [0], home: '/root' };
+export const rootUser: User = { uid: 0, gid: 0, groups: [0], home: '/root', capabilities: defaultCapabilities };
+
+/** True if the user has a capability. As in Kubernetes, a user other than root has none, whatever the pod adds. */
+export function may(user: User, capability: Capability): boolean {
+  return user.uid === 0 && user.capabilities.includes(capability);
+}
 
 /**
  * Finds the user of a container: the pod's numbers first, then the image's user. Names and home folders come from the
  * image's /etc/passwd and /etc/group. containerd: oci.WithUser, oci.WithAdditionalGIDs.
  */
-export function containerUser(root: FolderNode, imageUser: string, runAs: ContainerConfig['runAs']): User {
-  if (runAs === undefined && imageUser === 'root') return rootUser;
+export function containerUser(
+  root: FolderNode,
+  imageUser: string,
+  runAs: ContainerConfig['runAs'],
+  privileges?: Privileges,
+): User {
+  if (runAs === undefined && privileges === undefined && imageUser === 'root') return rootUser;
   const accounts = readAccounts((path) => textIn(root, path));
   const [name = '', group] = runAs?.uid === undefined ? imageUser.split(':') : [String(runAs.uid)];
   const account = accounts.users.find((user) => user.name === name || String(user.id) === name);
@@ -32,6 +45,7 @@ export function containerUser(root: FolderNode, imageUser: string, runAs: Contai
     gid,
     groups: [...groups].sort((a, b) => a - b),
     home: account?.home ?? '/',
+    capabilities: privileges === undefined ? defaultCapabilities : capabilitiesOf(privileges),
   };
 }
 

@@ -3,6 +3,7 @@ import { formatCalendar } from '../calendar.ts';
 import type { Process, Program } from '../process/process.ts';
 import { withTimeout } from './applets/network-commands.ts';
 import { flag, serve, text } from './demo-servers.ts';
+import { serveGrpcHealth } from './grpc-health-server.ts';
 import type { HttpRequest, HttpResponse } from './http/http-server.ts';
 
 /** The commands of registry.k8s.io/e2e-test-images/agnhost that the lab has. Kubernetes: test/images/agnhost. */
@@ -12,6 +13,9 @@ const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['netexec', netexec],
   ['liveness', liveness],
   ['connect', connect],
+  ['grpc-health-checking', grpcHealthChecking],
+  ['test-webserver', (process) => serve(process, Number(flag(process, 'port') ?? '80'), () => text('ok'))],
+  ['entrypoint-tester', (process) => process.print(`[${process.args.join(' ')}]\n`).then(() => 0)],
 ]);
 
 export const agnhost: Program = (process) => {
@@ -114,6 +118,21 @@ function liveness(process: Process) {
       default:
         return text('404 page not found\n', 404);
     }
+  });
+}
+
+/** Serving until --delay-unhealthy-sec is over, or as /make-serving and /make-not-serving of its HTTP port say. */
+function grpcHealthChecking(process: Process) {
+  const port = Number(flag(process, 'port') ?? '5000');
+  const delayMs = Number(flag(process, 'delay-unhealthy-sec') ?? '-1') * 1000;
+  let forced: boolean | undefined;
+  const isServing = () => forced ?? (delayMs < 0 || process.system.nowMs() < process.startedAtMs + delayMs);
+  serveGrpcHealth(process, port, flag(process, 'service') ?? '', isServing);
+  log(process, `gRPC server starting to listen on :${port}`);
+  return serve(process, Number(flag(process, 'http-port') ?? '8080'), ({ path }) => {
+    if (path !== '/make-serving' && path !== '/make-not-serving') return text('404 page not found\n', 404);
+    forced = path === '/make-serving';
+    return text('');
   });
 }
 

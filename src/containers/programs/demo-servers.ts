@@ -25,7 +25,9 @@ export function serve(
     });
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    return process.complain(`listen tcp :${port}: bind: address already in use`);
+    return process.complain(
+      `listen tcp :${port}: bind: ${error.code === 'EACCES' ? 'permission denied' : 'address already in use'}`,
+    );
   }
   if (options.stopCode !== undefined)
     for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => process.finish(options.stopCode ?? 0));

@@ -88,7 +88,9 @@ function runMaster(process: Process, configured: readonly NginxServer[]): 'resid
       serve(port);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      throw new NginxConfigError(`bind() to 0.0.0.0:${port} failed (98: Address already in use)`);
+      throw new NginxConfigError(
+        `bind() to 0.0.0.0:${port} failed (${error.code === 'EACCES' ? '13: Permission denied' : '98: Address already in use'})`,
+      );
     }
   }
   notice(process, `nginx/${version(process)} (the lab's own HTTP server; it reads nginx's configuration)`);

@@ -9,6 +9,7 @@ import * as files from './applets/file-commands.ts';
 import { find } from './applets/find.ts';
 import { grep } from './applets/grep.ts';
 import { gzip } from './applets/gzip.ts';
+import { sysctl, withPingRights } from './applets/kernel-commands.ts';
 import { kill } from './applets/kill.ts';
 import * as network from './applets/network-commands.ts';
 import { wget } from './applets/wget.ts';
@@ -97,6 +98,7 @@ const applets: Readonly<Record<string, Program>> = {
   addgroup: addGroup,
   groupadd: addGroup,
   uname: system.uname,
+  sysctl,
   ps: system.ps,
   pidof: system.pidof,
   free: system.free,
@@ -119,7 +121,7 @@ const applets: Readonly<Record<string, Program>> = {
   nslookup: lazyProgram(async () => (await import('./dns-commands.ts')).nslookup),
   wget,
   nc: network.nc,
-  ping: network.ping,
+  ping: withPingRights(network.ping),
   ip: network.ip,
   ifconfig: network.ifconfig,
 };

@@ -8,6 +8,7 @@ import {
   type Taint,
 } from '../../api/index.ts';
 import type { ImageState } from '../../containers/index.ts';
+import { evictionMemoryBytes, type Pressure } from '../eviction/pressures.ts';
 
 /** A node as described in the cluster's spec. */
 export interface NodeSettings {
@@ -25,10 +26,8 @@ export interface NodeSettings {
 
 /** The Kubernetes version whose kubelet this one behaves like. */
 export const kubeletVersion = 'v1.36.0';
-/** How much pods may write in total, so that no container fills the disk of this machine. */
+/** The size of the node's disk. Pods may fill only a part of it: see eviction/pressures.ts. */
 const ephemeralStorageBytes = 20 * 1024 ** 3;
-/** The memory that upstream's kubelet reserves: --eviction-hard memory.available<100Mi. */
-const evictionMemoryBytes = 100 * 1024 * 1024;
 /** Kubernetes: nodeStatusMaxImages. */
 const imagesMax = 50;
 
@@ -76,16 +75,30 @@ const healthy: readonly Omit<NodeCondition, 'lastHeartbeatTime' | 'lastTransitio
   { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' },
 ];
 
-const lowMemory: (typeof healthy)[number] = {
-  type: 'MemoryPressure',
-  status: 'True',
-  reason: 'KubeletHasInsufficientMemory',
-  message: 'kubelet has insufficient memory available',
+const underPressure: Readonly<Record<Pressure, (typeof healthy)[number]>> = {
+  MemoryPressure: {
+    type: 'MemoryPressure',
+    status: 'True',
+    reason: 'KubeletHasInsufficientMemory',
+    message: 'kubelet has insufficient memory available',
+  },
+  DiskPressure: {
+    type: 'DiskPressure',
+    status: 'True',
+    reason: 'KubeletHasDiskPressure',
+    message: 'kubelet has disk pressure',
+  },
+  PIDPressure: {
+    type: 'PIDPressure',
+    status: 'True',
+    reason: 'KubeletHasInsufficientPID',
+    message: 'kubelet has insufficient PID available',
+  },
 };
 
 export interface NodeFacts {
   readonly volumesInUse?: readonly string[];
-  readonly hasMemoryPressure: boolean;
+  readonly pressures: readonly Pressure[];
   readonly settings: NodeSettings;
   readonly machineId: string;
   readonly bootId: string;
@@ -111,7 +124,8 @@ function othersCapacity(
 export function buildNodeStatus(facts: NodeFacts, before: NodeStatus | undefined, nowMs: number): NodeStatus {
   const time = formatTime(nowMs);
   const conditions = healthy.map((usual): NodeCondition => {
-    const condition = facts.hasMemoryPressure && usual.type === lowMemory.type ? lowMemory : usual;
+    const pressure = facts.pressures.find((type) => type === usual.type);
+    const condition = pressure === undefined ? usual : underPressure[pressure];
     const old = before?.conditions?.find((candidate) => candidate.type === condition.type);
     const lastTransitionTime =
       old?.status === condition.status && old.lastTransitionTime !== undefined ? old.lastTransitionTime : time;

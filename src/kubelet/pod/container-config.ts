@@ -5,7 +5,7 @@ import { buildEnvironment, environmentRecord, expand } from './environment.ts';
 import type { DrivenPod } from './node-context.ts';
 import { ownPrograms } from './own-programs.ts';
 import type { PodVolumes } from './pod-volumes.ts';
-import { runAs, verifyRunAsNonRoot } from './security-context.ts';
+import { privilegesOf, runAs, verifyRunAsNonRoot } from './security-context.ts';
 
 /**
  * Builds the runtime's config of a container. Throws ContainerConfigError.
@@ -41,6 +41,9 @@ export async function containerConfig(
   const { cpu, memory } = spec.resources?.limits ?? {};
   verifyRunAsNonRoot(pod, spec, imageUser);
   const user = runAs(pod, spec);
+  const privileges = privilegesOf(spec);
+  const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;
+  const targetId = target === undefined ? undefined : owner.worker.container(target)?.newestRun?.containerId;
   return {
     name: spec.name,
     attempt,
@@ -56,6 +59,8 @@ export async function containerConfig(
     terminationMessagePath: spec.terminationMessagePath ?? '/dev/termination-log',
     readOnlyRootFilesystem: spec.securityContext?.readOnlyRootFilesystem ?? false,
     ...(user === undefined ? {} : { runAs: user }),
+    ...(privileges === undefined ? {} : { privileges }),
+    ...(targetId === undefined ? {} : { targetId }),
     trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
     ...(memory === undefined ? {} : { memoryLimitBytes: quantityValue(memory) }),
     ...(cpu === undefined ? {} : { cpuLimitCores: quantityMilliValue(cpu) / 1000 }),

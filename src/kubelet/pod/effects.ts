@@ -34,8 +34,14 @@ export type PodInput =
   /** A stop failed, or the container had already ended. */
   | { readonly type: 'stopped'; readonly container: string }
   | { readonly type: 'probed'; readonly container: string; readonly probe: ProbeKind; readonly success: boolean }
-  /** The node ends the pod, e.g. with reason Evicted. */
-  | { readonly type: 'evict'; readonly reason: string; readonly message: string }
+  /** The node ends the pod, e.g. with reason Evicted. graceMs: instead of the pod's own. */
+  | {
+      readonly type: 'evict';
+      readonly reason: string;
+      readonly message: string;
+      readonly graceMs?: number;
+      readonly isDisruption?: boolean;
+    }
   /** The time that a wake effect requested has come. */
   | { readonly type: 'woken' };
 

@@ -1,7 +1,7 @@
 import type { ConfigMap, Pod, Secret } from '../../api/index.ts';
 import type { ClusterDialer, EventRecorder, FolderTrust } from '../../client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
-import type { Clock } from '../../world/index.ts';
+import type { Clock, Tls } from '../../world/index.ts';
 import type { ImageManager } from '../images.ts';
 import type { ObjectCache } from '../object-cache.ts';
 import type { NodeStorage } from '../volumes/stored-volumes.ts';
@@ -18,6 +18,7 @@ export interface NodeContext {
   readonly images: ImageManager;
   readonly recorder: EventRecorder;
   readonly dialer: ClusterDialer;
+  readonly tls: Tls;
   readonly configMaps: ObjectCache<ConfigMap>;
   readonly secrets: ObjectCache<Secret>;
   readonly tokens: TokenManager;

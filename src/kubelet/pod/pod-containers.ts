@@ -182,6 +182,11 @@ export class PodContainers {
     void this.tellExit(state);
   }
 
+  /** Called when a container has come to one of the lab's limits. Upstream has no such event. */
+  limited(containerId: string, message: string): void {
+    this.owner.tell('Normal', 'LabLimit', message, this.owner.context.runtime.containerStatus(containerId)?.name);
+  }
+
   /** The id of the container whose log was requested. */
   containerId(container: ContainerFacts, previous: boolean): string | undefined {
     return previous ? this.previousIds.get(container.name) : container.newestRun?.containerId;

@@ -65,8 +65,8 @@ export interface PodFacts {
   readonly sandboxReady: boolean;
   /** True if all containers have ended and none will start again. */
   readonly isTerminal: boolean;
-  /** Set if the kubelet itself ended the pod, e.g. DeadlineExceeded. */
-  readonly failure: { readonly reason: string; readonly message: string } | undefined;
+  /** Set if the kubelet itself ended the pod, e.g. DeadlineExceeded. isDisruption: the node is the cause, not the pod. */
+  readonly failure: { readonly reason: string; readonly message: string; readonly isDisruption?: boolean } | undefined;
 }
 
 /** The containers of a pod, in the order in which they start. */

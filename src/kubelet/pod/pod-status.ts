@@ -89,6 +89,8 @@ function buildConditions(
   const conditions: PodCondition[] = [];
   for (const condition of before ?? []) if (!ownConditions.has(condition.type)) conditions.push(condition);
   const add = (type: string, verdict: Verdict) => conditions.push(withTimes(type, verdict, before, generation, nowMs));
+  if (facts.failure?.isDisruption === true && !conditions.some(({ type }) => type === 'DisruptionTarget'))
+    add('DisruptionTarget', { status: 'True', reason: 'TerminationByKubelet', message: facts.failure.message });
   add('PodReadyToStartContainers', facts.sandboxReady ? yes : no);
   add('Initialized', initializedVerdict(facts, phase, statuses));
   add('Ready', readyVerdict(facts.pod, containersReady));

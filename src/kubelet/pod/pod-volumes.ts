@@ -1,5 +1,5 @@
 import { DisposableStore, messageOf } from '../../base/index.ts';
-import { type Container, foldersOf, type Volume } from '../../api/index.ts';
+import { type Container, foldersOf, quantityValue, type Volume } from '../../api/index.ts';
 import type { Mount } from '../../containers/index.ts';
 import { fileMode } from '../volumes/file-modes.ts';
 import { storedMounts } from '../volumes/stored-mounts.ts';
@@ -136,6 +136,7 @@ export class PodVolumes {
     const subPath = resolveSubPath(mount, environment);
     const group = this.owner.pod.spec.securityContext?.fsGroup;
     const volume = this.owner.pod.spec.volumes?.find(({ name }) => name === mount.name);
+    const size = volume?.emptyDir?.medium === 'Memory' ? volume.emptyDir.sizeLimit : undefined;
     return {
       containerPath: mount.mountPath,
       readOnly: files !== undefined || (mount.readOnly ?? false),
@@ -144,6 +145,7 @@ export class PodVolumes {
         ? { sharedFolder: mount.name }
         : { files: subPath === undefined ? files : new Map(files) }),
       ...(files === undefined || volume === undefined ? {} : { fileMode: (path: string) => fileMode(volume, path) }),
+      ...(size === undefined ? {} : { sharedBytesMax: quantityValue(size) }),
       ...(group === undefined ? {} : { group }),
       ...(subPath === undefined ? {} : { subPath }),
     };

@@ -136,7 +136,7 @@ export class PodWorker {
         this.sandbox = 'gone';
         return;
       case 'evict':
-        return this.fail(input.reason, input.message);
+        return this.fail(input, input.graceMs);
       case 'trustChanged':
         for (const container of this.containers) container.isHeldBack = false;
         return;
@@ -247,7 +247,7 @@ export class PodWorker {
     if (this.stage === 'syncing' && deadlineMs !== undefined && nowMs >= deadlineMs) {
       const message = 'Pod was active on the node longer than the specified deadline';
       this.tell('Normal', 'DeadlineExceeded', message);
-      this.fail('DeadlineExceeded', message);
+      this.fail({ reason: 'DeadlineExceeded', message });
     }
     let nextMs = this.stage === 'syncing' ? deadlineMs : undefined;
     if (this.stage === 'syncing') {
@@ -421,9 +421,9 @@ export class PodWorker {
     return this.containers.some((container) => container.kind === 'main' && container.hasRun);
   }
 
-  private fail(reason: string, message: string): void {
-    this.failure = { reason, message };
-    this.terminate(undefined);
+  private fail(failure: PodFacts['failure'], graceMs?: number): void {
+    this.failure = failure;
+    this.terminate(graceMs);
     this.tellStatus();
   }
 

@@ -1,5 +1,6 @@
 import type { Pod } from '../../api/index.ts';
 import type { PodSandboxConfig } from '../../containers/index.ts';
+import { sysctlsOf } from './security-context.ts';
 
 /** How pods on the node resolve names. */
 export interface DnsSettings {
@@ -26,6 +27,8 @@ export function podSandboxConfig(pod: Pod, nodeName: string, dns: DnsSettings): 
     hostname: hostNetwork ? nodeName : (spec.setHostnameAsFQDN === true && fullName) || hostname,
     ...(fullName === undefined ? {} : { fullName }),
     hostNetwork,
+    ...(spec.securityContext?.sysctls === undefined ? {} : { sysctls: Object.fromEntries(sysctlsOf(pod)) }),
+    ...(spec.shareProcessNamespace === true ? { sharesProcesses: true } : {}),
     labels: metadata.labels ?? {},
     dnsSearches: dnsLines(pod, hostNetwork, dns),
     hostAliases: (spec.hostAliases ?? []).map(({ ip, hostnames }) => ({ ip, hostnames: hostnames ?? [] })),

@@ -1,5 +1,5 @@
 import type { Container, Pod } from '../../api/index.ts';
-import type { ContainerConfig } from '../../containers/index.ts';
+import type { ContainerConfig, Privileges } from '../../containers/index.ts';
 import { ContainerConfigError } from './environment.ts';
 
 /**
@@ -13,6 +13,22 @@ export function runAs(pod: Pod, container: Container): ContainerConfig['runAs'] 
   const groups = [...(fsGroup === undefined ? [] : [fsGroup]), ...supplementalGroups];
   if (uid === undefined && gid === undefined && groups.length === 0) return undefined;
   return { ...(uid === undefined ? {} : { uid }), ...(gid === undefined ? {} : { gid }), groups };
+}
+
+/** What a container may do. Undefined: what the runtime allows by default. */
+export function privilegesOf({ securityContext: own }: Container): Privileges | undefined {
+  if (own === undefined) return undefined;
+  return {
+    isPrivileged: own.privileged === true,
+    add: own.capabilities?.add ?? [],
+    drop: own.capabilities?.drop ?? [],
+    noNewPrivileges: own.allowPrivilegeEscalation === false,
+  };
+}
+
+/** The pod's settings of the kernel, by their names with dots. */
+export function sysctlsOf({ spec }: Pod): readonly (readonly [string, string])[] {
+  return (spec.securityContext?.sysctls ?? []).map(({ name, value }) => [name.replaceAll('/', '.'), value]);
 }
 
 /**

@@ -1,9 +1,10 @@
-import { type ByteWriter, decodeText, messageOf } from '../../base/index.ts';
+import { type ByteDuplex, type ByteWriter, decodeText, messageOf } from '../../base/index.ts';
 import type { Container, ContainerPort, LifecycleHandler, ProbeHandler } from '../../api/index.ts';
 import type { ClusterDialer } from '../../client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
-import type { Clock } from '../../world/index.ts';
-import { httpGet } from './http-get.ts';
+import { type Clock, type Tls, TlsError } from '../../world/index.ts';
+import { checkGrpcHealth } from './grpc-health.ts';
+import { httpGet, type HttpGetAnswer } from './http-get.ts';
 
 /**
  * unknown means that the probe could not be run. It counts neither as success nor as failure. Kubernetes: pkg/probe,
@@ -19,6 +20,7 @@ export interface ProbeTools {
   readonly runtime: RuntimeService;
   /** Connects from the node to the pod network. */
   readonly dialer: ClusterDialer;
+  readonly tls: Tls;
   readonly clock: Clock;
   /** The clock of the real machine, if the other one can run faster. Default: the other one. */
   readonly machineClock?: Clock;
@@ -55,7 +57,7 @@ export async function runProbe(
       return await probeExec(handler.exec.command ?? [], timeoutMs, target, tools, timeout.signal);
     if (handler.httpGet !== undefined) return await probeHttp(handler.httpGet, target, tools, timeout.signal);
     if (handler.tcpSocket !== undefined) return await probeTcp(handler.tcpSocket, target, tools, timeout.signal);
-    return { result: 'unknown', output: 'gRPC probes are not available in this lab yet' };
+    return await probeGrpc(handler.grpc ?? { port: 0 }, timeoutMs, target, tools, timeout.signal);
   } finally {
     timer.dispose();
   }
@@ -71,7 +73,12 @@ async function probeExec(
   const output = collectOutput();
   try {
     const exitCode = await orTimeout(
-      tools.runtime.exec(target.containerId, command, { stdout: output.writer, stderr: output.writer, tty: false }),
+      tools.runtime.exec(target.containerId, command, {
+        stdout: output.writer,
+        stderr: output.writer,
+        tty: false,
+        signal: timeout,
+      }),
       timeout,
     );
     return { result: exitCode === 0 ? 'success' : 'failure', output: output.text() };
@@ -97,29 +104,77 @@ async function probeHttp(
   const port = portNumber(get.port, target.container.ports);
   if (port === undefined)
     return { result: 'unknown', output: `couldn't find port: ${get.port} in container ${target.container.name}` };
-  const host = get.host === undefined || get.host === '' ? target.podIp : get.host;
-  const scheme = (get.scheme ?? 'HTTP').toLowerCase();
-  if (scheme === 'https') return { result: 'unknown', output: 'HTTPS probes are not available in this lab yet' };
-  const path = get.path ?? '/';
-  const url = `${scheme}://${host}:${port}${path.startsWith('/') ? path : `/${path}`}`;
   try {
-    const answer = await orTimeout(
-      tools.dialer.dial(host, port).then((connection) => {
-        timeout.addEventListener('abort', () => connection.writer.abort(new Error('timeout')));
-        return httpGet(connection, { host, port, path, headers: get.httpHeaders ?? [] });
-      }),
-      timeout,
-    );
-    if (answer.statusCode >= 200 && answer.statusCode < 400) return { result: 'success', output: answer.body };
-    return { result: 'failure', output: `HTTP probe failed with statuscode: ${answer.statusCode}` };
+    const { statusCode, body } = await ask(get, port, target, tools, timeout);
+    if (statusCode >= 200 && statusCode < 400) return { result: 'success', output: body };
+    return { result: 'failure', output: `HTTP probe failed with statuscode: ${statusCode}` };
   } catch (error) {
-    if (timeout.aborted)
-      return {
-        result: 'failure',
-        output: `Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`,
-      };
-    return { result: 'failure', output: `Get "${url}": ${dialMessage(error, host, port)}` };
+    return { result: 'failure', output: messageOf(error) };
   }
+}
+
+/** Sends the request of a probe or hook. As upstream, it trusts every certificate. Rejects with Go's words. */
+async function ask(
+  get: NonNullable<ProbeHandler['httpGet']>,
+  port: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout?: AbortSignal,
+): Promise<HttpGetAnswer> {
+  const host = get.host || target.podIp;
+  const path = (get.path ?? '').replace(/^\/?/, '/');
+  const send = async () => {
+    const plain = await dial(tools, host, port, timeout);
+    const connection = get.scheme === 'HTTPS' ? await tools.tls.connect(plain, { serverName: host }) : plain;
+    return httpGet(connection, { host, port, path, headers: get.httpHeaders ?? [] });
+  };
+  try {
+    return await orTimeout(send(), timeout);
+  } catch (error) {
+    const why = timeout?.aborted
+      ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+      : dialMessage(error, host, port);
+    throw new Error(`Get "${(get.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}": ${why}`, { cause: error });
+  }
+}
+
+/** Upstream tries to connect until its time is over, so every failed connection is told as a timeout. */
+async function probeGrpc(
+  { port, service = '' }: NonNullable<ProbeHandler['grpc']>,
+  timeoutMs: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout: AbortSignal,
+): Promise<ProbeOutcome> {
+  const address = `${target.podIp}:${port}`;
+  let connection: ByteDuplex | undefined;
+  try {
+    connection = await orTimeout(dial(tools, target.podIp, port, timeout), timeout);
+    const problem = await orTimeout(checkGrpcHealth(connection, address, service), timeout);
+    return { result: problem === undefined ? 'success' : 'failure', output: problem ?? 'service healthy' };
+  } catch {
+    const within = `within ${timeoutMs / 1_000}s`;
+    const output =
+      connection !== undefined && timeout.aborted
+        ? `timeout: health rpc did not complete ${within}`
+        : `timeout: failed to connect service "${address}" ${within}: context deadline exceeded`;
+    return { result: 'failure', output };
+  } finally {
+    connection?.reader.cancel();
+    connection?.writer.end();
+  }
+}
+
+/** Opens a connection that breaks when the time is over. */
+async function dial({ dialer }: ProbeTools, host: string, port: number, timeout?: AbortSignal): Promise<ByteDuplex> {
+  const connection = await dialer.dial(host, port);
+  const hangUp = () => {
+    connection.reader.cancel();
+    connection.writer.abort(new Error('timeout'));
+  };
+  if (timeout?.aborted) hangUp();
+  else timeout?.addEventListener('abort', hangUp);
+  return connection;
 }
 
 async function probeTcp(
@@ -163,20 +218,12 @@ export async function runHook(handler: LifecycleHandler, target: ProbeTarget, to
     return;
   }
   if (handler.httpGet !== undefined) {
-    const get = handler.httpGet;
-    const port = portNumber(get.port, target.container.ports) ?? 80;
-    const host = get.host === undefined || get.host === '' ? target.podIp : get.host;
-    const path = get.path ?? '/';
-    try {
-      await httpGet(await tools.dialer.dial(host, port), {
-        host,
-        port,
-        path,
-        headers: [...(get.httpHeaders ?? []), { name: 'User-Agent', value: 'kube-lifecycle/1.36' }],
-      });
-    } catch (error) {
-      throw new Error(`Get "http://${host}:${port}${path}": ${dialMessage(error, host, port)}`, { cause: error });
-    }
+    const { port, httpHeaders = [] } = handler.httpGet;
+    const get = {
+      ...handler.httpGet,
+      httpHeaders: [...httpHeaders, { name: 'User-Agent', value: 'kube-lifecycle/1.36' }],
+    };
+    await ask(get, portNumber(port, target.container.ports) ?? 80, target, tools);
   }
 }
 
@@ -187,15 +234,17 @@ function portNumber(port: number | string, ports: readonly ContainerPort[] | und
   return named ?? (/^\d+$/.test(port) ? Number(port) : undefined);
 }
 
-function orTimeout<T>(work: Promise<T>, timeout: AbortSignal): Promise<T> {
+function orTimeout<T>(work: Promise<T>, timeout: AbortSignal | undefined): Promise<T> {
   return new Promise((resolve, reject) => {
-    timeout.addEventListener('abort', () => reject(new Error('timeout')));
+    timeout?.addEventListener('abort', () => reject(new Error('timeout')));
     work.then(resolve, reject);
   });
 }
 
 /** Describes a failed connection in Go's words. */
 function dialMessage(error: unknown, host: string, port: number): string {
+  if (error instanceof TlsError && error.reason === 'wrong version number')
+    return 'http: server gave HTTP response to HTTPS client';
   const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
   const texts: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'connect: connection refused',

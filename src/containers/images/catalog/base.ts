@@ -32,6 +32,7 @@ const coreCommands = [
   'id',
   'whoami',
   'uname',
+  'sysctl',
   'ps',
   'kill',
   'true',

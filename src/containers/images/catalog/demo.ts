@@ -64,7 +64,14 @@ export const demoImages: readonly ImageSpec[] = [
       `k8s.gcr.io/e2e-test-images/agnhost:${tag}`,
     ]),
     config: { entrypoint: ['/agnhost'], command: ['pause'] },
-    layers: [alpineLayer, { '/agnhost': { program: 'agnhost' }, ...commandsIn('/usr/bin', ['curl', 'dig']) }],
+    layers: [
+      alpineLayer,
+      {
+        '/agnhost': { program: 'agnhost' },
+        '/agnhost-2': { link: 'agnhost' },
+        ...commandsIn('/usr/bin', ['curl', 'dig']),
+      },
+    ],
   },
   {
     names: ['polinux/stress'],

@@ -6,7 +6,7 @@ export function networkError(code: string, syscall: string, host: string, port: 
   const text = isName
     ? `getaddrinfo ${code} ${host}`
     : syscall === 'listen'
-      ? `listen EADDRINUSE: address already in use ${host}:${port}`
+      ? `listen ${code === 'EACCES' ? 'EACCES: permission denied' : 'EADDRINUSE: address already in use'} ${host}:${port}`
       : `connect ${code} ${host}:${port}`;
   const errno = (os.constants.errno as Record<string, number>)[code];
   return Object.assign(

@@ -1,5 +1,6 @@
 import { printText } from '../input.ts';
 import type { Process, Program } from '../../process/process.ts';
+import { may } from '../../process/user.ts';
 import { type SignalName, parseSignal, signalNumbers } from '../../process/signals.ts';
 
 /** kill(1): sends a signal to processes of this container. */
@@ -37,18 +38,25 @@ export async function runKill(
       await complain(`invalid number '${text}'`);
       status = 1;
     } else if (pid < 0) {
-      for (const target of process.system.processes)
+      for (const target of process.system.processes.filter((other) => maySignal(process, other)))
         if (pid === -1 ? target.pid !== 1 && target !== process : target.group === -pid) target.signal(signal);
     } else {
       const target = process.system.process(pid);
       if (target === undefined) {
         await complain(`can't kill pid ${pid}: No such process`);
         status = 1;
+      } else if (!maySignal(process, target)) {
+        await complain(`can't kill pid ${pid}: Operation not permitted`);
+        status = 1;
       } else if (target.pid !== 1 || target.pid === process.pid || (signal !== 'KILL' && signal !== 'STOP'))
         target.signal(signal); // Linux protects PID 1 from a KILL that comes from its own container
     }
   }
   return status;
+}
+
+function maySignal({ system: { spec } }: Process, target: Process): boolean {
+  return spec.user.uid === target.system.spec.user.uid || may(spec.user, 'KILL');
 }
 
 async function probe(

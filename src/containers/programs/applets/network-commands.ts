@@ -35,6 +35,8 @@ export function errorText(error: NetworkError): string {
       return 'Operation timed out';
     case 'ECONNRESET':
       return 'Connection reset by peer';
+    case 'EACCES':
+      return 'Permission denied';
     case 'EADDRINUSE':
       return 'Address already in use';
     default:

@@ -4,6 +4,7 @@ import { formatCalendar } from '../../calendar.ts';
 import { uptimeSeconds } from '../../files/proc.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { parseSignal } from '../../process/signals.ts';
+import { may } from '../../process/user.ts';
 import { ArithmeticError, evaluateArithmetic } from '../../shell/arithmetic.ts';
 import { TestError, runTest } from '../../shell/test-expression.ts';
 import { accountNames } from '../account-names.ts';
@@ -61,18 +62,28 @@ export const date: Program = async (process) => {
     precision = given ?? precision;
     return given === undefined ? arg : '-I';
   });
-  const options = parseOptions(args, 'ud:r:RI', {
+  const options = parseOptions(args, 'ud:r:s:RI', {
+    set: 's',
     utc: 'u',
     date: 'd',
     'iso-8601': 'I',
     'rfc-email': 'R',
   });
-  let timeMs = process.system.nowMs();
-  const given = options.value('d');
+  const { host, spec } = process.system;
+  let timeMs = process.system.nowMs() + host.dateOffsetMs;
+  let status = 0;
+  const given = options.value('s') ?? options.value('d');
   if (given !== undefined) {
     const parsed = parseDate(given, timeMs);
     if (parsed === undefined) return process.complain(`date: invalid date '${given}'`);
     timeMs = parsed;
+  }
+  if (options.has('s')) {
+    if (may(spec.user, 'SYS_TIME')) host.dateOffsetMs = timeMs - process.system.nowMs();
+    else
+      status = await process.complain(
+        `date: ${hasBusybox(process) ? "can't" : 'cannot'} set date: Operation not permitted`,
+      );
   }
   const format = options.operands[0];
   if (format?.startsWith('+') === false) return process.complain(`date: invalid date '${format}'`);
@@ -80,12 +91,13 @@ export const date: Program = async (process) => {
   else if (options.has('I')) await printText(process, `${formatCalendar(isoFormats.get(precision) ?? '%F', timeMs)}\n`);
   else if (options.has('R')) await printText(process, `${formatCalendar('%a, %d %b %Y %T %z', timeMs)}\n`);
   else await printText(process, `${formatCalendar('%a %b %e %T UTC %Y', timeMs)}\n`);
-  return 0;
+  return status;
 };
 
 function parseDate(text: string, nowMs: number): number | undefined {
   if (/^@-?\d+$/.test(text)) return Number(text.slice(1)) * 1000;
   if (text === 'now') return nowMs;
+  if (/^\d\d:\d\d(?::\d\d)?$/.test(text)) return parseDate(`${formatCalendar('%F', nowMs)} ${text}`, nowMs);
   const match = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d))?(?:Z| UTC)?)?$/.exec(text);
   if (match === null) return undefined;
   const [, year, month, day, hour = '0', minute = '0', second = '0'] = match;
@@ -140,6 +152,7 @@ export const hostname: Program = async (process) => {
     return lines.find((names) => names.includes(name))?.[0] ?? name;
   };
   const option = process.args[1] ?? '';
+  if (/^[^-]/.test(option)) return setHostname(process, option);
   let answer = name;
   if (option === '-i' || option === '-I') answer = network.ip;
   else if (option === '-s') answer = name.split('.')[0] ?? '';
@@ -148,6 +161,16 @@ export const hostname: Program = async (process) => {
   await printText(process, `${answer}\n`);
   return 0;
 };
+
+function setHostname(process: Process, name: string): number | Promise<number> {
+  const { user, kernel } = process.system.spec;
+  if (!may(user, 'SYS_ADMIN'))
+    return process.complain(
+      `hostname: ${hasBusybox(process) ? 'sethostname: Operation not permitted' : 'you must be root to change the host name'}`,
+    );
+  kernel.hostname = name.slice(0, 64);
+  return 0;
+}
 
 export const id: Program = async (process) => {
   const options = parseOptions(process.args.slice(1), 'ugnGr');
@@ -201,12 +224,12 @@ export const uname: Program = async (process) => {
 
 export const ps: Program = async (process) => {
   const rows = [...process.system.processes].sort((a, b) => a.pid - b.pid);
-  const { uid } = process.system.spec.user;
-  const user = accountNames(process).user(uid) ?? String(uid);
+  const names = accountNames(process);
+  const user = ({ system: { spec } }: Process) => (names.user(spec.user.uid) ?? String(spec.user.uid)).padEnd(8);
   if (hasBusybox(process)) {
     await printText(process, 'PID   USER     TIME  COMMAND\n');
     for (const row of rows)
-      await printText(process, `${String(row.pid).padStart(5)} ${user.padEnd(8)} ${' 0:00'} ${row.args.join(' ')}\n`);
+      await printText(process, `${String(row.pid).padStart(5)} ${user(row)} ${' 0:00'} ${row.args.join(' ')}\n`);
     return 0;
   }
   const isFull = process.args.slice(1).join('').includes('f');
@@ -217,14 +240,14 @@ export const ps: Program = async (process) => {
     for (const row of rows)
       await printText(
         process,
-        `${user.padEnd(8)} ${String(row.pid).padStart(7)}  0.0  0.0      0     0 ?        S    ${start(row)}   0:00 ${row.args.join(' ')}\n`,
+        `${user(row)} ${String(row.pid).padStart(7)}  0.0  0.0      0     0 ?        S    ${start(row)}   0:00 ${row.args.join(' ')}\n`,
       );
   } else if (isFull) {
     await printText(process, 'UID          PID    PPID  C STIME TTY          TIME CMD\n');
     for (const row of rows)
       await printText(
         process,
-        `${user.padEnd(8)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${start(row)} ?        00:00:00 ${row.args.join(' ')}\n`,
+        `${user(row)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${start(row)} ?        00:00:00 ${row.args.join(' ')}\n`,
       );
   } else {
     await printText(process, '    PID TTY          TIME CMD\n');

@@ -1,0 +1,25 @@
+import type { Process, Program } from './process.ts';
+import type { Executable } from './system.ts';
+import type { User } from './user.ts';
+
+/** Runs a program as a child, hands signals on to it, and resolves with its exit code. Default: with the same user. */
+export function runChild(process: Process, { program, args }: Executable, user?: User): Promise<number> {
+  const { environment, workingFolder, group } = process;
+  const system = user === undefined ? process.system : process.system.asUser(user);
+  const child = system.spawn(program, {
+    args,
+    environment,
+    workingFolder,
+    files: process.inheritFiles(),
+    parent: process,
+    group,
+  });
+  for (const signal of ['TERM', 'INT', 'QUIT', 'HUP', 'USR1', 'USR2'] as const)
+    process.handle(signal, () => child.signal(signal));
+  return process.block(child.exited);
+}
+
+/** A program whose file has the setuid bit: it runs as the owner of the file. */
+export function asOwner(program: Program, uid: number): Program {
+  return (process) => runChild(process, { program, args: process.args }, { ...process.system.spec.user, uid });
+}

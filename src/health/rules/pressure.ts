@@ -1,0 +1,83 @@
+import type { Node, Pod } from '../../api/index.ts';
+import { openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { pressureOf } from '../pressure-of.ts';
+import type { Fix, Reason } from '../reason.ts';
+import { refOf, sourceOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+/** A node that is short of something. */
+export function pressureReason(node: Node): Reason | undefined {
+  const pressure = pressureOf(node);
+  if (pressure === undefined) return undefined;
+  const object = refOf(node, 'Node');
+  const about = {
+    health: 'warning',
+    object,
+    more: message('It evicts pods until there is enough, and keeps new pods away for 5 more minutes.'),
+    proof: { label: message('Kubernetes says'), parts: [{ text: `${pressure.type}: ${pressure.message ?? ''}` }] },
+    fixes: [{ kind: 'open', title: message('Describe'), what: 'description', object }],
+  } as const;
+  switch (pressure.type) {
+    case 'MemoryPressure':
+      return {
+        ...about,
+        id: 'node-memory',
+        sentence: message('{0} is short of memory.', object.name),
+        short: message('short of memory'),
+      };
+    case 'DiskPressure':
+      return {
+        ...about,
+        id: 'node-disk',
+        sentence: message('{0} is short of disk space.', object.name),
+        short: message('short of disk space'),
+      };
+    default:
+      return {
+        ...about,
+        id: 'node-processes',
+        sentence: message('{0} has too many processes.', object.name),
+        short: message('too many processes'),
+      };
+  }
+}
+
+/** A pod that its node has ended or refused. How its programs ended says nothing. */
+export function evictedReason(pod: Pod, view: HealthView): Reason | undefined {
+  const { reason, message: said = '' } = pod.status ?? {};
+  if (reason !== 'Evicted' && reason !== 'SysctlForbidden') return undefined;
+  const source = sourceOf(pod, view);
+  const fixes: readonly Fix[] = source === undefined ? [] : [openManifest(source.ref)];
+  const about = {
+    health: 'error',
+    object: refOf(pod, 'Pod'),
+    short: message('evicted'),
+    proof: { label: message('The node says'), parts: [{ text: said.trim() }] },
+    fixes,
+  } as const;
+  if (reason === 'SysctlForbidden')
+    return {
+      ...about,
+      id: 'sysctl',
+      sentence: message('The node does not allow a sysctl of this pod.'),
+      more: message('It could disturb other pods.'),
+      short: message('sysctl not allowed'),
+    };
+  const more = message('An evicted pod never starts again. It stays until you delete it.');
+  if (/^(?:Usage of EmptyDir|Pod ephemeral local storage|Container \S+ exceeded)/.test(said))
+    return {
+      ...about,
+      id: 'evicted-storage',
+      sentence: message('This pod was evicted because it wrote more than it may.'),
+      more,
+    };
+  const node = view.get('Node', undefined, pod.spec.nodeName ?? '');
+  return {
+    ...about,
+    id: 'evicted',
+    sentence: message('This pod was evicted because {0} was short of resources.', pod.spec.nodeName ?? ''),
+    more,
+    ...(node === undefined || pressureOf(node) === undefined ? {} : { cause: refOf(node, 'Node') }),
+  };
+}
