@@ -87,8 +87,8 @@ export interface SubresourceDefinition {
 }
 
 export interface Strategy<T extends KubernetesObject> {
-  /** Fills in upstream's defaults. */
-  defaults(object: T): T;
+  /** Fills in upstream's defaults. In an update, the parts that the object shares with `old` have them already. */
+  defaults(object: T, old?: T): T;
   /** Removes the status and other fields that clients can't set. Sets generation 1 if the kind has a generation. */
   prepareForCreate(object: T): T;
   /**

@@ -24,6 +24,7 @@ export interface EventExpiryOptions {
 }
 
 interface Waiting {
+  readonly object: KubernetesObject;
   readonly dueMs: number;
   readonly bytes: number;
 }
@@ -34,7 +35,7 @@ export class EventExpiry {
   private readonly pods: ResourceCache;
   private readonly store: Store;
   private readonly clock: Clock;
-  /** By namespace and name. A written Event goes to the end, so the first one always expires first. */
+  /** By uid. A written Event goes to the end, so the first one always expires first. */
   private readonly waiting = new Map<string, Waiting>();
   private bytes = 0;
   private timer: Disposable | undefined;
@@ -58,7 +59,7 @@ export class EventExpiry {
     let replaying = true;
     this.cache.onChange((object, previous) => {
       if (replaying) return;
-      if (previous !== undefined) this.drop(keyOf(previous));
+      if (previous !== undefined) this.drop(previous.metadata.uid);
       if (object !== undefined) this.add(object, this.clock.nowMs());
       this.schedule();
     });
@@ -77,13 +78,13 @@ export class EventExpiry {
 
   private add(object: KubernetesObject, writtenMs: number): void {
     const bytes = jsonBytes(object);
-    this.waiting.set(keyOf(object), { dueMs: writtenMs + eventTtlMs, bytes });
+    this.waiting.set(object.metadata.uid, { object, dueMs: writtenMs + eventTtlMs, bytes });
     this.bytes += bytes;
   }
 
-  private drop(key: string): void {
-    this.bytes -= this.waiting.get(key)?.bytes ?? 0;
-    this.waiting.delete(key);
+  private drop(uid: string): void {
+    this.bytes -= this.waiting.get(uid)?.bytes ?? 0;
+    this.waiting.delete(uid);
   }
 
   private schedule(): void {
@@ -100,16 +101,15 @@ export class EventExpiry {
   private expire(): void {
     this.timer = undefined;
     const nowMs = this.clock.nowMs();
-    for (const [key, next] of this.waiting) {
+    for (const [uid, next] of this.waiting) {
       if (next.dueMs > nowMs && !this.isFull()) break;
-      this.drop(key);
-      this.remove(key);
+      this.drop(uid);
+      this.remove(next.object);
     }
     this.schedule();
   }
 
-  private remove(namespaceAndName: string): void {
-    const [namespace = '', name = ''] = namespaceAndName.split('/');
+  private remove({ metadata: { namespace = '', name } }: KubernetesObject): void {
     const entry = this.cache.objects.get(namespace, name);
     if (entry === undefined) return;
     const { key, modRevision, object } = entry;
@@ -119,10 +119,6 @@ export class EventExpiry {
       .txn({ compare: [{ key, modRevision }], operations: [deleteOperation(key, object)] })
       .catch(() => undefined);
   }
-}
-
-function keyOf({ metadata: { namespace = '', name } }: KubernetesObject): string {
-  return `${namespace}/${name}`;
 }
 
 function lastWrittenMs(event: Event, nowMs: number): number {

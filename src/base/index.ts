@@ -27,3 +27,4 @@ export * from './text.ts';
 export { createTurns } from './turns.ts';
 export * from './digest.ts';
 export * from './sha256.ts';
+export * from './sharing.ts';

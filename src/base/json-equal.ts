@@ -12,9 +12,11 @@ export function jsonEqual(a: unknown, b: unknown): boolean {
   const right = b as Readonly<Record<string, unknown>>;
   let count = 0;
   for (const key in left) {
-    if (left[key] === undefined) continue;
+    const mine = left[key];
+    const other = right[key];
+    if (mine === undefined) continue;
     count++;
-    if (!Object.hasOwn(right, key) || !jsonEqual(left[key], right[key])) return false;
+    if (mine !== other && !(Object.hasOwn(right, key) && jsonEqual(mine, other))) return false;
   }
   for (const key in right) if (right[key] !== undefined) count--;
   return count === 0;

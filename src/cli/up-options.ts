@@ -43,7 +43,7 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
 
-  --nodes N           nodes in the cluster, 1 to ${nodesMax} (default 3)
+  --nodes N           nodes in the cluster, 1 to ${nodesMax}, the most that Kubernetes supports (default 3)
   --data-dir DIR      where the cluster's state lives (default ~/.drydock/lab)
   --memory            keep no state
   --port PORT         the API server's port on 127.0.0.1 (default 0, a free one)

@@ -75,25 +75,26 @@ export function createClient(transport: Transport): Client {
   };
 }
 
+type Optional<Key extends keyof ApiRequest> = { readonly [K in Key]?: ApiRequest[K] | undefined };
+type Target = Optional<'namespace' | 'name'>;
+type RequestParts = Optional<'subresource' | 'patchType' | 'body' | 'query'>;
+
 function createResourceClient<T extends KubernetesObject>(
   transport: Transport,
   ref: ResourceRef<T>,
 ): ResourceClient<T> {
   const { group, version, resource, namespaced } = ref;
-  const requestFor = (
-    verb: Verb,
-    at: { readonly namespace?: string | undefined; readonly name?: string | undefined },
-  ): ApiRequest => ({
-    verb,
-    group,
-    version,
-    resource,
-    ...(namespaced && at.namespace !== undefined && at.namespace !== '' ? { namespace: at.namespace } : {}),
-    ...(at.name === undefined ? {} : { name: at.name }),
-  });
-  const send = <R>(request: ApiRequest): Promise<R> => transport.request(request) as Promise<R>;
-  const withQuery = (query: RequestQuery | undefined) => (query === undefined ? {} : { query });
-  const withBody = (body: unknown) => (body === undefined ? {} : { body });
+  // Assignments are much faster here than spreads of optional parts.
+  const send = <R>(verb: Verb, at: Target, more: RequestParts = {}): Promise<R> => {
+    const request: { -readonly [Key in keyof ApiRequest]: ApiRequest[Key] } = { verb, group, version, resource };
+    if (namespaced && at.namespace) request.namespace = at.namespace;
+    if (at.name !== undefined) request.name = at.name;
+    if (more.subresource !== undefined) request.subresource = more.subresource;
+    if (more.patchType !== undefined) request.patchType = more.patchType;
+    if (more.body !== undefined) request.body = more.body;
+    if (more.query !== undefined) request.query = more.query;
+    return transport.request(request) as Promise<R>;
+  };
   const withoutNamespace = (options: ListOptions): RequestQuery => {
     const { namespace: _namespace, ...query } = options;
     return query;
@@ -101,35 +102,20 @@ function createResourceClient<T extends KubernetesObject>(
 
   return {
     ref,
-    get: (name) => send(requestFor('get', name)),
-    list: (options = {}) =>
-      send({ ...requestFor('list', { namespace: options.namespace }), query: withoutNamespace(options) }),
-    create: (object, options) =>
-      send({ ...requestFor('create', { namespace: object.metadata.namespace }), body: object, ...withQuery(options) }),
-    update: (object, options) =>
-      send({ ...requestFor('update', object.metadata), body: object, ...withQuery(options) }),
-    updateStatus: (object, options) =>
-      send({ ...requestFor('update', object.metadata), subresource: 'status', body: object, ...withQuery(options) }),
-    patch(name, patch, options = {}) {
-      const { type = 'application/merge-patch+json', subresource, ...query } = options;
-      return send({
-        ...requestFor('patch', name),
-        patchType: type,
-        body: patch,
-        query,
-        ...(subresource === undefined ? {} : { subresource }),
-      });
+    get: (name) => send('get', name),
+    list: (options = {}) => send('list', { namespace: options.namespace }, { query: withoutNamespace(options) }),
+    create: (body, query) => send('create', { namespace: body.metadata.namespace }, { body, query }),
+    update: (body, query) => send('update', body.metadata, { body, query }),
+    updateStatus: (body, query) => send('update', body.metadata, { subresource: 'status', body, query }),
+    patch(name, body, options = {}) {
+      const { type: patchType = 'application/merge-patch+json', subresource, ...query } = options;
+      return send('patch', name, { subresource, patchType, body, query });
     },
-    delete: (name, options) => send({ ...requestFor('delete', name), ...withBody(options) }),
-    deleteCollection: (list, options) =>
-      send({
-        ...requestFor('deletecollection', { namespace: list.namespace }),
-        query: withoutNamespace(list),
-        ...withBody(options),
-      }),
-    createSubresource: (name, subresource, body) => send({ ...requestFor('create', name), subresource, body }),
-    updateSubresource: (object, subresource) =>
-      send({ ...requestFor('update', object.metadata), subresource, body: object }),
+    delete: (name, body) => send('delete', name, { body }),
+    deleteCollection: (list, body) =>
+      send('deletecollection', { namespace: list.namespace }, { body, query: withoutNamespace(list) }),
+    createSubresource: (name, subresource, body) => send('create', name, { subresource, body }),
+    updateSubresource: (body, subresource) => send('update', body.metadata, { subresource, body }),
     watch: (options, sink) =>
       transport.watch(
         {

@@ -68,7 +68,7 @@ interface KindMemory {
   readonly reason: string;
   messages: readonly string[];
   lastMs: number;
-  readonly combined: EventSlot;
+  combined: EventSlot | undefined;
   slots: readonly EventSlot[];
 }
 
@@ -99,7 +99,7 @@ export class EventCorrelator {
     const isCombined = kind.messages.length >= limits.similarMax;
     if (isCombined) kind.messages = kind.messages.slice(1);
     if (!takeToken(memory, nowMs)) return { kind: 'skip' };
-    const slot = isCombined ? kind.combined : slotOf(kind, facts.message);
+    const slot = isCombined ? (kind.combined ??= { message: '', event: undefined }) : slotOf(kind, facts.message);
     const message = isCombined ? `${combinedPrefix}${facts.message}` : facts.message;
     const { event } = slot;
     return event === undefined
@@ -142,7 +142,7 @@ function kindOf(memory: ObjectMemory, facts: EventFacts, nowMs: number): KindMem
     reason: facts.reason,
     messages: [],
     lastMs: nowMs,
-    combined: { message: '', event: undefined },
+    combined: undefined,
     slots: [],
   };
   memory.kinds = memory.kinds.concat(kind);

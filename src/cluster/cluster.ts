@@ -27,7 +27,7 @@ import { createDockerLists, type DockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import {
   apiAddress,
-  clusterCidrFor,
+  podRangeFor,
   controlPlaneNode,
   createMachines,
   type MachinesSpec,
@@ -142,7 +142,7 @@ export async function startCluster({
     dns: createComponentLog('coredns', clock, () => undefined), // it may have a line for each question
     proxy: log('kube-proxy'),
   };
-  const clusterCidr = clusterCidrFor(spec.nodes);
+  const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);

@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { labelZone, type Node, nodeNumber, type Pod } from '../api/index.ts';
+import { labelZone, type Node, nodeCountMax, nodeNumber, type Pod } from '../api/index.ts';
 import type { KubeletConnector, Transport } from '../client/index.ts';
 import {
   createImageStore,
@@ -21,6 +21,8 @@ import { drydockVersion, type SystemLogs, systemPods } from './system-pods.ts';
 
 /** The nodes take turns. A zone is only a label: all nodes run on this machine. */
 const zones = ['zone-a', 'zone-b', 'zone-c'];
+/** A cluster that starts with at most so many nodes has the addresses that courses show. */
+const smallNodesMax = 200;
 const nodeCpu = 4;
 const nodeMemoryBytes = 8 * 1024 ** 3;
 /** Where pods reach the API server: on the first node. Kubernetes: --secure-port 6443. */
@@ -79,8 +81,11 @@ export interface Machines {
   stop(name: string): Promise<void>;
   /** Stops all machines. None starts again. */
   stopAll(): Promise<void>;
-  /** Adds a machine and switches it on. isNew: if it exists, restarts it, because its Node may have been deleted. */
-  add(name: string, isNew: boolean): void;
+  /**
+   * Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it, because its Node may
+   * have been deleted.
+   */
+  add(name: string, isNew: boolean): string | undefined;
   /** Removes a machine. Returns false if the cluster started with it. */
   remove(name: string): Promise<boolean>;
   /** Makes all machines as broken as the faults say. */
@@ -192,9 +197,16 @@ export function createMachines(options: MachinesOptions): Machines {
       await Promise.all([...machines.keys()].map(stopNode));
     },
     add(name, isNew) {
-      if (!machines.has(name)) addMachine((nodeNumber(name) ?? 0) - 1);
-      else if (isNew) return void stopNode(name).then(() => startNode(name));
-      startNode(name);
+      const number = nodeNumber(name) ?? 0;
+      const { cidr, nodesMax } = podRangeFor(spec.nodes);
+      if (number > nodesMax)
+        return `The pods' addresses ${cidr} end at node-${nodesMax}. A cluster that starts with more than ${smallNodesMax} nodes has more.`;
+      if (machines.has(name) && isNew) void stopNode(name).then(() => startNode(name));
+      else {
+        if (!machines.has(name)) addMachine(number - 1);
+        startNode(name);
+      }
+      return undefined;
     },
     async remove(name) {
       if ((machines.get(name)?.index ?? 0) < spec.nodes) return false;
@@ -215,8 +227,10 @@ export function createMachines(options: MachinesOptions): Machines {
 }
 
 /** The range of all pods' addresses, with a /24 for each node. Kubernetes: --cluster-cidr. */
-export function clusterCidrFor(nodeCount: number): string {
-  return nodeCount <= 200 ? '10.244.0.0/16' : '10.224.0.0/11';
+export function podRangeFor(nodeCount: number): { readonly cidr: string; readonly nodesMax: number } {
+  return nodeCount <= smallNodesMax
+    ? { cidr: '10.244.0.0/16', nodesMax: 256 }
+    : { cidr: '10.224.0.0/11', nodesMax: nodeCountMax };
 }
 
 /** The nodes that can be added to a cluster that has started with so many. */
@@ -225,7 +239,7 @@ export function nodeSourceAfter(firstIndex: number): NodeSource {
     zoneCount: zones.length,
     next(count, taken) {
       const found: Node[] = [];
-      for (let index = firstIndex; found.length < count && nodeNumber(nodeName(index)) !== undefined; index++) {
+      for (let index = firstIndex; found.length < count && index < podRangeFor(firstIndex).nodesMax; index++) {
         const settings = nodeSettings(index);
         const metadata = { name: settings.name, labels: nodeLabels(settings) };
         if (!taken.has(settings.name))

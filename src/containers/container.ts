@@ -89,7 +89,7 @@ export class Container {
     return this.config.trust?.isGiven() !== false && io.isTrusted?.() !== false;
   }
 
-  start(executable: Executable, environment: ReadonlyMap<string, string>, workingFolder: string): void {
+  start(executable: Executable, environment: () => ReadonlyMap<string, string>, workingFolder: string): void {
     const process = this.system.createProcess({
       args: executable.args,
       environment,

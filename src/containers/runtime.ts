@@ -289,7 +289,6 @@ class Runtime implements RuntimeService {
       throw new RuntimeError('CannotRun', `container "${containerId}" is in ${stateName(container.state)} state`);
     if (this.sandboxes.get(container.sandboxId)?.isStopped !== false)
       throw new RuntimeError('NotFound', `sandbox "${container.sandboxId}" is not running`);
-    const environment = containerEnvironment(container);
     const args = commandLine(container.image, container.config);
     const workingFolder = container.config.workingDir ?? container.image.image.config.workingFolder;
     let found: FindResult;
@@ -299,7 +298,7 @@ class Runtime implements RuntimeService {
         const { files } = container.system;
         files.asRoot(() => files.makeFolders(workingFolder));
       }
-      found = container.system.findExecutable(args, environment.get('PATH'), workingFolder);
+      found = container.system.findExecutable(args, searchPathOf(container), workingFolder);
     } catch (error) {
       const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${messageOf(error)}: unknown`;
       container.failToStart(text);
@@ -310,7 +309,7 @@ class Runtime implements RuntimeService {
       container.failToStart(text);
       throw new RuntimeError('CannotRun', text);
     }
-    container.start(found, environment, workingFolder);
+    container.start(found, () => containerEnvironment(container), workingFolder);
   }
 
   async stopContainer(containerId: string, graceMs: number): Promise<void> {
@@ -432,11 +431,10 @@ class Runtime implements RuntimeService {
     const { config, image, system } = container;
     const { trust } = config;
     if (trust === undefined || trust.isGiven()) return false;
-    const searchPath = containerEnvironment(container).get('PATH');
     const workingFolder = config.workingDir ?? image.image.config.workingFolder;
     const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
     return commands.some((command) => {
-      const found = system.findExecutable(command, searchPath, workingFolder);
+      const found = system.findExecutable(command, searchPathOf(container), workingFolder);
       return 'program' in found && found.program === this.nodeProgram;
     });
   }
@@ -604,6 +602,8 @@ function watched(volume: Volume, system: System): Volume {
   volume.onGrowth = (isFull) => (isFull ? system.noteLimit('files') : system.host.onGrowth());
   return volume;
 }
+const searchPathOf = ({ config, image }: Container) =>
+  config.environment['PATH'] ?? image.image.config.environment['PATH'];
 
 function sharedFolder(sandbox: Sandbox, name: string): Volume {
   const folders = (sandbox.sharedFolders ??= new Map());

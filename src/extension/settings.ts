@@ -20,7 +20,7 @@ export interface Settings {
   readonly lessonButtons: 'known' | 'all';
 }
 
-/** A lab on a laptop needs fewer nodes than this. `drydock up` takes more. */
+/** The graph draws every node, and is made for so many. `drydock up` takes 5,000. */
 const nodesMax = 100;
 
 /**

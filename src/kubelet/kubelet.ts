@@ -94,7 +94,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const podClient = client.resource(pods);
   const statusManager = store.add(createStatusManager({ pods: podClient, clock, onError }));
   const allocatable = nodeAllocatable(settings);
-  const identity = { machineId: world.random.uuid(), bootId: world.random.uuid() };
+  const [machineId, bootId] = [world.random.uuid(), world.random.uuid()];
   const drivers = new Map<string, PodDriver>();
   const driversByName = new Map<string, PodDriver>();
   const byContainer = new Map<string, PodDriver>();
@@ -127,7 +127,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
 
   const context: DriverContext = {
-    storage: { ...storage, attached, machineId: identity.machineId },
+    storage: { ...storage, attached, machineId },
     clock,
     machineClock: options.machineClock ?? clock,
     runtime,
@@ -259,7 +259,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       onError,
       facts: () => ({
         settings,
-        ...identity,
+        machineId,
+        bootId,
         runtimeVersion: options.runtimeVersion,
         images: options.images.listImages(),
         pressures: eviction.reported,

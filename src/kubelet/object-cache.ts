@@ -1,6 +1,6 @@
-import { createDeferred, type Deferred, type Disposable, toDisposable } from '../base/index.ts';
+import { createDeferred, type Deferred, type Disposable } from '../base/index.ts';
 import type { KubernetesObject, ResourceRef } from '../api/index.ts';
-import { type Client, startReflector } from '../client/index.ts';
+import { type Client, keyOf, startReflector } from '../client/index.ts';
 import type { Clock } from '../world/index.ts';
 
 /**
@@ -8,7 +8,10 @@ import type { Clock } from '../world/index.ts';
  * because a node may read only these objects. Kubernetes: kubelet/util/manager, watchBasedManager.
  */
 export interface ObjectCache<T extends KubernetesObject> {
-  /** Starts to watch an object. onChange is called for each change after the first read. Dispose to stop. */
+  /**
+   * Starts to watch an object. onChange is called for each change after the first read, and must be the holder's own
+   * function. Dispose to stop.
+   */
   hold(namespace: string, name: string, onChange: () => void): Disposable;
   /**
    * The current object, or undefined if it does not exist. Call hold() first. Rejects if the API server does not
@@ -20,6 +23,7 @@ export interface ObjectCache<T extends KubernetesObject> {
 }
 
 interface Entry<T> {
+  readonly key: string;
   object: T | undefined;
   synced: Deferred<void>;
   isSynced: boolean;
@@ -42,6 +46,7 @@ export function createObjectCache<T extends KubernetesObject>({
 
   const open = (namespace: string, name: string): Entry<T> => {
     const entry: Entry<T> = {
+      key: keyOf(namespace, name),
       object: undefined,
       synced: createDeferred(),
       isSynced: false,
@@ -78,21 +83,18 @@ export function createObjectCache<T extends KubernetesObject>({
     });
     return entry;
   };
-  const keyOf = (namespace: string, name: string) => `${namespace}/${name}`;
+  const release = (entry: Entry<T>, onChange: () => void) => {
+    if (!entry.listeners.delete(onChange) || entry.listeners.size > 0) return;
+    entry.reflector?.dispose();
+    if (entries.get(entry.key) === entry) entries.delete(entry.key);
+  };
   return {
     hold(namespace, name, onChange) {
       const key = keyOf(namespace, name);
-      let entry = entries.get(key);
-      if (entry === undefined) entries.set(key, (entry = open(namespace, name)));
-      const held = entry;
-      const listener = () => onChange();
-      held.listeners.add(listener);
-      return toDisposable(() => {
-        held.listeners.delete(listener);
-        if (held.listeners.size > 0) return;
-        held.reflector?.dispose();
-        if (entries.get(key) === held) entries.delete(key);
-      });
+      const entry = entries.get(key) ?? open(namespace, name);
+      entries.set(key, entry);
+      entry.listeners.add(onChange);
+      return { dispose: () => release(entry, onChange) };
     },
     async get(namespace, name) {
       const entry = entries.get(keyOf(namespace, name));

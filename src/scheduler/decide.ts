@@ -81,19 +81,20 @@ function findFeasible(
 
   const only = namedRows(table, info, profile);
   const rows = only?.rows ?? table.rows;
-  const feasible: number[] = [];
-  const wanted = feasibleNodesToFind(rows.length);
+  const feasible = new Array<number>(feasibleNodesToFind(rows.length));
+  let count = 0;
   let at = state.nextStart % rows.length;
-  for (let left = rows.length; left > 0 && feasible.length < wanted; left--) {
+  for (let left = rows.length; left > 0 && count < feasible.length; left--) {
     const row = rows[at] as number;
     const answer = check(row);
-    if (answer === undefined) feasible.push(row);
+    if (answer === undefined) feasible[count++] = row;
     else {
       refused.push(row);
       refusals.push(answer);
     }
     if (++at === rows.length) at = 0;
   }
+  feasible.length = count;
   if (nodeCount > 0 && only === undefined) state.nextStart = at;
   return found(feasible, only && { plugin: only.plugin });
 }

@@ -383,10 +383,29 @@ describe('A Fault', () => {
 });
 
 describe('A Machine', () => {
+  it('fails, and says why, if the cluster has no addresses for its pods', async () => {
+    await start(1);
+    for (const name of ['node-256', 'node-257']) await create(machines, { metadata: { name } });
+    await lab.advance(1000);
+    expect((await client.resource(machines).list()).items.map(({ status }) => status)).toEqual([
+      { phase: 'Running' },
+      {
+        phase: 'Failed',
+        message:
+          "The pods' addresses 10.244.0.0/16 end at node-256. A cluster that starts with more than 200 nodes has more.",
+      },
+    ]);
+    await remove(machines, 'node-257');
+    expect((await client.resource(nodes).list()).items.map(({ spec }) => spec.podCIDR)).toEqual([
+      '10.244.0.0/24',
+      '10.244.255.0/24',
+    ]);
+  });
+
   it('is a node more, also after a restart, until it is deleted', async () => {
     await start(2);
     await expect(create(machines, { metadata: { name: 'worker' } })).rejects.toThrow(
-      'Machine.lab.drydock.dev "worker" is invalid: metadata.name: Invalid value: "worker": must be the name of a node, from node-1 to node-100',
+      'Machine.lab.drydock.dev "worker" is invalid: metadata.name: Invalid value: "worker": must be the name of a node, from node-1 to node-5000',
     );
     await create(machines, { metadata: { name: 'node-4' } });
     await deploy(3);

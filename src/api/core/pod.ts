@@ -45,8 +45,8 @@ export const pods = defineResource<Pod>({
   columns: podColumns,
   rowConditions: podRowConditions,
   strategy: {
-    defaults(pod) {
-      if (!pod.spec) return pod;
+    defaults(pod, old) {
+      if (!pod.spec || pod.spec === old?.spec) return pod;
       const spec = defaultSpecOfPod(withGrace(pod.spec));
       return spec === pod.spec ? pod : { ...pod, spec };
     },

@@ -5,7 +5,7 @@ export * from './fault.ts';
 export * from './folder.ts';
 export * from './machine.ts';
 export * from './moment.ts';
-export { clockName, nodeNumber } from './node-names.ts';
+export { clockName, nodeCountMax, nodeNumber } from './node-names.ts';
 export * from './request-trace.ts';
 export * from './scheduling-decision.ts';
 export * from './traffic-flow.ts';

@@ -8,11 +8,13 @@ import { labStrategy } from './strategy.ts';
 
 /** A simulated machine that was added to the cluster. Its kubelet registers the Node with the same name. */
 export interface Machine extends KubernetesObject {
-  readonly status?: { readonly phase: 'Running' };
+  readonly status?: { readonly phase: 'Running' | 'Failed'; readonly message?: string };
 }
 
 const nameIsNode: NameRule = (name) =>
   nodeNumber(name) === undefined ? [`must be the name of a node, from node-1 to node-${nodeCountMax}`] : [];
+
+const phaseText = 'Running once its kubelet has been started. Failed if the cluster has no addresses for it.';
 
 const schema = addSchema(
   schemaFromOpenApi(
@@ -27,7 +29,8 @@ const schema = addSchema(
           description: 'The state of the machine. The lab writes it.',
           type: 'object',
           properties: {
-            phase: { type: 'string', description: 'Running once its kubelet has been started.' },
+            phase: { type: 'string', description: phaseText },
+            message: { type: 'string', description: 'Why it has failed.' },
           },
         },
       },
@@ -44,10 +47,6 @@ export const machines = defineResource<Machine>({
   namespaced: false,
   schema: schema.name,
   subresources: [statusSubresource('Machine')],
-  columns: [
-    nameColumn,
-    column('Phase', 'string', 'Running once its kubelet has been started.', ({ status }) => status?.phase ?? 'Pending'),
-    ageColumn,
-  ],
+  columns: [nameColumn, column('Phase', 'string', phaseText, ({ status }) => status?.phase ?? 'Pending'), ageColumn],
   strategy: labStrategy<Machine>({ name: nameIsNode, validateSpec: () => [], canChange: true }),
 });

@@ -145,7 +145,7 @@ export async function deleteExisting(
       );
     }
     if (result.current === undefined) throw newNotFound(endpoint.definition, name);
-    current = { object: objectOf(result.current), modRevision: result.current.modRevision };
+    current = { key: result.current.key, object: objectOf(result.current), modRevision: result.current.modRevision };
   }
 }
 

@@ -35,9 +35,12 @@ export interface UpdateRules {
   validate(next: KubernetesObject, old: KubernetesObject): readonly FieldError[];
   /** Admission has already checked another object: the Binding or Eviction that changes the pod. */
   readonly admissionDone?: true;
+  /** The change leaves nothing open that has a default. */
+  readonly needsNoDefaults?: true;
 }
 
 export interface Existing {
+  readonly key: string;
   readonly object: KubernetesObject;
   readonly modRevision: number;
 }
@@ -109,7 +112,7 @@ export function guaranteedUpdate(
   if (wanted === old) return Promise.resolve(old);
   // Checked first, because the next steps are slow for large objects.
   if (call.untrusted) call.note.objectBytes = checkSize(wanted);
-  const proposed = completed(call, endpoint.cache.keyOf(call.namespace, name), wanted, old);
+  const proposed = completed(call, existing.key, wanted, old, rules);
   const next = rules.admissionDone ? proposed : admitted(deps, call, 'UPDATE', name, proposed, old);
   const update: Update = { name, existing, old, transform, rules, attempts };
   const prepareAndGoOn = (mutated: KubernetesObject) =>
@@ -227,7 +230,7 @@ function commitUpdated(
 ): Promise<KubernetesObject> {
   const { name, existing, transform, rules, attempts } = update;
   const { endpoint } = call;
-  const key = endpoint.cache.keyOf(call.namespace, name);
+  const { key } = existing;
   // For a removal, watchers get the stored object, which still has its last finalizer.
   const operation = removes ? deleteOperation(key, existing.object) : putOperation(key, next);
   return commit(deps.store, key, existing.modRevision, operation, call.deadline).then(
@@ -237,7 +240,7 @@ function commitUpdated(
       if (result.done) return present(endpoint, result.object ?? deepFreeze(next));
       if (result.current === undefined) throw newNotFound(endpoint.definition, name);
       if (attempts <= 1) throw newConflict(endpoint.definition, name, optimisticLockText);
-      const current = { object: objectOf(result.current), modRevision: result.current.modRevision };
+      const current = { key, object: objectOf(result.current), modRevision: result.current.modRevision };
       return guaranteedUpdate(deps, call, name, current, transform, rules, attempts - 1);
     },
     (error: unknown) => {
@@ -248,12 +251,17 @@ function commitUpdated(
 }
 
 /** The new state with the defaults and the server's own fields, for admission. */
-function completed(call: Call, key: string, wanted: KubernetesObject, old: KubernetesObject): KubernetesObject {
+function completed(
+  call: Call,
+  key: string,
+  wanted: KubernetesObject,
+  old: KubernetesObject,
+  rules: UpdateRules,
+): KubernetesObject {
   checkPreconditions(call, key, wanted.metadata, old);
-  return call.endpoint.definition.strategy.defaults({
-    ...wanted,
-    metadata: withIdentity(wanted.metadata, old.metadata),
-  });
+  const next =
+    wanted.metadata === old.metadata ? wanted : { ...wanted, metadata: withIdentity(wanted.metadata, old.metadata) };
+  return rules.needsNoDefaults ? next : call.endpoint.definition.strategy.defaults(next, old);
 }
 
 function checkValid(call: Call, next: KubernetesObject, old: KubernetesObject, rules: UpdateRules): void {

@@ -5,8 +5,8 @@ import type { Client, InformerFactory } from '../../client/index.ts';
 export interface MachineRunnerOptions {
   readonly client: Client;
   readonly informers: InformerFactory;
-  /** Adds a machine and switches it on. isNew: if it exists, restarts it, because its Node may have been deleted. */
-  readonly add: (name: string, isNew: boolean) => void;
+  /** Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it. */
+  readonly add: (name: string, isNew: boolean) => string | undefined;
   /** Removes a machine. Returns false if the cluster cannot be without it. */
   readonly remove: (name: string) => Promise<boolean>;
   readonly onError: (error: unknown) => void;
@@ -16,11 +16,10 @@ export interface MachineRunnerOptions {
 export function runMachines({ client, informers, add, remove, onError }: MachineRunnerOptions): Disposable {
   const start = async (machine: Machine) => {
     const isNew = machine.status?.phase !== 'Running';
-    add(machine.metadata.name, isNew);
-    if (!isNew) return;
-    await client
-      .resource(machines)
-      .patch(machine.metadata, { status: { phase: 'Running' } }, { subresource: 'status' });
+    const refusal = add(machine.metadata.name, isNew);
+    if (!isNew && refusal === undefined) return;
+    const status = { phase: refusal === undefined ? 'Running' : 'Failed', message: refusal ?? null };
+    await client.resource(machines).patch(machine.metadata, { status }, { subresource: 'status' });
   };
   /** Kubernetes: the Cluster API deletes the Node of a deleted Machine, too. */
   const end = async ({ metadata: { name } }: Machine) => {

@@ -53,7 +53,8 @@ export interface ProcessTrust {
 export interface ProcessSpec {
   /** The arguments, starting with the program's name. */
   readonly args: readonly string[];
-  readonly environment: ReadonlyMap<string, string>;
+  /** A function is called when the program first reads a variable. Each Service adds seven of them to every pod. */
+  readonly environment: ReadonlyMap<string, string> | (() => ReadonlyMap<string, string>);
   readonly workingFolder: string;
   /** The open files by descriptor number. The process releases them when it ends. */
   readonly files: readonly (OpenFile | undefined)[];
@@ -74,12 +75,12 @@ export class Process {
   readonly trust: ProcessTrust | undefined;
   readonly startedAtMs: number;
   args: readonly string[];
-  environment: ReadonlyMap<string, string>;
   workingFolder: string;
   /** Set when the process has ended: 0 to 255, or 128 + n after signal n. */
   exitCode: number | undefined;
   /** True if the process was ended because it used too much memory. */
   ranOutOfMemory = false;
+  private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
   private handlers: Map<SignalName, (() => void) | 'ignore'> | undefined;
   private waiting: Set<() => void> | undefined;
@@ -92,10 +93,19 @@ export class Process {
     this.group = spec.group ?? pid;
     this.trust = spec.trust ?? spec.parent?.trust;
     this.args = spec.args;
-    this.environment = spec.environment;
+    this.variables = spec.environment;
     this.workingFolder = spec.workingFolder;
     this.files = [...spec.files];
     this.startedAtMs = system.nowMs();
+  }
+
+  get environment(): ReadonlyMap<string, string> {
+    if (typeof this.variables === 'function') this.variables = this.variables();
+    return this.variables;
+  }
+
+  set environment(variables: ReadonlyMap<string, string>) {
+    this.variables = variables;
   }
 
   /** Starts the program. */
@@ -136,7 +146,8 @@ export class Process {
   /** Calls the listener once when the process ends, or at once if it has ended. */
   onExit(listener: (code: number) => void): void {
     if (this.exitCode !== undefined) listener(this.exitCode);
-    else (this.exitListeners ??= []).push(listener);
+    else if (this.exitListeners === undefined) this.exitListeners = [listener];
+    else this.exitListeners.push(listener);
   }
 
   /** Resolves with the exit code. */

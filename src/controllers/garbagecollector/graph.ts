@@ -18,7 +18,8 @@ export interface GraphNode {
   /** Undefined while the node is virtual. */
   resource: ServedResource | undefined;
   owners: readonly OwnerReference[];
-  readonly dependents: Set<GraphNode>;
+  /** Most objects have none, and share noDependents. */
+  dependents: Set<GraphNode>;
   isBeingDeleted: boolean;
   /** The object waits until its dependents are gone (foreground deletion). */
   isDeletingDependents: boolean;
@@ -120,7 +121,7 @@ export class OwnerGraph {
       resource,
       apiVersion: apiVersionOf(resource),
       owners: noOwners,
-      dependents: new Set(virtual?.dependents),
+      dependents: virtual === undefined ? noDependents : new Set(virtual.dependents),
       isBeingDeleted: false,
       isDeletingDependents: false,
       isVirtual: false,
@@ -154,6 +155,7 @@ export class OwnerGraph {
         this.work.delete(owner); // the collector finds out whether it exists
       } else if (!owner.isVirtual && owner.namespace !== undefined && owner.namespace !== node.namespace)
         this.work.delete(node);
+      if (owner.dependents === noDependents) owner.dependents = new Set();
       owner.dependents.add(node);
     }
   }
@@ -186,6 +188,7 @@ export class OwnerGraph {
   }
 }
 
+const noDependents = new Set<GraphNode>();
 const noOwners: readonly OwnerReference[] = [];
 /** Kubernetes: absentOwnerCache, with 500. Here it is larger, because it contains only uids. */
 const absentMax = 2_000;

@@ -97,17 +97,17 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     const observed: Node[] = [];
     for (const node of [...nodeInformer.lister.list()]) {
       try {
-        const checked = await checkHealth(node);
+        const checked = noteHealth(node) ? node : await markNotReady(node);
         if (checked !== undefined) observed.push(checked);
       } catch (error) {
         context.onError(node.metadata.name, error);
       }
     }
-    await handleDisruption(observed);
+    if (allZonesDown || !observed.every(needsNoTaint)) await handleDisruption(observed);
   }
 
-  /** Returns the node with its current conditions. If the node has been silent, they are Unknown. */
-  async function checkHealth(node: Node): Promise<Node | undefined> {
+  /** Notes the node's signs of life. Returns true if it is Ready and has not been silent. */
+  function noteHealth(node: Node): boolean {
     const { name } = node.metadata;
     const renewed = leaseInformer.lister.get('kube-node-lease', name)?.spec.renewTime;
     if (!health.has(name))
@@ -119,9 +119,17 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       );
     const now = updatedHealth(health.get(name), node, renewed, clock);
     health.set(name, now);
+    if (readyCondition(node)?.status !== 'True' || isSilent(now, node, clock.elapsedMs())) return false;
+    markedNotReady.delete(name);
+    return true;
+  }
+
+  /** Returns the node with its current conditions. If the node has been silent, they are Unknown. */
+  async function markNotReady(node: Node): Promise<Node | undefined> {
+    const { name } = node.metadata;
     let current = node;
     const wasReady = readyCondition(node)?.status === 'True';
-    if (isSilent(now, node, clock.elapsedMs())) {
+    if (isSilent(health.get(name) as NodeHealth, node, clock.elapsedMs())) {
       const conditions = unknownConditions(node, clock.nowMs());
       if (conditions !== node.status?.conditions) {
         const written = await unlessGone(nodeClient.updateStatus({ ...node, status: { ...node.status, conditions } }));
@@ -129,20 +137,17 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
         current = written;
       }
     }
-    const status = readyCondition(current)?.status;
-    if (status === 'True') markedNotReady.delete(name);
-    else if (readyCondition(current) !== undefined) {
-      if (wasReady)
-        recorder.event(
-          objectReference(nodes, node),
-          'Normal',
-          'NodeNotReady',
-          `Node ${name} status is now: NodeNotReady`,
-        );
-      if (!markedNotReady.has(name)) {
-        await markPodsNotReady(name);
-        markedNotReady.add(name);
-      }
+    if (readyCondition(current) === undefined) return current;
+    if (wasReady)
+      recorder.event(
+        objectReference(nodes, node),
+        'Normal',
+        'NodeNotReady',
+        `Node ${name} status is now: NodeNotReady`,
+      );
+    if (!markedNotReady.has(name)) {
+      await markPodsNotReady(name);
+      markedNotReady.add(name);
     }
     return current;
   }
@@ -177,7 +182,7 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     allZonesDown = allDown;
     for (const [zone, members] of zones) {
       for (const node of members) {
-        if (node.spec.taints === undefined && readyCondition(node)?.status === 'True') continue;
+        if (needsNoTaint(node)) continue;
         await taintForEviction(node, zone, states.get(zone) ?? 'Normal', members.length, allDown);
       }
     }
@@ -236,6 +241,8 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     return reconciled;
   }
 }
+
+const needsNoTaint = (node: Node) => node.spec.taints === undefined && readyCondition(node)?.status === 'True';
 
 function stateOf(nodesOfZone: readonly Node[]): ZoneState {
   const readyCount = nodesOfZone.filter((node) => readyCondition(node)?.status === 'True').length;

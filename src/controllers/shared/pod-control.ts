@@ -1,7 +1,8 @@
-import { messageOf } from '../../base/index.ts';
+import { createSharing, messageOf } from '../../base/index.ts';
 import {
   hasReason,
   type NewObject,
+  type OwnerReference,
   type Pod,
   type PodTemplateSpec,
   type ResourceRef,
@@ -49,6 +50,8 @@ export function createPodControl<T extends KubernetesObject>(
   };
 }
 
+const sharedOwners = createSharing<readonly OwnerReference[]>();
+
 /** The pod for a template. It shares the template's frozen parts. Kubernetes: controller.GetPodFromTemplate. */
 export function podFromTemplate<T extends KubernetesObject>(
   ref: ResourceRef<T>,
@@ -67,7 +70,7 @@ export function podFromTemplate<T extends KubernetesObject>(
       ...(labels === undefined ? {} : { labels }),
       ...(annotations === undefined ? {} : { annotations }),
       ...(finalizers === undefined ? {} : { finalizers }),
-      ownerReferences: [newControllerReference(ref, owner)],
+      ownerReferences: sharedOwners([newControllerReference(ref, owner)]),
     },
     spec: template.spec ?? { containers: [] },
   };

@@ -10,13 +10,13 @@ import {
   StoreError,
 } from '../store.ts';
 
-/**
- * One key's states since the last compaction, oldest first. A state without value: the key was deleted at that
- * revision.
- */
-interface KeyHistory {
-  readonly revisions: number[];
-  readonly states: (KeyValue | undefined)[];
+/** A key at one revision. It leads to the key's earlier versions, back to the last compaction. */
+interface Version {
+  readonly key: string;
+  readonly revision: number;
+  /** Undefined: the key was deleted at this revision. */
+  readonly state: KeyValue | undefined;
+  older: Version | undefined;
 }
 
 /** The result of one transaction. */
@@ -30,7 +30,10 @@ export interface Change {
  * change the newest state at once. Readers name a revision, so that the driver can show them only what is on disk.
  */
 export class Mvcc {
-  private readonly keys = new SortedMap<KeyHistory>();
+  /** The newest version of each key. */
+  private readonly keys = new SortedMap<Version>();
+  /** The versions since the last compaction that have replaced or deleted another one, oldest first. */
+  private replacing: Version[] = [];
   /** Changes since the last compaction, oldest first. Watches that start in the past need them. */
   private changes: Change[] = [];
   private headRevision: number;
@@ -56,7 +59,7 @@ export class Mvcc {
 
   /** The newest state of a key. */
   head(key: string): KeyValue | undefined {
-    return this.keys.get(key)?.states.at(-1);
+    return this.keys.get(key)?.state;
   }
 
   /** True if every key has the expected modRevision in the newest state. */
@@ -132,8 +135,7 @@ export class Mvcc {
     if (revision > current) throw new StoreError('future-revision', 'required revision is a future revision');
     if (revision < this.compactedRevision) throw new StoreError('compacted', 'required revision has been compacted');
     if (request.rangeEnd === undefined) {
-      const history = this.keys.get(request.key);
-      const found = history === undefined ? undefined : stateAt(history, revision);
+      const found = stateAt(this.keys.get(request.key), revision);
       return {
         revision: current,
         items: found === undefined ? [] : [found],
@@ -144,8 +146,8 @@ export class Mvcc {
     const limit = request.limit === undefined || request.limit === 0 ? Number.POSITIVE_INFINITY : request.limit;
     const items: KeyValue[] = [];
     let count = 0;
-    for (const [, history] of this.keys.range(request.key, request.rangeEnd)) {
-      const state = stateAt(history, revision);
+    for (const [, newest] of this.keys.range(request.key, request.rangeEnd)) {
+      const state = stateAt(newest, revision);
       if (state === undefined) continue;
       count++;
       if (count <= limit) items.push(state);
@@ -155,8 +157,8 @@ export class Mvcc {
 
   /** The state at a revision of every key from `key` on, in order. Do not write or compact while it runs. */
   *statesFrom(key: string, revision: number): Generator<KeyValue, void, undefined> {
-    for (const [, history] of this.keys.range(key)) {
-      const state = stateAt(history, revision);
+    for (const [, newest] of this.keys.range(key)) {
+      const state = stateAt(newest, revision);
       if (state !== undefined) yield state;
     }
   }
@@ -175,55 +177,28 @@ export class Mvcc {
     if (revision > this.headRevision) throw new StoreError('future-revision', 'required revision is a future revision');
     this.compactedRevision = revision;
     const first = this.changes[0]?.revision ?? revision + 1;
-    const count = Math.max(0, revision - first + 1);
-    // Only keys that changed since the last compaction have old states.
-    for (let index = 0; index < count; index++)
-      for (const { key } of (this.changes[index] as Change).events) this.forget(key, revision);
-    this.changes = this.changes.slice(count);
-  }
-
-  /** Forgets the states of a key that were replaced at or before a revision. */
-  private forget(key: string, revision: number): void {
-    const history = this.keys.get(key);
-    if (history === undefined) return;
-    const { revisions, states } = history;
-    const keep = lastIndexAtMost(revisions, revision);
-    if (keep > 0) {
-      revisions.splice(0, keep);
-      states.splice(0, keep);
+    this.changes = this.changes.slice(Math.max(0, revision - first + 1));
+    let count = 0;
+    for (const version of this.replacing) {
+      if (version.revision > revision) break;
+      version.older = undefined;
+      if (version.state === undefined && this.keys.get(version.key) === version) this.keys.delete(version.key);
+      count++;
     }
-    if (states.length === 1 && states[0] === undefined && (revisions[0] as number) <= revision) this.keys.delete(key);
+    this.replacing = this.replacing.slice(count);
   }
 
   private record(key: string, revision: number, state: KeyValue | undefined): void {
-    const history = this.keys.get(key);
-    const before = history?.states.at(-1);
-    if (history === undefined) this.keys.set(key, { revisions: [revision], states: [state] });
-    else if (history.revisions.at(-1) === revision)
-      history.states[history.states.length - 1] = state; // the transaction changed this key twice
-    else {
-      history.revisions.push(revision);
-      history.states.push(state);
-    }
-    this.liveKeyCount += (state === undefined ? 0 : 1) - (before === undefined ? 0 : 1);
+    const older = this.keys.get(key);
+    const version = { key, revision, state, older };
+    this.keys.set(key, version);
+    if (older !== undefined || state === undefined) this.replacing.push(version);
+    this.liveKeyCount += (state === undefined ? 0 : 1) - (older?.state === undefined ? 0 : 1);
   }
 }
 
-function stateAt(history: KeyHistory, revision: number): KeyValue | undefined {
-  const last = history.revisions.length - 1;
-  if ((history.revisions[last] as number) <= revision) return history.states[last];
-  const index = lastIndexAtMost(history.revisions, revision);
-  return index < 0 ? undefined : history.states[index];
-}
-
-/** The index of the last revision ≤ revision, or -1. */
-function lastIndexAtMost(revisions: readonly number[], revision: number): number {
-  let low = 0;
-  let high = revisions.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((revisions[middle] as number) <= revision) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+function stateAt(newest: Version | undefined, revision: number): KeyValue | undefined {
+  let version = newest;
+  while (version !== undefined && version.revision > revision) version = version.older;
+  return version?.state;
 }

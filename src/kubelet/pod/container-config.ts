@@ -51,7 +51,7 @@ export async function containerConfig(
     ...(spec.command === undefined || spec.command.length === 0 ? {} : { command: expanded(spec.command) }),
     ...(spec.args === undefined || spec.args.length === 0 ? {} : { args: expanded(spec.args) }),
     ...(spec.workingDir === undefined || spec.workingDir === '' ? {} : { workingDir: spec.workingDir }),
-    mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)),
+    mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)).slice(), // without room to grow
     environment: environmentRecord(environment),
     stdin: spec.stdin ?? false,
     stdinOnce: spec.stdinOnce ?? false,

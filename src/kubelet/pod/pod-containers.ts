@@ -1,4 +1,4 @@
-import { createDeferred, type Deferred, messageOf } from '../../base/index.ts';
+import { createDeferred, messageOf } from '../../base/index.ts';
 import type { Container } from '../../api/index.ts';
 import { type ContainerState, RuntimeError } from '../../containers/index.ts';
 import { runHook } from '../probes/run-probe.ts';
@@ -19,13 +19,14 @@ const lingerMs = 2_000;
 /** Starts and stops the containers of one pod, and tells its worker how they end. Kubernetes: kubelet/kuberuntime. */
 export class PodContainers {
   /** Resolve it when the pod is ending. */
-  readonly terminating: Deferred<undefined> = createDeferred();
   private readonly owner: DrivenPod;
   private readonly volumes: PodVolumes;
   /** Resolves when the worker knows of all exits so far. That may wait for the disk. */
   private exitsTold: Promise<void> | undefined;
   /** Ended containers that are kept for their logs, by container name. */
-  private readonly previousIds = new Map<string, string>();
+  private previousIds: Map<string, string> | undefined;
+  /** For each wait that the end of the pod cuts short, a function that does so. */
+  private waits: readonly (() => void)[] = [];
 
   constructor(owner: DrivenPod, volumes: PodVolumes) {
     this.owner = owner;
@@ -58,7 +59,7 @@ export class PodContainers {
     const pull = images.ensure(this.owner.pod, spec, (type, reason, message) => {
       if (!this.owner.worker.isTerminating) tell(type, reason, message);
     });
-    const outcome = await Promise.race([pull, this.terminating.promise]); // an ending pod does not wait for its images
+    const outcome = await this.unlessTerminating(pull);
     if (outcome === undefined) return fail('ContainerCreating', 'the pod is terminating', undefined);
     if (outcome.type === 'failed') return fail(outcome.reason, outcome.message, outcome.retryAtMs);
 
@@ -100,6 +101,21 @@ export class PodContainers {
     if (state?.state === 'exited') await this.tellExit(state); // it ended before events were sent to this pod
   }
 
+  /** Call this when the pod is terminating: an ending pod does not wait for its images. */
+  stopWaiting(): void {
+    for (const end of this.waits) end();
+  }
+
+  private async unlessTerminating<T>(awaited: Promise<T>): Promise<T | undefined> {
+    const { promise, resolve } = createDeferred<undefined>();
+    const end = () => resolve(undefined);
+    this.waits = [...this.waits, end];
+    if (this.owner.worker.isTerminating) end();
+    const outcome = await Promise.race([awaited, promise]);
+    this.waits = this.waits.filter((other) => other !== end);
+    return outcome;
+  }
+
   /** Runs the postStart hook, and kills the container if the hook fails. Returns true if the container still runs. */
   private async postStart(
     spec: Container,
@@ -135,9 +151,9 @@ export class PodContainers {
   /** The newest container of a name becomes the previous one. The one before it is removed with its log. */
   private rotate(name: string): void {
     const newest = this.owner.worker.container(name)?.newestRun?.containerId;
-    const previous = this.previousIds.get(name);
+    const previous = this.previousIds?.get(name);
     if (newest === undefined) return;
-    this.previousIds.set(name, newest);
+    (this.previousIds ??= new Map()).set(name, newest);
     if (previous === undefined || previous === newest) return;
     this.owner.follow(previous, false);
     void this.owner.context.runtime.removeContainer(previous).catch(() => undefined); // it has already been removed
@@ -189,7 +205,7 @@ export class PodContainers {
 
   /** The id of the container whose log was requested. */
   containerId(container: ContainerFacts, previous: boolean): string | undefined {
-    return previous ? this.previousIds.get(container.name) : container.newestRun?.containerId;
+    return previous ? this.previousIds?.get(container.name) : container.newestRun?.containerId;
   }
 
   /**
@@ -235,7 +251,7 @@ export class PodContainers {
 
   private async linger(): Promise<void> {
     const over = new AbortController();
-    await Promise.race([this.terminating.promise, this.owner.context.clock.sleep(lingerMs, over.signal)]);
+    await this.unlessTerminating(this.owner.context.clock.sleep(lingerMs, over.signal));
     over.abort();
   }
 }

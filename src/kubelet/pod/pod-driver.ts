@@ -30,7 +30,7 @@ export class PodDriver implements DrivenPod {
   podIp = '';
   /** The kubelet sends events of these containers to this pod. */
   readonly containerIds = new Set<string>();
-  private readonly probers = new Map<string, Disposable>();
+  private probers: Map<string, Disposable> | undefined;
   private timer: Disposable | undefined;
   private isDisposed = false;
   /** The last status that was written, to recognise it when it comes back. */
@@ -70,7 +70,7 @@ export class PodDriver implements DrivenPod {
     if (this.isDisposed) return;
     const effects = this.worker.handle(input, this.context.clock.nowMs());
     for (const effect of effects) this.run(effect);
-    if (this.worker.isTerminating) this.containers.terminating.resolve(undefined);
+    if (this.worker.isTerminating) this.containers.stopWaiting();
   }
 
   tell(type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
@@ -89,7 +89,7 @@ export class PodDriver implements DrivenPod {
     this.timer?.dispose();
     this.isDisposed = true;
     this.volumes.release();
-    for (const prober of this.probers.values()) prober.dispose();
+    for (const prober of this.probers?.values() ?? []) prober.dispose();
     this.context.tokens.forget(this.pod.metadata.uid);
     this.context.images.forget(this.pod.metadata.uid);
   }
@@ -107,8 +107,8 @@ export class PodDriver implements DrivenPod {
       case 'startProbes':
         return this.startProbes(effect.container);
       case 'stopProbes':
-        this.probers.get(effect.container)?.dispose();
-        this.probers.delete(effect.container);
+        this.probers?.get(effect.container)?.dispose();
+        this.probers?.delete(effect.container);
         return;
       case 'stopSandbox':
         return void this.stopSandbox();
@@ -157,12 +157,12 @@ export class PodDriver implements DrivenPod {
   private startProbes(name: string): void {
     const spec = containerSpec(this.pod, name);
     const containerId = this.worker.container(name)?.newestRun?.containerId;
-    this.probers.get(name)?.dispose();
-    this.probers.delete(name);
+    this.probers?.get(name)?.dispose();
+    this.probers?.delete(name);
     if (spec === undefined || containerId === undefined) return;
     if (spec.startupProbe === undefined && spec.livenessProbe === undefined && spec.readinessProbe === undefined)
       return;
-    this.probers.set(
+    (this.probers ??= new Map()).set(
       name,
       startProber({
         target: { container: spec, containerId, podIp: this.podIp },

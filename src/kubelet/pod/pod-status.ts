@@ -1,3 +1,4 @@
+import { createSharing } from '../../base/index.ts';
 import {
   type Container,
   type ContainerState,
@@ -26,6 +27,10 @@ interface Verdict {
 const yes: Verdict = { status: 'True' };
 const no: Verdict = { status: 'False' };
 
+const noState: ContainerState = {};
+const sharedConditions = createSharing<readonly PodCondition[]>();
+const sharedState = createSharing<ContainerState>();
+
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type StatusByName = ReadonlyMap<string, ContainerStatus>;
 
@@ -45,7 +50,7 @@ export function buildPodStatus(facts: PodFacts, nowMs: number): PodStatus {
   const status: Mutable<PodStatus> = {};
   if (generation !== undefined) status.observedGeneration = generation;
   status.phase = phase;
-  status.conditions = buildConditions(facts, phase, statuses, before.conditions, generation, nowMs);
+  status.conditions = sharedConditions(buildConditions(facts, phase, statuses, before.conditions, generation, nowMs));
   if (failure !== undefined) {
     status.reason = failure.reason;
     status.message = failure.message;
@@ -74,7 +79,7 @@ function statusesOf(containers: readonly Container[], statuses: StatusByName): r
     const status = statuses.get(name);
     if (status !== undefined) result.push(status);
   }
-  return result;
+  return result.slice(); // push has reserved room for 16 more
 }
 
 function buildConditions(
@@ -226,8 +231,8 @@ function containerStatus(facts: PodFacts, container: ContainerFacts): ContainerS
   const containerID = run === undefined ? container.last?.containerID : `drydock://${run.containerId}`;
   const status: Mutable<ContainerStatus> = {
     name: container.name,
-    state: containerState(facts, container),
-    lastState: container.last === undefined ? {} : { terminated: container.last },
+    state: sharedState(containerState(facts, container)),
+    lastState: container.last === undefined ? noState : { terminated: container.last },
     ready:
       container.kind === 'init'
         ? isCompleted(container)

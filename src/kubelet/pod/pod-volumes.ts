@@ -1,4 +1,4 @@
-import { DisposableStore, messageOf } from '../../base/index.ts';
+import { type Disposable, messageOf } from '../../base/index.ts';
 import { type Container, foldersOf, quantityValue, type Volume } from '../../api/index.ts';
 import type { Mount } from '../../containers/index.ts';
 import { fileMode } from '../volumes/file-modes.ts';
@@ -29,7 +29,8 @@ export class PodVolumes {
   /** The volumes whose files outlive the pod, by name. Most pods have none. */
   private stored: Map<string, StoredVolume> | undefined;
   private mountBackoffMs = mountBackoffMsInitial;
-  private holds: DisposableStore | undefined;
+  private holds: readonly Disposable[] | undefined;
+  private readonly onSourceChanged = () => this.refresh();
 
   constructor(owner: DrivenPod) {
     this.owner = owner;
@@ -40,18 +41,16 @@ export class PodVolumes {
     const { configMaps, secrets, tokens } = this.owner.context;
     const { namespace = '' } = this.owner.pod.metadata;
     const references = objectReferences(this.owner.pod);
-    if (this.holds === undefined) {
-      this.holds = new DisposableStore();
-      for (const name of references.configMaps) this.holds.add(configMaps.hold(namespace, name, () => this.refresh()));
-      for (const name of references.secrets) this.holds.add(secrets.hold(namespace, name, () => this.refresh()));
-    }
+    this.holds ??= [...references.configMaps]
+      .map((name) => configMaps.hold(namespace, name, this.onSourceChanged))
+      .concat([...references.secrets].map((name) => secrets.hold(namespace, name, this.onSourceChanged)));
     let problem: string | undefined;
     try {
       await Promise.all([
         ...[...references.configMaps].map((name) => configMaps.get(namespace, name)),
         ...[...references.secrets].map((name) => secrets.get(namespace, name)),
         ...references.tokens.map(({ audience, expirationSeconds }) =>
-          tokens.request(this.owner.pod, audience, expirationSeconds, () => this.refresh()),
+          tokens.request(this.owner.pod, audience, expirationSeconds, this.onSourceChanged),
         ),
       ]);
     } catch (error) {
@@ -198,7 +197,7 @@ export class PodVolumes {
 
   /** Stops following ConfigMaps and Secrets. */
   release(): void {
-    this.holds?.dispose();
+    for (const hold of this.holds ?? []) hold.dispose();
     this.holds = undefined;
   }
 }

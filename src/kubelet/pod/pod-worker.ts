@@ -496,7 +496,7 @@ export class PodWorker {
   private addContainers(): void {
     for (const { spec, kind } of containersOf(this.pod)) {
       if (this.containers.some((container) => container.name === spec.name)) continue;
-      this.containers.push(newContainer(spec, kind));
+      this.containers = this.containers.concat(newContainer(spec, kind)); // push would reserve room for 16 more
     }
   }
 

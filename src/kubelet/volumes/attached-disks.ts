@@ -31,6 +31,8 @@ export interface AttachedDisksOptions {
   readonly onError: (error: unknown) => void;
 }
 
+const noVolumes: readonly string[] = [];
+
 /** One disk that pods of this node use, or wait for. */
 interface Use {
   readonly volume: PersistentVolume;
@@ -59,7 +61,7 @@ export class AttachedDisks implements Disposable {
 
   /** For the node's status. The controller does not take these volumes away. */
   get inUse(): readonly string[] {
-    return [...this.uses.keys()].sort();
+    return this.uses.size === 0 ? noVolumes : [...this.uses.keys()].sort();
   }
 
   /** Resolves when the volume is attached. Undefined: the pod was released before that. */

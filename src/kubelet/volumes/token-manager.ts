@@ -19,7 +19,11 @@ export interface TokenManager extends Disposable {
 }
 
 interface TokenEntry {
-  readonly pod: Pod;
+  /** Not the pod itself: its first version would stay in memory. */
+  readonly namespace: string;
+  readonly podName: string;
+  readonly podUid: string;
+  readonly account: string;
   readonly audience: string;
   readonly expirationSeconds: number;
   answer: TokenAnswer | undefined;
@@ -47,20 +51,19 @@ export function createTokenManager({
   readonly clock: Clock;
 }): TokenManager {
   const store = new DisposableStore();
-  const byPod = new Map<string, Map<string, TokenEntry>>();
+  const byPod = new Map<string, readonly TokenEntry[]>();
   let timer: Disposable | undefined;
   let timerAtMs = Number.POSITIVE_INFINITY;
 
   const ask = async (entry: TokenEntry) => {
-    const { metadata, spec } = entry.pod;
     const answer = (await transport.request({
       verb: 'create',
       group: '',
       version: 'v1',
       resource: 'serviceaccounts',
       subresource: 'token',
-      namespace: metadata.namespace ?? '',
-      name: spec.serviceAccountName ?? 'default',
+      namespace: entry.namespace,
+      name: entry.account,
       body: {
         apiVersion: 'authentication.k8s.io/v1',
         kind: 'TokenRequest',
@@ -68,7 +71,7 @@ export function createTokenManager({
         spec: {
           audiences: entry.audience === '' ? [] : [entry.audience],
           expirationSeconds: entry.expirationSeconds,
-          boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: metadata.name, uid: metadata.uid },
+          boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: entry.podName, uid: entry.podUid },
         },
       },
     })) as { readonly status: TokenAnswer };
@@ -91,7 +94,7 @@ export function createTokenManager({
     timerAtMs = Number.POSITIVE_INFINITY;
     if (nowMs < dueMs) return arm(dueMs);
     for (const entries of byPod.values()) {
-      for (const entry of entries.values()) {
+      for (const entry of entries) {
         if (entry.refreshAtMs > nowMs) {
           arm(entry.refreshAtMs);
           continue;
@@ -106,18 +109,30 @@ export function createTokenManager({
       }
     }
   };
+  const entryOf = ({ metadata }: Pod, audience: string) =>
+    byPod.get(metadata.uid)?.find((entry) => entry.audience === audience);
   return {
     async request(pod, audience, expirationSeconds, onRefresh) {
-      const { uid } = pod.metadata;
-      let entries = byPod.get(uid);
-      if (entries === undefined) byPod.set(uid, (entries = new Map()));
-      if (entries.has(audience)) return;
-      const entry: TokenEntry = { pod, audience, expirationSeconds, answer: undefined, refreshAtMs: 0, onRefresh };
+      if (entryOf(pod, audience) !== undefined) return;
+      const { namespace = '', name, uid } = pod.metadata;
+      if (!byPod.has(uid)) byPod.set(uid, []);
+      const entry: TokenEntry = {
+        namespace,
+        podName: name,
+        podUid: uid,
+        account: pod.spec.serviceAccountName ?? 'default',
+        audience,
+        expirationSeconds,
+        answer: undefined,
+        refreshAtMs: 0,
+        onRefresh,
+      };
       await ask(entry);
-      entries.set(audience, entry);
+      const others = byPod.get(uid)?.filter((other) => other.audience !== audience); // undefined: the pod has gone
+      if (others !== undefined) byPod.set(uid, others.concat(entry));
     },
     token(pod, audience) {
-      const answer = byPod.get(pod.metadata.uid)?.get(audience)?.answer;
+      const answer = entryOf(pod, audience)?.answer;
       return answer === undefined ? undefined : () => answer.token;
     },
     forget(uid) {

@@ -156,10 +156,18 @@ function addDownward(
   const { pod, allocatable } = sources;
   for (const { path, fieldRef, resourceFieldRef } of items ?? []) {
     const first = pod.spec.containers[0];
-    if (fieldRef !== undefined) files.set(path, encodeText(podField(pod, fieldRef.fieldPath)));
+    if (fieldRef !== undefined) files.set(path, fieldBytes(podField(pod, fieldRef.fieldPath)));
     else if (resourceFieldRef !== undefined && first !== undefined)
       files.set(path, encodeText(resourceField(resourceFieldRef, pod, first, allocatable)));
   }
+}
+
+let lastField = { text: '', bytes: encodeText('') };
+
+/** Nearly every pod has a file with its namespace, so one pod after another asks for the same bytes. */
+function fieldBytes(text: string): Uint8Array {
+  if (text !== lastField.text) lastField = { text, bytes: encodeText(text) };
+  return lastField.bytes;
 }
 
 /** The error for the disks of clouds, and other storage that the lab does not have. */

@@ -15,7 +15,11 @@ export function createSeededRandom(seed: number): Random {
     return result;
   };
   for (let index = 0; index < 12; index++) word();
-  const hex = (length: number) => Array.from({ length }, () => (word() & 15).toString(16)).join('');
+  const hex = (length: number) => {
+    let text = '';
+    while (text.length < length) text += '0123456789abcdef'[word() & 15];
+    return text;
+  };
   return {
     next: () => word() / 2 ** 32,
     uuid: () => `${hex(8)}-${hex(4)}-4${hex(3)}-${((word() & 3) | 8).toString(16)}${hex(3)}-${hex(12)}`,

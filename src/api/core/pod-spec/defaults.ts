@@ -7,13 +7,7 @@ import { defaultVolume } from './volume-defaults.ts';
 
 const noSecurityContext = Object.freeze({});
 
-/**
- * Specs that have all their defaults. The server freezes what it stores, and the pods of a template share its spec
- * object. So the spec is completed only once, even for a thousand pods.
- */
-const complete = new WeakSet<PodSpec>();
-
-/** The spec of a pod for each template's spec, so that SetDefaults_Pod is applied only once. */
+/** The pods of a template share its frozen spec. So the spec is completed only once, even for a thousand pods. */
 const podSpecs = new WeakMap<PodSpec, PodSpec>();
 
 /**
@@ -21,7 +15,6 @@ const podSpecs = new WeakMap<PodSpec, PodSpec>();
  * Kubernetes: SetDefaults_PodSpec, and SetObjectDefaults_Pod for containers and volumes.
  */
 function defaultPodSpec(spec: PodSpec): PodSpec {
-  if (complete.has(spec)) return spec;
   const changes: { -readonly [K in keyof PodSpec]?: PodSpec[K] } = {};
   let changed = false;
   const set = <K extends keyof PodSpec>(key: K, value: PodSpec[K] | undefined) => {
@@ -29,10 +22,10 @@ function defaultPodSpec(spec: PodSpec): PodSpec {
     changes[key] = value;
     changed = true;
   };
-  if (spec.volumes) set('volumes', defaultList(spec.volumes, defaultVolume));
-  if (spec.initContainers) set('initContainers', defaultList(spec.initContainers, defaultContainer));
-  if (spec.containers) set('containers', defaultList(spec.containers, defaultContainer));
-  if (spec.ephemeralContainers) set('ephemeralContainers', defaultList(spec.ephemeralContainers, defaultContainer));
+  if (spec.volumes) set('volumes', mapShared(spec.volumes, defaultVolume));
+  if (spec.initContainers) set('initContainers', mapShared(spec.initContainers, defaultContainer));
+  if (spec.containers) set('containers', mapShared(spec.containers, defaultContainer));
+  if (spec.ephemeralContainers) set('ephemeralContainers', mapShared(spec.ephemeralContainers, defaultContainer));
   if (!spec.restartPolicy) set('restartPolicy', 'Always');
   if (spec.terminationGracePeriodSeconds === undefined || spec.terminationGracePeriodSeconds === null)
     set('terminationGracePeriodSeconds', 30);
@@ -47,19 +40,7 @@ function defaultPodSpec(spec: PodSpec): PodSpec {
   if (!spec.schedulerName) set('schedulerName', 'default-scheduler');
   if (spec.overhead) set('overhead', defaultResourceList(spec.overhead));
   if (spec.resources) set('resources', defaultResources(spec.resources));
-  const result: PodSpec = changed ? { ...spec, ...changes } : spec;
-  complete.add(result);
-  return result;
-}
-
-/** Lists that have all their defaults. When a pod is bound to a node, its new spec still has the same lists. */
-const completeLists = new WeakSet<readonly unknown[]>();
-
-function defaultList<T>(list: readonly T[], defaultItem: (item: T) => T): readonly T[] {
-  if (completeLists.has(list)) return list;
-  const result = mapShared(list, defaultItem);
-  completeLists.add(result);
-  return result;
+  return changed ? { ...spec, ...changes } : spec;
 }
 
 const noSpec = Object.freeze({}) as PodSpec;
@@ -100,8 +81,6 @@ export function defaultSpecOfPod(spec: PodSpec): PodSpec {
           enableServiceLinks: base.enableServiceLinks ?? true,
           ...(resources ? { resources } : {}),
         };
-  complete.add(result);
-  podSpecs.set(result, result);
   if (Object.isFrozen(spec)) podSpecs.set(spec, result);
   return result;
 }

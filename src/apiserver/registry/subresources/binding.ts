@@ -16,7 +16,12 @@ import { successStatus } from './success.ts';
 
 const podsBinding = { group: '', resource: 'pods/binding' } as const;
 /** A binding changes only a few fields, and the pod was valid before. So there is nothing to check. */
-const noRules: UpdateRules = { prepare: (next) => next, validate: () => [], admissionDone: true };
+const noRules: UpdateRules = {
+  prepare: (next) => next,
+  validate: () => [],
+  admissionDone: true,
+  needsNoDefaults: true,
+};
 
 /** POST pods/…/binding: assigns a pod to a node. Kubernetes: pkg/registry/core/pod/storage, BindingREST. */
 export const podBinding: SubresourceHandler = { create: bindPod };
@@ -73,7 +78,7 @@ function boundPod(pod: Pod, binding: Binding, nowText: string): KubernetesObject
     spec: { ...pod.spec, nodeName: binding.target.name as string },
     status: {
       ...status,
-      conditions: [...conditions, { type: 'PodScheduled', status: 'True', lastTransitionTime: nowText }],
+      conditions: conditions.concat({ type: 'PodScheduled', status: 'True', lastTransitionTime: nowText }),
     },
   } as KubernetesObject;
 }

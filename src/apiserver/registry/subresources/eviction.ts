@@ -116,7 +116,7 @@ function existingPod(call: Call, name: string): Existing {
   const existing = call.endpoint.cache.objects.get(call.namespace, name);
   if (existing === undefined) throw newNotFound(call.endpoint.definition, name);
   // A copy, because the entry in the cache changes with the object.
-  return { object: existing.object, modRevision: existing.modRevision };
+  return { key: existing.key, object: existing.object, modRevision: existing.modRevision };
 }
 
 /** Kubernetes: canIgnorePDB. */
@@ -155,7 +155,7 @@ async function markAndDelete(
       (pod) => disrupted(pod as Pod, options, nowText),
       noRules,
     );
-    current = { object: marked, modRevision: Number(marked.metadata.resourceVersion) };
+    current = { key: current.key, object: marked, modRevision: Number(marked.metadata.resourceVersion) };
     // The pod's version has changed because of our own write above.
     if (options.preconditions?.resourceVersion !== undefined)
       own = {
