@@ -58,7 +58,11 @@ export async function measureTraffic(): Promise<readonly Row[]> {
     return { dispose: () => undefined };
   };
   const { ownerOf } = cluster.network;
-  const traffic = new TrafficFlows({ onFlow, ownerOf: ownerOf.bind(cluster.network) }, cluster.clock, world.clock);
+  const traffic = new TrafficFlows(
+    { onFlow, ownerOf: ownerOf.bind(cluster.network), denialOf: () => undefined },
+    cluster.clock,
+    world.clock,
+  );
   traffic.watch(() => undefined);
   const before = process.cpuUsage();
   for (let number = 0; number < counts; number++) count({ ...(flow as Flow) }); // the network makes a Flow each time

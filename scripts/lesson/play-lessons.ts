@@ -27,6 +27,7 @@ const records = [
   'moments',
   'schedulingdecisions',
   'trafficflows',
+  'packettraces',
   'csinodes',
   'dockerimages',
 ];

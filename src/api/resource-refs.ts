@@ -4,8 +4,10 @@ import type { Folder } from './lab/folder.ts';
 import type { LabClock } from './lab/clock.ts';
 import type { Machine } from './lab/machine.ts';
 import type { Moment } from './lab/moment.ts';
+import type { PacketTrace } from './lab/packet-trace.ts';
 import type { RequestTrace } from './lab/request-trace.ts';
 import type { SchedulingDecision } from './lab/scheduling-decision.ts';
+import type { TrafficFlow } from './lab/traffic-flow.ts';
 import type { KubernetesObject, ResourceRef } from './meta.ts';
 import type {
   ConfigMap,
@@ -17,6 +19,7 @@ import type {
   HorizontalPodAutoscaler,
   Job,
   Namespace,
+  NetworkPolicy,
   Node,
   PersistentVolume,
   PersistentVolumeClaim,
@@ -55,7 +58,9 @@ export const resourceRefs = {
   Machine: ref<Machine>(lab, 'Machine', 'machines', false),
   Moment: ref<Moment>(lab, 'Moment', 'moments', false),
   Namespace: ref<Namespace>('v1', 'Namespace', 'namespaces', false),
+  NetworkPolicy: ref<NetworkPolicy>('networking.k8s.io/v1', 'NetworkPolicy', 'networkpolicies'),
   Node: ref<Node>('v1', 'Node', 'nodes', false),
+  PacketTrace: ref<PacketTrace>(lab, 'PacketTrace', 'packettraces', false),
   PersistentVolume: ref<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes', false),
   PersistentVolumeClaim: ref<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),
   Pod: ref<Pod>('v1', 'Pod', 'pods'),
@@ -73,6 +78,7 @@ export const resourceRefs = {
     'subjectaccessreviews',
     false,
   ),
+  TrafficFlow: ref<TrafficFlow>(lab, 'TrafficFlow', 'trafficflows', false),
 } as const;
 
 function ref<T extends KubernetesObject>(

@@ -56,6 +56,7 @@ import {
   dockerContainers,
   dockerEngines,
   dockerImages,
+  packetTraces,
   trafficFlows,
 } from './lab/index.ts';
 import type { KubernetesObject } from './meta.ts';
@@ -162,6 +163,7 @@ export const builtinResources: readonly ResourceDefinition[] = [
   untyped(faults),
   untyped(machines),
   untyped(trafficFlows),
+  untyped(packetTraces),
   untyped(dockerContainers),
   untyped(dockerEngines),
   untyped(dockerImages),

@@ -15,7 +15,14 @@ import { Disks } from '../containers/index.ts';
 import { installStorage } from './storage-addon.ts';
 import { type CertificateSigner, startControllers } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
-import { createNetwork, createServiceCatalog, LoadBalancers, type Network, Troubles } from '../network/index.ts';
+import {
+  createNetwork,
+  createServiceCatalog,
+  LoadBalancers,
+  type Network,
+  startPolicyAgent,
+  Troubles,
+} from '../network/index.ts';
 import { type Scheduler, startScheduler } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type Disk, type World } from '../world/index.ts';
 import { createComponentLog } from './component-log.ts';
@@ -23,6 +30,7 @@ import { connectionMetrics } from './lab/connection-metrics.ts';
 import { type Damage, noDamage } from './lab/damage.ts';
 import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
+import { PacketTraces } from './lab/packet-traces.ts';
 import { createDockerLists, type DockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import {
@@ -151,12 +159,14 @@ export async function startCluster({
   );
   let scheduler: Scheduler | undefined;
   const componentMetrics = new MetricsRegistry();
+  const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
   const apiServer: ApiServer = createApiServer({
     world,
     componentMetrics,
     machineClock: machineWorld.clock,
     labResources: new Map<string, ComputedResource>([
-      ['trafficflows.lab.drydock.dev', components.add(new TrafficFlows(network, clock, machineWorld.clock))],
+      ['trafficflows.lab.drydock.dev', trafficFlows],
+      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
       ...Object.entries(spec.docker ?? createDockerLists()).map(
         ([name, list]) => [`${name}.lab.drydock.dev`, list] as const,
       ),
@@ -202,6 +212,15 @@ export async function startCluster({
   );
   if (spec.systemPods !== false)
     components.add(followNetworkSettings({ client: labClient, clock, network, dnsLog: logs.dns }));
+  components.add(
+    startPolicyAgent({
+      transport: transportAs('system:network-policy'),
+      world,
+      network,
+      onChange: () => trafficFlows.judgeAgain(),
+      onError: (error) => spec.log?.(`network-policy: ${String(error)}`),
+    }),
+  );
   /** Starts a component, and reports its health while it runs. */
   const supervised = (name: string, start: () => Disposable) => () => {
     const component = start();

@@ -1,5 +1,5 @@
 import type { KubernetesObject, Pod } from '../api/index.ts';
-import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
+import { type Disposable, DisposableStore, Emitter, jsonEqual, type Listen } from '../base/index.ts';
 import type { EventHandler, Informer } from '../client/index.ts';
 import {
   type ExplainedKind,
@@ -158,7 +158,11 @@ function suspectsOf(
   };
   return {
     onAdd: see,
-    onUpdate: (_, object) => see(object),
+    onUpdate(old, object) {
+      see(object);
+      // What a NetworkPolicy selects can change without any other sign.
+      hasChanged ||= !jsonEqual(old.metadata.labels, object.metadata.labels);
+    },
     onDelete(object) {
       if (suspects.delete(object.metadata.uid ?? '')) hasChanged = true;
     },

@@ -1,4 +1,4 @@
-import type { AutoscalerItem, Labels, ServiceItem, Task } from './graph-item.ts';
+import type { AutoscalerItem, Labels, PolicyItem, ServiceItem, Task } from './graph-item.ts';
 import type { PodSet } from './pod-set.ts';
 
 /** One row of the graph: a workload with its pods, and the Services that lead to them. */
@@ -19,6 +19,8 @@ export interface App {
   readonly services: readonly ServiceItem[];
   /** The host names that an Ingress leads here. '' stands for all hosts. */
   readonly hosts: readonly string[];
+  /** The NetworkPolicies that select its pods. */
+  readonly policies: readonly PolicyItem[];
 }
 
 /** Something that makes pods, or a pod that stands alone. */

@@ -1,5 +1,16 @@
+import type { PolicyDirection } from '../api/index.ts';
 import type { App } from './app.ts';
-import type { DockerItem, FaultItem, FlowItem, GraphItem, NodeItem, PodItem, SliceItem } from './graph-item.ts';
+import type {
+  DockerItem,
+  FaultItem,
+  FlowItem,
+  GraphItem,
+  NodeItem,
+  PodItem,
+  PolicyItem,
+  SliceItem,
+} from './graph-item.ts';
+import { indexPolicies, type Policies, policiesOf } from './isolation.ts';
 import { joinApps, type Joined, type SampledSet } from './join-apps.ts';
 import { type Pod, type PodLook, PodSet } from './pod-set.ts';
 import { Traffic } from './traffic.ts';
@@ -10,6 +21,9 @@ const settleMs = 2000;
 const waitingMs = 800;
 /** Deleted pods that are remembered, in case a lesson's text speaks of them. */
 const goneMax = 50;
+
+/** One app calls another. barredAt: where NetworkPolicies drop some of these calls now. */
+export type Call = readonly [from: App, to: App, barredAt?: PolicyDirection];
 
 /** What all pods of a node ask for. */
 interface Load {
@@ -31,7 +45,7 @@ export class Census {
   private readonly gone = new Map<string, PodItem>();
   private held: ReadonlySet<string> = new Set();
   private joined: Joined | undefined;
-  /** Grows when a flow comes or goes. */
+  /** Grows when a flow comes or goes, or is barred or opened. */
   private flowVersion = 0;
   private knownCalls:
     | { readonly apps: readonly App[]; readonly flows: number; readonly calls: Census['calls'] }
@@ -42,6 +56,7 @@ export class Census {
   private dockerItems: readonly DockerItem[] | undefined;
   private claimVolumes: ReadonlyMap<string, string> | undefined;
   private activeFaults: readonly FaultItem[] | undefined;
+  private knownPolicies: Policies | undefined;
   /** Which pods get requests. */
   readonly traffic = new Traffic();
   /** Grows when something other than pods and their requests has changed. */
@@ -123,6 +138,11 @@ export class Census {
     return this.claimVolumes.get(`${namespace}/${claim}`);
   }
 
+  /** The NetworkPolicies that select a pod. */
+  policiesOf(pod: PodItem): readonly PolicyItem[] {
+    return policiesOf(this.policies, pod);
+  }
+
   /** How the user has broken a pod. */
   faultOf({ namespace = '', name }: PodItem): FaultItem | undefined {
     return this.faults.find(({ pod }) => pod?.[0] === namespace && pod[1] === name);
@@ -156,14 +176,16 @@ export class Census {
   }
 
   /** Which app calls which other one. */
-  get calls(): readonly (readonly [from: App, to: App])[] {
+  get calls(): readonly Call[] {
     if (this.knownCalls?.apps === this.apps && this.knownCalls.flows === this.flowVersion) return this.knownCalls.calls;
-    const calls = new Map<string, readonly [App, App]>();
-    for (const { from, service } of this.all('TrafficFlow')) {
+    const calls = new Map<string, Call>();
+    for (const { from, service, pod, barredAt } of this.all('TrafficFlow')) {
       const caller = from === '' ? undefined : this.appOf(named('Pod', from));
-      const called = this.appOf(named('Service', service));
-      if (caller !== undefined && called !== undefined && caller !== called)
-        calls.set(`${caller.id} ${called.id}`, [caller, called]);
+      const called = this.appOf(service === '' ? named('Pod', pod) : named('Service', service));
+      if (caller === undefined || called === undefined || caller === called) continue;
+      const key = `${caller.id} ${called.id}`;
+      if (barredAt !== undefined) calls.set(key, [caller, called, barredAt]);
+      else if (!calls.has(key)) calls.set(key, [caller, called]);
     }
     this.knownCalls = { apps: this.apps, flows: this.flowVersion, calls: [...calls.values()] };
     return this.knownCalls.calls;
@@ -207,7 +229,7 @@ export class Census {
     this.items.set(item.uid, item);
     if (item.kind === 'EndpointSlice') this.traffic.putSlice(before as SliceItem | undefined, item);
     else if (item.kind === 'TrafficFlow') {
-      if (before === undefined) this.flowVersion++;
+      if (before === undefined || (before as FlowItem).barredAt !== item.barredAt) this.flowVersion++;
       this.traffic.putFlow(before as FlowItem | undefined, item);
     } else this.noteChange();
   }
@@ -222,7 +244,10 @@ export class Census {
       this.count(before, -1);
       this.count(pod, 1);
       // A pod that stands alone is found by its own labels.
-      if (item.owner === undefined && !sameLabels(before.item.labels, item.labels)) this.joined = undefined;
+      const set = item.owner === undefined ? this.sets.get(item.uid) : undefined;
+      if (set === undefined || sameLabels(before.item.labels, item.labels)) return;
+      this.sets.set(item.uid, { ...set, sample: item });
+      this.joined = undefined;
       return;
     }
     if (before !== undefined) this.removePod(before, nowMs);
@@ -279,6 +304,7 @@ export class Census {
     this.activeFaults = undefined;
     this.dockerItems = undefined;
     this.claimVolumes = undefined;
+    this.knownPolicies = undefined;
   }
 
   private count({ item, isDeleted }: Pod, by: 1 | -1): void {
@@ -291,10 +317,14 @@ export class Census {
     load.memoryBytes += by * item.memoryBytes;
   }
 
+  private get policies(): Policies {
+    return (this.knownPolicies ??= indexPolicies(this.all('NetworkPolicy')));
+  }
+
   private join(): Joined {
     for (const [id, { pods, sample }] of this.sets)
       if (pods.count === 0 && !this.items.has(sample.owner?.uid ?? '')) this.sets.delete(id);
-    return joinApps(this.items, this.sets.values(), (key) => {
+    return joinApps(this.items, this.sets.values(), this.policies, (key) => {
       const pod = this.podsByKey.get(key);
       return pod === undefined ? undefined : setIdOf(pod.item);
     });

@@ -1,4 +1,4 @@
-import type { FaultType } from '../api/index.ts';
+import type { FaultType, NetworkPolicySpec, PolicyDirection } from '../api/index.ts';
 
 /**
  * The part of an object that the graph panel needs: a few hundred bytes instead of kilobytes. Most updates of a pod
@@ -11,6 +11,7 @@ export type GraphItem =
   | ServiceItem
   | SliceItem
   | IngressItem
+  | PolicyItem
   | ClaimItem
   | AutoscalerItem
   | FaultItem
@@ -133,6 +134,12 @@ export interface IngressItem extends ItemBase {
   readonly routes: readonly (readonly [host: string, service: string])[];
 }
 
+/** Whom a NetworkPolicy isolates. What it lets through, the flows say. */
+export interface PolicyItem extends ItemBase {
+  readonly kind: 'NetworkPolicy';
+  readonly spec: Pick<NetworkPolicySpec, 'podSelector' | 'policyTypes'>;
+}
+
 export interface AutoscalerItem extends ItemBase {
   readonly kind: 'HorizontalPodAutoscaler';
   /** The workload that it scales. */
@@ -182,6 +189,8 @@ export interface FlowItem extends ItemBase {
   readonly perSecond: number;
   /** How many have reached the pod so far. */
   readonly count: number;
+  /** Set while NetworkPolicies drop these requests: at the caller (Egress), or at the pod (Ingress). */
+  readonly barredAt?: PolicyDirection;
 }
 
 /** A container or an image of Docker, outside of the cluster. */

@@ -1,6 +1,7 @@
 import { closest } from '../base/index.ts';
 import type { App, AppSet, Workload } from './app.ts';
 import type { IngressItem, ServiceItem, SliceItem } from './graph-item.ts';
+import { type Policies, policiesOf } from './isolation.ts';
 import { UnionFind } from './union-find.ts';
 
 /** What groupApps joins. */
@@ -9,6 +10,7 @@ export interface Parts {
   readonly sets: readonly AppSet[];
   readonly services: readonly ServiceItem[];
   readonly ingresses: readonly IngressItem[];
+  readonly policies: Policies;
   /** Only those of Services without a selector: they name their pods. */
   readonly slices: readonly SliceItem[];
   /** Finds the workload of a pod by namespace/name. */
@@ -48,7 +50,7 @@ export function groupApps(parts: Parts): readonly App[] {
       if (hosts?.includes(host) === false) hosts.push(host);
     }
   }
-  return inOrder([...drafts.values()].map(finish));
+  return inOrder([...drafts.values()].map((draft) => finish(draft, parts.policies)));
 }
 
 interface Draft {
@@ -85,7 +87,7 @@ function selected(
   return shortest.filter(({ labels }) => wanted.every(([key, value]) => labels[key] === value)).map(({ uid }) => uid);
 }
 
-function finish({ workloads, services, sets, hosts }: Draft): App {
+function finish({ workloads, services, sets, hosts }: Draft, policies: Policies): App {
   workloads.sort(byAge);
   services.sort(byAge);
   sets.sort((a, b) => byAge(a.workload, b.workload) || b.revision - a.revision);
@@ -109,6 +111,7 @@ function finish({ workloads, services, sets, hosts }: Draft): App {
     sets,
     services,
     hosts,
+    policies: [...new Set(workloads.flatMap((workload) => policiesOf(policies, workload)))],
   };
 }
 

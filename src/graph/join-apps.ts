@@ -11,6 +11,7 @@ import {
   workloadKinds,
 } from './graph-item.ts';
 import { groupApps } from './group-apps.ts';
+import type { Policies } from './isolation.ts';
 import type { PodSet } from './pod-set.ts';
 
 /** Owners can form a ring. Real ones have three levels: CronJob, Job, pod. */
@@ -21,7 +22,7 @@ export interface Joined {
   readonly apps: readonly App[];
   /** By the uid of a workload or Service, and by the id of a set of pods. */
   readonly byUid: ReadonlyMap<string, App>;
-  /** By kind/namespace/name: the workload at the top of a controller or behind an autoscaler, or the Service itself. */
+  /** By kind/namespace/name: the workload at the top of a controller or behind an autoscaler, or a Service or policy itself. */
   readonly uids: ReadonlyMap<string, string>;
 }
 
@@ -38,6 +39,7 @@ export interface SampledSet {
 export function joinApps(
   items: ReadonlyMap<string, GraphItem>,
   sampledSets: Iterable<SampledSet>,
+  policies: Policies,
   setOfPod: (key: string) => string | undefined,
 ): Joined {
   const workloads = new Workloads(items);
@@ -73,6 +75,7 @@ export function joinApps(
     sets,
     services,
     ingresses,
+    policies,
     slices: slices.filter(({ namespace, service }) => namesItsPods.has(`${namespace}/${service}`)),
     workloadOfPod: (key) => workloadOfSet.get(setOfPod(key) ?? ''),
   });
@@ -80,6 +83,10 @@ export function joinApps(
   for (const app of apps) {
     for (const { uid } of [...app.workloads, ...app.services]) byUid.set(uid, app);
     for (const { pods } of app.sets) byUid.set(pods.id, app);
+    for (const { uid, kind, namespace, name } of app.policies) {
+      uids.set(`${kind}/${namespace}/${name}`, uid);
+      if (!byUid.has(uid)) byUid.set(uid, app);
+    }
   }
   return { apps, byUid, uids };
 }

@@ -33,6 +33,8 @@ export interface RowShape {
   readonly railY: number | undefined;
   /** Where its autoscaler and the settings and volumes of its pods stand, if there are any. */
   readonly usesY?: number;
+  /** Where its NetworkPolicies stand, if it has any. */
+  readonly policiesY?: number;
 }
 
 /** Sizes of a pod. gapX leaves room for the request line, which comes in from the left. */
@@ -107,10 +109,13 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   const first = lines[0];
   const isScaled = app.workloads.some(({ autoscaler }) => autoscaler !== undefined);
   const hasUses = !isTight && (isScaled || app.sets.some(({ pods }) => pods.uses.size > 0));
+  const hasPolicies = !isTight && app.policies.length > 0;
+  const usesHeight = hasUses ? 20 : 0;
   return {
     level,
-    height: y + (isTight ? 7 : 10) + (hasUses ? 20 : 0),
+    height: y + (isTight ? 7 : 10) + usesHeight + (hasPolicies ? 20 : 0),
     ...(hasUses ? { usesY: y + 4 } : {}),
+    ...(hasPolicies ? { policiesY: y + 4 + usesHeight } : {}),
     lines,
     nameY,
     bands,

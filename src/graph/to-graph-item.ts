@@ -12,6 +12,7 @@ import {
   type KubernetesObject,
   labelServiceName,
   metricsText,
+  type NetworkPolicy,
   type Node,
   claimNamesOf,
   type PersistentVolumeClaim,
@@ -21,6 +22,7 @@ import {
   quantityValue,
   type Service,
   type StatefulSet,
+  type TrafficFlow,
 } from '../api/index.ts';
 import {
   type FaultItem,
@@ -41,6 +43,7 @@ export const kindsInGraph: readonly string[] = [
   'Service',
   'EndpointSlice',
   'Ingress',
+  'NetworkPolicy',
   'PersistentVolumeClaim',
   'HorizontalPodAutoscaler',
   'Pod',
@@ -108,6 +111,10 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       return { ...base, kind, volume: volumeText(object as PersistentVolumeClaim) };
     case 'Ingress':
       return { ...base, kind, routes: routesOf(object as Ingress) };
+    case 'NetworkPolicy': {
+      const { podSelector = {}, policyTypes = [] } = (object as NetworkPolicy).spec;
+      return { ...base, kind, spec: { podSelector, policyTypes } };
+    }
     case 'HorizontalPodAutoscaler': {
       const autoscaler = object as HorizontalPodAutoscaler;
       const { scaleTargetRef: target, minReplicas = 1, maxReplicas } = autoscaler.spec;
@@ -293,7 +300,8 @@ function labItem(
         exitCode: number(status['exitCode']),
         ports: String(status['ports'] ?? ''),
       };
-    case 'TrafficFlow':
+    case 'TrafficFlow': {
+      const { deniedBy } = status as Partial<TrafficFlow['status']>;
       return {
         ...base,
         kind,
@@ -302,7 +310,9 @@ function labItem(
         pod: podName(spec['destination']),
         perSecond: number(status['perSecond']),
         count: number(status['connections']),
+        ...(deniedBy === undefined ? {} : { barredAt: deniedBy.direction }),
       };
+    }
     default:
       return undefined;
   }

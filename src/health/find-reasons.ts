@@ -6,6 +6,7 @@ import {
   type HorizontalPodAutoscaler,
   type Job,
   type KubernetesObject,
+  type NetworkPolicy,
   type Node,
   type ObjectRef,
   type PersistentVolume,
@@ -23,6 +24,7 @@ import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { idleReason } from './rules/idle.ts';
 import { failedJobReason } from './rules/job.ts';
+import { policyReason } from './rules/network-policy.ts';
 import { nodeReason } from './rules/node.ts';
 import { pressureReason } from './rules/pressure.ts';
 import { refusedReason } from './rules/refused.ts';
@@ -42,6 +44,7 @@ export const explainedKinds = [
   'HorizontalPodAutoscaler',
   'Job',
   'Namespace',
+  'NetworkPolicy',
   'Node',
   'PersistentVolume',
   'PersistentVolumeClaim',
@@ -57,6 +60,7 @@ export type ExplainedKind = (typeof explainedKinds)[number];
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
   if (kind === 'Service' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler') return true;
+  if (kind === 'NetworkPolicy') return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
@@ -80,6 +84,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return rolloutReason(object as Deployment, view) ?? idleReason(object, kind, view);
     case 'HorizontalPodAutoscaler':
       return autoscalerReason(object as HorizontalPodAutoscaler, view);
+    case 'NetworkPolicy':
+      return policyReason(object as NetworkPolicy, view);
     case 'Node':
       return nodeReason(object as Node, view) ?? pressureReason(object as Node);
     case 'PersistentVolume':

@@ -9,6 +9,7 @@ import {
   type Job,
   type KubernetesObject,
   type Namespace,
+  type NetworkPolicy,
   type Node,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -21,6 +22,7 @@ import {
   type Service,
   type StatefulSet,
   type StorageClass,
+  type TrafficFlow,
 } from '../api/index.ts';
 import type { LogFacts } from './log-facts.ts';
 
@@ -35,6 +37,7 @@ export interface ViewedKinds {
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler;
   readonly Job: Job;
   readonly Namespace: Namespace;
+  readonly NetworkPolicy: NetworkPolicy;
   readonly Node: Node;
   readonly PersistentVolume: PersistentVolume;
   readonly PersistentVolumeClaim: PersistentVolumeClaim;
@@ -45,6 +48,7 @@ export interface ViewedKinds {
   readonly Service: Service;
   readonly StatefulSet: StatefulSet;
   readonly StorageClass: StorageClass;
+  readonly TrafficFlow: TrafficFlow;
 }
 
 /** How the server calls the kinds that the rules read. */

@@ -17,11 +17,19 @@ export interface ClusterView {
 
 export const podKind = { group: '', resource: 'pods' } as const;
 export const eventKind = { group: '', resource: 'events' } as const;
+export const packetKind = { group: 'lab.drydock.dev', resource: 'packettraces' } as const;
 export const endpointSlices = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
 
 /** The pods with a label. */
 export function podsOf(view: ClusterView, namespace: string, labelSelector: string): readonly Pod[] {
   return selected(view.list(podKind, namespace) as readonly Pod[], labelSelector);
+}
+
+/** The uids of the PacketTraces of a namespace that have these labels. */
+export function packetsOf(view: ClusterView, namespace: string, labelSelector: string): readonly string[] {
+  return selected(view.list(packetKind, namespace), `${labelSelector},namespace=${namespace}`).map(
+    ({ metadata }) => metadata.uid,
+  );
 }
 
 /** The objects that a lesson means by a resource with a name or a label. */

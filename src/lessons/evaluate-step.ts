@@ -9,7 +9,7 @@ import {
   type Pod,
   podStatusText,
 } from '../api/index.ts';
-import { type ClusterView, eventsAbout, objectsOf, podsOf, valueAt } from './cluster-view.ts';
+import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, valueAt } from './cluster-view.ts';
 import { requestKey } from './own-commands.ts';
 import { namesBefore, objectKey } from './found-object.ts';
 import { allChecksOf, type LessonResource, type LessonStep } from './lesson.ts';
@@ -42,6 +42,8 @@ function existing(check: LessonCheck, view: ClusterView): readonly string[] {
       return check.replaced ? countedPods(check, view).map(({ metadata }) => metadata.uid) : [];
     case 'request':
       return view.requests(check.id).slice(-1).map(requestKey);
+    case 'packet':
+      return packetsOf(view, check.namespace, check.labelSelector);
     case 'restarts':
       return podsOf(view, check.namespace, check.labelSelector).map(restartKey);
     case 'event':
@@ -128,6 +130,10 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     }
     case 'request':
       return evaluateRequest(check, view, seen[0] ?? '');
+    case 'packet':
+      return packetsOf(view, check.namespace, check.labelSelector).some((uid) => !seen.includes(uid))
+        ? passed
+        : missing('The network has seen no such packet yet: {0}', check.labelSelector);
     case 'http': {
       const page = view.answer(check.id);
       if (page === undefined) return missing('{0} does not answer yet.', check.url);

@@ -29,6 +29,8 @@ export type LessonCheck = {
   | { readonly kind: 'order'; readonly reasons: readonly string[]; readonly about: string | undefined }
   /** A container of a pod with the label was restarted, and its pod is still the same. */
   | { readonly kind: 'restarts'; readonly labelSelector: string }
+  /** There is a new PacketTrace with these labels, of a pod or Service in the namespace. */
+  | { readonly kind: 'packet'; readonly labelSelector: string }
   | RequestCheck
   | HttpCheck
   | AccessCheck

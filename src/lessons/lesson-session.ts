@@ -2,7 +2,7 @@ import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/
 import type { KubernetesObject } from '../api/index.ts';
 import type { Client, Informer } from '../client/index.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline } from './evaluate-step.ts';
-import { type ClusterView, endpointSlices, eventKind, podKind } from './cluster-view.ts';
+import { type ClusterView, endpointSlices, eventKind, packetKind, podKind } from './cluster-view.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
 import { createInquiry, type LessonReach, needsInquiry } from './inquiry.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonKind, type LessonStep } from './lesson.ts';
@@ -304,6 +304,8 @@ function kindOf(check: LessonCheck): LessonKind | undefined {
     case 'event':
     case 'order':
       return eventKind;
+    case 'packet':
+      return packetKind;
     case 'request':
     case 'access':
       return undefined;

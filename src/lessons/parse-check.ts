@@ -83,6 +83,7 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
     }),
   },
   restarts: { fields: [], read: (check) => ({ kind: 'restarts', labelSelector: selectorAt(check.at('restarts')) }) },
+  packet: { fields: [], read: (check) => ({ kind: 'packet', labelSelector: selectorAt(check.at('packet')) }) },
   request: {
     fields: [],
     read(check) {

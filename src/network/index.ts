@@ -5,6 +5,8 @@ export { LoadBalancers } from './load-balancers.ts';
 export * from './network.ts';
 export type { NodePortProblem } from './node-port-gateway.ts';
 export * from './pod-network.ts';
+export { startPolicyAgent } from './policy/agent.ts';
+export type { PacketRecord } from './recording.ts';
 export * from './kube-proxy.ts';
 export * from './service-rules.ts';
 export * from './service-catalog.ts';

@@ -1,3 +1,4 @@
+import type { PolicyDecision } from '../api/index.ts';
 import { type ByteDuplex, type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
 import type { ClusterDialer } from '../client/index.ts';
 import type { World } from '../world/index.ts';
@@ -10,10 +11,11 @@ import { connectError, notFoundError } from './errors.ts';
 import { NetNamespace } from './net-namespace.ts';
 import { BridgedNode, type NetworkNode, type NetworkNodeOptions } from './network-node.ts';
 import { createNodePortGateway, type NodePortGateway, type NodePortProblem } from './node-port-gateway.ts';
-import type { AddressOwner, Packet, PacketFilter, Trace, Verdict } from './packet.ts';
+import type { AddressOwner, Hop, Packet, PacketFilter } from './packet.ts';
 import { follow, newPacket } from './path.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { resolverConfig } from './resolver.ts';
+import { newRecord, type PacketRecord, type PacketRecorder } from './recording.ts';
 import { emptyRuleTable, judge } from './service-rules.ts';
 import { type Backend, type Router, Topology } from './topology.ts';
 import type { Trouble } from './trouble.ts';
@@ -60,17 +62,15 @@ export interface Network extends ClusterDialer, Disposable {
   setTrouble(trouble: Trouble | undefined): void;
   /** Sets the filter that each packet of a pod must pass. undefined lets all pass. */
   setFilter(filter: PacketFilter | undefined): void;
+  /** The policies that would drop a packet between two addresses now. Service rules are not asked. */
+  denialOf(packet: Packet): PolicyDecision | undefined;
+  /** Sets who keeps the ways of packets. */
+  setRecorder(recorder: PacketRecorder): void;
   /**
-   * Follows one packet from the pod or node that has sourceIp, and tells the trace each hop. No program gets it. From
+   * Follows one packet from the pod or node that has sourceIp. No program gets it. From
    * any other address, it comes from outside to the node that has ip. Returns undefined if there is no such node.
    */
-  tracePacket(
-    sourceIp: string,
-    protocol: Packet['protocol'],
-    ip: string,
-    port: number,
-    trace: Trace,
-  ): Verdict | undefined;
+  tracePacket(sourceIp: string, protocol: Packet['protocol'], ip: string, port: number): PacketRecord | undefined;
   /** Says whose address this is now. Returns undefined if nobody has it. */
   ownerOf(ip: string): AddressOwner | undefined;
   /** Reports every connection attempt, as soon as its outcome is known. */
@@ -202,6 +202,7 @@ class ClusterNetwork implements Network, NetworkParts {
   }
 
   setTrouble(trouble: Trouble | undefined): void {
+    this.topology.trouble = trouble;
     this.wire.troubles.set(trouble);
   }
 
@@ -209,20 +210,28 @@ class ClusterNetwork implements Network, NetworkParts {
     this.topology.filter = filter;
   }
 
-  tracePacket(
-    sourceIp: string,
-    protocol: Packet['protocol'],
-    ip: string,
-    port: number,
-    trace: Trace,
-  ): Verdict | undefined {
+  denialOf(packet: Packet): PolicyDecision | undefined {
+    const [from, to] = [this.ownerOf(packet.sourceIp), this.ownerOf(packet.destinationIp)];
+    let last: Hop | undefined;
+    const drops = (direction: 'Egress' | 'Ingress') =>
+      this.topology.filter?.allows(packet, from, to, direction, (hop) => (last = hop)) === false;
+    return from !== to && (drops('Egress') || drops('Ingress')) ? last?.policy : undefined;
+  }
+
+  setRecorder(recorder: PacketRecorder): void {
+    this.topology.recorder = recorder;
+  }
+
+  tracePacket(sourceIp: string, protocol: Packet['protocol'], ip: string, port: number): PacketRecord | undefined {
     const { topology } = this;
     const node = topology.nodeAt(sourceIp) ?? topology.nodeAt(ip);
     if (node === undefined) return undefined;
     const sender = { node, namespace: topology.namespaces.get(sourceIp), owner: '' };
-    const { verdict, translation } = follow(topology, sender, newPacket(topology, sender, protocol, ip, port), trace);
-    if (translation?.kind === 'forward') translation.onClose?.();
-    return verdict;
+    const packet = newPacket(topology, sender, protocol, ip, port);
+    const hops: Hop[] = [];
+    const fate = follow(topology, sender, packet, (hop) => hops.push(hop));
+    if (fate.translation?.kind === 'forward') fate.translation.onClose?.();
+    return newRecord(topology, sender, packet, fate, hops);
   }
 
   ownerOf(ip: string): AddressOwner | undefined {

@@ -1,3 +1,4 @@
+import type { PolicyDecision } from '../api/index.ts';
 import type { PodIdentity } from './net-namespace.ts';
 
 /** The first packet of a connection, a datagram or a ping. ICMP has the ports 0. */
@@ -21,6 +22,7 @@ export interface Hop {
   readonly after: Packet;
   /** The route, rule or policy that decided, as its tool prints it. */
   readonly rule?: string;
+  readonly policy?: PolicyDecision;
   /** Only the last hop has one. */
   readonly verdict?: Verdict;
 }
@@ -67,7 +69,7 @@ export interface Translator {
 export interface PacketFilter {
   /**
    * Egress is asked on the node of the sending pod, after that node's Service rules. Ingress is asked on the node of
-   * the receiving pod, after masquerading. from and to own the packet's addresses at that moment; undefined: nobody in
+   * the receiving pod, before that node masquerades. from and to own the packet's addresses at that moment; undefined: nobody in
    * the cluster. A filter that drops tells the trace its last hop itself.
    */
   allows(

@@ -2,6 +2,7 @@ import { cidrContains, isLoopback, parseIpv4 } from './address.ts';
 import { arpTimeoutMs } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Arrival, Hop, Packet, Trace, Translation, Verdict } from './packet.ts';
+import { newRecord } from './recording.ts';
 import { formatRoute, type Route, type Router, type Topology } from './topology.ts';
 
 /** Who sends a packet: a pod or a node, or the real machine through a node (then namespace is undefined). */
@@ -47,6 +48,14 @@ export function newPacket(
  * receiver. It takes no time and sends nothing. The caller owes the translation its onClose.
  */
 export function follow(topology: Topology, sender: Sender, packet: Packet, trace?: Trace): Fate {
+  const { recorder } = topology;
+  const isProgram = sender.owner !== '' || sender.namespace === undefined;
+  if (trace === undefined && isProgram && recorder?.wants(packet)) {
+    const hops: Hop[] = [];
+    const fate = follow(topology, sender, packet, (hop) => hops.push(hop));
+    recorder.add(newRecord(topology, sender, packet, fate, hops));
+    return fate;
+  }
   const walk = new Walk(topology, sender, packet, trace);
   const pod = sender.namespace?.pod === undefined ? undefined : sender.namespace;
   if (pod !== undefined && (isLoopback(packet.destinationIp) || packet.destinationIp === pod.ip))
@@ -74,6 +83,8 @@ class Walk {
   private translation: Translation | undefined;
   private mustMasquerade = false;
   private nodeCount = 1;
+  /** The packet before this node has masqueraded it. Linux filters first. */
+  private unmasked: Packet | undefined;
   private readonly topology: Topology;
   private readonly client: Arrival['client'];
   private readonly trace: Trace | undefined;
@@ -113,8 +124,9 @@ class Walk {
   allows(direction: 'Egress' | 'Ingress'): boolean {
     const { filter, namespaces } = this.topology;
     if (filter === undefined) return true;
-    const { sourceIp, destinationIp } = this.packet;
-    return filter.allows(this.packet, namespaces.get(sourceIp), namespaces.get(destinationIp), direction, this.trace);
+    const packet = this.unmasked ?? this.packet;
+    const { sourceIp, destinationIp } = packet;
+    return filter.allows(packet, namespaces.get(sourceIp), namespaces.get(destinationIp), direction, this.trace);
   }
 
   /** Finds the route. A masqueraded packet gets the address of the route's device. */
@@ -128,6 +140,7 @@ class Walk {
     // Two senders may use the same port. For UDP, the port is all that tells their answers apart.
     const sourcePort = before.protocol === 'UDP' ? this.node.namespace.ephemeralPort() : before.sourcePort;
     this.packet = { ...before, sourceIp: route.sourceIp, sourcePort };
+    this.unmasked = before;
     this.trace?.({ node: this.node.name, place: 'KUBE-POSTROUTING', before, after: this.packet, rule: 'MASQUERADE' });
     return route;
   }
@@ -139,6 +152,7 @@ class Walk {
     if (this.trace !== undefined) this.tellCrossing(this.trace, route, next);
     this.node = next;
     this.nodeCount++;
+    this.unmasked = undefined;
     return true;
   }
 

@@ -1,6 +1,8 @@
 import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { PacketFilter, Translator } from './packet.ts';
+import type { PacketRecorder } from './recording.ts';
+import type { Trouble } from './trouble.ts';
 
 /** How packets for pods travel between nodes: by plain routes, or wrapped in UDP. The names are flannel's. */
 export type Backend = 'host-gw' | 'vxlan';
@@ -32,6 +34,8 @@ export class Topology {
   filter: PacketFilter | undefined;
   /** The address of the cluster DNS and its pod, while it runs. */
   dns: { readonly ip: string; readonly pod: NetNamespace } | undefined;
+  recorder: PacketRecorder | undefined;
+  trouble: Trouble | undefined;
   /** The real machine. It is the default gateway of the nodes. */
   readonly machineIp: string;
   readonly services: Cidr;

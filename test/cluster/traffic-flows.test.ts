@@ -108,6 +108,7 @@ it('starts a new flow when an address has a new owner', () => {
   const changing = new TrafficFlows(
     {
       ownerOf: () => owner,
+      denialOf: () => undefined,
       onFlow(listener) {
         count = listener;
         return { dispose: () => undefined };

@@ -262,13 +262,12 @@ describe('Services', () => {
 });
 
 describe('The way of a packet', () => {
-  const hopsOf = (from: PodNetwork, ip: string, port: number) => {
-    const hops: string[] = [];
-    network.tracePacket(from.ip, 'TCP', ip, port, ({ node, place, after, rule, verdict }) =>
-      hops.push([node, place.slice(0, 4), after.destinationIp, rule, verdict].filter(Boolean).join(' ')),
-    );
-    return hops;
-  };
+  const hopsOf = (from: PodNetwork, ip: string, port: number) =>
+    network
+      .tracePacket(from.ip, 'TCP', ip, port)
+      ?.hops.map(({ node, place, after, rule, verdict }) =>
+        [node, place.slice(0, 4), after.destinationIp, rule, verdict].filter(Boolean).join(' '),
+      );
 
   it('leads through the bridges and along the route to the other node', () => {
     const [a, b] = [addPod(one, 'a'), addPod(two, 'b')];

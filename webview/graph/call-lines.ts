@@ -1,4 +1,4 @@
-import type { App, PlannedRow } from '../../src/graph/index.ts';
+import type { Call, PlannedRow } from '../../src/graph/index.ts';
 import { svg } from '../shared/dom.ts';
 import type { Scene } from './scene.ts';
 
@@ -8,13 +8,13 @@ const linesMax = 6;
 const lanes = 3;
 const laneWidth = 6;
 
-/** Draws who calls whom: a line on the far left from an app's row to the other app's Service. */
-export function callLines(calls: readonly (readonly [from: App, to: App])[], scene: Scene): readonly SVGElement[] {
+/** Draws who calls whom: a line on the far left from an app's row to the other app's Service. A barred one is dashed, and has a cross where the policy stands. */
+export function callLines(calls: readonly Call[], scene: Scene): readonly SVGElement[] {
   const { rows, grid } = scene.plan;
   const byId = new Map(rows.map((row) => [row.app.id, row]));
   const drawn =
     calls.length <= linesMax ? calls : calls.filter(([from, to]) => scene.open.has(from.id) || scene.open.has(to.id));
-  return drawn.flatMap(([from, to], index) => {
+  return drawn.flatMap(([from, to, barredAt], index) => {
     const caller = byId.get(from.id);
     const called = byId.get(to.id);
     if (caller === undefined || called === undefined) return [];
@@ -24,9 +24,12 @@ export function callLines(calls: readonly (readonly [from: App, to: App])[], sce
     const down = end > start ? 1 : -1;
     const path = `M${grid.left} ${start}H${x + 4}q-4 0 -4 ${4 * down}V${end - 4 * down}q0 ${4 * down} 4 ${4 * down}H${grid.left - 3}`;
     const group = svg('g', { class: `colour-${scene.colourOf(from)}` });
+    const crossY = barredAt === 'Egress' ? start + 12 * down : end - 12 * down;
     group.append(
-      svg('path', { class: 'rail', d: path }),
-      svg('path', { class: 'tip', d: `M${grid.left} ${end}l-5 -3.5v7z` }),
+      svg('path', { class: barredAt === undefined ? 'rail' : 'dead', d: path }),
+      barredAt === undefined
+        ? svg('path', { class: 'tip', d: `M${grid.left} ${end}l-5 -3.5v7z` })
+        : svg('path', { class: 'cross', d: `M${x - 4} ${crossY - 4}l8 8m0 -8l-8 8` }),
     );
     return [group];
   });

@@ -1,5 +1,6 @@
 import type { Level, PlacedPod, PodItem, PodLook } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
+import { isolationText } from './policy-text.ts';
 import { objectKey, type Scene } from './scene.ts';
 import { faultWord, shortName, stateWord } from './state-words.ts';
 
@@ -32,14 +33,15 @@ export function createPodView(uid: string): PodView {
       const word = cause ?? stateWord(look, item);
       const mark = scene.marks.get(objectKey(item));
       const isLit = scene.lit.has(objectKey(item));
-      const now = [look, word, item.name, x, y, width, height, isOld, level, isOpen, mark, isLit].join('|');
+      const isolation = isolationText(scene.census.policiesOf(item));
+      const now = [look, word, item.name, x, y, width, height, isOld, level, isOpen, mark, isLit, isolation].join('|');
       if (now === seen) return;
       seen = now;
       root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${fault === undefined ? '' : ' faulty'}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
       root.style.transform = `translate(${x}px, ${y}px)`;
       root.style.width = `${width}px`;
       root.style.height = `${height}px`;
-      root.title = `${item.name} · ${word}`;
+      root.title = [item.name, word, isolation].filter((text) => text !== '').join(' · ');
       const hasShape = level !== 'mark' || (look === 'broken' && width >= shapeMin);
       const children: Node[] = hasShape ? [element('i', {})] : [];
       if (level !== 'mark') {
@@ -49,6 +51,7 @@ export function createPodView(uid: string): PodView {
         children.push(
           level === 'card' ? element('span', { class: 't' }, name, below) : element('span', { class: 't' }, name),
         );
+        if (isolation !== '') children.push(element('span', { class: 'shield' }));
       }
       if (mark !== undefined) children.push(element('span', { class: 'number' }, String(mark)));
       root.replaceChildren(...children);

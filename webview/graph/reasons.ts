@@ -98,7 +98,7 @@ export class Reasons {
 }
 
 /** The graph shows these kinds only beside an app. */
-const sideKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'HorizontalPodAutoscaler']);
+const sideKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'HorizontalPodAutoscaler', 'NetworkPolicy']);
 /** The reasons that say that pods were refused. */
 const refusedPods: ReadonlySet<string> = new Set(['refused', 'refused-quota']);
 const keyOf = ({ id, object }: GraphReason): string => `${id}/${objectKey(object)}`;
@@ -118,5 +118,6 @@ function rowFor(reason: GraphReason): App {
     sets: [],
     services: [],
     hosts: [],
+    policies: [],
   };
 }

@@ -1,6 +1,7 @@
 import type { App, Grid, PlannedRow, ServiceItem, ServiceLine } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { policyText } from './policy-text.ts';
 import { objectKey, type Scene } from './scene.ts';
 import { countText, taskOf } from './state-words.ts';
 
@@ -54,6 +55,11 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
     const words = usesText(app, scene);
     const uses = element('span', words.includes('→ Terminating') ? { class: 'k warn' } : {}, words);
     put(shape.usesY, 'gen uses', ...autoscalerOf(app, scene), uses).style.width = `${grid.width - grid.textX - 12}px`;
+  }
+  if (shape.policiesY !== undefined) {
+    const words = element('span', {}, policyText(app, scene));
+    const line = put(shape.policiesY, 'gen uses', element('span', { class: 'shield' }), words);
+    line.style.width = `${grid.width - grid.textX - 12}px`;
   }
   return texts;
 }

@@ -10,6 +10,7 @@ import { element, svg } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { createCells, drawCells } from './cells.ts';
 import { createPodView, type PodView } from './pod-view.ts';
+import { policyText } from './policy-text.ts';
 import { isQuiet, podAt, squaresOf } from './quiet-marks.ts';
 import { autoscalerText, nowhereText, rowText, usesText } from './row-text.ts';
 import { objectKey, type Scene } from './scene.ts';
@@ -137,6 +138,7 @@ export function createRowView(): RowView {
         index,
         scene.open.get(app.id),
         Math.round(scene.census.rateOf(app)),
+        policyText(app, scene),
       ].join();
       root.style.transform = `translateY(${top}px)`;
       if (now === seen && last?.row.app === app) return;
@@ -160,7 +162,9 @@ export function createRowView(): RowView {
           app.kind === '' ? 'Service' : app.kind,
           ownReason?.short ?? progressText(app, row.count),
           scene.reasons.ofMissingPods(app)?.short ?? [],
-          [autoscalerText(app), shape.usesY === undefined ? '' : usesText(app, scene)].filter((text) => text !== ''),
+          [autoscalerText(app), shape.usesY === undefined ? '' : usesText(app, scene), policyText(app, scene)].filter(
+            (text) => text !== '',
+          ),
         ]
           .flat()
           .join(', '),

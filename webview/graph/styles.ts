@@ -152,6 +152,8 @@ button[disabled] { opacity: .45; cursor: default; }
 .pod.mark.ending, .pod.mark.deleted, .pod.mark.lost { border-color: var(--muted); background: none; }
 .pod.mark.broken { border-color: var(--red); background: var(--red); }
 .pod.mark.broken i { width: 7px; height: 7px; background: var(--page); }
+.shield { flex: none; align-self: center; width: 9px; height: 11px; background: var(--muted); clip-path: polygon(50% 0, 100% 18%, 100% 55%, 82% 80%, 50% 100%, 18% 80%, 0 55%, 0 18%); }
+.pod .shield { margin-left: auto; }
 .pod.hit { background: color-mix(in srgb, var(--app) 45%, var(--page)); }
 .pod:hover { border-color: var(--app); }
 .pod.broken:hover { border-color: var(--red); }

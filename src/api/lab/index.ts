@@ -6,6 +6,8 @@ export * from './folder.ts';
 export * from './machine.ts';
 export * from './moment.ts';
 export { clockName, nodeCountMax, nodeNumber } from './node-names.ts';
+export * from './packet-parts.ts';
+export * from './packet-trace.ts';
 export * from './request-trace.ts';
 export * from './scheduling-decision.ts';
 export * from './traffic-flow.ts';

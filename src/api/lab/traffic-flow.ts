@@ -2,6 +2,7 @@ import { computedStrategy, defineResource } from '../core/define.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
 import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
+import type { PolicyDecision } from './packet-parts.ts';
 
 /** One end of a flow. Outside is the real machine, through a node port. */
 export interface TrafficEnd {
@@ -29,6 +30,9 @@ export interface TrafficFlow extends KubernetesObject {
     readonly dropped: number;
     /** All attempts in the last full second. */
     readonly perSecond: number;
+    readonly lastDropTime?: string;
+    /** The NetworkPolicies that would drop such a connection now. */
+    readonly deniedBy?: PolicyDecision;
   };
 }
 
@@ -78,6 +82,12 @@ const schema = addSchema(
             refused: { ...count, description: 'Connections that were refused, because nothing listens there.' },
             dropped: { ...count, description: 'Connections that got no answer.' },
             perSecond: { ...count, description: 'Connections in the last full second.' },
+            lastDropTime: { ...text, format: 'date-time', description: 'When the last connection was dropped.' },
+            deniedBy: {
+              type: 'object',
+              description: 'The NetworkPolicies that would drop such a connection now.',
+              properties: { direction: text, namespace: text, policies: { type: 'array', items: text } },
+            },
           },
         },
       },

@@ -52,14 +52,16 @@ function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Pr
   const { verb, name = '', subresource } = call.request;
   const { definition } = call.endpoint;
   if (subresource !== undefined) return handleSubresource(deps, special.subresources, call, subresource);
-  if (definition.computed === true) return handleComputed(special.computed, call, name);
+  if (definition.computed === true) return handleComputed(deps, special.computed, call, name);
   switch (verb) {
     case 'get':
       return getObject(deps, call, name);
     case 'list':
       return listObjects(deps, call);
     case 'create':
-      return definition.verbs.length === 1 ? handleRequest(deps, special.requests, call) : createObject(deps, call);
+      return definition.verbs.length === 1
+        ? handleRequest(deps, special.requests.get(`${definition.resource}.${definition.group}`), call)
+        : createObject(deps, call);
     case 'update':
       return updateObject(deps, call, name);
     case 'patch':
@@ -80,11 +82,19 @@ export function computedOf(computed: ComputedResources, { endpoint: { definition
   return resource;
 }
 
-function handleComputed(computed: ComputedResources, call: Call, name: string): Promise<object> | object {
+function handleComputed(
+  deps: RegistryDeps,
+  computed: ComputedResources,
+  call: Call,
+  name: string,
+): Promise<object> | object {
   const { verb } = call.request;
   const resource = computedOf(computed, call);
   if (verb === 'get') return getComputed(resource, call, name);
   if (verb === 'list') return listComputed(resource, call);
+  const create = resource.create?.bind(resource);
+  if (verb === 'create' && create !== undefined)
+    return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun), call);
   if (verb === 'delete' && resource.delete !== undefined) {
     const object = getComputed(resource, call, name);
     const inBody = (call.request.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];
@@ -93,9 +103,8 @@ function handleComputed(computed: ComputedResources, call: Call, name: string): 
   throw newMethodNotAllowed(call.endpoint.definition, verb);
 }
 
-function handleRequest(deps: RegistryDeps, requests: RequestHandlers, call: Call): Promise<object> | object {
+function handleRequest(deps: RegistryDeps, handler: RequestHandler | undefined, call: Call): Promise<object> | object {
   const { definition } = call.endpoint;
-  const handler = requests.get(`${definition.resource}.${definition.group}`);
   if (handler === undefined) throw newUnknownResource();
   const body = noteCreate(
     deps,

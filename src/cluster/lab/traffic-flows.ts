@@ -1,8 +1,8 @@
-import { type Disposable, toDisposable } from '../../base/index.ts';
+import { type Disposable, jsonEqual, toDisposable } from '../../base/index.ts';
 import { formatTime, type TrafficEnd, type TrafficFlow } from '../../api/index.ts';
 import type { ComputedResource } from '../../apiserver/index.ts';
 import type { WatchEvent } from '../../client/index.ts';
-import type { AddressOwner, Flow, Network } from '../../network/index.ts';
+import type { AddressOwner, Flow, Network, Packet } from '../../network/index.ts';
 import type { Clock } from '../../world/index.ts';
 
 /** At most this many flows are remembered. The one that was quiet for the longest time is forgotten first. */
@@ -19,6 +19,9 @@ interface Entry {
   readonly source: AddressOwner | undefined;
   readonly target: AddressOwner | undefined;
   readonly servicePortName: string | undefined;
+  /** What policies judge: a packet of a pod, after the Service has chosen. Undefined if it takes another way. */
+  readonly judged: Packet | undefined;
+  lastDropMs: number | undefined;
   connections: number;
   refused: number;
   dropped: number;
@@ -37,7 +40,7 @@ interface Entry {
  * reads them; until then it costs nothing.
  */
 export class TrafficFlows implements ComputedResource, Disposable {
-  private readonly network: Pick<Network, 'onFlow' | 'ownerOf'>;
+  private readonly network: Pick<Network, 'onFlow' | 'ownerOf' | 'denialOf'>;
   private readonly clock: Clock;
   private readonly machineClock: Clock;
   private readonly entries = new Set<Entry>();
@@ -50,11 +53,12 @@ export class TrafficFlows implements ComputedResource, Disposable {
   private counting: Disposable | undefined;
   private timer: Disposable | undefined;
   private toldMs = Number.NEGATIVE_INFINITY;
+  private mustJudge = false;
   private sequence = 0;
   private version = 0;
 
   /** clock shows the cluster's time, machineClock the real one. */
-  constructor(network: Pick<Network, 'onFlow' | 'ownerOf'>, clock: Clock, machineClock: Clock) {
+  constructor(network: TrafficFlows['network'], clock: Clock, machineClock: Clock) {
     this.network = network;
     this.clock = clock;
     this.machineClock = machineClock;
@@ -96,6 +100,13 @@ export class TrafficFlows implements ComputedResource, Disposable {
     this.timer?.dispose();
   }
 
+  /** Call this when NetworkPolicies, or what they select, may have changed. */
+  judgeAgain(): void {
+    if (this.listeners.size === 0 || this.entries.size === 0) return;
+    this.mustJudge = true;
+    this.plan();
+  }
+
   private startCounting(): void {
     this.counting ??= this.network.onFlow((flow) => this.count(flow));
   }
@@ -106,6 +117,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
     if (outcome === 'connected') entry.connections++;
     else if (outcome === 'refused') entry.refused++;
     else entry.dropped++;
+    if (outcome === 'dropped') entry.lastDropMs = flow.atMs;
     this.turnTo(entry, this.second());
     entry.inSecond++;
     if (this.listeners.size === 0) return;
@@ -137,6 +149,8 @@ export class TrafficFlows implements ComputedResource, Disposable {
     const source = this.network.ownerOf(sourceIp);
     const target = this.network.ownerOf(endpoint?.ip ?? ip);
     const [, namespace = '', name = '', portName] = /^(.*?)\/(.*?)(?::(.*))?$/.exec(servicePortName ?? '') ?? [];
+    const destination = { destinationIp: endpoint?.ip ?? ip, destinationPort: endpoint?.port ?? port };
+    const isNodePort = servicePortName !== undefined && this.network.ownerOf(ip) !== undefined;
     const entry: Entry = {
       name: `flow-${++this.sequence}`,
       createdAt: formatTime(this.clock.nowMs()),
@@ -155,6 +169,11 @@ export class TrafficFlows implements ComputedResource, Disposable {
       source,
       target,
       servicePortName,
+      judged:
+        source?.pod === undefined || isNodePort
+          ? undefined
+          : { protocol: 'TCP', sourceIp, sourcePort: 0, ...destination },
+      lastDropMs: undefined,
       connections: 0,
       refused: 0,
       dropped: 0,
@@ -200,7 +219,9 @@ export class TrafficFlows implements ComputedResource, Disposable {
     this.timer = undefined;
     this.toldMs = this.machineClock.elapsedMs();
     const events: WatchEvent[] = this.gone.splice(0).map((object) => ({ type: 'DELETED', object }));
-    for (const entry of [...this.changed]) {
+    const entries = [...(this.mustJudge ? this.entries : this.changed)];
+    this.mustJudge = false;
+    for (const entry of entries) {
       const object = this.objectOf(entry);
       if (object !== entry.told) events.push({ type: entry.told === undefined ? 'ADDED' : 'MODIFIED', object });
       entry.told = object;
@@ -225,12 +246,18 @@ export class TrafficFlows implements ComputedResource, Disposable {
   /** The same object until something has changed. */
   private objectOf(entry: Entry): TrafficFlow {
     this.turnTo(entry, this.second());
-    const { made, connections, refused, dropped, inSecondBefore: perSecond } = entry;
+    const { made, connections, refused, dropped, inSecondBefore: perSecond, judged, lastDropMs } = entry;
+    const isThere =
+      judged !== undefined &&
+      this.network.ownerOf(judged.sourceIp) === entry.source &&
+      this.network.ownerOf(judged.destinationIp) === entry.target;
+    const deniedBy = isThere ? this.network.denialOf(judged) : undefined;
     if (
       made?.status.connections === connections &&
       made.status.refused === refused &&
       made.status.dropped === dropped &&
-      made.status.perSecond === perSecond
+      made.status.perSecond === perSecond &&
+      jsonEqual(made.status.deniedBy, deniedBy)
     )
       return made;
     return (entry.made = Object.freeze({
@@ -243,7 +270,14 @@ export class TrafficFlows implements ComputedResource, Disposable {
         creationTimestamp: entry.createdAt,
       },
       spec: entry.spec,
-      status: { connections, refused, dropped, perSecond },
+      status: {
+        connections,
+        refused,
+        dropped,
+        perSecond,
+        ...(lastDropMs === undefined ? {} : { lastDropTime: formatTime(lastDropMs) }),
+        ...(deniedBy === undefined ? {} : { deniedBy }),
+      },
     }));
   }
 }

@@ -1,13 +1,15 @@
 import { type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
-import { closest, closestName } from '../../base/index.ts';
+import { closest } from '../../base/index.ts';
 import { changeField, inManifest, openManifest } from '../fixes.ts';
 import { isOneLetterOff, markWrong } from '../letters.ts';
 import { portOf } from '../listening-port.ts';
 import { message } from '../message.ts';
+import { nearestLabel, nearProof } from '../near-label.ts';
 import { firstReason } from '../pod-reason.ts';
-import type { Proof, Reason } from '../reason.ts';
+import type { Reason } from '../reason.ts';
 import { refOf } from '../template-of.ts';
 import type { HealthView, PodGroup } from '../viewed-objects.ts';
+import { isWanted } from '../wanted-pods.ts';
 
 /** So long after it was made, a Service may be without pods: they are often applied after it. */
 const quietMs = 5_000;
@@ -32,15 +34,10 @@ export function serviceReason(service: Service, view: HealthView): Reason | unde
     const pods = endpoints.slice(0, podsMax).map(podOf);
     return notReady(service, firstReason([...pods.filter((pod) => pod !== undefined), ...own], view));
   }
-  // Its workload is there, but has no pods: it was scaled to zero, or has a reason of its own.
-  for (const kind of workloadKinds)
-    for (const { spec } of view.list(kind, namespace) ?? [])
-      if (matches.matches(spec.template?.metadata?.labels)) return undefined;
-  return selectsNothing(service, selector, groups);
+  return isWanted(matches, namespace, view) ? undefined : selectsNothing(service, selector, groups);
 }
 
 const podsMax = 5;
-const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController'] as const;
 
 /** The pods are there, but none is ready. While they start, nothing is wrong. */
 function notReady(service: Service, cause: Reason | undefined): Reason | undefined {
@@ -130,7 +127,7 @@ function selectsNothing(
   const looksFor = Object.entries(selector)
     .map(([key, value]) => `${key}=${value}`)
     .join(',');
-  const near = nearest(selector, groups);
+  const near = nearestLabel(selector, groups);
   if (near === undefined)
     return {
       ...about,
@@ -139,52 +136,17 @@ function selectsNothing(
       proof: { label: message('Service looks for'), parts: [{ text: looksFor }] },
       fixes: [openManifest(object)],
     };
-  const { key, value, has, count } = near;
-  const proof: Proof = {
-    label: message('Service looks for'),
-    parts: [{ text: `${key}=` }, ...markWrong(value, has)],
-    but: {
-      label: count === 1 ? message('but 1 pod has') : message('but {0} pods have', count),
-      parts: [{ text: `${key}=` }, ...markWrong(has, value)],
-    },
-  };
+  const { key, value, has } = near;
   return {
     ...about,
     id: 'service-label',
     more: isOneLetterOff(value, has)
       ? message('No pod has the label that it looks for. One letter is off.')
       : message('No pod has the label that it looks for, but one is almost the same.'),
-    proof,
+    proof: nearProof(message('Service looks for'), near),
     fixes: [
       ...changeField(message('Change to {0}', `${key}=${has}`), object, ['spec', 'selector', key], has),
       openManifest(object),
     ],
   };
 }
-
-interface NearLabel {
-  readonly key: string;
-  /** What the Service looks for. */
-  readonly value: string;
-  /** What the pods have. */
-  readonly has: string;
-  /** How many pods have it. */
-  readonly count: number;
-}
-
-/** Finds pods that miss the selector by one value only, and this value by a few letters. */
-function nearest(selector: Readonly<Record<string, string>>, groups: readonly PodGroup[]): NearLabel | undefined {
-  for (const [key, value] of Object.entries(selector)) {
-    const counts = new Map<string, number>();
-    for (const { first, count } of groups) {
-      const has = first.metadata.labels?.[key];
-      if (has !== undefined && hasAllBut(first, selector, key)) counts.set(has, (counts.get(has) ?? 0) + count);
-    }
-    const has = closestName(value, counts.keys());
-    if (has !== undefined) return { key, value, has, count: counts.get(has) ?? 0 };
-  }
-  return undefined;
-}
-
-const hasAllBut = (pod: Pod, selector: Readonly<Record<string, string>>, but: string) =>
-  Object.entries(selector).every(([key, value]) => key === but || pod.metadata.labels?.[key] === value);

@@ -22,6 +22,7 @@ import { describeReplicaSet, describeReplicationController } from './replicas.ts
 import { describeService } from './service.ts';
 import { describeServiceAccount } from './service-account.ts';
 import { describeDaemonSet, describeStatefulSet } from './sets.ts';
+import { describePacketTrace } from './packet-trace.ts';
 import {
   describeIpAddress,
   describePodDisruptionBudget,
@@ -80,6 +81,7 @@ const forms: Readonly<Record<string, Readonly<Record<string, KindForm>>>> = {
   batch: { Job: form(describeJob), CronJob: form(describeCronJob) },
   'certificates.k8s.io': { CertificateSigningRequest: form(describeCertificateRequest) },
   'discovery.k8s.io': { EndpointSlice: form(describeEndpointSlice) },
+  'lab.drydock.dev': { PacketTrace: withoutEvents(describePacketTrace) },
   'networking.k8s.io': {
     Ingress: form(describeIngress),
     IngressClass: form(describeIngressClass),

@@ -51,6 +51,12 @@ const labRoleBindings: readonly (readonly [role: string, rules: readonly PolicyR
   ],
   // Kubelets read folders to find out which programs they must hold back.
   ['system:lab.drydock.dev:node', [rule(read, 'lab.drydock.dev', 'folders')], group('system:nodes')],
+  // The agent that enforces NetworkPolicies.
+  [
+    'system:lab.drydock.dev:network-policy',
+    [rule('list watch', 'core', 'namespaces pods'), rule('list watch', 'networking.k8s.io', 'networkpolicies')],
+    user('system:network-policy'),
+  ],
   // The controllers for Ingresses and Gateways run an nginx, and write its address into their status.
   [
     'system:lab.drydock.dev:ingress',

@@ -1,0 +1,154 @@
+import { computedStrategy, defineResource } from '../core/define.ts';
+import { parseIp } from '../core/ip.ts';
+import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
+import type { KubernetesObject } from '../meta.ts';
+import { portNumberErrors } from '../names.ts';
+import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
+import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
+import { packetEndText, type PacketEnd, type PacketHop } from './packet-parts.ts';
+
+/** The way of one packet: the first of a real connection, or one that somebody has asked about. */
+export interface PacketTrace extends KubernetesObject {
+  readonly spec: {
+    readonly from: PacketEnd;
+    readonly to: PacketEnd;
+    readonly port?: number;
+    readonly protocol?: string;
+  };
+  /** The server fills it in. */
+  readonly status?: {
+    /** False: somebody has only asked what would happen. */
+    readonly sent: boolean;
+    readonly verdict: 'Delivered' | 'Refused' | 'Dropped' | 'Unreachable';
+    /** Whom the packet was for at the end, after a Service has chosen. */
+    readonly destination: PacketEnd;
+    readonly hops: readonly PacketHop[];
+  };
+}
+
+const protocols = ['TCP', 'UDP', 'ICMP'];
+const text = (description: string) => ({ type: 'string', description }) as const;
+const end = {
+  pod: text('Name of a pod.'),
+  namespace: text('Its namespace. In from, the default is default. In to, it is that of from.'),
+  node: text('Name of a node.'),
+  address: text('An IP address.'),
+};
+const header = (description: string) =>
+  ({
+    type: 'object',
+    description,
+    properties: {
+      protocol: text('TCP, UDP or ICMP.'),
+      source: text('Address and port of the sender.'),
+      destination: text('Address and port of the receiver.'),
+    },
+  }) as const;
+const hop = {
+  node: text('The node on which this happens.'),
+  place: text('An interface, a chain of rules, or NetworkPolicy.'),
+  before: header('The packet when it comes to this place.'),
+  after: header('The packet when it goes on.'),
+  rule: text('The route or rule that matched.'),
+  policy: {
+    type: 'object',
+    description: 'The NetworkPolicy that allowed the packet, or those that dropped it.',
+    properties: {
+      direction: text('Ingress or Egress.'),
+      namespace: text('Namespace of the policies.'),
+      policies: { type: 'array', items: { type: 'string' }, description: 'Their names.' },
+    },
+  },
+} as const;
+const schema = addSchema(
+  schemaFromOpenApi(
+    'dev.drydock.lab.v1alpha1.PacketTrace',
+    { group: 'lab.drydock.dev', version: 'v1alpha1', kind: 'PacketTrace' },
+    {
+      description:
+        "PacketTrace follows one packet through the cluster's network, hop by hop. The latest real connections are kept in memory. Create one to ask which way a packet would take now: nothing is sent.",
+      type: 'object',
+      properties: {
+        spec: {
+          description: 'The packet.',
+          type: 'object',
+          properties: {
+            from: { type: 'object', description: 'The sender: a pod, a node or an address.', properties: end },
+            to: {
+              type: 'object',
+              description: 'What the sender asks for: a Service, a pod, a node or an address.',
+              properties: { service: text('Name of a Service.'), ...end },
+            },
+            port: {
+              type: 'integer',
+              format: 'int32',
+              description: 'Default: the first port of the Service or the pod, or else 80.',
+            },
+            protocol: text('TCP, UDP or ICMP. Default: that of the port, or else TCP.'),
+          },
+        },
+        status: {
+          description: 'What became of it.',
+          type: 'object',
+          properties: {
+            sent: { type: 'boolean', description: 'True for a real connection, false for a question.' },
+            verdict: text(
+              'Delivered, Refused (the sender hears it at once), Dropped (it hears nothing) or Unreachable.',
+            ),
+            destination: { type: 'object', description: 'Whom the packet was for at the end.', properties: end },
+            hops: { type: 'array', description: 'Its way.', items: { type: 'object', properties: hop } },
+          },
+        },
+      },
+    },
+  ),
+);
+
+/** The ways of packets. They are kept in memory. */
+export const packetTraces = defineResource<PacketTrace>({
+  group: 'lab.drydock.dev',
+  version: 'v1alpha1',
+  resource: 'packettraces',
+  kind: 'PacketTrace',
+  namespaced: false,
+  schema: schema.name,
+  verbs: ['create', 'delete', 'get', 'list', 'watch'],
+  computed: true,
+  columns: [
+    nameColumn,
+    column('From', 'string', 'The sender.', ({ spec }) => packetEndText(spec.from)),
+    column('To', 'string', 'What the sender asked for.', ({ spec }) => packetEndText(spec.to)),
+    column('Port', 'string', 'Port and protocol.', ({ spec }) =>
+      spec.protocol === 'ICMP' ? 'ICMP' : `${spec.port}/${spec.protocol}`,
+    ),
+    column('Destination', 'string', 'Whom the packet was for at the end.', ({ status }) =>
+      packetEndText(status?.destination ?? {}),
+    ),
+    column('Verdict', 'string', 'What became of it.', ({ status }) => {
+      const policy = status?.hops.at(-1)?.policy;
+      return `${status?.verdict}${policy === undefined ? '' : ` by ${policy.policies.join()}`}`;
+    }),
+    ageColumn,
+    wideColumn('Sent', 'string', 'True for a real connection.', ({ status }) => String(status?.sent)),
+    wideColumn('Way', 'string', 'The places that it passed.', ({ status }) =>
+      (status?.hops ?? [])
+        .map(({ node, place }, index, hops) => (hops[index - 1]?.node === node ? place : `${node}: ${place}`))
+        .join(' > '),
+    ),
+  ],
+  strategy: { ...computedStrategy(), validateCreate: validateQuestion },
+});
+
+function validateQuestion({ spec }: PacketTrace): readonly FieldError[] {
+  const { from = {}, to = {}, port, protocol }: Partial<PacketTrace['spec']> = spec ?? {};
+  const errors: FieldError[] = [];
+  if (!(from.pod || from.node || from.address)) errors.push(required('spec.from', 'give a pod, node or address'));
+  if (!(to.service || to.pod || to.node || to.address))
+    errors.push(required('spec.to', 'give a service, pod, node or address'));
+  for (const [path, address] of Object.entries({ 'spec.from.address': from.address, 'spec.to.address': to.address }))
+    if (address && parseIp(address)?.family !== 4) errors.push(invalid(path, address, 'must be an IPv4 address'));
+  if (port !== undefined) for (const detail of portNumberErrors(port)) errors.push(invalid('spec.port', port, detail));
+  if (protocol !== undefined && !protocols.includes(protocol))
+    errors.push(notSupported('spec.protocol', protocol, protocols));
+  return errors;
+}

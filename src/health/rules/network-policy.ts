@@ -1,0 +1,136 @@
+import {
+  formatLabelSelector,
+  judgeConnection,
+  type NetworkPolicy,
+  type Pod,
+  type PolicyEnd,
+  policyPodOf,
+  selectorOf,
+  selectsPod,
+  type TrafficEnd,
+  type TrafficFlow,
+} from '../../api/index.ts';
+import { changeField, openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { nearestLabel, nearProof } from '../near-label.ts';
+import type { Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+import { isWanted } from '../wanted-pods.ts';
+
+/** So long after it was made, a policy may be without pods: they are often applied after it. */
+const quietMs = 5_000;
+/** To drop calls is a policy's job. So it is told only for this long after somebody has tried. */
+const droppedMs = 60_000;
+const dnsPort = 53;
+const dnsRule = {
+  to: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } }],
+  ports: [
+    { protocol: 'UDP', port: dnsPort },
+    { protocol: 'TCP', port: dnsPort },
+  ],
+};
+
+/** A NetworkPolicy that protects nothing, or that is why names or calls fail. */
+export function policyReason(policy: NetworkPolicy, view: HealthView): Reason | undefined {
+  const pods = [...view.podGroups(policy.metadata.namespace ?? '')]
+    .map(({ first }) => first)
+    .filter(({ metadata }) => selectsPod(policy.spec, metadata.labels));
+  if (pods.length === 0) return selectsNothing(policy, view);
+  return blocksNames(policy, pods, view) ?? dropsCalls(policy, view);
+}
+
+function selectsNothing(policy: NetworkPolicy, view: HealthView): Reason | undefined {
+  const { namespace = '', creationTimestamp = '' } = policy.metadata;
+  const { podSelector = {} } = policy.spec;
+  // A policy for all pods of a namespace is meant to be there first.
+  if (selectorOf(podSelector).empty || !view.isPast(Date.parse(creationTimestamp) + quietMs)) return undefined;
+  if (isWanted(selectorOf(podSelector), namespace, view)) return undefined;
+  const object = refOf(policy, 'NetworkPolicy');
+  const near = nearestLabel(podSelector.matchLabels ?? {}, [...view.podGroups(namespace)]);
+  const label = message('The policy looks for');
+  const path = ['spec', 'podSelector', 'matchLabels', near?.key ?? ''];
+  return {
+    id: 'policy-no-pods',
+    health: 'warning',
+    object,
+    sentence: message('This NetworkPolicy protects no pod.'),
+    more: message('No pod in the namespace {0} has the labels that it looks for.', namespace),
+    short: message('no pods'),
+    proof: near === undefined ? { label, parts: [{ text: formatLabelSelector(podSelector) }] } : nearProof(label, near),
+    fixes: [
+      ...(near === undefined
+        ? []
+        : changeField(message('Change to {0}', `${near.key}=${near.has}`), object, path, near.has)),
+      openManifest(object),
+    ],
+  };
+}
+
+/** Of several policies that close the way to the DNS together, the first one tells it. */
+function blocksNames(policy: NetworkPolicy, pods: readonly Pod[], view: HealthView): Reason | undefined {
+  const { egress = [], policyTypes = [] } = policy.spec;
+  if (!policyTypes.includes('Egress')) return undefined;
+  const dns = [...(view.list('Pod', 'kube-system') ?? [])].find(
+    ({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns',
+  );
+  if (dns === undefined || view.list('Namespace') === undefined) return undefined;
+  const endOf = (pod: Pod): PolicyEnd => ({
+    ip: pod.status?.podIP ?? '',
+    pod: policyPodOf(pod, view.get('Namespace', undefined, pod.metadata.namespace ?? '')?.metadata.labels),
+  });
+  const policies = [...(view.list('NetworkPolicy', policy.metadata.namespace) ?? [])];
+  const blocked = pods.find((pod) => {
+    if (pod.spec.dnsPolicy === 'Default' || pod.spec.dnsPolicy === 'None') return false;
+    const connection = { from: endOf(pod), to: endOf(dns), protocol: 'UDP', port: dnsPort };
+    const { isAllowed, isolatedBy } = judgeConnection(policies, 'Egress', connection);
+    return !isAllowed && isolatedBy[0] === policy;
+  });
+  if (blocked === undefined) return undefined;
+  const object = refOf(policy, 'NetworkPolicy');
+  return {
+    id: 'policy-dns',
+    health: 'warning',
+    object,
+    sentence: message('The NetworkPolicy {0} keeps pods from looking up names.', object.name),
+    more: message('It limits where {0} may call, and no rule lets it ask the DNS.', blocked.metadata.name),
+    short: message('blocks DNS'),
+    proof: { label: message('No egress rule allows'), parts: [{ text: `UDP ${dnsPort} → kube-system/kube-dns` }] },
+    fixes: [
+      ...changeField(message('Allow DNS'), object, ['spec', 'egress'], [...egress, dnsRule]),
+      openManifest(object),
+    ],
+  };
+}
+
+/** The newest call that the policy has dropped, and would drop again. */
+function dropsCalls(policy: NetworkPolicy, view: HealthView): Reason | undefined {
+  const { name, namespace } = policy.metadata;
+  const timeOf = ({ status }: TrafficFlow) => Date.parse(status.lastDropTime ?? '');
+  const [flow] = [...(view.list('TrafficFlow') ?? [])]
+    .filter(({ status: { deniedBy } }) => deniedBy?.namespace === namespace && deniedBy?.policies[0] === name)
+    .filter((one) => one.status.lastDropTime !== undefined && !view.isPast(timeOf(one) + droppedMs))
+    .sort((a, b) => timeOf(b) - timeOf(a));
+  if (flow === undefined) return undefined;
+  const { source, destination, address, port } = flow.spec;
+  const from = source.name ?? source.kind;
+  const to = destination?.name ?? address;
+  const object = refOf(policy, 'NetworkPolicy');
+  const isEgress = flow.status.deniedBy?.direction === 'Egress';
+  return {
+    id: 'policy-drops',
+    health: 'warning',
+    object,
+    sentence: message('The NetworkPolicy {0} drops calls from {1} to {2}.', name, from, to),
+    more: message('The caller gets no answer, and waits. If you want this, nothing is wrong.'),
+    short: message('drops calls'),
+    proof: {
+      label: isEgress ? message('No egress rule allows') : message('No ingress rule allows'),
+      parts: [{ text: `${fullName(source) ?? from} → ${fullName(destination) ?? to}:${port}` }],
+    },
+    fixes: [openManifest(object)],
+  };
+}
+
+const fullName = (end: TrafficEnd | undefined) =>
+  end?.namespace === undefined ? undefined : `${end.namespace}/${end.name}`;

@@ -1,0 +1,12 @@
+import type { Selector } from '../api/index.ts';
+import type { HealthView } from './viewed-objects.ts';
+
+const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController'] as const;
+
+/** True if a workload would make such pods. If it has none, it was scaled to zero, or has a reason of its own. */
+export function isWanted(selector: Selector, namespace: string, view: HealthView): boolean {
+  for (const kind of workloadKinds)
+    for (const { spec } of view.list(kind, namespace) ?? [])
+      if (selector.matches(spec.template?.metadata?.labels)) return true;
+  return false;
+}

@@ -1,0 +1,54 @@
+import type { AddressOwner, Hop, Packet, Verdict } from './packet.ts';
+import type { Fate, Sender } from './path.ts';
+import type { Topology } from './topology.ts';
+
+/** The whole way of one packet. */
+export interface PacketRecord {
+  /** As it was sent. */
+  readonly packet: Packet;
+  /** Undefined: somebody outside of the cluster. */
+  readonly sender: AddressOwner | undefined;
+  readonly servicePortName: string | undefined;
+  /** Whom it was for at the end, also if it did not arrive. */
+  readonly destinationIp: string;
+  readonly receiver: AddressOwner | undefined;
+  readonly hops: readonly Hop[];
+  readonly verdict: Verdict;
+}
+
+/** Keeps the ways of packets that programs send. Those of kubelets and the API server are left out. */
+export interface PacketRecorder {
+  /** Asked for each packet, so it must be quick. */
+  wants(packet: Packet): boolean;
+  add(record: PacketRecord): void;
+}
+
+/** Puts together what is known of a packet. A way that is cut ends at the last hop before the cut. */
+export function newRecord(
+  topology: Topology,
+  sender: Sender,
+  packet: Packet,
+  fate: Fate,
+  way: readonly Hop[],
+): PacketRecord {
+  const trouble = fate.packet.destinationIp === topology.dns?.pod.ip ? undefined : topology.trouble; // no cut hits the DNS
+  const cut = way.findIndex(({ node }, index) => {
+    const next = way[index + 1]?.node ?? node;
+    return next !== node && trouble?.linkDelayMs(node, next) === Number.POSITIVE_INFINITY;
+  });
+  const last = way[cut];
+  const { destinationIp } = fate.packet;
+  return {
+    packet,
+    sender: plainOwner(sender.namespace),
+    servicePortName: fate.translation?.servicePortName,
+    destinationIp,
+    receiver: plainOwner(fate.receiver ?? topology.namespaces.get(destinationIp)),
+    hops:
+      last === undefined ? way : [...way.slice(0, cut), { ...last, rule: `the link to ${way[cut + 1]?.node} is cut` }],
+    verdict: last === undefined ? fate.verdict : 'dropped',
+  };
+}
+
+/** A copy, so that a record does not keep the sockets of a pod in memory. */
+const plainOwner = (owner: AddressOwner | undefined) => owner && { nodeName: owner.nodeName, pod: owner.pod };
