@@ -143,6 +143,7 @@ class Runtime implements RuntimeService {
     this.host = {
       clock: spec.world.clock,
       random: spec.world.random,
+      tls: spec.world.tls,
       programs: new Map([
         ...programs,
         ...createNpmPrograms(spec.options?.processFiles?.packages),

@@ -64,7 +64,7 @@ describe('curl', () => {
   it('writes the headers to the file of -D, and the status of a refused request', async () => {
     const { sh } = await createClients();
     expect((await sh('curl -sLD - -o /dev/null URL/old | grep HTTP')).stdout).toBe(
-      'HTTP/1.1 302 Found\r\nHTTP/1.1 200 OK\r\n',
+      'HTTP/1.1 302 Moved Temporarily\r\nHTTP/1.1 200 OK\r\n',
     );
     expect(await sh('curl -fsS -w "%{http_code}" URL/none')).toEqual({
       stdout: '404',

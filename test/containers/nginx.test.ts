@@ -84,18 +84,15 @@ it('nginx gives the servers of an upstream their turns, skips broken ones, and c
   const script =
     'for i in 1 2 3 4 5 6 7 8; do curl -s localhost; done; echo; curl -s localhost/own | head -n 1; curl -so /dev/null -w "%{http_code}" localhost/closed';
   expect((await lab.exec(id, ['sh', '-c', script])).stdout).toBe(
-    'a Backend a Backend b Backend a Backend a Backend a Backend b Backend a Backend \nActive connections: 1 \n403',
+    'a Backend b Backend a Backend a Backend a Backend b Backend a Backend a Backend \nActive connections: 1 \n403',
   );
   await lab.runtime.stopContainer(id, 0);
 });
 
 it.each([
-  ['server { if ($host = x) { return 403; } }', '"if" is not available in the lab\'s nginx: use "location" blocks'],
-  [
-    'server { listen 443 ssl; }',
-    '"listen 443 ssl" is not available in the lab\'s nginx: it has no TLS, use plain HTTP',
-  ],
-  ['server { auth_basic "Staff"; }', '"auth_basic" is not available in the lab\'s nginx: it does not check passwords'],
+  ['server { if ($host == x) { return 403; } }', 'unexpected "==" in condition'],
+  ['server { listen 443 ssl; }', 'no "ssl_certificate" is defined for the "listen ... ssl" directive'],
+  ['server { access_log /dev/stdout mine; }', 'unknown log format "mine"'],
   ['upstream a { }', 'no servers are inside upstream'],
   ['server { allow me; }', 'invalid parameter "me"'],
   ['server { lisen 80; }', 'unknown directive "lisen"'],

@@ -1,4 +1,4 @@
-import type { Clock, Processes, Random } from '../../world/index.ts';
+import type { Clock, Processes, Random, Tls } from '../../world/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
 import type { ContainerStats, Privileges } from '../cri.ts';
@@ -53,6 +53,7 @@ const limitTexts = {
 export interface SystemHost {
   readonly clock: Clock;
   readonly random: Random;
+  readonly tls: Tls;
   /** The lab's programs, by the name in the first line of their file. */
   readonly programs: ReadonlyMap<string, Program>;
   /** True if PID 1 ignores signals that it does not handle, as in Linux. */

@@ -1,9 +1,19 @@
-import { decodeText, encodeBase64, encodeText } from '../../base/index.ts';
+import { decodeText, encodeBase64, encodeText, StreamClosedError } from '../../base/index.ts';
 import { NetworkError } from '../../network/index.ts';
+import { TlsError } from '../../world/index.ts';
 import { FileError } from '../files/nodes.ts';
 import type { Process, Program } from '../process/process.ts';
 import { withTimeout } from './applets/network-commands.ts';
-import { type ClientResponse, EmptyReplyError, type HttpUrl, parseUrl, sendRequest } from './http/http-client.ts';
+import { collectBytes, GzipError, recodeBytes } from './applets/gzip.ts';
+import { CurlError, tlsFor, toCurlError } from './curl-tls.ts';
+import {
+  type ClientResponse,
+  EmptyReplyError,
+  type HttpUrl,
+  hostOf,
+  parseUrl,
+  sendRequest,
+} from './http/http-client.ts';
 import { HttpProtocolError } from './http/http-message.ts';
 import { joinChunks, partsOfBytes, readBytes } from './input.ts';
 import { type Work, doWork } from './work.ts';
@@ -42,6 +52,11 @@ const longNames: Readonly<Record<string, string>> = {
   'http1.1': 'θ',
   'no-progress-meter': 'N',
   cacert: 'ι',
+  cert: 'E',
+  key: 'τ',
+  cookie: 'b',
+  'connect-to': 'υ',
+  'path-as-is': 'θ',
   version: 'V',
   'data-urlencode': 'κ',
   'no-buffer': 'N',
@@ -56,25 +71,13 @@ const longNames: Readonly<Record<string, string>> = {
   'dump-header': 'D',
 };
 
-/** A transfer failed. `code` is curl's exit code. */
-class CurlError extends Error {
-  readonly code: number;
-  /** The response's status, if there was one. */
-  readonly status: number;
-  constructor(code: number, message: string, status = 0) {
-    super(message);
-    this.code = code;
-    this.status = status;
-  }
-}
-
 /** curl over the pod network, only with HTTP/1.1. */
 export const curl: Program = async (process) => {
   let options: Options;
   try {
     options = parseOptions(
       process.args.slice(1),
-      'sSiIvo:w:X:H:d:D:Lm:fku:A:OGNVe:4#gα:β:γ:δ:ε:ζ:ηθι:κ:λμσ:ξ:ρ:π:',
+      'sSiIvo:w:X:H:d:D:Lm:fku:A:OGNVe:4#gα:β:γ:δ:ε:ζ:ηθι:κ:λμσ:ξ:ρ:π:E:τ:b:υ:',
       longNames,
     );
   } catch (error) {
@@ -86,7 +89,7 @@ export const curl: Program = async (process) => {
     return 2;
   }
   if (options.has('V')) {
-    await process.print('curl, as the lab has it: HTTP/1.1 over the pod network\nProtocols: http\n');
+    await process.print('curl, as the lab has it: HTTP/1.1 over the pod network\nProtocols: http https\n');
     return 0;
   }
   const urls = [...options.values('ρ'), ...options.operands];
@@ -203,13 +206,15 @@ async function transfer(
     let sizeBytes = 0;
     try {
       if (showsHead) await output.write(encodeText(headText(response)));
-      for await (const chunk of response.body) {
+      for await (const chunk of options.has('μ') ? decompressed(process, response) : response.body) {
         sizeBytes += chunk.length;
         await output.write(chunk);
       }
     } catch (error) {
       if (error instanceof HttpProtocolError) throw new CurlError(18, error.message);
-      if (error instanceof NetworkError) throw new CurlError(56, 'Recv failure: Connection reset by peer');
+      if (error instanceof GzipError) throw new CurlError(61, 'Error while processing content unencoding');
+      if (error instanceof NetworkError || error instanceof TlsError || error instanceof StreamClosedError)
+        throw new CurlError(56, 'Recv failure: Connection reset by peer');
       throw error;
     } finally {
       output.close();
@@ -222,20 +227,34 @@ async function transfer(
       status: response.status,
       sizeBytes,
       startMs,
-      url: text,
-      remoteIp: resolved(options, url),
+      url: redirects === 0 ? text : `${url.scheme}://${hostOf(url)}${url.target}`,
+      remoteIp: destination(options, url).host,
+      redirect: response.status >= 300 && response.status < 400 ? (location ?? '') : '',
       contentType: response.head.headers.get('content-type') ?? '',
     };
   }
 }
 
-/** The address of --resolve HOST:PORT:ADDRESS for a URL, or else the URL's host. */
-function resolved(options: Options, url: HttpUrl): string {
+async function* decompressed(process: Process, { head, body }: ClientResponse): AsyncGenerator<Uint8Array> {
+  if (head.headers.get('content-encoding') !== 'gzip') return yield* body;
+  const bytes = await collectBytes(body);
+  if (bytes.length > 0) yield* partsOfBytes(await recodeBytes(process, bytes, 'decompress'));
+}
+
+/** Where to connect for a URL: as --connect-to HOST:PORT:HOST:PORT and --resolve HOST:PORT:ADDRESS say. */
+function destination(options: Options, url: HttpUrl): { readonly host: string; readonly port: number } {
+  const [, , otherHost, otherPort] =
+    options
+      .values('υ')
+      .map((entry) => entry.split(':'))
+      .find(([host, port]) => (host || url.host) === url.host && Number(port || url.port) === url.port) ?? [];
+  const wanted = { host: otherHost || url.host, port: Number(otherPort || url.port) };
   for (const entry of options.values('σ')) {
     const [, host, port, address] = /^\+?([^:]+):(\d+):\[?([^,\]]+)/.exec(entry) ?? [];
-    if (address !== undefined && (host === url.host || host === '*') && Number(port) === url.port) return address;
+    if (address !== undefined && (host === wanted.host || host === '*') && Number(port) === wanted.port)
+      return { ...wanted, host: address };
   }
-  return url.host;
+  return wanted;
 }
 
 /** Writes the response's headers to the file of -D. */
@@ -256,12 +275,11 @@ async function request(
   body: { readonly bytes: Uint8Array; readonly type: string } | undefined,
   startMs: number,
 ): Promise<ClientResponse> {
-  if (url.scheme === 'https')
-    throw new CurlError(
-      35,
-      "this lab's curl has no TLS: it can't speak https, to the API server neither; ask for http, or use kubectl",
-    );
-  if (url.scheme !== 'http') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
+  if (url.scheme !== 'http' && url.scheme !== 'https') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
+  const say = (line: string) => void (options.has('v') && process.post(2, `* ${line}\n`));
+  const files = { cacert: options.value('ι'), cert: options.value('E'), key: options.value('τ') };
+  const tls =
+    url.scheme === 'http' ? undefined : tlsFor(process, url.host, { ...files, isInsecure: options.has('k'), say });
   const given = options
     .values('H')
     .map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()] as const)
@@ -269,10 +287,12 @@ async function request(
   const names = new Set(given.map(([name]) => name.toLowerCase()));
   const user = options.value('u') ?? url.userInfo;
   const defaults: (readonly [string, string])[] = [
-    ['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`],
+    ['Host', hostOf(url)],
     ...(user === undefined ? [] : [['Authorization', `Basic ${encodeBase64(encodeText(user))}`] as const]),
     ['User-Agent', options.value('A') ?? 'curl/8.11.1'],
     ['Accept', '*/*'],
+    ...(options.has('μ') ? [['Accept-Encoding', 'gzip'] as const] : []),
+    ...(options.has('b') ? [['Cookie', options.values('b').join('; ')] as const] : []),
     ...(options.value('e') === undefined ? [] : [['Referer', options.value('e') as string] as const]),
     ...(body === undefined
       ? []
@@ -288,8 +308,9 @@ async function request(
       process,
       {
         method,
-        host: resolved(options, url),
-        port: url.port,
+        ...destination(options, url),
+        tls,
+        onConnected: () => say(`Connected to ${url.host} port ${url.port}`),
         target: url.target,
         headers,
         ...(body === undefined ? {} : { body: body.bytes }),
@@ -298,7 +319,7 @@ async function request(
         if (!options.has('v')) return;
         process.post(
           2,
-          `* Connected to ${url.host} port ${url.port}\n${decodeText(head)
+          `${decodeText(head)
             .trimEnd()
             .split('\r\n')
             .map((line) => `> ${line}\n`)
@@ -314,6 +335,8 @@ async function request(
   } catch (error) {
     if (error instanceof EmptyReplyError) throw new CurlError(52, 'Empty reply from server');
     if (error instanceof HttpProtocolError) throw new CurlError(1, error.message);
+    if (error instanceof TlsError) throw toCurlError(error, `${url.host}:${url.port}`);
+    if (error instanceof StreamClosedError) throw new CurlError(56, 'Recv failure: Connection reset by peer');
     if (!(error instanceof NetworkError)) throw error;
     const afterMs = Math.round(process.system.nowMs() - startMs);
     switch (error.code) {
@@ -433,6 +456,7 @@ interface Outcome {
   readonly url: string;
   readonly remoteIp: string;
   readonly contentType?: string;
+  readonly redirect?: string;
 }
 
 async function writeOut(process: Process, options: Options, outcome: Outcome): Promise<void> {
@@ -449,6 +473,7 @@ async function writeOut(process: Process, options: Options, outcome: Outcome): P
     url: outcome.url,
     url_effective: outcome.url,
     remote_ip: outcome.remoteIp,
+    redirect_url: outcome.redirect ?? '',
     content_type: outcome.contentType ?? '',
     exitcode: '0',
   };

@@ -23,7 +23,7 @@ import { curl } from './curl.ts';
 import * as demo from './demo-servers.ts';
 import { hasBusybox } from './input.ts';
 import { lazyProgram } from './lazy-program.ts';
-import { nginx, nginxEntrypoint } from './nginx.ts';
+import { nginx, nginxEntrypoint } from './nginx/nginx.ts';
 import { UsageError, programName } from './parse-options.ts';
 import { init, switchUser } from './starters.ts';
 import { pause, placeholder } from './pause.ts';
@@ -202,6 +202,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['echoserver', demo.echoserver],
   ['agnhost', agnhost],
   ['stress', demo.stress],
+  ['openssl', lazyProgram(async () => (await import('./openssl.ts')).openssl)],
   ['perl', lazyProgram(async () => (await import('./perl.ts')).perl)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],

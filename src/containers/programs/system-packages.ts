@@ -16,6 +16,7 @@ export interface SystemPackage {
 const working = {
   curl: ['curl'],
   wget: ['wget'],
+  openssl: ['openssl'],
   bash: ['bash'],
   'dnsutils bind9-dnsutils bind-tools bind-utils': ['dig', 'host', 'nslookup'],
   'iputils-ping iputils': ['ping'],
@@ -49,7 +50,7 @@ const placeholders = {
   'busybox-extras telnet': ['telnet'],
   'gcc-c++': ['g++'],
   ...Object.fromEntries(
-    'git gcc g++ make cmake nano openssl jq zip unzip sudo htop tree lsof tcpdump traceroute rsync pkg-config'
+    'git gcc g++ make cmake nano jq zip unzip sudo htop tree lsof tcpdump traceroute rsync pkg-config'
       .split(' ')
       .map((name) => [name, [name]]),
   ),

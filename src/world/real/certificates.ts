@@ -40,8 +40,17 @@ export const checkIdentity: Tls['checkIdentity'] = ({ certificatePem, keyPem }) 
   return attempt(() => certificate.checkPrivateKey(key)) === true ? undefined : 'mismatch';
 };
 
+/** Keys are made one after the other: the threads that make them also serve the disk. */
+let lastKey: Promise<unknown> = Promise.resolve();
+
 /** See Tls.makeKey. */
-export async function makeKey(rsaBits?: number): Promise<string> {
+export function makeKey(rsaBits?: number): Promise<string> {
+  const key = lastKey.then(() => generateKey(rsaBits));
+  lastKey = key.catch(() => undefined);
+  return key;
+}
+
+async function generateKey(rsaBits: number | undefined): Promise<string> {
   const generate = promisify(generateKeyPair);
   const { privateKey } = await (rsaBits === undefined
     ? generate('ec', { namedCurve: 'P-256' })

@@ -156,6 +156,12 @@ export const courseImages: readonly ImageSpec[] = [
   { names: ['alicek106/alpine-wget'], config: { command: ['/bin/sh'] }, layers: [alpineLayer] },
   image('tutum/curl alicek106/ubuntu:curl alicek106/rr-test:curl', { command: ['/bin/bash'] }),
 
+  {
+    names: ['alpine/openssl'],
+    config: { entrypoint: ['openssl'] },
+    layers: [alpineLayer, commandsIn('/usr/bin', ['openssl'])],
+  },
+
   // For looking at the network
   image(
     [

@@ -1,6 +1,6 @@
 import type { Layer } from '../image.ts';
 import type { ImageFamily } from '../family.ts';
-import { account, baseLayer } from './base.ts';
+import { account, baseLayer, commandsIn } from './base.ts';
 import { publishedVersions } from './published.ts';
 
 /** The program, its configuration and its first page. */
@@ -35,7 +35,11 @@ http {
     include       /etc/nginx/mime.types;
     default_type  application/octet-stream;
 
-    access_log  /var/log/nginx/access.log;
+    log_format  main  '$remote_addr - $remote_user [$time_local] "$request" '
+                      '$status $body_bytes_sent "$http_referer" '
+                      '"$http_user_agent" "$http_x_forwarded_for"';
+
+    access_log  /var/log/nginx/access.log  main;
 
     sendfile        on;
     keepalive_timeout  65;
@@ -85,6 +89,7 @@ export const nginxFamily: ImageFamily = {
         baseLayer(variant),
         account('nginx', 101, 101),
         ...(variant.endsWith('slim') ? [] : [withCurl]),
+        ...(variant.includes('alpine') ? [] : [commandsIn('/usr/bin', ['openssl'])]),
         nginxFiles,
         ...(isOld ? [] : [entrypoint]),
       ],

@@ -1,5 +1,6 @@
+import { concatBytes } from '../../../base/index.ts';
 import { FileError } from '../../files/nodes.ts';
-import type { Process, Program } from '../../process/process.ts';
+import { MemoryLimitError, type Process, type Program, readAllBytesMax } from '../../process/process.ts';
 import { chunksOf, complainAbout } from '../input.ts';
 import { parseOptions, programName } from '../parse-options.ts';
 
@@ -39,6 +40,28 @@ export async function* recoded(
   } finally {
     await reader.cancel().catch(() => undefined);
   }
+}
+
+/** Like recoded, for bytes that are all there. It takes no simulated time. Throws MemoryLimitError. */
+export function recodeBytes(process: Process, bytes: Uint8Array, mode: 'compress' | 'decompress'): Promise<Uint8Array> {
+  const input = async function* () {
+    yield bytes;
+  };
+  const work = collectBytes(recoded(process, input(), mode));
+  process.system.clock.holdFor?.(work);
+  return work;
+}
+
+/** Joins all chunks. Throws MemoryLimitError if they are too many bytes. */
+export async function collectBytes(input: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const chunk of input) {
+    sizeBytes += chunk.length;
+    if (sizeBytes > readAllBytesMax) throw new MemoryLimitError(readAllBytesMax);
+    chunks.push(chunk);
+  }
+  return concatBytes(chunks);
 }
 
 /** Compresses what is written to it. `emit` gets the compressed bytes. */

@@ -1,8 +1,19 @@
 import { concatBytes, encodeBase64, encodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../../network/index.ts';
+import { TlsError } from '../../../world/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { type ClientResponse, EmptyReplyError, type HttpUrl, parseUrl, sendRequest } from '../http/http-client.ts';
+import {
+  type ClientRequest,
+  type ClientResponse,
+  EmptyReplyError,
+  type HttpUrl,
+  hostOf,
+  parseUrl,
+  sendRequest,
+} from '../http/http-client.ts';
 import { HttpProtocolError } from '../http/http-message.ts';
+import { readPemFile } from '../http/trust.ts';
+import { hasBusybox } from '../input.ts';
 import { type Options, parseOptions } from '../parse-options.ts';
 import { errorText, withTimeout } from './network-commands.ts';
 
@@ -23,6 +34,7 @@ const longNames: Readonly<Record<string, string>> = {
   'no-verbose': 'ζ',
   spider: 'δ',
   'no-check-certificate': 'ε',
+  'ca-certificate': 'η',
 };
 
 const redirectsMax = 5; // busybox: networking/wget.c, redir_limit
@@ -30,9 +42,9 @@ const redirectsMax = 5; // busybox: networking/wget.c, redir_limit
 /** wget ends with this message. */
 class WgetError extends Error {}
 
-/** wget with busybox's options and messages, only for http. */
+/** wget with busybox's options and messages. */
 export const wget: Program = async (process) => {
-  const options = parseOptions(process.args.slice(1), 'cqSO:P:Y:U:T:t:α:β:γ:δεζ', longNames);
+  const options = parseOptions(process.args.slice(1), 'cqSO:P:Y:U:T:t:α:β:γ:δεζη:', longNames);
   if (options.operands.length === 0) return process.complain('BusyBox wget: missing URL');
   try {
     const body = await readBody(process, options);
@@ -40,7 +52,7 @@ export const wget: Program = async (process) => {
     return 0;
   } catch (error) {
     if (error instanceof WgetError) return process.complain(`wget: ${error.message}`);
-    if (error instanceof EmptyReplyError || error instanceof HttpProtocolError)
+    if (error instanceof EmptyReplyError || error instanceof TlsError || error instanceof HttpProtocolError)
       return process.complain('wget: error getting response');
     throw error;
   }
@@ -88,9 +100,7 @@ async function download(process: Process, options: Options, text: string, body: 
 function parse(text: string): HttpUrl {
   const url = parseUrl(text);
   if (url === undefined) throw new WgetError(`bad address '${text}'`);
-  if (url.scheme === 'https')
-    throw new WgetError(`can't connect to ${url.host}:${url.port}: this lab's wget speaks http only, no TLS`);
-  if (url.scheme !== 'http') throw new WgetError(`not an http or ftp url: ${text}`);
+  if (url.scheme !== 'http' && url.scheme !== 'https') throw new WgetError(`not an http or ftp url: ${text}`);
   return url;
 }
 
@@ -107,7 +117,7 @@ async function request(
   body: Uint8Array | undefined,
   say: (line: string) => Promise<void>,
 ): Promise<ClientResponse> {
-  const place = url.port === 80 ? url.host : `${url.host}:${url.port}`;
+  const place = hostOf(url);
   const seconds = options.value('T');
   try {
     const isAddress = /^[\d.]+$/.test(url.host) || url.host === 'localhost';
@@ -118,6 +128,7 @@ async function request(
       host: url.host,
       port: url.port,
       target: url.target,
+      tls: url.scheme === 'https' ? await tlsFor(process, options, url.host) : undefined,
       headers: headers(options, url, place, body),
       ...(body === undefined ? {} : { body }),
     });
@@ -138,6 +149,25 @@ async function request(
         : `can't connect to remote host (${url.host}): ${errorText(error)}`,
     );
   }
+}
+
+/** Busybox alone checks no certificates. In Alpine, it leaves TLS to a helper that does. */
+async function tlsFor(process: Process, options: Options, serverName: string): Promise<ClientRequest['tls']> {
+  const file = options.value('η') ?? process.variable('SSL_CERT_FILE');
+  if (options.has('ε')) return { serverName };
+  if (file === undefined && hasBusybox(process) && readPemFile(process, '/etc/alpine-release') === undefined) {
+    await process.write(2, 'wget: note: TLS certificate validation not implemented\n');
+    return { serverName };
+  }
+  return {
+    serverName,
+    authoritiesPem: file === undefined ? undefined : readPemFile(process, file),
+    check({ peer, distrust }) {
+      if (distrust === undefined && peer?.nameFor(serverName) !== undefined) return;
+      process.post(2, 'ssl_client: SSL_connect: certificate verify failed\n');
+      throw new WgetError('error getting response: Connection reset by peer');
+    },
+  };
 }
 
 /** The request's headers. A header of the command line replaces wget's own. */

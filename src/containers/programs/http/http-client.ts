@@ -1,10 +1,9 @@
-import { concatBytes } from '../../../base/index.ts';
-import { NetworkError } from '../../../network/index.ts';
+import { type ByteDuplex, concatBytes } from '../../../base/index.ts';
+import type { TlsClientOptions, TlsConnection } from '../../../world/index.ts';
 import type { Process } from '../../process/process.ts';
 import { type HttpHead, HttpProtocolError, HttpReader, encodeHead } from './http-message.ts';
-import type { HttpRequest, HttpResponse } from './http-server.ts';
 
-/** The parts of a URL that plain HTTP needs. */
+/** The parts of a URL that HTTP needs. */
 export interface HttpUrl {
   readonly scheme: string;
   readonly host: string;
@@ -33,6 +32,11 @@ export function parseUrl(text: string): HttpUrl | undefined {
   };
 }
 
+/** The value of the header Host for a URL. */
+export function hostOf({ scheme, host, port }: HttpUrl): string {
+  return port === (scheme === 'https' ? 443 : 80) ? host : `${host}:${port}`;
+}
+
 export interface ClientRequest {
   readonly method: string;
   readonly host: string;
@@ -41,52 +45,78 @@ export interface ClientRequest {
   /** All header lines, including Host. */
   readonly headers: readonly (readonly [string, string])[];
   readonly body?: Uint8Array;
+  /** For HTTPS. Nothing is sent if `check` throws. */
+  readonly tls?: (TlsClientOptions & { check?(connection: TlsConnection): void }) | undefined;
+  /** Called when the connection is there, with a function that closes it. */
+  readonly onConnected?: (close: () => void) => void;
 }
 
 export interface ClientResponse {
   readonly status: number;
   readonly head: HttpHead;
   readonly body: AsyncGenerator<Uint8Array>;
+  /** The connection itself, after the status 101. */
+  readonly tunnel: ByteDuplex | undefined;
   /** Closes the connection. Call it when the body was read or is not needed. */
   close(): void;
 }
 
+/** The functions that close the open connections of each process. */
+const closersByProcess = new WeakMap<Process, Set<() => void>>();
+
 /**
- * Sends a request over a new connection. Resolves when the response's head has arrived. Rejects with NetworkError or
- * HttpProtocolError.
+ * Sends a request over a new connection. Resolves when the response's head has arrived. Rejects with NetworkError,
+ * TlsError, EmptyReplyError or HttpProtocolError.
  */
 export async function sendRequest(
   process: Process,
   request: ClientRequest,
   onSent?: (head: Uint8Array) => void,
 ): Promise<ClientResponse> {
-  const connection = await process.block(process.system.network.connect(request.host, request.port));
-  let isClosed = false;
+  let connection = await process.block(process.system.network.connect(request.host, request.port));
+  const closers = closersOf(process);
   const close = () => {
-    if (isClosed) return;
-    isClosed = true;
+    if (!closers.delete(close)) return;
     connection.reader.cancel();
     connection.writer.end();
   };
-  process.onExit(close);
+  closers.add(close);
   try {
-    const body = request.body ?? new Uint8Array(0);
+    request.onConnected?.(close);
+    if (request.tls !== undefined) {
+      const secure = await process.block(process.system.host.tls.connect(connection, request.tls));
+      connection = secure;
+      request.tls.check?.(secure);
+    }
     const head = encodeHead(`${request.method} ${request.target} HTTP/1.1`, request.headers);
-    await process.block(connection.writer.write(concatBytes([head, body])));
+    // A server may answer and hang up before it has read everything. So only reading reports errors.
+    connection.writer.write(concatBytes([head, request.body ?? new Uint8Array(0)])).catch(() => undefined);
     onSent?.(head);
     const reader = new HttpReader(connection.reader);
     let response = await process.block(reader.readHead());
-    while (response !== undefined && /^HTTP\/1\.[01] 1\d\d/.test(response.startLine))
+    while (response !== undefined && /^HTTP\/1\.[01] 1(?!01)\d\d/.test(response.startLine))
       response = await process.block(reader.readHead());
     if (response === undefined) throw new EmptyReplyError();
     const status = Number(/^HTTP\/\d(?:\.\d)? (\d{3})/.exec(response.startLine)?.[1] ?? '0');
     if (status === 0) throw new HttpProtocolError(400, 'Received HTTP/0.9 when not allowed');
-    const hasNoBody = request.method === 'HEAD' || status === 204 || status === 304;
-    return { status, head: response, body: hasNoBody ? noBody() : reader.readBody(response, true), close };
+    const tunnel = status === 101 ? { reader: reader.rest(), writer: connection.writer } : undefined;
+    const hasNoBody = request.method === 'HEAD' || status === 101 || status === 204 || status === 304;
+    return { status, head: response, body: hasNoBody ? noBody() : reader.readBody(response, true), tunnel, close };
   } catch (error) {
     close();
     throw error;
   }
+}
+
+function closersOf(process: Process): Set<() => void> {
+  const known = closersByProcess.get(process);
+  if (known !== undefined) return known;
+  const closers = new Set<() => void>();
+  closersByProcess.set(process, closers);
+  process.onExit(() => {
+    for (const close of closers) close();
+  });
+  return closers;
 }
 
 /** The server closed the connection without an answer. curl: CURLE_GOT_NOTHING. */
@@ -94,71 +124,6 @@ export class EmptyReplyError extends Error {
   constructor() {
     super('Empty reply from server');
     this.name = 'EmptyReplyError';
-  }
-}
-
-const hopByHop: ReadonlySet<string> = new Set([
-  'connection',
-  'keep-alive',
-  'transfer-encoding',
-  'content-length',
-  'host',
-  'upgrade',
-  'proxy-connection',
-  'te',
-  'trailer',
-]);
-
-/**
- * Sends a request to another server and returns its response, for proxy_pass. It connects to `address` (host and port),
- * if there is one, and not to the URL's host. Rejects with NetworkError.
- */
-export async function proxyRequest(
-  process: Process,
-  upstream: string,
-  locationPath: string,
-  setHeaders: readonly (readonly [string, string])[],
-  request: HttpRequest,
-  address: string = '',
-): Promise<HttpResponse> {
-  const url = parseUrl(upstream);
-  if (url === undefined || url.scheme !== 'http') throw new NetworkError('ECONNREFUSED', `can't reach ${upstream}`);
-  const hasPath = /^https?:\/\/[^/]+\//.test(upstream);
-  // nginx: a path in proxy_pass replaces the location's path.
-  const target = hasPath ? url.target + request.target.slice(locationPath.length) : request.target;
-  const set = new Map(setHeaders.map(([name, value]) => [name.toLowerCase(), [name, value] as const]));
-  const headers: (readonly [string, string])[] = set.has('host')
-    ? []
-    : [['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`]];
-  for (const [, [name, value]] of set)
-    if (value !== '' && name.toLowerCase() !== 'connection') headers.push([name, value]);
-  headers.push(['Connection', 'close']);
-  for (const [name, value] of request.head.headers)
-    if (!hopByHop.has(name) && !set.has(name)) headers.push([name, value]);
-  if (request.body.length > 0) headers.push(['Content-Length', String(request.body.length)]);
-  const { host, port } = parseUrl(address) ?? url;
-  const response = await sendRequest(process, {
-    method: request.method,
-    host,
-    port,
-    target,
-    headers,
-    body: request.body,
-  });
-  const answered: (readonly [string, string])[] = [];
-  for (const line of response.head.rawLines) {
-    const name = line.slice(0, line.indexOf(':'));
-    if (!hopByHop.has(name.toLowerCase()) && name.toLowerCase() !== 'server' && name.toLowerCase() !== 'date')
-      answered.push([name, line.slice(name.length + 1).trim()]);
-  }
-  return { status: response.status, headers: answered, stream: closing(response) };
-}
-
-async function* closing(response: ClientResponse): AsyncGenerator<Uint8Array> {
-  try {
-    yield* response.body;
-  } finally {
-    response.close();
   }
 }
 

@@ -38,6 +38,9 @@ export class HttpReader {
   async readHead(): Promise<HttpHead | undefined> {
     let end = findHeadEnd(this.buffer);
     while (end < 0) {
+      // A TLS handshake, for example. Its client waits for an answer.
+      if ((this.buffer[0] ?? 32) < 32 && this.buffer[0] !== 13 && this.buffer[0] !== 10)
+        throw new HttpProtocolError(400, 'Bad Request');
       if (this.buffer.length > headBytesMax) throw new HttpProtocolError(431, 'Request Header Fields Too Large');
       if (!(await this.fill())) {
         if (this.buffer.length === 0) return undefined;
@@ -91,14 +94,9 @@ export class HttpReader {
     }
   }
 
-  /** Reads the rest of the connection, for upgrades. */
-  async *readRest(): AsyncGenerator<Uint8Array> {
-    for (
-      let chunk = await this.take(Number.POSITIVE_INFINITY);
-      chunk !== undefined;
-      chunk = await this.take(Number.POSITIVE_INFINITY)
-    )
-      yield chunk;
+  /** The rest of the connection, for upgrades. */
+  rest(): ByteReader {
+    return startingWith(this.buffer, this.reader);
   }
 
   private async *readChunked(): AsyncGenerator<Uint8Array> {
@@ -155,6 +153,20 @@ export class HttpReader {
   }
 }
 
+/** A reader that first gives back bytes which were already read from it. */
+export function startingWith(bytes: Uint8Array | undefined, reader: ByteReader): ByteReader {
+  const unread = bytes === undefined || bytes.length === 0 ? [] : [bytes];
+  return {
+    read: () => (unread.length > 0 ? Promise.resolve(unread.pop()) : reader.read()),
+    cancel: () => reader.cancel(),
+  };
+}
+
+/** The header lines of a head as names and values, as they were received. */
+export function rawHeaders({ rawLines }: HttpHead): readonly (readonly [string, string])[] {
+  return rawLines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]);
+}
+
 /** Encodes a head: the start line, and then the header lines in order. */
 export function encodeHead(startLine: string, headers: Iterable<readonly [string, string]>): Uint8Array {
   let text = `${startLine}\r\n`;
@@ -201,6 +213,7 @@ export const statusTexts: ReadonlyMap<number, string> = new Map([
   [411, 'Length Required'],
   [413, 'Request Entity Too Large'],
   [414, 'Request-URI Too Large'],
+  [421, 'Misdirected Request'],
   [429, 'Too Many Requests'],
   [431, 'Request Header Fields Too Large'],
   [500, 'Internal Server Error'],

@@ -1,7 +1,16 @@
 import { type PodConnection, NetworkError } from '../../../network/index.ts';
-import { concatBytes, encodeText, messageOf } from '../../../base/index.ts';
+import { type ByteDuplex, concatBytes, encodeText, joinDuplexes, messageOf } from '../../../base/index.ts';
+import type { TlsConnection, TlsSide } from '../../../world/index.ts';
 import type { Process } from '../../process/process.ts';
-import { type HttpHead, HttpProtocolError, HttpReader, encodeHead, statusTexts, writeChunk } from './http-message.ts';
+import {
+  type HttpHead,
+  HttpProtocolError,
+  HttpReader,
+  encodeHead,
+  startingWith,
+  statusTexts,
+  writeChunk,
+} from './http-message.ts';
 
 /** The maximum length of a request's path, in bytes. */
 const targetBytesMax = 8 * 1024;
@@ -9,6 +18,8 @@ const targetBytesMax = 8 * 1024;
 const requestBodyBytesMax = 1024 * 1024;
 /** How long an idle connection stays open. nginx: keepalive_timeout is 75s by default and 65s in its image's config. */
 const keepAliveMs = 65_000;
+/** The first byte of a TLS handshake. */
+const handshakeByte = 22;
 /** The processor time that one request is reckoned with. */
 const requestCpuMs = 0.5;
 
@@ -23,6 +34,8 @@ export interface HttpRequest {
   readonly body: Uint8Array;
   readonly remoteIp: string;
   readonly remotePort: number;
+  /** Undefined: the request came as plain HTTP. */
+  readonly tls: TlsConnection | undefined;
   header(name: string): string | undefined;
 }
 
@@ -30,11 +43,22 @@ export interface HttpResponse {
   readonly status: number;
   readonly headers?: readonly (readonly [string, string])[];
   readonly body?: Uint8Array | string;
-  /** A body that is made in parts. It is sent chunked. */
+  /** A body that is made in parts. It is sent chunked, unless its length is known. */
   readonly stream?: AsyncIterable<Uint8Array>;
+  readonly streamBytes?: number | undefined;
+  /** Default: the usual text of the status. */
+  readonly statusText?: string | undefined;
+  /** With the status 101: after the head, the client talks to this connection. */
+  readonly tunnel?: ByteDuplex | undefined;
+  /** Called when the response is over, however it ends. */
+  readonly close?: (() => void) | undefined;
 }
 
 export interface HttpServerOptions {
+  /** While this returns a function that chooses a certificate, the port speaks TLS with all clients that begin with it. */
+  readonly tls?: () => ((serverName: string) => TlsSide) | undefined;
+  /** Default: 1 MiB. */
+  readonly bodyBytesMax?: () => number;
   /** The headers that every response has. */
   readonly commonHeaders: (response: HttpResponse) => readonly (readonly [string, string])[];
   readonly handle: (request: HttpRequest) => HttpResponse | Promise<HttpResponse>;
@@ -65,15 +89,42 @@ export function serveHttp(process: Process, port: number, options: HttpServerOpt
   });
 }
 
-async function serveConnection(process: Process, connection: PodConnection, options: HttpServerOptions): Promise<void> {
-  const reader = new HttpReader(connection.reader);
+type Client = PodConnection & { readonly tls?: TlsConnection };
+
+/** Closes a connection if the client sends nothing for too long. */
+async function unlessIdle<T>(process: Process, connection: ByteDuplex, reading: Promise<T>): Promise<T> {
+  const idle = process.system.clock.schedule(keepAliveMs, () => {
+    connection.reader.cancel();
+    connection.writer.end();
+  });
   try {
+    return await reading;
+  } finally {
+    idle.dispose();
+  }
+}
+
+async function acceptTls(process: Process, plain: PodConnection, choose: (name: string) => TlsSide): Promise<Client> {
+  const { writer, remoteIp, remotePort } = plain;
+  const first = await plain.reader.read();
+  const reader = startingWith(first, plain.reader);
+  if (first?.[0] !== handshakeByte) return { reader, writer, remoteIp, remotePort };
+  const tls = await process.system.host.tls.accept({ reader, writer }, choose);
+  return { reader: tls.reader, writer: tls.writer, remoteIp, remotePort, tls };
+}
+
+async function serveConnection(process: Process, plain: PodConnection, options: HttpServerOptions): Promise<void> {
+  let connection: Client = plain;
+  try {
+    const choose = options.tls?.();
+    if (choose !== undefined) connection = await unlessIdle(process, plain, acceptTls(process, plain, choose));
+    const reader = new HttpReader(connection.reader);
     for (let again = true; again; ) {
       let request: HttpRequest | undefined;
       let response: HttpResponse;
       let keepAlive = false;
       try {
-        request = await readRequest(process, reader, connection);
+        request = await readRequest(process, reader, connection, options.bodyBytesMax?.() ?? requestBodyBytesMax);
         if (request === undefined) break;
         keepAlive = wantsKeepAlive(request);
         response = await handle(process, request, options);
@@ -84,7 +135,15 @@ async function serveConnection(process: Process, connection: PodConnection, opti
       }
       // HTTP/1.0 has no chunks: the end of the connection is the end of the body.
       if (response.stream !== undefined && request?.version === '1.0') keepAlive = false;
-      const bodyBytes = await sendResponse(connection, request, response, keepAlive, options);
+      if (response.tunnel !== undefined) keepAlive = false;
+      let bodyBytes: number;
+      try {
+        bodyBytes = await sendResponse(connection, request, response, keepAlive, options);
+        if (response.tunnel !== undefined)
+          await joinDuplexes({ reader: reader.rest(), writer: connection.writer }, response.tunnel);
+      } finally {
+        response.close?.();
+      }
       options.onServed?.(request, response, bodyBytes, connection.remoteIp);
       again = keepAlive;
     }
@@ -111,18 +170,10 @@ async function handle(process: Process, request: HttpRequest, options: HttpServe
 async function readRequest(
   process: Process,
   reader: HttpReader,
-  connection: PodConnection,
+  connection: Client,
+  bodyBytesMax: number,
 ): Promise<HttpRequest | undefined> {
-  const idle = process.system.clock.schedule(keepAliveMs, () => {
-    connection.reader.cancel();
-    connection.writer.end();
-  });
-  let head: HttpHead | undefined;
-  try {
-    head = await reader.readHead();
-  } finally {
-    idle.dispose();
-  }
+  const head = await unlessIdle(process, connection, reader.readHead());
   if (head === undefined) return undefined;
   const match = /^([A-Z]+) (\S+) HTTP\/(\d)\.(\d)$/.exec(head.startLine);
   if (match === null) throw new HttpProtocolError(400, 'Bad Request');
@@ -136,7 +187,7 @@ async function readRequest(
   let size = 0;
   for await (const chunk of reader.readBody(head, false)) {
     size += chunk.length;
-    if (size > requestBodyBytesMax) throw new HttpProtocolError(413, 'Request Entity Too Large');
+    if (size > bodyBytesMax) throw new HttpProtocolError(413, 'Request Entity Too Large');
     chunks.push(chunk);
   }
   const body = concatBytes(chunks);
@@ -153,6 +204,7 @@ async function readRequest(
     version: minor === '0' ? '1.0' : '1.1',
     remoteIp: connection.remoteIp,
     remotePort: connection.remotePort,
+    tls: connection.tls,
     header: (name) => headers.get(name),
   };
 }
@@ -165,14 +217,17 @@ async function sendResponse(
   options: HttpServerOptions,
 ): Promise<number> {
   const isHead = request?.method === 'HEAD';
-  const hasNoBody = response.status === 204 || response.status === 304;
+  const hasNoBody = response.status === 101 || response.status === 204 || response.status === 304;
   const body = typeof response.body === 'string' ? encodeText(response.body) : (response.body ?? new Uint8Array(0));
   const headers: (readonly [string, string])[] = [...options.commonHeaders(response)];
-  const isChunked = response.stream !== undefined && request?.version !== '1.0';
+  const lengthBytes = response.stream === undefined ? body.length : response.streamBytes;
+  const isChunked = !hasNoBody && lengthBytes === undefined && request?.version !== '1.0';
   if (isChunked) headers.push(['Transfer-Encoding', 'chunked']);
-  else if (!hasNoBody && response.stream === undefined) headers.push(['Content-Length', String(body.length)]);
-  headers.push(['Connection', keepAlive ? 'keep-alive' : 'close'], ...(response.headers ?? []));
-  const head = encodeHead(`HTTP/1.1 ${response.status} ${statusTexts.get(response.status) ?? ''}`.trimEnd(), headers);
+  else if (!hasNoBody && lengthBytes !== undefined) headers.push(['Content-Length', String(lengthBytes)]);
+  const next = response.tunnel !== undefined ? 'upgrade' : keepAlive ? 'keep-alive' : 'close';
+  headers.push(['Connection', next], ...(response.headers ?? []));
+  const { status, statusText = statusTexts.get(status) ?? '' } = response;
+  const head = encodeHead(`HTTP/1.1 ${status} ${statusText}`.trimEnd(), headers);
   if (isHead || hasNoBody) {
     await connection.writer.write(head);
     return 0;

@@ -1,6 +1,6 @@
-import { decodeText, encodeText } from '../../base/index.ts';
-import { FileError } from '../files/nodes.ts';
-import type { Process } from '../process/process.ts';
+import { decodeText, encodeText } from '../../../base/index.ts';
+import { FileError } from '../../files/nodes.ts';
+import type { Process } from '../../process/process.ts';
 
 const templates = '/etc/nginx/templates';
 const configs = '/etc/nginx/conf.d';

@@ -1,0 +1,50 @@
+/** The directives that have an effect, with the least and the most number of their arguments. */
+const argumentCounts: ReadonlyMap<string, readonly [number, number]> = new Map(
+  (
+    [
+      [0, 0, 'http break internal least_conn ip_hash'],
+      [0, 1, 'stub_status'],
+      [0, 2, 'random'],
+      [0, 99, 'server'],
+      [1, 1, 'root alias allow deny upstream default_type autoindex server_tokens client_max_body_size'],
+      [1, 1, 'auth_basic auth_basic_user_file gzip gzip_min_length gzip_vary absolute_redirect'],
+      [1, 1, 'proxy_pass proxy_hide_header proxy_connect_timeout proxy_read_timeout proxy_intercept_errors'],
+      [1, 1, 'ssl_certificate ssl_certificate_key ssl_client_certificate ssl_verify_client'],
+      [1, 2, 'location return hash error_log proxy_redirect'],
+      [1, 999, 'listen server_name index if access_log gzip_types resolver proxy_next_upstream'],
+      [2, 2, 'set map proxy_set_header'],
+      [2, 3, 'rewrite add_header'],
+      [2, 999, 'try_files error_page log_format sticky'],
+    ] as const
+  ).flatMap(([least, most, names]) => names.split(' ').map((name) => [name, [least, most]] as const)),
+);
+
+/** Accepted, but without effect in the lab: they tune processes, buffers, caches and limits. */
+const withoutEffect =
+  /^(?:(?:user|pid|events|use|types|daemon|sendfile|charset|expires|etag|zone|http2|multi_accept|log_not_found|send_timeout|port_in_redirect|resolver_timeout|set_real_ip_from|underscores_in_headers|chunked_transfer_encoding|reset_timedout_connection)$|worker_|tcp_|keepalive|ssl_|limit_|fastcgi_|gzip_|client_|large_client_|types_hash|server_names_hash|open_file_cache|real_ip|proxy_(?:ssl_|buffer|cache|busy_buffers|temp|http_version$|send_timeout$|next_upstream_|request_buffering$))/;
+
+/** Says why a directive can't be used. Returns undefined if it can. */
+export function directiveProblem(name: string, args: readonly string[]): string | undefined {
+  if (/^(?:fastcgi|uwsgi|grpc)_pass$/.test(name))
+    return `"${name}" is not available in the lab's nginx: it speaks only HTTP, use "proxy_pass"`;
+  const counts = argumentCounts.get(name);
+  if (counts === undefined) return withoutEffect.test(name) ? undefined : `unknown directive "${name}"`;
+  return args.length < counts[0] || args.length > counts[1]
+    ? `invalid number of arguments in "${name}" directive`
+    : undefined;
+}
+
+const bytesPerUnit: Readonly<Record<string, number>> = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
+const msPerUnit: Readonly<Record<string, number>> = { ms: 1, '': 1e3, s: 1e3, m: 6e4, h: 36e5, d: 864e5 };
+
+/** Reads a size such as `8m`. NaN if it is none. */
+export function readBytes(text: string): number {
+  const [, number, unit = ''] = /^(\d{1,12})([kmg]?)$/.exec(text.toLowerCase()) ?? [];
+  return Number(number) * (bytesPerUnit[unit] ?? 1);
+}
+
+/** Reads a duration such as `30s`. NaN if it is none. */
+export function readMs(text: string): number {
+  const [, number, unit = ''] = /^(\d{1,9})(ms|[smhd]?)$/.exec(text) ?? [];
+  return Number(number) * (msPerUnit[unit] ?? 1);
+}
