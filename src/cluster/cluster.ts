@@ -208,10 +208,17 @@ export async function startCluster({
   components.add(toDisposable(() => troubles.set(undefined)));
   const proxyTransport = transportAs('system:kube-proxy');
   const catalog = components.add(
-    createServiceCatalog({ transport: proxyTransport, world, onError: (error) => logs.proxy.error(String(error)) }),
+    createServiceCatalog({
+      transport: proxyTransport,
+      world,
+      machineIp: network.machineIp,
+      onError: (error) => logs.proxy.error(String(error)),
+    }),
   );
   if (spec.systemPods !== false)
-    components.add(followNetworkSettings({ client: labClient, clock, network, dnsLog: logs.dns }));
+    components.add(
+      followNetworkSettings({ client: labClient, clock, network, catalog, dnsLog: logs.dns, proxyLog: logs.proxy }),
+    );
   components.add(
     startPolicyAgent({
       transport: transportAs('system:network-policy'),

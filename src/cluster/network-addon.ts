@@ -1,16 +1,24 @@
 import { type ConfigMap, configMaps, hasReason, services } from '../api/index.ts';
 import { type Disposable, DisposableStore, messageOf } from '../base/index.ts';
 import { type Client, createEventRecorder, createInformerFactory } from '../client/index.ts';
-import { defaultCorefile, type Network } from '../network/index.ts';
+import {
+  defaultCorefile,
+  defaultProxyConfigText,
+  type Network,
+  parseProxyConfig,
+  type ServiceCatalog,
+} from '../network/index.ts';
 import type { Clock } from '../world/index.ts';
 import type { ComponentLog } from './component-log.ts';
 
 const namespace = 'kube-system';
 const dnsSettings = 'coredns';
 const cniSettings = 'kube-flannel-cfg';
+const proxySettings = 'kube-proxy';
+const proxyKey = 'config.conf';
 const cniKey = 'net-conf.json';
 
-/** Creates the Service and the settings of DNS, as kubeadm does, and the settings of the pod network, as flannel does. */
+/** Creates the Service of DNS, and the settings of DNS, kube-proxy and the pod network, as kubeadm and flannel do. */
 export async function installNetwork(client: Client, dnsIp: string, clusterCidr: string): Promise<void> {
   const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
   const settings = (name: string, data: Record<string, string>) =>
@@ -30,6 +38,7 @@ export async function installNetwork(client: Client, dnsIp: string, clusterCidr:
       },
     }),
     settings(dnsSettings, { Corefile: defaultCorefile }),
+    settings(proxySettings, { [proxyKey]: defaultProxyConfigText }),
     settings(cniSettings, {
       [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
     }),
@@ -44,12 +53,14 @@ export interface NetworkAddonOptions {
   readonly client: Client;
   readonly clock: Clock;
   readonly network: Network;
+  readonly catalog: ServiceCatalog;
   readonly dnsLog: ComponentLog;
+  readonly proxyLog: ComponentLog;
 }
 
 /**
- * Applies the ConfigMaps of CoreDNS and flannel whenever they change. If one is wrong, it gets an event, and the old
- * settings stay. They also stay if it is deleted.
+ * Applies the ConfigMaps of CoreDNS, kube-proxy and flannel whenever they change. If one is wrong, it gets an event, and
+ * the old settings stay. They also stay if it is deleted.
  */
 export function followNetworkSettings(options: NetworkAddonOptions): Disposable {
   const { client, clock, network, dnsLog } = options;
@@ -64,8 +75,13 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
     else dnsLog.error(`Restart failed: ${problem}`);
     return problem;
   };
-  const apply = ({ metadata: { name, uid }, data }: ConfigMap) => {
-    const problem = name === dnsSettings ? applyCorefile(data?.['Corefile']) : applyBackend(network, data?.[cniKey]);
+  const appliers: Readonly<Record<string, (data: Readonly<Record<string, string>>) => string | undefined>> = {
+    [dnsSettings]: (data) => applyCorefile(data['Corefile']),
+    [proxySettings]: (data) => applyProxyConfig(options, data[proxyKey]),
+    [cniSettings]: (data) => applyBackend(network, data[cniKey]),
+  };
+  const apply = ({ metadata: { name, uid }, data = {} }: ConfigMap) => {
+    const problem = appliers[name]?.(data);
     if (problem === undefined) return;
     const message = `${problem}. The old settings stay.`;
     recorder.event(
@@ -76,12 +92,24 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
     );
   };
   const informers = store.add(createInformerFactory({ client, clock }));
-  for (const name of [dnsSettings, cniSettings]) {
+  for (const name of Object.keys(appliers)) {
     const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
     store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings) }));
   }
   informers.start();
   return store;
+}
+
+/** Returns the problem, if there is one. */
+function applyProxyConfig({ catalog, proxyLog }: NetworkAddonOptions, text: string | undefined): string | undefined {
+  const config = text === undefined ? { problem: 'the ConfigMap has no such key' } : parseProxyConfig(text);
+  if ('problem' in config) return `${proxyKey}: ${config.problem}`;
+  const { mode, scheduler } = config;
+  if (mode === catalog.table.config.mode && scheduler === catalog.table.config.scheduler) return undefined;
+  catalog.configure(config);
+  proxyLog.info(`Using ${mode} Proxier${mode === 'ipvs' ? ` with the scheduler ${scheduler}` : ''}`);
+  if (mode === 'userspace') proxyLog.info('Kubernetes 1.26 removed this mode. The lab has it to show how it worked.');
+  return undefined;
 }
 
 /** Returns the problem, if there is one. */

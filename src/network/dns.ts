@@ -1,7 +1,7 @@
 import type { EndpointSlice, Service } from '../api/index.ts';
 import { parseIpv4 } from './address.ts';
 import { type DnsAnswer, type DnsRecord, type DnsType, isDnsName } from './dns-message.ts';
-import { endpointIsReady } from './service-rules.ts';
+import { endpointIsReady } from './proxy/service-ports.ts';
 
 /** The current Services and EndpointSlices, from which the DNS makes its answers. */
 export interface ServiceView {

@@ -3,6 +3,8 @@ import type { Service } from '../api/index.ts';
 import { SocketError, type SocketListener, type Sockets } from '../world/index.ts';
 import type { Network } from './network.ts';
 import { forwardConnection } from './node-port-gateway.ts';
+import { rangeContains } from './proxy/netfilter.ts';
+import { sourceRangesOf } from './proxy/service-ports.ts';
 
 /** Each port is a socket of the real machine, which has only so many. */
 const loadBalancerPortsMax = 256;
@@ -94,6 +96,11 @@ export class LoadBalancers implements Disposable {
 
   /** A Service with allocateLoadBalancerNodePorts: false has no node ports. */
   private connect(service: Service, port: number): Promise<ByteDuplex> {
+    const ranges = sourceRangesOf(service);
+    const isAllowed = [this.address, this.network.machineIp].some((ip) =>
+      ranges.some((each) => rangeContains(each, ip)),
+    );
+    if (ranges.length > 0 && !isAllowed) return Promise.reject(new Error('not in loadBalancerSourceRanges'));
     const nodePort = tcpPort(service, port)?.nodePort;
     return nodePort ? this.network.dialNodePort(nodePort) : this.network.dial(service.spec.clusterIP ?? '', port);
   }

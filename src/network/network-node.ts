@@ -4,8 +4,8 @@ import { NetNamespace } from './net-namespace.ts';
 import { type Cni, NetworkError, type PodNetwork } from './pod-network.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { NodeRules } from './proxy/node-rules.ts';
+import type { RuleTable } from './proxy/rule-table.ts';
 import { resolverConfig } from './resolver.ts';
-import type { RuleTable } from './service-rules.ts';
 import type { Router } from './topology.ts';
 
 export interface NetworkNodeOptions {
@@ -26,6 +26,7 @@ export interface NetworkNode extends NetworkNodeOptions {
   /** Replaces this node's Service rules in one step. Kubernetes: kube-proxy's iptables-restore. */
   setRules(table: RuleTable): void;
   readonly rules: RuleTable;
+  readonly translator: NodeRules;
   /** How many pod addresses are in use. */
   readonly podIpsUsed: number;
 }
@@ -57,7 +58,14 @@ export class BridgedNode implements NetworkNode, Router {
     this.ipam = createIpam(podCidr, dnsPodIp);
     this.bridgeIp = this.ipam.gatewayIp;
     this.namespace = new NetNamespace(internalIp, name);
-    this.translator = new NodeRules(name, parts.world);
+    this.translator = new NodeRules({
+      name,
+      ip: internalIp,
+      clusterCidr: parts.topology.pods,
+      serviceCidr: parts.topology.services,
+      world: parts.world,
+      hasAddress: (ip) => parts.topology.namespaces.get(ip) === this.namespace,
+    });
     const sender = { node: this, namespace: this.namespace, owner: '' };
     const resolver = resolverConfig([`nameserver ${parts.topology.machineIp}`], '', parts);
     this.host = new PodView(parts, sender, name, resolver, new Map());
@@ -70,7 +78,7 @@ export class BridgedNode implements NetworkNode, Router {
   }
 
   setRules(table: RuleTable): void {
-    this.translator.table = table;
+    this.translator.setTable(table);
     this.onRules(table);
   }
 

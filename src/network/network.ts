@@ -16,7 +16,7 @@ import { follow, newPacket } from './path.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { resolverConfig } from './resolver.ts';
 import { newRecord, type PacketRecord, type PacketRecorder } from './recording.ts';
-import { emptyRuleTable, judge } from './service-rules.ts';
+import { emptyRuleTable } from './proxy/rule-table.ts';
 import { type Backend, type Router, Topology } from './topology.ts';
 import type { Trouble } from './trouble.ts';
 import { type Flow, Wire } from './wire.ts';
@@ -40,6 +40,8 @@ export interface Network extends ClusterDialer, Disposable {
   readonly clusterDomain: string;
   readonly dnsIp: string;
   readonly serviceCidr: string;
+  /** The address under which pods see the real machine. */
+  readonly machineIp: string;
   /** Connects a node. The API server's own connections start from the first node. */
   addNode(node: NetworkNodeOptions): NetworkNode;
   /** Removes a node with its addresses, and resets its connections. Idempotent. */
@@ -120,6 +122,10 @@ class ClusterNetwork implements Network, NetworkParts {
     }
   }
 
+  get machineIp(): string {
+    return this.topology.machineIp;
+  }
+
   get nodes(): readonly NetworkNode[] {
     return [...this.nodesByName.values()];
   }
@@ -154,11 +160,13 @@ class ClusterNetwork implements Network, NetworkParts {
   dialNodePort(port: number): Promise<ByteDuplex> {
     // The machine acts as the load balancer in front of the nodes: it picks a node that has an endpoint.
     const candidates = [...this.nodesByName.values()].filter((node) => node.rules.byNodePort.has(port));
-    const node =
-      candidates.find((candidate) => {
-        const rule = candidate.rules.byNodePort.get(port);
-        return rule !== undefined && judge(rule, candidate.name, false).kind === 'forward';
-      }) ?? candidates[0];
+    const has = (isReady: boolean) => (node: BridgedNode) =>
+      node.rules.byNodePort
+        .get(port)
+        ?.some(({ isExternalLocal, endpoints }) =>
+          endpoints.some((each) => !isExternalLocal || (each.nodeName === node.name && each.isReady === isReady)),
+        );
+    const node = candidates.find(has(true)) ?? candidates.find(has(false)) ?? candidates[0];
     if (node === undefined) return Promise.reject(connectError('ECONNREFUSED', '127.0.0.1', port));
     return this.wire.connect({ node, namespace: undefined, owner: '' }, node.internalIp, port);
   }

@@ -1,6 +1,6 @@
 import { type ByteDuplex, type Disposable, joinDuplexes, messageOf } from '../base/index.ts';
 import type { SocketListener, Sockets } from '../world/index.ts';
-import type { RuleTable } from './service-rules.ts';
+import type { RuleTable } from './proxy/rule-table.ts';
 
 /** Opens node ports on the real machine's loopback. Each port has one listener for the whole cluster. */
 export interface NodePortGateway extends Disposable {
@@ -75,7 +75,8 @@ export function createNodePortGateway({ sockets, connect, onProblem }: NodePortG
       if (newUsers > 1 && (old === undefined || oldUsers > 0)) return; // same tables, so same ports
       const wanted = new Map<number, string>();
       for (const one of users.keys())
-        for (const [port, rule] of one.byNodePort) wanted.set(port, rule.target.servicePortName);
+        for (const [port, ports] of one.byNodePort)
+          for (const { protocol, name } of ports) if (protocol === 'TCP') wanted.set(port, name);
       for (const [port, entry] of [...ports]) if (!wanted.has(port)) close(port, entry);
       for (const [port, name] of wanted) if (!ports.has(port)) open(nodeName, port, name);
     },

@@ -54,10 +54,12 @@ export type Translation =
       readonly port: number;
       /** True: the packet leaves the node with the node's address as its source. */
       readonly masquerade: boolean;
+      /** For the trace. */
+      readonly masqueradedBy?: Pick<Hop, 'place' | 'rule'>;
       /** Called once, when the connection is over or could not be made. */
       readonly onClose?: () => void;
     }
-  | { readonly kind: 'reject' | 'drop'; readonly servicePortName: string };
+  | { readonly kind: 'reject' | 'drop'; readonly servicePortName: string | undefined };
 
 /** The Service rules of one node. */
 export interface Translator {

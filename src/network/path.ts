@@ -141,7 +141,8 @@ class Walk {
     const sourcePort = before.protocol === 'UDP' ? this.node.namespace.ephemeralPort() : before.sourcePort;
     this.packet = { ...before, sourceIp: route.sourceIp, sourcePort };
     this.unmasked = before;
-    this.trace?.({ node: this.node.name, place: 'KUBE-POSTROUTING', before, after: this.packet, rule: 'MASQUERADE' });
+    const by = this.translation?.kind === 'forward' ? this.translation.masqueradedBy : undefined;
+    if (by !== undefined) this.trace?.({ node: this.node.name, ...by, before, after: this.packet });
     return route;
   }
 

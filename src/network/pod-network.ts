@@ -1,5 +1,6 @@
 import type { ByteDuplex, Disposable } from '../base/index.ts';
 import type { DnsMessage, DnsType } from './dns-message.ts';
+import type { ShownRules } from './proxy/node-rules.ts';
 
 /** One pod's network namespace. Programs in its containers listen and connect through it. */
 export interface PodNetwork {
@@ -36,6 +37,8 @@ export interface PodNetwork {
   readonly nameservers: readonly string[];
   /** The text of /etc/resolv.conf. */
   readonly resolvConf: string;
+  /** The Service rules. Only the namespace of a node has any. */
+  readonly rules?: ShownRules | undefined;
 }
 
 export interface QueryOptions {

@@ -15,6 +15,7 @@ import type {
   PodNetwork,
   QueryOptions,
 } from './pod-network.ts';
+import type { ShownRules } from './proxy/node-rules.ts';
 import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './resolver.ts';
 import type { Topology } from './topology.ts';
 import type { Wire } from './wire.ts';
@@ -59,6 +60,10 @@ export class PodView implements PodNetwork {
 
   get resolvConf(): string {
     return formatResolvConf(this.resolver);
+  }
+
+  get rules(): ShownRules | undefined {
+    return this.sender.namespace.pod === undefined ? this.sender.node.translator : undefined;
   }
 
   get nameservers(): readonly string[] {

@@ -1,6 +1,7 @@
 import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { PacketFilter, Translator } from './packet.ts';
+import type { ShownRules } from './proxy/node-rules.ts';
 import type { PacketRecorder } from './recording.ts';
 import type { Trouble } from './trouble.ts';
 
@@ -15,7 +16,7 @@ export interface Router {
   /** The address of the bridge cni0. */
   readonly bridgeIp: string;
   readonly namespace: NetNamespace;
-  readonly translator: Translator;
+  readonly translator: Translator & ShownRules;
 }
 
 /** One line of a routing table. */

@@ -180,7 +180,7 @@ export class Wire {
       ip: sent.destinationIp,
       port: sent.destinationPort,
       outcome,
-      ...(translation === undefined ? {} : { servicePortName: translation.servicePortName }),
+      ...(translation?.servicePortName === undefined ? {} : { servicePortName: translation.servicePortName }),
       ...(translation?.kind === 'forward' ? { endpoint: { ip: translation.ip, port: translation.port } } : {}),
     });
   }

@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import type { ClusterSpec } from '../../src/cluster/index.ts';
 import { startConformanceCluster } from '../conformance/cluster.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../kubectl/transcript.ts';
 import { openScriptShell } from './script-shell.ts';
 
 /** Makes a test of each script in a folder. The scripts find the folder's manifests as `/<name>.yaml`. */
-export function playScripts(folder: URL): void {
+export function playScripts(folder: URL, spec: Partial<ClusterSpec> = {}): void {
   const read = (name: string) => readFileSync(new URL(name, folder), 'utf8');
   const named = (ending: string) => readdirSync(folder).filter((name) => name.endsWith(ending));
   const manifests = Object.fromEntries(named('.yaml').map((name) => [`/${name}`, read(name)]));
@@ -13,7 +14,7 @@ export function playScripts(folder: URL): void {
     it(name, async () => {
       const script = read(name);
       const { comment, exchanges } = parseTranscript(script);
-      const cluster = await startConformanceCluster(3);
+      const cluster = await startConformanceCluster(3, undefined, spec);
       const shell = await openScriptShell(cluster, manifests);
       const played: Exchange[] = [];
       try {

@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice, Service, ServiceSpec } from '../../src/api/index.ts';
-import type { CompiledService, NetworkNode, PodNetwork, ServiceView } from '../../src/network/index.ts';
+import type { NetworkNode, PodNetwork, ServiceView } from '../../src/network/index.ts';
 import { compileService, emptyRuleTable, updateRuleTable } from '../../src/network/index.ts';
 
 const metadata = (name: string) => ({
@@ -61,7 +61,7 @@ export function viewOf(services: readonly Service[], slices: readonly EndpointSl
 export function tableOf(...services: (readonly [Service, ...EndpointSlice[]])[]) {
   return updateRuleTable(
     emptyRuleTable,
-    new Map<string, CompiledService>(
+    new Map(
       services.map(([service, ...slices]) => [`default/${service.metadata.name}`, compileService(service, slices)]),
     ),
   );

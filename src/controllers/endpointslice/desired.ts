@@ -73,6 +73,7 @@ function endpointOf(service: Service, pod: Pod, nodeOf: (name: string) => Node |
   const { nodeName } = pod.spec;
   const zone = nodeName === undefined ? undefined : nodeOf(nodeName)?.metadata.labels?.[labelZone];
   const { namespace, name, uid } = pod.metadata;
+  const hints = ready ? hintsOf(service, nodeName, zone) : undefined;
   return {
     addresses: [pod.status?.podIP ?? ''],
     conditions: { ready, serving, terminating },
@@ -80,5 +81,13 @@ function endpointOf(service: Service, pod: Pod, nodeOf: (name: string) => Node |
     targetRef: { kind: 'Pod', ...(namespace === undefined ? {} : { namespace }), name, uid },
     ...(nodeName === undefined ? {} : { nodeName }),
     ...(zone === undefined ? {} : { zone }),
+    ...(hints === undefined ? {} : { hints }),
   };
+}
+
+/** Tells kube-proxy which clients are near a ready endpoint. Kubernetes: endpointslice/trafficdist. */
+function hintsOf({ spec }: Service, node: string | undefined, zone: string | undefined): Endpoint['hints'] {
+  if (spec.trafficDistribution === undefined) return undefined;
+  const forZones = zone ? { forZones: [{ name: zone }] } : undefined;
+  return spec.trafficDistribution === 'PreferSameNode' && node ? { ...forZones, forNodes: [{ name: node }] } : forZones;
 }

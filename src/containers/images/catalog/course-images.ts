@@ -169,6 +169,9 @@ export const courseImages: readonly ImageSpec[] = [
       'registry.k8s.io/e2e-test-images/jessie-dnsutils:1.3 registry.k8s.io/e2e-test-images/jessie-dnsutils:1.7',
     ].join(' '),
     { command: ['/bin/bash'] },
-    commandsIn('/usr/bin', ['dig', 'host', 'nslookup', 'ping', 'ip', 'ifconfig']),
+    {
+      ...commandsIn('/usr/bin', ['dig', 'host', 'nslookup', 'ping', 'ip', 'ifconfig']),
+      ...commandsIn('/usr/sbin', ['iptables', 'iptables-save', 'ipvsadm', 'nft']),
+    },
   ),
 ];

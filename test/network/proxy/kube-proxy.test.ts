@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { createNetwork, createServiceCatalog, startProxy } from '../../src/network/index.ts';
-import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
-import { FakeApi } from '../client/fake-api.ts';
-import { newService, newSlice } from './objects.ts';
+import { createNetwork, createServiceCatalog, startProxy } from '../../../src/network/index.ts';
+import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
+import { FakeApi } from '../../client/fake-api.ts';
+import { newService, newSlice } from '../objects.ts';
 
 it('kube-proxy programs every node from one shared catalog, the DNS answers from it, and both follow changes', async () => {
   const world = createSimulatedWorld(1);
@@ -24,8 +24,7 @@ it('kube-proxy programs every node from one shared catalog, the DNS answers from
   proxies[2]?.dispose();
   api.put('endpointslices', newSlice('web', [{ addresses: ['10.244.0.2'], conditions: { ready: true } }]));
   await world.clock.advance(1);
-  const endpointsOn = (name: string) =>
-    network.node(name)?.rules.byAddress.get('10.96.0.20:80')?.target.endpoints.length;
+  const endpointsOn = (name: string) => network.node(name)?.rules.byIp.get('10.96.0.20')?.[0]?.endpoints.length;
   expect([names.map(endpointsOn), network.node('node-1')?.rules === network.node('node-2')?.rules]).toEqual([
     [1, 1, 0],
     true,

@@ -1,15 +1,20 @@
-import { type Disposable, DisposableStore, toDisposable } from '../base/index.ts';
-import { type EndpointSlice, endpointSlices, labelServiceName, type Service, services } from '../api/index.ts';
-import { createClient, createInformerFactory, type Transport } from '../client/index.ts';
-import type { World } from '../world/index.ts';
-import type { ServiceView } from './dns.ts';
+import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
 import {
-  type CompiledService,
-  compileService,
-  emptyRuleTable,
-  type RuleTable,
-  updateRuleTable,
-} from './service-rules.ts';
+  type EndpointSlice,
+  endpointSlices,
+  labelServiceName,
+  labelZone,
+  type Node,
+  nodes,
+  type Service,
+  services,
+} from '../../api/index.ts';
+import { createClient, createInformerFactory, type InformerFactory, type Transport } from '../../client/index.ts';
+import type { World } from '../../world/index.ts';
+import type { ServiceView } from '../dns.ts';
+import type { ProxyConfig } from './config.ts';
+import { emptyRuleTable, type RuleTable, updateRuleTable } from './rule-table.ts';
+import { compileService, type ProxiedPort } from './service-ports.ts';
 
 /**
  * Watches Services and EndpointSlices and compiles them into rules. All proxies of a cluster can share one catalog, so
@@ -22,17 +27,21 @@ export interface ServiceCatalog extends ServiceView, Disposable {
   readonly table: RuleTable;
   /** Calls the listener with each new table, and at once with the current one if both lists have arrived. */
   onTable(listener: (table: RuleTable) => void): Disposable;
+  /** Makes a new table with other settings. */
+  configure(config: ProxyConfig): void;
 }
 
 export interface ServiceCatalogOptions {
   readonly transport: Transport;
   readonly world: Pick<World, 'clock'>;
+  /** The address under which pods reach the lab's load balancers. Default: they don't. */
+  readonly machineIp?: string;
   /** Called when a list or watch failed. The catalog tries again by itself. */
   readonly onError?: (error: unknown) => void;
 }
 
 /** Starts both watches, with the identity of kube-proxy. */
-export function createServiceCatalog({ transport, world, onError }: ServiceCatalogOptions): ServiceCatalog {
+export function createServiceCatalog({ transport, world, machineIp, onError }: ServiceCatalogOptions): ServiceCatalog {
   const store = new DisposableStore();
   const factory = store.add(
     createInformerFactory({
@@ -51,21 +60,26 @@ export function createServiceCatalog({ transport, world, onError }: ServiceCatal
   let scheduled = false;
   let synced = false;
 
+  let zones: Disposable | undefined;
+
+  const publish = (next: RuleTable) => {
+    if (next === table) return;
+    table = next;
+    if (synced) for (const listener of listeners) listener(table);
+  };
   const compileDirty = () => {
     scheduled = false;
     if (!synced || store.isDisposed) return;
-    const changes = new Map<string, CompiledService | undefined>();
+    const changes = new Map<string, readonly ProxiedPort[]>();
     for (const key of dirty) {
       const service = serviceInformer.lister.getByKey(key);
-      const compiled =
-        service === undefined ? undefined : compileService(service, [...sliceInformer.lister.byIndex('service', key)]);
-      const isEmpty = compiled === undefined || (compiled.addresses.length === 0 && compiled.nodePorts.length === 0);
-      if (!isEmpty || table.byService.has(key)) changes.set(key, compiled);
+      const slices = [...sliceInformer.lister.byIndex('service', key)];
+      changes.set(key, service === undefined ? [] : compileService(service, slices, machineIp));
+      if (zones === undefined && slices.some(({ endpoints }) => endpoints?.some(({ hints }) => hints?.forZones)))
+        zones = store.add(watchZones(factory, (byNode) => publish({ ...table, zones: byNode })));
     }
     dirty.clear();
-    if (changes.size === 0) return;
-    table = updateRuleTable(table, changes);
-    for (const listener of listeners) listener(table);
+    publish(updateRuleTable(table, changes));
   };
   const touch = (key: string | undefined) => {
     if (key === undefined) return;
@@ -79,7 +93,7 @@ export function createServiceCatalog({ transport, world, onError }: ServiceCatal
     serviceInformer.addEventHandler({
       onAdd: (service) => touch(serviceKey(service)),
       onUpdate: (old, service) => {
-        if (old.spec !== service.spec) touch(serviceKey(service));
+        if (old.spec !== service.spec || old.status !== service.status) touch(serviceKey(service));
       },
       onDelete: (service) => touch(serviceKey(service)),
     }),
@@ -112,6 +126,7 @@ export function createServiceCatalog({ transport, world, onError }: ServiceCatal
       if (synced) listener(table);
       return toDisposable(() => listeners.delete(listener));
     },
+    configure: (config) => publish({ ...table, config }),
     dispose: () => {
       listeners.clear();
       store.dispose();
@@ -122,4 +137,25 @@ export function createServiceCatalog({ transport, world, onError }: ServiceCatal
 function serviceKeyOfSlice(slice: EndpointSlice): string | undefined {
   const name = slice.metadata.labels?.[labelServiceName];
   return name === undefined ? undefined : `${slice.metadata.namespace}/${name}`;
+}
+
+/** Reports the zones of all nodes after each batch of changes. */
+function watchZones(factory: InformerFactory, onZones: (zones: ReadonlyMap<string, string>) => void): Disposable {
+  const informer = factory.informer(nodes);
+  const zoneOf = (node: Node) => node.metadata.labels?.[labelZone] ?? '';
+  let isScheduled = false;
+  const schedule = () => {
+    if (isScheduled) return;
+    isScheduled = true;
+    queueMicrotask(() => {
+      isScheduled = false;
+      onZones(new Map([...informer.lister.list()].map((node) => [node.metadata.name, zoneOf(node)])));
+    });
+  };
+  return informer.addEventHandler({
+    onAdd: schedule,
+    onUpdate(old, node) {
+      if (zoneOf(old) !== zoneOf(node)) schedule();
+    },
+  });
 }

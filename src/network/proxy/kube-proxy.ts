@@ -1,0 +1,93 @@
+import { type Disposable, DisposableStore, messageOf, toDisposable } from '../../base/index.ts';
+import { createClient, createEventRecorder, type Transport } from '../../client/index.ts';
+import type { World } from '../../world/index.ts';
+import type { Network } from '../network.ts';
+import type { NetworkNode } from '../network-node.ts';
+import { createServiceCatalog, type ServiceCatalog } from './service-catalog.ts';
+import { serveHealthCheck, serveProxyMode } from './status-servers.ts';
+
+export interface ProxyOptions {
+  /** With the identity system:kube-proxy. */
+  readonly transport: Transport;
+  readonly world: Pick<World, 'clock'>;
+  readonly network: Network;
+  readonly nodeName: string;
+  /** The cluster's shared catalog, which the caller disposes. Without one, the proxy creates its own. */
+  readonly catalog?: ServiceCatalog;
+  /** Writes a line to the component's log. */
+  readonly log?: (line: string) => void;
+}
+
+export interface Proxy extends Disposable {
+  /** Resolves when this node has its first rules. */
+  readonly ready: Promise<void>;
+}
+
+/** Runs kube-proxy for one node: turns Services and EndpointSlices into its rules. The rules stay when it stops. */
+export function startProxy({ transport, world, network, nodeName, catalog, log }: ProxyOptions): Proxy {
+  const store = new DisposableStore();
+  const source =
+    catalog ??
+    store.add(
+      createServiceCatalog({
+        transport,
+        world,
+        machineIp: network.machineIp,
+        onError: (error) => log?.(`Failed to list or watch: ${String(error)}`),
+      }),
+    );
+  const recorder = store.add(
+    createEventRecorder({
+      client: createClient(transport),
+      clock: world.clock,
+      component: 'kube-proxy',
+      host: nodeName,
+    }),
+  );
+  const warn = (reason: string, message: string) => {
+    log?.(message);
+    recorder.event({ kind: 'Node', name: nodeName, uid: nodeName }, 'Warning', reason, message);
+  };
+  store.add(
+    network.onNodePortProblem((problem) => {
+      if (problem.nodeName === nodeName) warn('NodePortUnavailable', problem.message);
+    }),
+  );
+  const node = network.node(nodeName);
+  if (node !== undefined) store.add(keepRules(node, source, warn));
+  return { ready: source.waitForSync(), dispose: () => store.dispose() };
+}
+
+/** Gives the node each new table, and runs kube-proxy's servers there. */
+function keepRules(
+  node: NetworkNode,
+  catalog: ServiceCatalog,
+  warn: (reason: string, text: string) => void,
+): Disposable {
+  const tryToServe = (reason: string, serve: () => Disposable) => {
+    try {
+      return serve();
+    } catch (error) {
+      warn(reason, `node ${node.name} failed to open a port: ${messageOf(error)}`);
+      return undefined;
+    }
+  };
+  const modeServer = tryToServe('FailedToStartMetricsServer', () => serveProxyMode(node));
+  const healthChecks = new Map<number, Disposable | undefined>();
+  const following = catalog.onTable((table) => {
+    node.setRules(table);
+    for (const [port, server] of healthChecks)
+      if (!table.byHealthCheckPort.has(port) && healthChecks.delete(port)) server?.dispose();
+    for (const port of table.byHealthCheckPort.keys())
+      if (!healthChecks.has(port))
+        healthChecks.set(
+          port,
+          tryToServe('FailedToStartServiceHealthcheck', () => serveHealthCheck(node, port)),
+        );
+  });
+  node.translator.isProxyRunning = true;
+  return toDisposable(() => {
+    node.translator.isProxyRunning = false;
+    for (const part of [following, modeServer, ...healthChecks.values()]) part?.dispose();
+  });
+}
