@@ -61,6 +61,11 @@ describe('the images of courses', () => {
     ['luksa/quote-writer:0.1', 'wc -l < /var/local/output/quote', '1\n'],
     ['arisu1000/simple-container-app', 'curl -s localhost:8080/env | grep HOSTNAME', 'HOSTNAME=pod-x\n'],
     ['luksa/quiz-api:0.1', 'curl -s localhost:8080 | cut -d: -f1', 'This is a placeholder\n'],
+    [
+      'luksa/kiada-ssl-proxy:0.1',
+      'curl -s localhost:9901/ready; curl -sk https://localhost:8443 | grep -o "<title>502"',
+      'LIVE\n<title>502\n',
+    ],
     ['mongo:4', 'mongo', 'mongo: mongo is only a placeholder in this lab. postgres and redis work.\n'],
     [
       'wordpress:5.9.1-php8.1-apache',

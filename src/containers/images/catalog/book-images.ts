@@ -1,6 +1,6 @@
 // Stand-ins for the apps of four books. They have the originals' names, ports and settings; programs and texts are ours.
 import type { ImageSpec } from '../image.ts';
-import { script } from './base.ts';
+import { commandsIn, script } from './base.ts';
 import { app, image, loop, page, placeholder } from './course-parts.ts';
 import { nginxFamily } from './nginx.ts';
 
@@ -28,6 +28,27 @@ function site(names: string, pages: Readonly<Record<string, string>>): ImageSpec
   return { names: names.split(' '), config, layers: [...layers, Object.fromEntries(files)] };
 }
 
+const tlsProxyConfig = `pid /tmp/nginx.pid;
+events {}
+http {
+  access_log /dev/stdout;
+  server {
+    listen 8443 ssl;
+    ssl_certificate /tmp/tls.crt;
+    ssl_certificate_key /tmp/tls.key;
+    location / { proxy_pass http://127.0.0.1:8080; }
+  }
+  server { listen 9901; return 200 'LIVE\\n'; }
+}
+`;
+
+const tlsProxyStart = `echo "This is not Envoy, and it reads no configuration. The lab's nginx passes HTTPS from port 8443 to port 8080."
+for crt in /etc/certs/*.crt /etc/config/*.crt /etc/envoy/*.crt; do
+  [ -f $crt ] && cp $crt /tmp/tls.crt && cp \${crt%.crt}.key /tmp/tls.key && exec nginx -c /tls-proxy.conf
+done
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example.com -keyout /tmp/tls.key -out /tmp/tls.crt 2> /dev/null
+exec nginx -c /tls-proxy.conf`;
+
 const heading = (text: string) => `<h1>${text}</h1>\n<p>This is the lab's own version of this image's page.</p>\n`;
 
 export const bookImages: readonly ImageSpec[] = [
@@ -47,6 +68,15 @@ export const bookImages: readonly ImageSpec[] = [
   ),
   loop('luksa/init-demo:0.1', `${ownVersion}; for i in $(seq \${1:-5}); do echo "Step $i"; sleep 1; done`),
   loop('luksa/network-connectivity-checker:0.1', `${ownVersion}; ping -c 1 \${1:-localhost}`),
+  image(
+    'luksa/kiada-ssl-proxy:0.1 envoyproxy/envoy:v1.31-latest envoyproxy/envoy:v1.14.1',
+    { command: ['envoy'], exposedPorts: ['8443/tcp', '9901/tcp'] },
+    {
+      ...commandsIn('/usr/bin', ['nginx', 'openssl']),
+      '/usr/bin/envoy': script(tlsProxyStart),
+      '/tls-proxy.conf': tlsProxyConfig,
+    },
+  ),
   page('luksa/node-agent:0.1', 80, 'Agent {hostname}\nNode: {$NODE_NAME}\n'),
   app('luksa/static-http-server:0.1', 'static', 8080),
 
