@@ -1,7 +1,7 @@
 id: pod-network
-minutes: 10
+minutes: 15
 namespace: pod-network
-start: [start/pods.yaml]
+start: [start/routes.yaml, start/pods.yaml]
 steps:
   - id: guess
     type: predict
@@ -44,10 +44,48 @@ steps:
       - { id: asked, logs: run=server, contains: "from ::ffff:10.244.", grows: true }
       - { id: caller, answer: pods/client, path: status.podIP }
     picture: pictures/across.svg
-    covers: [routed-gke-software, no-nat]
+    covers: [no-nat]
   - id: four-rules
     type: explain
     covers: [four-requirements]
+  - id: routes
+    type: observe
+    commands:
+      - kubectl exec node-tools -- ip route
+      - { run: 'kubectl get nodes -o "custom-columns=NODE:.metadata.name,INTERNAL-IP:.status.addresses[0].address"', hasButton: true }
+    objects:
+      - { id: server, object: pods/server }
+    checks:
+      - { id: via, answer: pods/server, path: status.hostIP }
+  - id: overlay
+    type: do
+    files: [files/vxlan.yaml]
+    commands:
+      - { run: kubectl apply -f files/vxlan.yaml, shown: "" }
+      - kubectl exec node-tools -- ip route
+      - kubectl exec node-tools -- bridge fdb show dev flannel.1
+    options: [pod, node]
+    right: node
+    checks:
+      - id: wrapped
+        object: configmaps/kube-flannel-cfg
+        namespace: kube-system
+        equals: { 'data.net-conf\.json': '{ "Network": "10.244.0.0/16", "Backend": { "Type": "vxlan" } }' }
+    covers: [routed-gke-software]
+  - id: cost
+    type: do
+    files: [files/host-gw.yaml]
+    commands:
+      - kubectl exec client -- ip link show eth0
+      - { run: kubectl apply -f files/host-gw.yaml, shown: "" }
+      - kubectl exec client -- ip link show eth0
+    options: [plain, wrapped]
+    right: plain
+    checks:
+      - id: plain
+        object: configmaps/kube-flannel-cfg
+        namespace: kube-system
+        equals: { 'data.net-conf\.json': '{ "Network": "10.244.0.0/16", "Backend": { "Type": "host-gw" } }' }
   - id: recap
     type: recap
     questions:

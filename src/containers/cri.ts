@@ -105,6 +105,7 @@ export interface PodSandboxConfig {
   readonly sharesProcesses?: boolean;
   /** Which ports of the node lead to which ports of the container. */
   readonly portMappings: readonly {
+    readonly hostIp?: string | undefined;
     readonly hostPort: number;
     readonly containerPort: number;
     readonly protocol: string;

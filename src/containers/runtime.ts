@@ -1,5 +1,5 @@
-import { type ByteDuplex, type ByteReader, type Disposable, Emitter, joinDuplexes, messageOf } from '../base/index.ts';
-import { type Cni, NetworkError, type PodListener, type PodNetwork } from '../network/index.ts';
+import { type ByteDuplex, type ByteReader, type Disposable, Emitter, messageOf } from '../base/index.ts';
+import { type Cni, NetworkError, type PodNetwork } from '../network/index.ts';
 import type { World } from '../world/index.ts';
 import { Container, execIn } from './container.ts';
 import {
@@ -82,7 +82,6 @@ interface Sandbox {
   readonly containers: Set<Container>;
   /** Only if the containers share their processes. */
   processes: ProcessTable | undefined;
-  readonly hostPorts: readonly Disposable[];
   sharedFolders: Map<string, Volume> | undefined;
   hostsFile: MountPoint | undefined;
   isStopped: boolean;
@@ -133,7 +132,6 @@ class Runtime implements RuntimeService {
   private readonly events = new Emitter<ContainerEvent>();
   private readonly growth = new Emitter<void>();
   private logFiles: LogFiles | undefined;
-  private nodeNetwork: PodNetwork | undefined;
   private readonly nodeProgram: Program;
 
   constructor(spec: RuntimeSpec, store: ImageStore) {
@@ -190,14 +188,8 @@ class Runtime implements RuntimeService {
       hostNetwork: config.hostNetwork,
       dnsSearches: config.dnsSearches,
       hostAliases: config.hostAliases,
+      portMappings: config.portMappings,
     });
-    let hostPorts: readonly Disposable[];
-    try {
-      hostPorts = this.openHostPorts(config, network);
-    } catch (error) {
-      this.spec.cni.remove(id);
-      throw error;
-    }
     this.sandboxes.set(id, {
       id,
       config,
@@ -205,7 +197,6 @@ class Runtime implements RuntimeService {
       kernel: new PodKernel(config),
       containers: new Set(),
       processes: undefined,
-      hostPorts,
       sharedFolders: undefined,
       hostsFile: undefined,
       isStopped: false,
@@ -222,7 +213,6 @@ class Runtime implements RuntimeService {
       container.system.dropFiles();
     }
     sandbox.sharedFolders = undefined;
-    for (const hostPort of sandbox.hostPorts) hostPort.dispose();
     this.spec.cni.remove(sandboxId);
   }
 
@@ -498,44 +488,6 @@ class Runtime implements RuntimeService {
     root.readOnly = config.readOnlyRootFilesystem;
     files.user = system.spec.user;
     return files;
-  }
-
-  /**
-   * Opens the ports of the node that lead to the pod (TCP only). Throws NetworkError EADDRINUSE. Kubernetes: the
-   * portmap CNI plugin.
-   */
-  private openHostPorts(config: PodSandboxConfig, network: PodNetwork): readonly Disposable[] {
-    const opened: PodListener[] = [];
-    if (config.hostNetwork) return opened; // the container itself listens on the node
-    for (const mapping of config.portMappings) {
-      if (mapping.hostPort === 0 || mapping.protocol.toUpperCase() !== 'TCP') continue;
-      this.nodeNetwork ??= this.spec.cni.add({
-        sandboxId: `node-${this.spec.nodeName}`,
-        namespace: '',
-        name: this.spec.nodeName,
-        hostname: this.spec.nodeName,
-        hostNetwork: true,
-        dnsSearches: [],
-        hostAliases: [],
-      });
-      try {
-        opened.push(
-          this.nodeNetwork.listen(mapping.hostPort, (connection) => {
-            network.connect(network.ip, mapping.containerPort).then(
-              (inner) => joinDuplexes(connection, inner),
-              (error: unknown) => {
-                connection.reader.cancel();
-                connection.writer.abort(error instanceof Error ? error : new Error(String(error)));
-              },
-            );
-          }),
-        );
-      } catch (error) {
-        for (const listener of opened) listener.dispose();
-        throw error;
-      }
-    }
-    return opened;
   }
 
   /** Makes a container id with 64 hexadecimal digits, as in containerd. */

@@ -63,10 +63,10 @@ function selected<T extends KubernetesObject>(objects: readonly T[], labelSelect
   return objects.filter((object) => selector.matches(object.metadata.labels));
 }
 
-/** The value at a path such as spec.template.spec.containers.0.image */
+/** The value at a path such as spec.template.spec.containers.0.image. A dot within a key is written `\.`. */
 export function valueAt(object: object, path: string): unknown {
   let value: unknown = object;
-  for (const key of path.split('.')) {
+  for (const key of path.split(/(?<!\\)\./).map((part) => part.replaceAll('\\.', '.'))) {
     if (typeof value !== 'object' || value === null || !Object.hasOwn(value, key)) return undefined;
     value = (value as Record<string, unknown>)[key];
   }

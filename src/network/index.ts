@@ -18,3 +18,5 @@ export { type DnsRecord, type DnsType, dnsTypes, rcodes } from './dns-message.ts
 export { dnsPodIp } from './pod-view.ts';
 export { UdpSocket } from './udp.ts';
 export { defaultCorefile } from './corefile.ts';
+export { containerInterfaces, type Interfaces, type Link } from './interfaces.ts';
+export { formatRoute, type Route } from './topology.ts';

@@ -2,7 +2,7 @@ import { type ByteDuplex, type ByteReader, type ByteWriter, createDuplexPair } f
 import { hashOf } from './address.ts';
 import { addressInUseError, resetError } from './errors.ts';
 import type { Packet } from './packet.ts';
-import type { PodConnection, PodListener } from './pod-network.ts';
+import type { PodConnection, PodListener, SocketState } from './pod-network.ts';
 import type { Trouble, Way } from './trouble.ts';
 import type { UdpSocket } from './udp.ts';
 
@@ -38,7 +38,7 @@ export class NetNamespace {
   readonly pod: PodIdentity | undefined;
   private udp: Map<number, UdpSocket> | undefined;
   private readonly listeners = new Map<number, Listener>();
-  private readonly connections = new Map<Connection, string>();
+  private readonly connections = new Map<Connection, ConnectionEnd>();
   private nextEphemeralPort = ephemeralPortFirst;
 
   constructor(ip: string, nodeName: string, pod?: PodIdentity) {
@@ -94,8 +94,8 @@ export class NetNamespace {
     throw addressInUseError(this.ip, 0);
   }
 
-  hold(connection: Connection, owner: string): void {
-    this.connections.set(connection, owner);
+  hold(connection: Connection, end: ConnectionEnd): void {
+    this.connections.set(connection, end);
   }
 
   release(connection: Connection): void {
@@ -106,7 +106,7 @@ export class NetNamespace {
   end(owner: string): void {
     for (const [port, listener] of this.listeners) if (listener.owner === owner) this.listeners.delete(port);
     for (const socket of this.udp?.values() ?? []) if (socket.owner === owner) socket.dispose();
-    for (const [connection, holder] of [...this.connections]) if (holder === owner) connection.reset();
+    for (const [connection, end] of [...this.connections]) if (end.owner === owner) connection.reset();
   }
 
   /** Closes all listeners and resets all connections. */
@@ -114,6 +114,23 @@ export class NetNamespace {
     this.listeners.clear();
     for (const socket of this.udp?.values() ?? []) socket.dispose();
     for (const connection of [...this.connections.keys()]) connection.reset();
+  }
+
+  /** A connection within the namespace is listed once, by its server's end. */
+  sockets(): readonly SocketState[] {
+    const bound = (protocol: SocketState['protocol'], ports: Iterable<[number, { readonly loopbackOnly: boolean }]>) =>
+      [...ports].map(([port, { loopbackOnly }]) => ({
+        protocol,
+        local: `${loopbackOnly ? '127.0.0.1' : '0.0.0.0'}:${port}`,
+      }));
+    const connected = [...this.connections.values()].map(({ packet, isClient }): SocketState => {
+      const [from, to] = [
+        `${packet.sourceIp}:${packet.sourcePort}`,
+        `${packet.destinationIp}:${packet.destinationPort}`,
+      ];
+      return { protocol: 'TCP', local: isClient ? from : to, remote: isClient ? to : from };
+    });
+    return [...bound('UDP', this.udp ?? []), ...bound('TCP', this.listeners), ...connected];
   }
 
   get connectionCount(): number {
@@ -125,6 +142,9 @@ export class NetNamespace {
 export interface ConnectionEnd {
   readonly namespace: NetNamespace;
   readonly owner: string;
+  /** The first packet, as this end has sent or received it. */
+  readonly packet: Packet;
+  readonly isClient: boolean;
 }
 
 /**
@@ -156,8 +176,8 @@ export function establish(
     server.namespace.release(connection);
     onClose?.();
   };
-  client?.namespace.hold(connection, client.owner);
-  server.namespace.hold(connection, server.owner);
+  client?.namespace.hold(connection, client);
+  server.namespace.hold(connection, server);
   // A direction is over as soon as its writer ends or its reader cancels.
   const there = trackDirection(near.writer, far.reader, wayThere, close);
   const back = trackDirection(far.writer, near.reader, wayBack, close);

@@ -1,7 +1,8 @@
 import type { ClusterDialer } from '../client/index.ts';
 import { createIpam, type Ipam } from './ipam.ts';
 import { NetNamespace } from './net-namespace.ts';
-import { type Cni, NetworkError, type PodNetwork } from './pod-network.ts';
+import type { Packet } from './packet.ts';
+import { type Cni, NetworkError, type PodNetwork, type PortMapping } from './pod-network.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { NodeRules } from './proxy/node-rules.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
@@ -44,6 +45,8 @@ export class BridgedNode implements NetworkNode, Router {
   readonly cni: Cni = { add: (sandbox) => this.addSandbox(sandbox), remove: (id) => this.removeSandbox(id) };
   /** The network namespaces of its pods, by sandbox. */
   private readonly sandboxes = new Map<string, NetNamespace>();
+  /** By sandbox, for those that have host ports. */
+  private readonly hostPorts = new Map<string, { readonly ip: string; readonly mappings: readonly PortMapping[] }>();
   private readonly ipam: Ipam;
   private readonly parts: NetworkParts;
   private readonly onRules: (table: RuleTable) => void;
@@ -86,6 +89,16 @@ export class BridgedNode implements NetworkNode, Router {
     return this.ipam.usedCount;
   }
 
+  hostPortFor({ protocol, destinationIp, destinationPort }: Packet): ReturnType<Router['hostPortFor']> {
+    for (const { ip, mappings } of this.hostPorts.values()) {
+      for (const { hostIp = '0.0.0.0', ...mapping } of mappings) {
+        if (mapping.protocol !== protocol || mapping.hostPort !== destinationPort) continue;
+        if (hostIp === '0.0.0.0' || hostIp === destinationIp) return { ip, port: mapping.containerPort };
+      }
+    }
+    return undefined;
+  }
+
   /** Takes the node and its pods off the network, and resets their connections. */
   unplug(): void {
     this.parts.topology.remove(this);
@@ -97,6 +110,8 @@ export class BridgedNode implements NetworkNode, Router {
     const { parts } = this;
     const namespace = sandbox.hostNetwork ? this.namespace : this.newNamespace(sandbox);
     this.sandboxes.set(sandbox.sandboxId, namespace);
+    const mappings = sandbox.hostNetwork ? [] : (sandbox.portMappings ?? []);
+    if (mappings.length > 0) this.hostPorts.set(sandbox.sandboxId, { ip: namespace.ip, mappings });
     const aliases = new Map(
       sandbox.hostAliases.flatMap(({ ip, hostnames }) => hostnames.map((name) => [name.toLowerCase(), ip] as const)),
     );
@@ -126,6 +141,7 @@ export class BridgedNode implements NetworkNode, Router {
     const namespace = this.sandboxes.get(sandboxId);
     if (namespace === undefined) return;
     this.sandboxes.delete(sandboxId);
+    this.hostPorts.delete(sandboxId);
     namespace.end(sandboxId);
     if (namespace === this.namespace) return;
     const { namespaces } = this.parts.topology;

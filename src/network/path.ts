@@ -81,6 +81,7 @@ class Walk {
   node: Router;
   private packet: Packet;
   private translation: Translation | undefined;
+  private isTranslated = false;
   private mustMasquerade = false;
   private nodeCount = 1;
   /** The packet before this node has masqueraded it. Linux filters first. */
@@ -104,9 +105,9 @@ class Walk {
     this.tell('cni0');
   }
 
-  /** Asks the node's Service rules. A packet is translated only once. */
+  /** Asks the node's Service rules, and then its host ports. A packet is translated only once. */
   translate(): Translation['kind'] | undefined {
-    if (this.translation !== undefined) return undefined;
+    if (this.isTranslated) return undefined;
     const { destinationIp, protocol, destinationPort } = this.packet;
     // Node ports also answer on the node's loopback (route_localnet), unless a program listens there.
     const isToNode = isLoopback(destinationIp)
@@ -114,10 +115,8 @@ class Walk {
       : this.topology.namespaces.get(destinationIp) === this.node.namespace;
     const translation = this.translationOf({ client: this.client, isToNode });
     this.translation = translation;
-    if (translation?.kind === 'forward') {
-      this.packet = { ...this.packet, destinationIp: translation.ip, destinationPort: translation.port };
-      this.mustMasquerade = translation.masquerade;
-    }
+    if (translation?.kind === 'forward') this.redirect(translation, translation.masquerade);
+    else if (translation === undefined && isToNode) this.mapHostPort();
     return translation?.kind;
   }
 
@@ -203,6 +202,21 @@ class Walk {
     const after = { ...packet, destinationIp: ip };
     trace?.({ node: node.name, place: 'PREROUTING', before: packet, after, rule: "the lab's own way to CoreDNS" });
     return { kind: 'forward', servicePortName: 'kube-system/kube-dns:dns', ip, port: 53, masquerade: false };
+  }
+
+  /** Kubernetes: CNI's portmap plug-in. */
+  private mapHostPort(): void {
+    const before = this.packet;
+    const target = this.node.hostPortFor(before);
+    if (target === undefined) return;
+    this.redirect(target, isLoopback(before.sourceIp) || before.sourceIp === target.ip);
+    this.trace?.({ node: this.node.name, place: 'CNI-HOSTPORT-DNAT', before, after: this.packet });
+  }
+
+  private redirect({ ip, port }: { readonly ip: string; readonly port: number }, masquerade: boolean): void {
+    this.packet = { ...this.packet, destinationIp: ip, destinationPort: port };
+    this.isTranslated = true;
+    this.mustMasquerade = masquerade;
   }
 
   private tell(place: string, rule?: string, verdict?: Verdict): void {

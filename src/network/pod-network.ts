@@ -1,5 +1,6 @@
 import type { ByteDuplex, Disposable } from '../base/index.ts';
 import type { DnsMessage, DnsType } from './dns-message.ts';
+import type { Interfaces } from './interfaces.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 
 /** One pod's network namespace. Programs in its containers listen and connect through it. */
@@ -33,12 +34,32 @@ export interface PodNetwork {
   bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket;
   /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
   ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
+  /** What `ip` shows. */
+  interfaces(): Interfaces;
+  /** What `ss` shows. */
+  sockets(): readonly SocketState[];
   /** Addresses of the nameservers. */
   readonly nameservers: readonly string[];
   /** The text of /etc/resolv.conf. */
   readonly resolvConf: string;
   /** The Service rules. Only the namespace of a node has any. */
   readonly rules?: ShownRules | undefined;
+}
+
+/** A socket. Its ends are written as ip:port. One that listens has no remote end. */
+export interface SocketState {
+  readonly protocol: 'TCP' | 'UDP';
+  readonly local: string;
+  readonly remote?: string;
+}
+
+/** Which port of the node leads to which port of a pod. */
+export interface PortMapping {
+  /** Default: every address of the node. */
+  readonly hostIp?: string | undefined;
+  readonly hostPort: number;
+  readonly containerPort: number;
+  readonly protocol: string;
 }
 
 export interface QueryOptions {
@@ -109,6 +130,7 @@ export interface Cni {
     readonly hostNetwork: boolean;
     readonly dnsSearches: readonly string[];
     readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];
+    readonly portMappings?: readonly PortMapping[];
   }): PodNetwork;
   /** DEL: closes listeners, resets connections and frees the IP. Idempotent. */
   remove(sandboxId: string): void;

@@ -4,6 +4,7 @@ import { isLoopback, parseIpv4 } from './address.ts';
 import { askDns } from './dns-client.ts';
 import { type DnsType, dnsTypes, isDnsName } from './dns-message.ts';
 import { notFoundError } from './errors.ts';
+import { type Interfaces, interfacesOf } from './interfaces.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Sender } from './path.ts';
 import type {
@@ -14,6 +15,7 @@ import type {
   PodListener,
   PodNetwork,
   QueryOptions,
+  SocketState,
 } from './pod-network.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './resolver.ts';
@@ -94,6 +96,14 @@ export class PodView implements PodNetwork {
   async lookup(name: string): Promise<readonly string[]> {
     const known = this.knownAddressOf(name);
     return known === undefined ? lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A')) : [known];
+  }
+
+  interfaces(): Interfaces {
+    return interfacesOf(this.parts.topology, this.sender.node, this.sender.namespace);
+  }
+
+  sockets(): readonly SocketState[] {
+    return this.sender.namespace.sockets();
   }
 
   searchNames(name: string): readonly string[] {

@@ -1,6 +1,6 @@
 import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import type { PacketFilter, Translator } from './packet.ts';
+import type { Packet, PacketFilter, Translator } from './packet.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 import type { PacketRecorder } from './recording.ts';
 import type { Trouble } from './trouble.ts';
@@ -17,6 +17,8 @@ export interface Router {
   readonly bridgeIp: string;
   readonly namespace: NetNamespace;
   readonly translator: Translator & ShownRules;
+  /** The pod and its port behind a host port. */
+  hostPortFor(packet: Packet): { readonly ip: string; readonly port: number } | undefined;
 }
 
 /** One line of a routing table. */
@@ -66,7 +68,17 @@ export class Topology {
     return this.nodes.get(this.namespaces.get(ip)?.nodeName ?? '')?.router;
   }
 
-  /** The route that a node takes to an address. */
+  get routers(): readonly Router[] {
+    return [...this.nodes.values()].map(({ router }) => router);
+  }
+
+  /** The routing table of a node. */
+  routesOf(node: Router): readonly Route[] {
+    const peers = [...this.nodes.values()].sort((a, b) => a.pods.first - b.pods.first);
+    return [this.defaultRoute(node), ...peers.map(({ router }) => this.podRoute(node, router)), linkRoute(node)];
+  }
+
+  /** The line of its table that a node uses for an address. It is found without a search. */
   routeTo(node: Router, ip: string): Route {
     const namespace = this.namespaces.get(ip);
     if (namespace === node.namespace) return { destination: ip, device: 'lo', sourceIp: ip };
@@ -105,7 +117,7 @@ export function formatRoute({ destination, via, device, sourceIp }: Route): stri
 }
 
 /** The address of a node's flannel.1: the first of its range. */
-function tunnelIpOf(node: Router): string {
+export function tunnelIpOf(node: Router): string {
   return node.podCidr.slice(0, node.podCidr.indexOf('/'));
 }
 

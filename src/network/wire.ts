@@ -146,8 +146,8 @@ export class Wire {
     const listener = receiver.listenerAt(packet.destinationPort, isLoopback(packet.destinationIp));
     if (listener === undefined) return this.fail(sender, sent, { ...fate, verdict: 'refused' });
     const [near, far] = establish(
-      sender.namespace && { namespace: sender.namespace, owner: sender.owner },
-      { namespace: receiver, owner: listener.owner },
+      sender.namespace && { namespace: sender.namespace, owner: sender.owner, packet: sent, isClient: true },
+      { namespace: receiver, owner: listener.owner, packet, isClient: false },
       this.way(sender.node.namespace, receiver, receiver.ip),
       this.way(receiver, sender.node.namespace),
       translation?.kind === 'forward' ? translation.onClose : undefined,

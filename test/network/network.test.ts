@@ -1,6 +1,17 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type ByteDuplex, decodeText, encodeText } from '../../src/base/index.ts';
-import { createNetwork, type Flow, type Network, type NetworkNode, type PodNetwork } from '../../src/network/index.ts';
+import {
+  cidrContains,
+  createNetwork,
+  formatRoute,
+  parseCidr,
+  parseIpv4,
+  type Route,
+  type Flow,
+  type Network,
+  type NetworkNode,
+  type PodNetwork,
+} from '../../src/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
 import { addPod, newService, newSlice, tableOf, viewOf } from './objects.ts';
 
@@ -282,6 +293,46 @@ describe('The way of a packet', () => {
       'node-2 veth 10.244.1.2',
       'node-2 eth0 10.244.1.2 delivered',
     ]);
+  });
+
+  it('is wrapped in UDP between the nodes with vxlan, and keeps its addresses', async () => {
+    const [a, b] = [addPod(one, 'a'), addPod(two, 'b')];
+    greet(b, 'b');
+    network.setBackend('vxlan');
+    expect(hopsOf(a, b.ip, 8080)?.slice(3, 7)).toEqual([
+      'node-1 flan 172.18.0.3 10.244.1.0/24 via 10.244.1.0 dev flannel.1 onlink',
+      'node-1 eth0 172.18.0.3',
+      'node-2 eth0 172.18.0.3',
+      'node-2 flan 10.244.1.2',
+    ]);
+    expect([await get(a, b.ip, 8080), await get(one.host, b.ip, 8080)]).toEqual([
+      'b sees 10.244.0.2',
+      'b sees 10.244.0.0',
+    ]);
+  });
+
+  it.each(['host-gw', 'vxlan'] as const)('follows the routing table that the node shows: %s', (backend) => {
+    network.setBackend(backend);
+    const { routes } = one.host.interfaces();
+    for (const ip of [
+      addPod(one, 'a').ip,
+      addPod(two, 'b').ip,
+      '10.244.1.9',
+      '10.244.9.9',
+      '172.18.0.3',
+      '172.18.7.7',
+      '8.8.8.8',
+    ]) {
+      const covers = ({ destination }: Route) =>
+        destination === 'default' || cidrContains(parseCidr(destination), parseIpv4(ip) ?? 0);
+      expect(hopsOf(one.host, ip, 80)?.[0]).toContain(formatRoute(routes.findLast(covers) as Route));
+    }
+  });
+
+  it('leads from a host port to its pod, which sees the client', async () => {
+    const portMappings = [{ hostPort: 80, containerPort: 8080, protocol: 'TCP' }];
+    greet(addPod(two, 'b', { portMappings }), 'b');
+    expect(await get(addPod(one, 'a'), '172.18.0.3', 80)).toBe('b sees 10.244.0.2');
   });
 
   it('passes the filter after the Service rules, once on each side', async () => {

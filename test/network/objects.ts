@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointSlice, Service, ServiceSpec } from '../../src/api/index.ts';
-import type { NetworkNode, PodNetwork, ServiceView } from '../../src/network/index.ts';
+import type { Cni, NetworkNode, PodNetwork, ServiceView } from '../../src/network/index.ts';
 import { compileService, emptyRuleTable, updateRuleTable } from '../../src/network/index.ts';
 
 const metadata = (name: string) => ({
@@ -11,15 +11,16 @@ const metadata = (name: string) => ({
 });
 
 /** Gives a pod of the namespace default its network. */
-export function addPod(node: NetworkNode, name: string, { hostNetwork = false } = {}): PodNetwork {
+export function addPod(node: NetworkNode, name: string, more: Partial<Parameters<Cni['add']>[0]> = {}): PodNetwork {
   return node.cni.add({
     sandboxId: name,
     namespace: 'default',
     name,
     hostname: name,
-    hostNetwork,
+    hostNetwork: false,
     dnsSearches: [],
     hostAliases: [],
+    ...more,
   });
 }
 

@@ -26,3 +26,16 @@ spec:
     - name: helper
       image: curlimages/curl
       command: [sleep, infinity]
+---
+# It uses the network of node-1 itself, so its tools show what the node has.
+apiVersion: v1
+kind: Pod
+metadata:
+  name: node-tools
+spec:
+  nodeName: node-1
+  hostNetwork: true
+  containers:
+    - name: tools
+      image: nicolaka/netshoot
+      command: [sleep, infinity]

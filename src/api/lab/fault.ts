@@ -36,6 +36,7 @@ export interface Fault extends KubernetesObject {
     readonly namespace?: string;
     readonly pod?: string;
     readonly latency?: string;
+    readonly lossPercent?: number;
     readonly duration?: string;
   };
   readonly status?: {
@@ -45,7 +46,7 @@ export interface Fault extends KubernetesObject {
   };
 }
 
-type Field = 'node' | 'peer' | 'component' | 'namespace' | 'pod' | 'latency';
+type Field = 'node' | 'peer' | 'component' | 'namespace' | 'pod' | 'latency' | 'lossPercent';
 
 /** Which fields each type needs, and which others it may have. All may have a duration. */
 const fieldsOf: Readonly<Record<FaultType, { readonly needs: readonly Field[]; readonly mayHave?: readonly Field[] }>> =
@@ -53,7 +54,7 @@ const fieldsOf: Readonly<Record<FaultType, { readonly needs: readonly Field[]; r
     NodeStopped: { needs: ['node'] },
     ComponentStopped: { needs: ['component'], mayHave: ['node'] },
     NetworkCut: { needs: ['node'], mayHave: ['peer'] },
-    NetworkSlow: { needs: ['node', 'latency'], mayHave: ['peer'] },
+    NetworkSlow: { needs: ['node'], mayHave: ['peer', 'latency', 'lossPercent'] },
     CPUPressure: { needs: ['node'] },
     MemoryPressure: { needs: ['node'] },
     DiskPressure: { needs: ['node'] },
@@ -61,7 +62,7 @@ const fieldsOf: Readonly<Record<FaultType, { readonly needs: readonly Field[]; r
     PodStuck: { needs: ['pod'], mayHave: ['namespace'] },
     PodMemory: { needs: ['pod'], mayHave: ['namespace'] },
   };
-const allFields: readonly Field[] = ['node', 'peer', 'component', 'namespace', 'pod', 'latency'];
+const allFields: readonly Field[] = ['node', 'peer', 'component', 'namespace', 'pod', 'latency', 'lossPercent'];
 const latencyMsMax = 60_000;
 
 const text = { type: 'string' } as const;
@@ -83,7 +84,7 @@ const schema = addSchema(
               ...text,
               enum: faultTypes,
               description:
-                'NodeStopped: the node loses its power. ComponentStopped: a component of Kubernetes does not run. NetworkCut: nothing gets through between two nodes, or between a node and the control plane. NetworkSlow: the same way is slow. CPUPressure: pods on the node that request no CPU answer late. MemoryPressure, DiskPressure, PIDPressure: the node runs out of memory, of disk space, or of process numbers. PodStuck: the pod accepts connections but does not answer. PodMemory: the pod fills its memory and is killed.',
+                'NodeStopped: the node loses its power. ComponentStopped: a component of Kubernetes does not run. NetworkCut: nothing gets through between two nodes, or between a node and the control plane. NetworkSlow: the same way is slow, or loses packets. CPUPressure: pods on the node that request no CPU answer late. MemoryPressure, DiskPressure, PIDPressure: the node runs out of memory, of disk space, or of process numbers. PodStuck: the pod accepts connections but does not answer. PodMemory: the pod fills its memory and is killed.',
             },
             node: { ...text, description: 'Name of the node.' },
             peer: {
@@ -100,6 +101,11 @@ const schema = addSchema(
             latency: {
               ...text,
               description: 'For NetworkSlow: how much longer each way takes, for example 200ms. At most 1m.',
+            },
+            lossPercent: {
+              type: 'integer',
+              description:
+                'For NetworkSlow with a peer: how many of 100 packets are lost, from 1 to 99. TCP sends them again, UDP and ping do not.',
             },
             duration: {
               ...text,
@@ -172,7 +178,7 @@ function faultTarget({ type, node = '', peer, component, namespace, pod }: Fault
 }
 
 function validateSpec(spec: Fault['spec']): readonly FieldError[] {
-  const { type, component, node, peer, latency, duration } = spec;
+  const { type, component, node, peer, latency, lossPercent, duration } = spec;
   if (type === undefined) return [required('spec.type')];
   if (!faultTypes.includes(type)) return [notSupported('spec.type', type, faultTypes)];
   const errors: FieldError[] = [];
@@ -193,6 +199,13 @@ function validateSpec(spec: Fault['spec']): readonly FieldError[] {
       errors.push(forbidden('spec.node', `${component} is part of the control plane, not of a node`));
   }
   if (peer !== undefined && peer === node) errors.push(invalid('spec.peer', peer, 'must be another node'));
+  if (type === 'NetworkSlow' && latency === undefined && lossPercent === undefined)
+    errors.push(required('spec.latency'));
+  if (type === 'NetworkSlow' && lossPercent !== undefined) {
+    if (peer === undefined) errors.push(required('spec.peer', 'packets can only be lost between two nodes'));
+    if (lossPercent < 1 || lossPercent > 99)
+      errors.push(invalid('spec.lossPercent', lossPercent, 'must be between 1 and 99, inclusive'));
+  }
   if (latency !== undefined) validateTime('spec.latency', latency, latencyMsMax, errors);
   if (duration !== undefined) validateTime('spec.duration', duration, Number.POSITIVE_INFINITY, errors);
   return errors;

@@ -38,18 +38,18 @@ function sumOf(faults: readonly ActiveFault[]): Damage {
   const has = (node: string, type: Fault['spec']['type'], component?: StoppableComponent) =>
     faults.some(({ spec }) => spec.type === type && spec.node === node && spec.component === component);
   const wires = faults.filter(({ spec: { type } }) => type === 'NetworkCut' || type === 'NetworkSlow');
-  const delayMs = (from: string, to: string | undefined) => {
-    let sumMs = 0;
-    for (const { spec } of wires) {
-      const { node, peer, latency } = spec;
-      if (!((node === from && peer === to) || (node === to && peer === from))) continue;
-      sumMs += latency === undefined ? lost : parseDuration(latency);
-    }
-    return sumMs;
-  };
+  const wiresOf = (from: string, to: string | undefined) =>
+    wires.filter(({ spec: { node, peer } }) => (node === from && peer === to) || (node === to && peer === from));
+  const delayMs = (from: string, to: string | undefined) =>
+    wiresOf(from, to).reduce(
+      (sumMs, { spec }) => sumMs + (spec.type === 'NetworkCut' ? lost : parseDuration(spec.latency ?? '0s')),
+      0,
+    );
   const slowPods = faults.filter(({ podIps }) => podIps.size > 0);
   const network: Trouble = {
     linkDelayMs: delayMs,
+    linkLoss: (from, to) =>
+      1 - wiresOf(from, to).reduce((kept, { spec }) => kept * (1 - (spec.lossPercent ?? 0) / 100), 1),
     readDelayMs(ip) {
       const found = slowPods.filter(({ podIps }) => podIps.has(ip));
       return found.length === 0 ? 0 : found.some(({ spec }) => spec.type === 'PodStuck') ? lost : starvedMs;

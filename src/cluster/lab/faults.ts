@@ -151,7 +151,15 @@ function requestsCpu({ spec }: Pod): boolean {
 }
 
 /** What a fault does now, in one sentence. */
-function effectText({ type, node, peer = 'the control plane', component, pod, latency }: Fault['spec']): string {
+function effectText({
+  type,
+  node,
+  peer = 'the control plane',
+  component,
+  pod,
+  latency,
+  lossPercent,
+}: Fault['spec']): string {
   switch (type) {
     case 'NodeStopped':
       return `Node "${node}" has no power.`;
@@ -160,7 +168,8 @@ function effectText({ type, node, peer = 'the control plane', component, pod, la
     case 'NetworkCut':
       return `Nothing gets through between ${node} and ${peer}.`;
     case 'NetworkSlow':
-      return `Everything between ${node} and ${peer} needs ${latency} longer.`;
+      if (lossPercent === undefined) return `Everything between ${node} and ${peer} needs ${latency} longer.`;
+      return `${lossPercent}% of the packets between ${node} and ${peer} are lost${latency === undefined ? '' : `, and the others need ${latency} longer`}.`;
     case 'CPUPressure':
       return `Pods on node "${node}" that request no CPU answer late.`;
     case 'MemoryPressure':

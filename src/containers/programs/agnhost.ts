@@ -1,6 +1,7 @@
 import { NetworkError } from '../../network/index.ts';
 import { formatCalendar } from '../calendar.ts';
 import type { Process, Program } from '../process/process.ts';
+import { dial, netexecAnswer, porter, printResolver, serveUdp } from './agnhost-network.ts';
 import { withTimeout } from './applets/network-commands.ts';
 import { flag, serve, text } from './demo-servers.ts';
 import { serveGrpcHealth } from './grpc-health-server.ts';
@@ -16,6 +17,9 @@ const commands: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['grpc-health-checking', grpcHealthChecking],
   ['test-webserver', (process) => serve(process, Number(flag(process, 'port') ?? '80'), () => text('ok'))],
   ['entrypoint-tester', (process) => process.print(`[${process.args.join(' ')}]\n`).then(() => 0)],
+  ['porter', porter],
+  ['dns-suffix', (process) => printResolver(process, 'search')],
+  ['dns-server-list', (process) => printResolver(process, 'nameserver')],
 ]);
 
 export const agnhost: Program = (process) => {
@@ -46,6 +50,8 @@ function pause(process: Process): 'resident' {
 function serveHostname(process: Process) {
   const port = Number(flag(process, 'port') ?? '9376');
   log(process, `Serving on port ${port}.`);
+  if (process.args.includes('--udp') && !serveUdp(process, port, () => process.system.hostname))
+    return complainOfUdp(process, port);
   return serve(
     process,
     port,
@@ -65,6 +71,9 @@ function netexec(process: Process) {
     return text('');
   };
   log(process, `Started HTTP server on port ${port}`);
+  const udpPort = Number(flag(process, 'udp-port') ?? '8081');
+  if (udpPort > 0 && !serveUdp(process, udpPort, (command, client) => netexecAnswer(process, command, client)))
+    return complainOfUdp(process, udpPort);
   return serve(
     process,
     port,
@@ -89,6 +98,7 @@ function netexec(process: Process) {
         case '/shutdown':
           return exitSoon(0);
         case '/dial':
+          return dial(process, (name) => parameter(request, name));
         case '/shell':
         case '/upload':
           return text(`this lab's agnhost does not have ${request.path}\n`, 501);
@@ -98,6 +108,10 @@ function netexec(process: Process) {
     },
     { stopCode: 0 },
   );
+}
+
+function complainOfUdp(process: Process, port: number): Promise<number> {
+  return process.complain(`listen udp :${port}: bind: address already in use`);
 }
 
 function redirect(location: string, status = 302): HttpResponse {

@@ -115,6 +115,21 @@ export const nslookup: Program = async (process) => {
   return reply.rcode === 'NOERROR' ? 0 : 1;
 };
 
+/** getent hosts: looks up a name as programs do, with /etc/hosts and the search domains. */
+export const getent: Program = async (process) => {
+  const [, database = '', name] = process.args;
+  if (!/^a?hosts(v4)?$/.test(database) || name === undefined)
+    return process.complain('Usage in this lab: getent hosts NAME');
+  try {
+    for (const ip of await process.block(process.system.network.lookup(name)))
+      await process.print(`${ip.padEnd(15)} ${name}\n`);
+    return 0;
+  } catch (error) {
+    if (error instanceof NetworkError) return 2;
+    throw error;
+  }
+};
+
 function typeNamed(word: string): DnsType | undefined {
   return Object.hasOwn(dnsTypes, word.toUpperCase()) ? (word.toUpperCase() as DnsType) : undefined;
 }

@@ -28,6 +28,9 @@ import { UsageError, programName } from './parse-options.ts';
 import { init, switchUser } from './starters.ts';
 import { pause, placeholder } from './pause.ts';
 
+const netTool = (name: 'ifconfig' | 'route' | 'arp' | 'netstat' | 'ss') =>
+  lazyProgram(async () => (await import('./network/net-tools.ts'))[name]);
+
 /** Small commands that all report a wrong option in the same way. */
 const applets: Readonly<Record<string, Program>> = {
   echo,
@@ -122,8 +125,12 @@ const applets: Readonly<Record<string, Program>> = {
   wget,
   nc: network.nc,
   ping: withPingRights(network.ping),
-  ip: network.ip,
-  ifconfig: network.ifconfig,
+  telnet: network.telnet,
+  ip: lazyProgram(async () => (await import('./network/ip.ts')).ip),
+  ifconfig: netTool('ifconfig'),
+  route: netTool('route'),
+  arp: netTool('arp'),
+  netstat: netTool('netstat'),
 };
 
 /** Reports getopt's error, as busybox and coreutils do. */
@@ -217,6 +224,9 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['hello-world', lazyProgram(async () => (await import('./short-answers.ts')).helloWorld)],
   ['placeholder-server', lazyProgram(async () => (await import('./short-answers.ts')).placeholderServer)],
   ['dig', lazyProgram(async () => (await import('./dns-commands.ts')).dig)],
+  ['getent', lazyProgram(async () => (await import('./dns-commands.ts')).getent)],
+  ['ss', withUsage(netTool('ss'))],
+  ['bridge', lazyProgram(async () => (await import('./network/ip.ts')).bridge)],
   ['host', lazyProgram(async () => (await import('./dns-commands.ts')).host)],
   ...['apt', 'apt-get', 'apk', 'yum', 'dnf'].map((name) => [name, packageManager] as const),
   ['sh', shellProgram('ash')],

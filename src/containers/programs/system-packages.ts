@@ -20,8 +20,9 @@ const working = {
   bash: ['bash'],
   'dnsutils bind9-dnsutils bind-tools bind-utils': ['dig', 'host', 'nslookup'],
   'iputils-ping iputils': ['ping'],
-  'iproute2 iproute': ['ip'],
-  'net-tools': ['ifconfig'],
+  'iproute2 iproute': ['ip', 'ss', 'bridge'],
+  'net-tools': ['ifconfig', 'route', 'arp', 'netstat'],
+  'telnet busybox-extras': ['telnet'],
   'netcat-openbsd netcat netcat-traditional nmap-ncat nc': ['nc'],
   'procps procps-ng': ['ps', 'free', 'pidof', 'uptime'],
   'redis-tools': ['redis-cli'],
@@ -50,7 +51,6 @@ const placeholders = {
   'vim vim-tiny': ['vim', 'vi'],
   'openssh-client openssh openssh-clients': ['ssh'],
   'gnupg gnupg2 gnupg1': ['gpg'],
-  'busybox-extras telnet': ['telnet'],
   'gcc-c++': ['g++'],
   ...Object.fromEntries(
     'git gcc g++ make cmake nano jq zip unzip sudo htop tree lsof tcpdump traceroute rsync pkg-config'

@@ -2,6 +2,7 @@ import type { ByteDuplex } from '../../base/index.ts';
 import {
   type Cni,
   connectError,
+  containerInterfaces,
   dnsTypes,
   establish,
   formatIpv4,
@@ -196,6 +197,11 @@ export class Bridges implements Cni {
           bytes: 0,
         };
       },
+      interfaces: () => {
+        const [network] = self.endpoints.keys();
+        return containerInterfaces(this.ipOf(id) ?? '', network && this.get(network).subnet);
+      },
+      sockets: () => self.namespace.sockets(),
       searchNames: (name) => [name],
       ping: (ip) => (reach(ip) === undefined ? undefined : { delayMs: 0, routerCount: 0 }),
       bindUdp: (ownPort, handlers) =>
@@ -226,9 +232,17 @@ export class Bridges implements Cni {
   private connect(from: Member | undefined, remoteIp: string, to: Member, ip: string, port: number): ByteDuplex {
     const listener = to.namespace.listenerAt(port, ip.startsWith('127.'));
     if (listener === undefined) throw connectError('ECONNREFUSED', ip, port);
-    const endOf = ({ namespace }: Member) => ({ namespace, owner: '' });
-    const [near, far] = establish(from && endOf(from), endOf(to), this.way, this.way);
-    listener.onConnection({ ...far, remoteIp, remotePort: (from ?? to).namespace.ephemeralPort() });
+    const remotePort = (from ?? to).namespace.ephemeralPort();
+    const packet = {
+      protocol: 'TCP',
+      sourceIp: remoteIp,
+      sourcePort: remotePort,
+      destinationIp: ip,
+      destinationPort: port,
+    } as const;
+    const endOf = ({ namespace }: Member, isClient: boolean) => ({ namespace, owner: '', packet, isClient });
+    const [near, far] = establish(from && endOf(from, true), endOf(to, false), this.way, this.way);
+    listener.onConnection({ ...far, remoteIp, remotePort });
     return near;
   }
 }

@@ -36,7 +36,14 @@ export function podSandboxConfig(pod: Pod, nodeName: string, dns: DnsSettings): 
       (container.ports ?? []).flatMap((port) =>
         port.hostPort === undefined || port.hostPort === 0
           ? []
-          : [{ hostPort: port.hostPort, containerPort: port.containerPort, protocol: port.protocol ?? 'TCP' }],
+          : [
+              {
+                hostIp: port.hostIP || undefined,
+                hostPort: port.hostPort,
+                containerPort: port.containerPort,
+                protocol: port.protocol ?? 'TCP',
+              },
+            ],
       ),
     ),
   };

@@ -88,7 +88,7 @@ const coreCommands = [
 ] as const;
 
 /** Network commands that busybox has but Debian's images don't. */
-const networkCommands = ['nslookup', 'wget', 'nc', 'ping', 'ip', 'ifconfig', 'pidof'] as const;
+const networkCommands = 'nslookup wget nc ping ip ifconfig route arp netstat telnet pidof'.split(' ');
 
 /** An executable file for `sh`. */
 export const script = (text: string): LayerEntry => ({ text: `#!/bin/sh\n${text}\n`, mode: 0o755 });
@@ -138,7 +138,7 @@ export const busyboxLayer: Layer = {
 /** What Debian's and CentOS' images have in common. */
 export const gnuLayer: Layer = {
   ...accounts,
-  ...commandsIn('/usr/bin', coreCommands),
+  ...commandsIn('/usr/bin', [...coreCommands, 'getent']),
   '/bin': { link: 'usr/bin' },
   '/sbin/': '',
   ...commandsIn('/usr/sbin', ['adduser', 'addgroup', 'useradd', 'groupadd']),
@@ -155,7 +155,12 @@ export const debianLayer: Layer = {
 };
 
 /** Alpine: busybox and Alpine's own files. */
-export const alpineLayer: Layer = { ...busyboxLayer, '/sbin/apk': { program: 'apk' }, ...alpineRelease('3.24.1') };
+export const alpineLayer: Layer = {
+  ...busyboxLayer,
+  '/usr/bin/getent': { program: 'getent' },
+  '/sbin/apk': { program: 'apk' },
+  ...alpineRelease('3.24.1'),
+};
 
 /** The base of a variant's image: alpine or Debian. */
 export function baseLayer(variant: string): Layer {

@@ -170,7 +170,10 @@ export const courseImages: readonly ImageSpec[] = [
     ].join(' '),
     { command: ['/bin/bash'] },
     {
-      ...commandsIn('/usr/bin', ['dig', 'host', 'nslookup', 'ping', 'ip', 'ifconfig']),
+      ...commandsIn(
+        '/usr/bin',
+        'dig host nslookup ping nc telnet wget ip ss bridge ifconfig route arp netstat'.split(' '),
+      ),
       ...commandsIn('/usr/sbin', ['iptables', 'iptables-save', 'ipvsadm', 'nft']),
     },
   ),

@@ -69,7 +69,7 @@ export const demoImages: readonly ImageSpec[] = [
       {
         '/agnhost': { program: 'agnhost' },
         '/agnhost-2': { link: 'agnhost' },
-        ...commandsIn('/usr/bin', ['curl', 'dig']),
+        ...commandsIn('/usr/bin', ['curl', 'dig', 'host', 'ss', 'bash']),
       },
     ],
   },

@@ -1,8 +1,9 @@
 import { printText } from '../input.ts';
-import type { ByteDuplex } from '../../../base/index.ts';
+import { type ByteDuplex, decodeText, encodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../../network/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { parseOptions } from '../parse-options.ts';
+import { datagramStream } from '../network/datagram-stream.ts';
+import { type Options, parseOptions } from '../parse-options.ts';
 
 /** Waits for a result, or returns 'late' after delayMs of lab time. */
 export async function withTimeout<T>(
@@ -47,7 +48,7 @@ export function errorText(error: NetworkError): string {
 export const nc: Program = async (process) => {
   const options = parseOptions(process.args.slice(1), 'zvlp:w:nke:uN46i:');
   const timeoutMs = options.value('w') === undefined ? undefined : Number(options.value('w')) * 1000;
-  if (options.has('u')) return process.complain('nc: this lab has no UDP');
+  if (options.has('u')) return ncUdp(process, options, timeoutMs);
   if (options.has('l')) {
     const port = Number(options.value('p') ?? options.operands.at(-1));
     const accepted: ByteDuplex[] = [];
@@ -100,8 +101,59 @@ export const nc: Program = async (process) => {
   return status;
 };
 
-/** Copies standard input to the connection, and the connection to standard output, until the other end closes. */
-async function relay(process: Process, connection: ByteDuplex, readsInput: boolean): Promise<void> {
+/** UDP has no end, so nc runs until nothing has arrived for the time of -w. With -z, silence counts as open. */
+async function ncUdp(process: Process, options: Options, timeoutMs: number | undefined): Promise<number> {
+  const [host = '', portText] = options.has('l')
+    ? ['', options.value('p') ?? options.operands.at(-1)]
+    : options.operands;
+  const port = Number(portText);
+  if (!(port > 0 && port < 65_536)) return process.complain('nc: bad port');
+  try {
+    if (options.has('l'))
+      return (await relay(process, datagramStream(process, port), true, timeoutMs)) === undefined ? 0 : 1;
+    const [ip = ''] = await process.block(process.system.network.lookup(host));
+    const stream = datagramStream(process, 0, { ip, port });
+    if (options.has('z')) await stream.writer.write(Uint8Array.of(0));
+    const failure = await relay(process, stream, !options.has('z'), timeoutMs ?? (options.has('z') ? 1000 : undefined));
+    if (failure !== undefined) throw failure;
+    if (options.has('v')) await process.write(2, `${host} (${ip}:${port}) open\n`);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    if (error.code === 'ENOTFOUND') return process.complain(`nc: bad address '${host}'`);
+    return process.complain(`nc: ${options.has('l') ? 'bind' : `${host} (${host}:${port})`}: ${errorText(error)}`);
+  }
+}
+
+/** busybox's telnet, without options of the protocol. Enter sends CR LF. */
+export const telnet: Program = async (process) => {
+  const [host, port = '23'] = parseOptions(process.args.slice(1), 'al:').operands;
+  if (host === undefined) return process.complain('Usage: telnet [-a] [-l USER] HOST [PORT]');
+  let ip = host;
+  try {
+    [ip = host] = await process.block(process.system.network.lookup(host));
+    const { reader, writer } = await process.block(process.system.network.connect(ip, Number(port)));
+    await printText(process, `Connected to ${host}\n`);
+    const write = (chunk: Uint8Array) => writer.write(encodeText(decodeText(chunk).replace(/\r?\n/g, '\r\n')));
+    await relay(process, { reader, writer: { ...writer, write } }, true);
+    return await process.complain('Connection closed by foreign host');
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    if (error.code === 'ENOTFOUND') return process.complain(`telnet: bad address '${host}'`);
+    return process.complain(`telnet: can't connect to remote host (${ip}): ${errorText(error)}`);
+  }
+};
+
+/**
+ * Copies standard input to the connection, and the connection to standard output, until the other end closes or is
+ * silent for idleMs. Returns the error that has broken the connection.
+ */
+async function relay(
+  process: Process,
+  connection: ByteDuplex,
+  readsInput: boolean,
+  idleMs?: number,
+): Promise<NetworkError | undefined> {
   process.onExit(() => {
     connection.reader.cancel();
     connection.writer.end();
@@ -118,16 +170,16 @@ async function relay(process: Process, connection: ByteDuplex, readsInput: boole
     })();
   }
   try {
-    for (
-      let chunk = await process.block(connection.reader.read());
-      chunk !== undefined;
-      chunk = await process.block(connection.reader.read())
-    )
+    const read = () => withTimeout(process, connection.reader.read(), idleMs);
+    for (let chunk = await read(); chunk !== undefined && chunk !== 'late'; chunk = await read())
       await process.write(1, chunk);
+    return undefined;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
+    return error;
+  } finally {
+    connection.writer.end();
   }
-  connection.writer.end();
 }
 
 export const ping: Program = async (process) => {
@@ -177,38 +229,3 @@ export const ping: Program = async (process) => {
   await summary();
   return received > 0 ? 0 : 1;
 };
-
-export const ip: Program = async (process) => {
-  const topic = process.args.slice(1).find((arg) => !arg.startsWith('-')) ?? '';
-  const { network } = process.system;
-  if ('address'.startsWith(topic) && topic !== '') {
-    await printText(
-      process,
-      `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n    inet 127.0.0.1/8 scope host lo\n       valid_lft forever preferred_lft forever\n2: eth0@if2: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu 1500 qdisc noqueue\n    link/ether ${hardwareAddress(network.ip)} brd ff:ff:ff:ff:ff:ff\n    inet ${network.ip}/24 brd ${network.ip.replace(/\.\d+$/, '.255')} scope global eth0\n       valid_lft forever preferred_lft forever\n`,
-    );
-    return 0;
-  }
-  if ('route'.startsWith(topic) && topic !== '') {
-    const gateway = network.ip.replace(/\.\d+$/, '.1');
-    await printText(
-      process,
-      `default via ${gateway} dev eth0 \n${network.ip.replace(/\.\d+$/, '.0')}/24 dev eth0 scope link  src ${network.ip} \n`,
-    );
-    return 0;
-  }
-  return process.complain(`ip: this lab's ip knows addr and route only`);
-};
-
-export const ifconfig: Program = async (process) => {
-  const { network } = process.system;
-  await printText(
-    process,
-    `eth0      Link encap:Ethernet  HWaddr ${hardwareAddress(network.ip).toUpperCase()}  \n          inet addr:${network.ip}  Bcast:${network.ip.replace(/\.\d+$/, '.255')}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1\n\nlo        Link encap:Local Loopback  \n          inet addr:127.0.0.1  Mask:255.0.0.0\n          UP LOOPBACK RUNNING  MTU:65536  Metric:1\n\n`,
-  );
-  return 0;
-};
-
-/** Makes the MAC address from the IP address, as Docker does. */
-function hardwareAddress(address: string): string {
-  return ['02', '42', ...address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'))].join(':');
-}
