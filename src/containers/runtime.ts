@@ -572,7 +572,7 @@ function sharedFolder(sandbox: Sandbox, name: string): Volume {
 function hostsText(sandbox: Sandbox): string {
   const { hostname, fullName } = sandbox.config;
   const lines = [
-    '# Kubernetes-managed hosts file.',
+    `# Kubernetes-managed hosts file${sandbox.config.hostNetwork ? ' (host network)' : ''}.`,
     '127.0.0.1\tlocalhost',
     '::1\tlocalhost ip6-localhost ip6-loopback',
     'fe00::0\tip6-localnet',

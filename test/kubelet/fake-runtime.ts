@@ -28,6 +28,7 @@ export class FakeRuntime implements RuntimeService, ImageService {
   readonly registry = new Set(['nginx:1.29', 'busybox:1.37', 'nginx']);
   /** How long a container takes to end once it is told to, in ms; 0: at once. */
   stopMs = 0;
+  imageBytes = 1_000;
   startError: string | undefined;
   /** The user that all images name. */
   imageUser: string | undefined;
@@ -145,7 +146,7 @@ export class FakeRuntime implements RuntimeService, ImageService {
     const state: ImageState = {
       id: `docker.io/library/${image}@sha256:1`,
       tags: [`docker.io/library/${image}`],
-      sizeBytes: 1_000,
+      sizeBytes: this.imageBytes,
       ...(this.imageUser === undefined ? {} : { user: this.imageUser }),
     };
     this.images.set(image, state);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../src/api/index.ts';
 import type { Transport } from '../../src/client/index.ts';
+import { Disks } from '../../src/containers/index.ts';
 import { Harness } from './harness.ts';
 
 describe('A pod on its node', () => {
@@ -414,6 +415,28 @@ describe('Deletion', () => {
       undefined,
       ['stop c 30000', 'stop c 1000'],
     ]);
+  });
+
+  it('waits for the files of a container that ends while it starts, and asks only once to stop it', async () => {
+    const disks = new Disks();
+    const lab = await new Harness().start({ disks });
+    const { runtime, world } = lab;
+    (await disks.open('node', 'node-1')).volume.sync = () => world.clock.sleep(1_000);
+    const start = runtime.startContainer.bind(runtime);
+    runtime.startContainer = async (id) => {
+      await world.clock.sleep(1_000);
+      await start(id);
+      runtime.exit(id, 0);
+    };
+    let stops = 0;
+    // Asking without end would never let time pass.
+    runtime.stopContainer = () => (++stops > 10 ? new Promise(() => undefined) : Promise.resolve());
+    await lab.bind('web', { volumes: [{ name: 'v', hostPath: { path: '/data' } }] });
+    await lab.delete('web');
+    await lab.advance(1_500);
+    expect([stops, runtime.calls.at(-1)]).toEqual([1, 'start c#0']);
+    await lab.advance(1_000);
+    expect(runtime.sandboxes.size).toBe(0);
   });
 
   it('does not wait for an image', async () => {

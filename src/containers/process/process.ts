@@ -80,6 +80,8 @@ export class Process {
   exitCode: number | undefined;
   /** True if the process was ended because it used too much memory. */
   ranOutOfMemory = false;
+  /** The processor time that its steps are reckoned with. */
+  cpuMs = 0;
   private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
   private handlers: Map<SignalName, (() => void) | 'ignore'> | undefined;
@@ -225,12 +227,13 @@ export class Process {
    */
   step(bytes = 0): Promise<void> | undefined {
     if (this.exitCode !== undefined) throw new ProcessKilled();
-    const pauseMs = this.system.takeStep(bytes);
+    const pauseMs = this.system.takeStep(this, bytes);
     return pauseMs > 0 ? this.sleep(pauseMs) : undefined;
   }
 
   /** Counts work that has a fixed price, and lets its time pass. Very short times are not worth a timer. */
   compute(cpuMs: number): Promise<void> | undefined {
+    this.cpuMs += cpuMs;
     const takesMs = this.system.usage.charge(cpuMs, this.system.nowMs());
     return takesMs >= slicePauseMs ? this.sleep(takesMs) : undefined;
   }

@@ -3,7 +3,7 @@ import type { Executable } from './system.ts';
 import type { User } from './user.ts';
 
 /** Runs a program as a child, hands signals on to it, and resolves with its exit code. Default: with the same user. */
-export function runChild(process: Process, { program, args }: Executable, user?: User): Promise<number> {
+export async function runChild(process: Process, { program, args }: Executable, user?: User): Promise<number> {
   const { environment, workingFolder, group } = process;
   const system = user === undefined ? process.system : process.system.asUser(user);
   const child = system.spawn(program, {
@@ -14,9 +14,11 @@ export function runChild(process: Process, { program, args }: Executable, user?:
     parent: process,
     group,
   });
-  for (const signal of ['TERM', 'INT', 'QUIT', 'HUP', 'USR1', 'USR2'] as const)
-    process.handle(signal, () => child.signal(signal));
-  return process.block(child.exited);
+  const signals = ['TERM', 'INT', 'QUIT', 'HUP', 'USR1', 'USR2'] as const;
+  for (const signal of signals) process.handle(signal, () => child.signal(signal));
+  const code = await process.block(child.exited);
+  for (const signal of signals) process.handle(signal, undefined);
+  return code;
 }
 
 /** A program whose file has the setuid bit: it runs as the owner of the file. */

@@ -27,7 +27,7 @@ import type { PodKernel } from './pod-kernel.ts';
 import { ProcessTable } from './process-table.ts';
 import { asOwner } from './set-user.ts';
 import type { SignalName } from './signals.ts';
-import { Usage } from './usage.ts';
+import { type SteadyUse, Usage } from './usage.ts';
 import type { User } from './user.ts';
 
 /**
@@ -190,6 +190,12 @@ export class System {
     };
   }
 
+  /** What one process uses besides its steps. */
+  steadyUse(pid: number): SteadyUse {
+    const { cores = 0, memoryBytes = 0 } = this.usageIfMade?.steadyOf(pid) ?? {};
+    return { cores, memoryBytes: memoryBytes + processBytes };
+  }
+
   // --- processes
 
   /** The processes that the container sees. They may belong to other containers of its pod. */
@@ -248,7 +254,7 @@ export class System {
   }
 
   /** Counts one step as processor time. Returns how long the caller must pause: mostly 0. */
-  takeStep(bytes: number): number {
+  takeStep(process: Process, bytes: number): number {
     const nowMs = this.nowMs();
     // All processes pause; otherwise a fork bomb would block the machine.
     if (this.pausedUntilMs > nowMs) return Math.max(slicePauseMs, this.pausedUntilMs - nowMs);
@@ -256,6 +262,7 @@ export class System {
     const sliceMs = slicePauseMs * (this.clock.speed ?? 1);
     const share = Math.min(this.sliceLeft, 1 / stepsPerSlice + bytes / bytesPerSlice);
     const takesMs = this.usage.charge(share * sliceMs, nowMs);
+    process.cpuMs += share * sliceMs;
     this.sliceLeft -= share;
     if (this.sliceLeft > 0) return 0;
     this.sliceLeft = 1;

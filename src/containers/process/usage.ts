@@ -47,6 +47,10 @@ export class Usage {
     this.steadyCores = [...this.steady.values()].reduce((sum, { cores }) => sum + cores, 0);
   }
 
+  steadyOf(pid: number): SteadyUse | undefined {
+    return this.steady.get(pid);
+  }
+
   stats(nowMs: number): Omit<ContainerStats, 'diskBytes' | 'processes'> {
     const { perMs: cores, windowMs } = this.window.rate(nowMs);
     const memoryBytes = [...this.steady.values()].reduce((sum, use) => sum + use.memoryBytes, 0);

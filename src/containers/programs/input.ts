@@ -175,11 +175,13 @@ export async function complainAbout(process: Process, path: string, error: unkno
   if (!(error instanceof FileError)) throw error;
   const isRead = error.code === 'EISDIR';
   const text =
-    hasBusybox(process) && !isRead
-      ? `can't open '${path}': ${error.message}`
-      : isRead && hasBusybox(process)
-        ? `read error: ${error.message}`
-        : `${path}: ${error.message}`;
+    error.code === 'ENOSPC'
+      ? `write error: ${error.message}`
+      : hasBusybox(process) && !isRead
+        ? `can't open '${path}': ${error.message}`
+        : isRead && hasBusybox(process)
+          ? `read error: ${error.message}`
+          : `${path}: ${error.message}`;
   await process.complain(`${programName(process)}: ${text}`);
   return 1;
 }

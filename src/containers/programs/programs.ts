@@ -30,6 +30,7 @@ import { pause, placeholder } from './pause.ts';
 
 const netTool = (name: 'ifconfig' | 'route' | 'arp' | 'netstat' | 'ss') =>
   lazyProgram(async () => (await import('./network/net-tools.ts'))[name]);
+const vi = lazyProgram(async () => (await import('./screen/vi.ts')).vi);
 
 /** Small commands that all report a wrong option in the same way. */
 const applets: Readonly<Record<string, Program>> = {
@@ -105,6 +106,13 @@ const applets: Readonly<Record<string, Program>> = {
   ps: system.ps,
   pidof: system.pidof,
   free: system.free,
+  top: lazyProgram(async () => (await import('./screen/monitors.ts')).top),
+  watch: lazyProgram(async () => (await import('./screen/monitors.ts')).watch),
+  vi,
+  chroot: (process) =>
+    process.complain(
+      "chroot: this lab can't change the root. A node has no programs of its own; its files are in /host",
+    ),
   uptime: system.uptime,
   which: system.which,
   nproc: system.nproc,
@@ -233,6 +241,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['ash', shellProgram('ash')],
   ['dash', shellProgram('dash')],
   ['bash', shellProgram('bash')],
+  ['vim', vi],
   ['busybox', busybox],
   ...Object.entries(applets).map(([name, program]) => [name, withUsage(program)] as const),
 ]);

@@ -50,6 +50,9 @@ const coreCommands = [
   'du',
   'df',
   'free',
+  'top',
+  'watch',
+  'chroot',
   'md5sum',
   'sha256sum',
   'base64',
@@ -129,7 +132,7 @@ const accounts: Layer = {
 /** busybox, with all its commands in /bin. */
 export const busyboxLayer: Layer = {
   ...accounts,
-  ...commandsIn('/bin', [...coreCommands, ...networkCommands, 'sh', 'ash']),
+  ...commandsIn('/bin', [...coreCommands, ...networkCommands, 'vi', 'sh', 'ash']),
   ...commandsIn('/usr/sbin', ['adduser', 'addgroup']),
   '/bin/busybox': { program: 'busybox' },
   '/usr/bin/env': { program: 'env' },
