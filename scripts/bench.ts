@@ -10,7 +10,7 @@ import { measureGraph } from './bench/graph.ts';
 import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
 import type { Churned } from './bench/churn.ts';
-import type { Row } from './bench/row.ts';
+import { atMost, type Row } from './bench/row.ts';
 import type { Sample, Scenario } from './bench/sample.ts';
 import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureFdatasync } from './bench/fdatasync.ts';
@@ -60,7 +60,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   store: measureDisk,
   apiserver: () => measureApiServer(folder),
   kubectl: () => measureKubectl(folder),
-  containers: () => measureContainers(folder),
+  containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   traffic: measureTraffic,
   network: measureNetwork,
   decisions: measureDecisions,
@@ -137,6 +137,12 @@ async function compare({ id, scenario, rounds, wallMsMax, ratioMin }: Comparison
     };
   };
   return [row('wall', (sample) => sample.wallMs, true), row('CPU', (sample) => sample.cpuMs, false)];
+}
+
+async function manyContainers(): Promise<Row> {
+  for (const name of ['launch', 'many-containers']) await bundle(name);
+  const { peakBytes = 0 } = await sample('many-containers', { nodes: 100, pods: 10_000 });
+  return atMost('10,000 built-in containers (nginx): the most memory of the whole cluster', peakBytes / 1e6, 600, 'MB');
 }
 
 /** Measures the store on disk: how much it slows down a cluster, and how fast a large store is. */

@@ -1,0 +1,23 @@
+import { deployments } from '../../src/api/index.ts';
+import { keepMemorySmall } from '../../src/cli/memory.ts';
+import { createClient } from '../../src/client/index.ts';
+import { startCluster } from '../../src/cluster/index.ts';
+import { openMemoryStore } from '../../src/etcd/index.ts';
+import { createRealWorld } from '../../src/world/real/index.ts';
+import { pauseDeployment, readScenario, report, startStopwatch } from './sample.ts';
+
+// many-containers <nodes> <pods>: the memory of a whole cluster in which so many pods run nginx.
+void run();
+
+async function run(): Promise<void> {
+  const { nodes, pods } = readScenario();
+  keepMemorySmall();
+  const world = createRealWorld('/nonexistent');
+  const cluster = await startCluster({ world, store: openMemoryStore(), spec: { nodes } });
+  await cluster.ready;
+  const stop = startStopwatch();
+  const client = createClient(cluster.adminTransport).resource(deployments);
+  const { metadata } = await client.create(pauseDeployment(pods, 'nginx:1.27') as never);
+  while ((await client.get(metadata)).status?.readyReplicas !== pods) await world.clock.sleep(100);
+  report({ ...stop(), peakBytes: process.resourceUsage().maxRSS * 1024 });
+}
