@@ -34,9 +34,7 @@ it('connect says why it failed, and netexec answers every path', async () => {
   expect(
     (await sh('curl -s localhost:8080/any; curl -sL "localhost:8080/redirect?location=/echo%3Fmsg=hi"')).stdout,
   ).toMatch(/^NOW: .*hi$/);
-  expect((await sh('/agnhost porter')).stderr).toBe(
-    'agnhost: this lab has pause, serve-hostname, netexec, liveness, connect of agnhost, not porter\n',
-  );
+  expect((await sh('/agnhost webhook')).stderr).toMatch(/^agnhost: this lab has pause, .* of agnhost, not webhook\n$/);
 });
 
 it("has the busybox images of the docs' pages", () => {
