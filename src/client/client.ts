@@ -67,7 +67,7 @@ export function createClient(transport: Transport): Client {
       const key = `${ref.group}/${ref.version}/${ref.resource}`;
       let resource = resources.get(key);
       if (resource === undefined) {
-        resource = createResourceClient(transport, ref) as unknown as ResourceClient<KubernetesObject>;
+        resource = new RequestSender(transport, ref) as unknown as ResourceClient<KubernetesObject>;
         resources.set(key, resource);
       }
       return resource as unknown as ResourceClient<T>; // each resource name has exactly one T
@@ -79,13 +79,67 @@ type Optional<Key extends keyof ApiRequest> = { readonly [K in Key]?: ApiRequest
 type Target = Optional<'namespace' | 'name'>;
 type RequestParts = Optional<'subresource' | 'patchType' | 'body' | 'query'>;
 
-function createResourceClient<T extends KubernetesObject>(
-  transport: Transport,
-  ref: ResourceRef<T>,
-): ResourceClient<T> {
-  const { group, version, resource, namespaced } = ref;
-  // Assignments are much faster here than spreads of optional parts.
-  const send = <R>(verb: Verb, at: Target, more: RequestParts = {}): Promise<R> => {
+/** A class needs less memory than closures. Every node has a dozen of these. */
+class RequestSender<T extends KubernetesObject> implements ResourceClient<T> {
+  readonly ref: ResourceRef<T>;
+  private readonly transport: Transport;
+
+  constructor(transport: Transport, ref: ResourceRef<T>) {
+    this.transport = transport;
+    this.ref = ref;
+  }
+
+  get(name: ObjectName): Promise<T> {
+    return this.send('get', name);
+  }
+
+  list({ namespace, ...query }: ListOptions = {}): Promise<KubernetesList<T>> {
+    return this.send('list', { namespace }, { query });
+  }
+
+  create(body: NewObject<T>, query?: WriteOptions): Promise<T> {
+    return this.send('create', { namespace: body.metadata.namespace }, { body, query });
+  }
+
+  update(body: T, query?: WriteOptions): Promise<T> {
+    return this.send('update', body.metadata, { body, query });
+  }
+
+  updateStatus(body: T, query?: WriteOptions): Promise<T> {
+    return this.send('update', body.metadata, { subresource: 'status', body, query });
+  }
+
+  patch(name: ObjectName, body: unknown, options: PatchOptions = {}): Promise<T> {
+    const { type: patchType = 'application/merge-patch+json', subresource, ...query } = options;
+    return this.send('patch', name, { subresource, patchType, body, query });
+  }
+
+  delete(name: ObjectName, body?: DeleteOptions): Promise<unknown> {
+    return this.send('delete', name, { body });
+  }
+
+  deleteCollection({ namespace, ...query }: ListOptions, body?: DeleteOptions): Promise<unknown> {
+    return this.send('deletecollection', { namespace }, { body, query });
+  }
+
+  createSubresource(name: ObjectName, subresource: string, body: unknown): Promise<unknown> {
+    return this.send('create', name, { subresource, body });
+  }
+
+  updateSubresource(body: T, subresource: string): Promise<T> {
+    return this.send('update', body.metadata, { subresource, body });
+  }
+
+  watch({ namespace, ...query }: ListOptions, sink: WatchSink<T>): Disposable {
+    const { group, version, resource, namespaced } = this.ref;
+    const place = namespaced && namespace !== undefined ? { namespace } : {};
+    // A watch of this resource carries only its objects.
+    return this.transport.watch({ group, version, resource, query, ...place }, sink as WatchSink);
+  }
+
+  private send<R>(verb: Verb, at: Target, more: RequestParts = {}): Promise<R> {
+    const { group, version, resource, namespaced } = this.ref;
+    // Assignments are much faster here than spreads of optional parts.
     const request: { -readonly [Key in keyof ApiRequest]: ApiRequest[Key] } = { verb, group, version, resource };
     if (namespaced && at.namespace) request.namespace = at.namespace;
     if (at.name !== undefined) request.name = at.name;
@@ -93,39 +147,6 @@ function createResourceClient<T extends KubernetesObject>(
     if (more.patchType !== undefined) request.patchType = more.patchType;
     if (more.body !== undefined) request.body = more.body;
     if (more.query !== undefined) request.query = more.query;
-    return transport.request(request) as Promise<R>;
-  };
-  const withoutNamespace = (options: ListOptions): RequestQuery => {
-    const { namespace: _namespace, ...query } = options;
-    return query;
-  };
-
-  return {
-    ref,
-    get: (name) => send('get', name),
-    list: (options = {}) => send('list', { namespace: options.namespace }, { query: withoutNamespace(options) }),
-    create: (body, query) => send('create', { namespace: body.metadata.namespace }, { body, query }),
-    update: (body, query) => send('update', body.metadata, { body, query }),
-    updateStatus: (body, query) => send('update', body.metadata, { subresource: 'status', body, query }),
-    patch(name, body, options = {}) {
-      const { type: patchType = 'application/merge-patch+json', subresource, ...query } = options;
-      return send('patch', name, { subresource, patchType, body, query });
-    },
-    delete: (name, body) => send('delete', name, { body }),
-    deleteCollection: (list, body) =>
-      send('deletecollection', { namespace: list.namespace }, { body, query: withoutNamespace(list) }),
-    createSubresource: (name, subresource, body) => send('create', name, { subresource, body }),
-    updateSubresource: (body, subresource) => send('update', body.metadata, { subresource, body }),
-    watch: (options, sink) =>
-      transport.watch(
-        {
-          group,
-          version,
-          resource,
-          query: withoutNamespace(options),
-          ...(namespaced && options.namespace !== undefined ? { namespace: options.namespace } : {}),
-        },
-        sink as WatchSink, // a watch of this resource carries only its objects
-      ),
-  };
+    return this.transport.request(request) as Promise<R>;
+  }
 }

@@ -69,6 +69,7 @@ export function createEventRecorder(options: EventRecorderOptions): EventRecorde
   let aging: Disposable | undefined;
   let isFlushing = false;
   let lastNanos = 0n;
+  const source = { component, ...(host === undefined ? {} : { host }) };
   // The clock counts milliseconds. Each recorder adds its own nanoseconds, so that recorders choose different names.
   const ownNanos = nanosOf(`${component}|${host ?? ''}`);
 
@@ -91,7 +92,7 @@ export function createEventRecorder(options: EventRecorderOptions): EventRecorde
       involvedObject,
       reason: facts.reason,
       message,
-      source: { component, ...(host === undefined ? {} : { host }) },
+      source,
       firstTimestamp: time,
       lastTimestamp: time,
       count: 1,

@@ -1,4 +1,4 @@
-import { type ByteDuplex, type ByteReader, type Disposable, Emitter, messageOf } from '../base/index.ts';
+import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter, messageOf } from '../base/index.ts';
 import { type Cni, NetworkError, type PodNetwork } from '../network/index.ts';
 import type { World } from '../world/index.ts';
 import { Container, execIn } from './container.ts';
@@ -38,7 +38,7 @@ import { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
 import type { Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
-import { containerUser, namedUser, rootUser } from './process/user.ts';
+import { containerUser, namedUser, rootUser, type User } from './process/user.ts';
 import { type FindResult, System, type SystemHost } from './process/system.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import { programs } from './programs/programs.ts';
@@ -123,6 +123,8 @@ export function createRuntime(spec: RuntimeSpec): {
   };
 }
 
+const sharedUser = createSharing<User>();
+
 class Runtime implements RuntimeService {
   private readonly spec: RuntimeSpec;
   private readonly store: ImageStore;
@@ -138,24 +140,24 @@ class Runtime implements RuntimeService {
     this.spec = spec;
     this.store = store;
     this.nodeProgram = createNodeProgram(spec.world, spec.options?.processFiles);
+    const ownPrograms = new Map([
+      ...createNpmPrograms(spec.options?.processFiles?.packages),
+      ['node', this.nodeProgram],
+      [
+        'postgres',
+        lazyProgram(async () =>
+          (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(
+            spec.world,
+            spec.options?.processFiles,
+          ),
+        ),
+      ],
+    ]);
     this.host = {
       clock: spec.world.clock,
       random: spec.world.random,
       tls: spec.world.tls,
-      programs: new Map([
-        ...programs,
-        ...createNpmPrograms(spec.options?.processFiles?.packages),
-        ['node', this.nodeProgram],
-        [
-          'postgres',
-          lazyProgram(async () =>
-            (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(
-              spec.world,
-              spec.options?.processFiles,
-            ),
-          ),
-        ],
-      ]),
+      programs: { get: (name) => ownPrograms.get(name) ?? programs.get(name) },
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),
       dateOffsetMs: 0,
@@ -246,7 +248,7 @@ class Runtime implements RuntimeService {
       containerId: id,
       kernel: sandbox.kernel,
       network: sandbox.network,
-      user: containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges),
+      user: sharedUser(containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges)),
       privileges: config.privileges,
       sharedTable: this.sharedTable(sandbox, config),
       memoryLimitBytes: config.memoryLimitBytes,

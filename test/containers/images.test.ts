@@ -201,7 +201,7 @@ describe("the lab's registry", () => {
     const missing = specs.flatMap((spec) =>
       spec.layers.flatMap((layer) =>
         Object.entries(layer).flatMap(([path, entry]) =>
-          typeof entry === 'object' && 'program' in entry && !programs.has(entry.program) ? [path] : [],
+          typeof entry === 'object' && 'program' in entry && !programs.get(entry.program) ? [path] : [],
         ),
       ),
     );

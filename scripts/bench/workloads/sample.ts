@@ -1,3 +1,4 @@
+import { keepMemorySmall } from '../../../src/cli/memory.ts';
 import { report, type Sample } from '../sample.ts';
 import { measureDay, measureLeases, measureRollout, measureWarmStart, measureWrites } from './clusters.ts';
 import { measureScheduler } from './scheduler.ts';
@@ -9,6 +10,10 @@ const measurements: Readonly<Record<string, () => Promise<Sample>>> = {
   scheduler: () => measureScheduler(words[0] ?? ''),
   rollout: () =>
     measureRollout({ nodes: first, pods: second, deployments: third, hasServices: words[3] === 'services' }),
+  largest() {
+    keepMemorySmall(); // as `drydock up` does
+    return measureRollout({ nodes: first, pods: second, deployments: third, hasServices: false });
+  },
   writes: () => measureWrites(first),
   day: () => measureDay(first),
   leases: () => measureLeases(first),

@@ -6,8 +6,6 @@ import type { Sample } from '../sample.ts';
 import { scheduledPods } from './scheduler.ts';
 
 const run = promisify(execFile);
-/** A day is computed from so many hours: all hours cost the same. */
-const hours = 4;
 const megabyte = 1_000_000;
 
 /** Takes one measurement in a new process. `program` is the bundle of sample.ts. */
@@ -25,7 +23,7 @@ function rate(id: string, pods: number, ours: Sample, floor: Sample, min: number
   return { ...row, goal: `≥ ${min} pods/s`, met: mine >= min };
 }
 
-const cpuOf = ({ cpuMs }: Sample, factor = 1) => `CPU ${((factor * cpuMs) / 1000).toFixed(2)} s`;
+const cpuOf = ({ cpuMs }: Sample) => `CPU ${(cpuMs / 1000).toFixed(2)} s`;
 
 /** Measures the scheduler and the whole way of pods, each beside its floor. */
 export async function measureWorkloads(folder: string): Promise<readonly Row[]> {
@@ -45,8 +43,7 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
     await take('rollout', 1000, 30_000),
   ];
   const served = await take('rollout', 1000, 10_000, 1, 'services');
-  const [day, leases] = [await take('day', hours), await take('leases', hours)];
-  const daySeconds = ({ wallMs }: Sample) => (wallMs * 24) / hours / 1000;
+  const [day, leases] = [await take('day', 24), await take('leases', 24)];
   const start = await take('start');
   return [
     rate(
@@ -69,11 +66,11 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
     await scheduler('spread over zones', 'spread', 5000),
     await scheduler('pods of a DaemonSet', 'daemon', 10_000),
     atMost(
-      `24 simulated hours of 100 nodes and 3,000 pods; floor: Leases alone (${cpuOf(day, 24 / hours)})`,
-      daySeconds(day),
+      `24 simulated hours of 100 nodes and 3,000 pods; floor: Leases alone (${cpuOf(day)})`,
+      day.wallMs / 1000,
       20,
       's',
-      daySeconds(leases),
+      leases.wallMs / 1000,
     ),
     atMost(`3 nodes ready, warm (CPU ${start.cpuMs.toFixed(1)} ms)`, start.wallMs, 20, 'ms'),
   ];
@@ -81,7 +78,7 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
 
 /** Builds the largest cluster that Kubernetes supports. It takes minutes, and several GB. */
 export async function measureLargestCluster(folder: string): Promise<readonly Row[]> {
-  const built = await sample(path.join(folder, 'workloads', 'sample.js'), 'rollout', 5000, 150_000, 150);
+  const built = await sample(path.join(folder, 'workloads', 'sample.js'), 'largest', 5000, 150_000, 150);
   const heap = `living objects: ${((built.heapBytes ?? 0) / megabyte).toFixed(0)} MB`;
   return [
     atMost(`5,000 nodes with 150,000 running pods (${cpuOf(built)})`, built.wallMs / 1000, 60, 's'),

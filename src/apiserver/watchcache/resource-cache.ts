@@ -214,8 +214,11 @@ export class ResourceCache {
   /** Sends a bookmark with the current revision to each watcher that wants bookmarks. */
   sendBookmarks(): void {
     if (this.watchers.size === 0) return;
-    for (const watcher of this.watchers.all()) {
-      if (watcher.bookmarks && !watcher.closed) watcher.sink.onEvents([this.bookmark(watcher.typeMeta, undefined)]);
+    let bookmark: WatchEvent | undefined;
+    for (const { bookmarks, closed, sink, typeMeta } of this.watchers.all()) {
+      if (!bookmarks || closed) continue;
+      if (bookmark?.object.apiVersion !== typeMeta.apiVersion) bookmark = this.bookmark(typeMeta, undefined);
+      sink.onEvents([bookmark]);
     }
   }
 

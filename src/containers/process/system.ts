@@ -55,7 +55,7 @@ export interface SystemHost {
   readonly random: Random;
   readonly tls: Tls;
   /** The lab's programs, by the name in the first line of their file. */
-  readonly programs: ReadonlyMap<string, Program>;
+  readonly programs: Pick<ReadonlyMap<string, Program>, 'get'>;
   /** True if PID 1 ignores signals that it does not handle, as in Linux. */
   readonly ignoresSignalsAtInit: boolean;
   /** The memory of the process that runs all of the lab's programs. */
