@@ -104,6 +104,9 @@ explains:
   - lesson: service-types
     title: { en: The ports of a Service, ko: 서비스의 포트 }
     reasons: [service-port, service-port-name]
+  - lesson: network-policy
+    title: { en: Who may talk, ko: 누가 누구와 말해도 되나 }
+    reasons: [policy-no-pods, policy-dns, policy-drops]
   - lesson: configuration
     title: { en: Settings and secrets, ko: 설정과 비밀 }
     reasons: [config-missing, config-key]
@@ -152,10 +155,6 @@ coming:
     title: { en: By host and path, ko: 도메인과 경로로 }
     needs: { en: There is no ingress controller yet., ko: 인그레스 컨트롤러가 아직 없습니다. }
     covers: [ingress, ingress-domain-path, rules-access-from]
-  network-policy:
-    title: { en: Who may talk, ko: 누가 누구와 말해도 되나 }
-    needs: { en: The network does not follow NetworkPolicies yet., ko: 네트워크가 아직 네트워크폴리시를 따르지 않습니다. }
-    covers: [which-pods-may]
   web-service:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
     needs: { en: Ingress and Helm are missing., ko: 인그레스와 Helm이 아직 없습니다. }

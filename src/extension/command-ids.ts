@@ -12,6 +12,7 @@ export const commandIds = [
   'drydock.showInGraph',
   'drydock.openGraph',
   'drydock.follow',
+  'drydock.followPacket',
   'drydock.openYaml',
   'drydock.describe',
   'drydock.logs',

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { apiVersionOf, type KubernetesObject, type ObjectRef } from '../api/index.ts';
+import { apiVersionOf, type KubernetesObject, type ObjectRef, type PacketTrace } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
   type GraphFix,
@@ -17,6 +17,7 @@ import type { Course } from '../lessons/index.ts';
 import { abilitiesOf, choose, findChoices } from './graph-choices.ts';
 import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
+import { askForPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-past.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
 import { currentLanguage, t } from './l10n.ts';
@@ -43,6 +44,8 @@ export interface GraphPanel extends Disposable {
   uncover(besides: vscode.ViewColumn | undefined): void;
   /** Opens the panel with the story of a request. revision: what the request wrote. */
   follow(revision: string): void;
+  /** Opens the panel with the way of a packet. */
+  showPacket(trace: PacketTrace): void;
   /** Call this when the language has changed. */
   retell(): void;
   /** Uses a panel that VS Code has kept during a reload. */
@@ -121,6 +124,10 @@ export function createGraphPanel(options: GraphPanelOptions): GraphPanel {
       panel.show();
       current?.host.follow(revision);
     },
+    showPacket(trace) {
+      panel.show();
+      current?.host.showPacket(trace);
+    },
     retell: () => current?.host.retell(),
     restore(panel) {
       current?.panel.dispose();
@@ -144,6 +151,8 @@ class GraphHost implements Disposable {
   private wanted: ObjectRef | undefined;
   /** A story to show when the panel is ready. */
   private followed: string | undefined;
+  /** The packet that was shown last, and whether it waits for the panel. */
+  private packet: { readonly trace: PacketTrace; readonly isWaiting: boolean } | undefined;
   private isGuided = false;
   private lookCount = 0;
   /** The lessons that explain reasons. Read when there is the first reason. */
@@ -193,6 +202,11 @@ class GraphHost implements Disposable {
   follow(revision: string): void {
     this.followed = this.isReady ? undefined : revision;
     this.post({ type: 'showStory', revision });
+  }
+
+  showPacket(trace: PacketTrace): void {
+    this.packet = { trace, isWaiting: !this.isReady };
+    this.post(toGraphPacket(trace, t));
   }
 
   guide(isGuided: boolean): void {
@@ -252,6 +266,12 @@ class GraphHost implements Disposable {
             const { name, revision } = message.object;
             if (object !== undefined) await this.options.showYaml(`${name}-${revision}.yaml`, object);
           });
+        case 'askPacket':
+          return void vscode.commands.executeCommand('drydock.followPacket', { ref: message.ref });
+        case 'askPacketAgain':
+          return this.ask(async ({ client }) => {
+            if (this.packet !== undefined) this.showPacket(await askForPacket(client, this.packet.trace.spec));
+          });
         case 'askChoices':
           return this.ask(async (session) => this.post(await findChoices(session, message.ref)));
         case 'choose':
@@ -298,6 +318,7 @@ class GraphHost implements Disposable {
     if (this.options.cluster.session !== undefined) this.startFeed();
     if (this.wanted !== undefined) this.select(this.wanted);
     if (this.followed !== undefined) this.follow(this.followed);
+    if (this.packet?.isWaiting) this.showPacket(this.packet.trace);
   }
 
   /** A newer answer ends this one, so that batches of two never mix. */

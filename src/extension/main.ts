@@ -37,6 +37,7 @@ import { reach, watchMilestones } from './milestones.ts';
 import { createManifestPlaces } from './manifest-places.ts';
 import { createObjectActions } from './object-actions.ts';
 import { pickObject } from './pick-object.ts';
+import { pickPacket } from './pick-packet.ts';
 import { showQuickMenu } from './quick-menu.ts';
 import { createReasons, type Reasons } from './reasons.ts';
 import { createRefusedManifests } from './refused-manifests.ts';
@@ -311,6 +312,11 @@ export function createMain(shell: Shell): Main {
         else graph.follow(revision);
       });
     },
+    'drydock.followPacket': (args) =>
+      withSession(async (session) => {
+        const trace = await pickPacket(session, refOfEntry(args[0]));
+        if (trace !== undefined) graph.showPacket(trace);
+      }),
     'drydock.openYaml': (args) => withObject(args, (session, ref) => objects.openYaml(session, ref)),
     'drydock.describe': (args) => withObject(args, (session, ref) => objects.describe(session, ref)),
     'drydock.logs': (args) => withObject(args, (session, ref) => objects.logs(session, ref), 'Pod'),

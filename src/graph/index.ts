@@ -6,6 +6,7 @@ export * from './node-columns.ts';
 export * from './count-app.ts';
 export type * from './graph-item.ts';
 export { limits } from './isolation.ts';
+export * from './place-packet.ts';
 export * from './place-pods.ts';
 export * from './plan.ts';
 export type { Cell, Pod, PodLook } from './pod-set.ts';

@@ -24,6 +24,7 @@ export interface Flow {
   /** The address that the client asked for. */
   readonly ip: string;
   readonly port: number;
+  readonly isUdp?: true;
   /** The Service rule that matched, e.g. default/web:http, and the endpoint that it chose. */
   readonly servicePortName?: string;
   readonly endpoint?: { readonly ip: string; readonly port: number };
@@ -180,6 +181,7 @@ export class Wire {
       ip: sent.destinationIp,
       port: sent.destinationPort,
       outcome,
+      ...(sent.protocol === 'UDP' ? { isUdp: true } : {}),
       ...(translation?.servicePortName === undefined ? {} : { servicePortName: translation.servicePortName }),
       ...(translation?.kind === 'forward' ? { endpoint: { ip: translation.ip, port: translation.port } } : {}),
     });

@@ -1,6 +1,7 @@
 import type { ObjectRef } from '../api/index.ts';
 import type { GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../health/index.ts';
+import type { GraphAskPacket, GraphAskPacketAgain, GraphPacket } from './packet.ts';
 import type {
   PanelCluster,
   PanelInit,
@@ -144,6 +145,7 @@ export type GraphHostMessage =
   | GraphGuided
   | GraphPoint
   | GraphMoments
+  | GraphPacket
   | GraphPast
   | GraphStory
   | GraphShowStory;
@@ -223,6 +225,8 @@ export type GraphPanelMessage =
   | GraphAskChoices
   | GraphChoose
   | GraphHurry
+  | GraphAskPacket
+  | GraphAskPacketAgain
   | GraphLook
   | GraphFollow
   | GraphOpenPast;
@@ -235,6 +239,7 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
     case 'ready':
     case 'startCluster':
     case 'trustFolder':
+    case 'askPacketAgain':
       return { type };
     case 'begin':
       return { type, with: parseOneOf(fields, 'with', graphBeginnings, 'beginning') };
@@ -255,6 +260,8 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
       return { type, lesson: parseText(fields, 'lesson') };
     case 'askChoices':
       return { type, ref: parseObjectRef(fields, 'ref') };
+    case 'askPacket':
+      return fields['ref'] === undefined ? { type } : { type, ref: parseObjectRef(fields, 'ref') };
     case 'choose':
       return { type, ref: parseObjectRef(fields, 'ref'), id: parseText(fields, 'id') };
     case 'hurry': {

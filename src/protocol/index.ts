@@ -8,3 +8,4 @@ export * from './past.ts';
 export * from './parse.ts';
 export * from './welcome-panel.ts';
 export * from './course-panel.ts';
+export type * from './packet.ts';

@@ -168,4 +168,14 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await graph.locator('.dot').nth(1).waitFor(); // two are on their way at once
     await picture('40-requests');
   });
+  await step('a packet is followed from the box of a pod to a Service', async () => {
+    const graph = await webviewWith(page, '.grid');
+    await graph.locator('.pod', { hasText: 'client' }).click();
+    await graph.locator('.box .link', { hasText: 'Follow a packet…' }).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'shop:80' }).click();
+    await graph.locator('.hop[aria-current=step]', { hasText: 'It arrives at shop-' }).waitFor();
+    await picture('41-packet');
+    await graph.locator('.packet .action', { hasText: 'Close' }).click();
+    await graph.locator('.packet').waitFor({ state: 'hidden' });
+  });
 }

@@ -148,6 +148,34 @@ describe('the counts', () => {
     census.update([flow('one', 'default/client', 0)], ['two'], 0);
     expect(census.rateOf(app as never)).toBe(0);
   });
+  it('know which pods a policy selects, and which calls it bars', () => {
+    const base = (name: string) => ({ uid: name, name, apiVersion: 'v1', createdAt: '' });
+    const spec = { podSelector: { matchLabels: { role: 'db' } }, policyTypes: ['Ingress'] };
+    const flow = {
+      ...base('flow'),
+      kind: 'TrafficFlow' as const,
+      from: 'default/client',
+      service: '',
+      pod: 'default/db',
+      perSecond: 0,
+      count: 0,
+    };
+    const census = censusOf(pod('client'), pod('db'), flow, {
+      ...base('guard'),
+      kind: 'NetworkPolicy',
+      namespace: 'default',
+      spec,
+    });
+    const seen = () => [
+      census.apps.flatMap(({ name, policies }) => policies.map(() => name)),
+      census.calls.map(([, to, barredAt]) => `${to.name} ${barredAt}`),
+    ];
+    expect(seen()).toEqual([[], ['db undefined']]);
+    census.update([pod('db', { labels: { role: 'db' } }), { ...flow, barredAt: 'Ingress' }], [], 0);
+    expect(seen()).toEqual([['db'], ['db Ingress']]);
+    census.update([flow], ['guard'], 0);
+    expect(seen()).toEqual([[], ['db undefined']]);
+  });
   it('stay right over many random changes', () => {
     const census = censusOf(web, webSet);
     const there = new Map<string, ReturnType<typeof pod>>();

@@ -71,6 +71,12 @@ const describe = (ref: ObjectRef, post: Scene['post']): BoxButton => ({
   run: () => post({ type: 'action', action: 'details', ref }),
 });
 
+const followPacket = (ref: ObjectRef, post: Scene['post']): BoxButton => ({
+  text: translate('Follow a packet…'),
+  changes: true,
+  run: () => post({ type: 'askPacket', ref }),
+});
+
 const code = (label: string, text: string) => ({ label, parts: [{ text }] });
 
 function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
@@ -106,7 +112,12 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
             : []),
         ],
     hasMain: false,
-    links: isGone ? [] : [describe(ref, scene.post)],
+    links: isGone
+      ? []
+      : [
+          ...(look === 'ready' || look === 'notReady' ? [followPacket(ref, scene.post)] : []),
+          describe(ref, scene.post),
+        ],
   };
 
   function sentences(

@@ -1,4 +1,4 @@
-import type { App, Plan } from '../../src/graph/index.ts';
+import type { App, Plan, PlannedRow } from '../../src/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
 import { progressText } from './state-words.ts';
@@ -14,7 +14,10 @@ export function podsByNode(apps: Iterable<App>): (node: string) => number {
 }
 
 /** Adds up all pods that are shown. */
-export function countAll({ rows }: Plan): { readonly pods: number; readonly ready: number } {
+export function countAll(rows: readonly Pick<PlannedRow, 'count'>[]): {
+  readonly pods: number;
+  readonly ready: number;
+} {
   return rows.reduce(({ pods, ready }, { count }) => ({ pods: pods + count.pods, ready: ready + count.ready }), {
     pods: 0,
     ready: 0,
@@ -24,7 +27,7 @@ export function countAll({ rows }: Plan): { readonly pods: number; readonly read
 /** Speaks of apps that have gained or lost ready pods. readyByApp is what was known before, and is updated. */
 export function speakOfChanges(plan: Plan, readyByApp: Map<string, number>, announcer: Announcer): void {
   const summary = () => {
-    const { ready, pods } = countAll(plan);
+    const { ready, pods } = countAll(plan.rows);
     return translate('{0} of {1} pods ready', ready, pods);
   };
   for (const { app, count } of plan.rows) {

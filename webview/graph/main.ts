@@ -6,7 +6,8 @@ import { setStrings, translate } from '../shared/translate.ts';
 import { forgetInk } from './cells.ts';
 import { showDocker } from './docker-view.ts';
 import { showFaults, showFirstSteps, showState, showTrust } from './notices.ts';
-import type { PanelPart, ShownPast } from './panel-part.ts';
+import { createPacket } from './packet.ts';
+import type { PanelContext, PanelPart, ShownPast } from './panel-part.ts';
 import { createRequest } from './request.ts';
 import { Stage } from './stage.ts';
 import { graphStyles } from './styles.ts';
@@ -37,9 +38,10 @@ function build(): void {
   stage.build();
   delete docker.dataset['shown'];
   showFirstSteps(stage.empty, isGuided, post);
-  const context = { post, show: showView, showPast };
+  const context: PanelContext = { post, show: showView, showPast, showPacket: (packet) => stage.showPacket(packet) };
+  stage.showPacket(undefined);
   request = createRequest(context);
-  parts = [request, createTimeLine(context)];
+  parts = [request, createPacket(context), createTimeLine(context)];
   const { tools, grid, list, announcer } = stage;
   const below = parts.map(({ root }) => root);
   document.body.replaceChildren(

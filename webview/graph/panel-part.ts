@@ -1,5 +1,6 @@
 import type { GraphItem } from '../../src/graph/index.ts';
 import type { GraphHostMessage, GraphPanelMessage } from '../../src/protocol/index.ts';
+import type { ShownPacket } from './scene.ts';
 import type { View } from './tabs.ts';
 
 /** What a part of the panel gets. */
@@ -12,6 +13,8 @@ export interface PanelContext {
    * can be changed then. undefined goes back to now.
    */
   showPast(past: ShownPast | undefined): void;
+  /** Draws the way of a packet, and hides the rows that it does not touch. undefined shows all again. */
+  showPacket(packet: ShownPacket | undefined): void;
 }
 
 /** Objects from the past. */

@@ -2,6 +2,7 @@ import { type App, type PlannedRow, rowsBetween } from '../../src/graph/index.ts
 import { element, svg } from '../shared/dom.ts';
 import { createBoxView, type BoxView } from './box-view.ts';
 import { callLines } from './call-lines.ts';
+import { createPacketLine } from './packet-line.ts';
 import { createRowView, type RowView } from './row-view.ts';
 import type { Scene } from './scene.ts';
 
@@ -33,7 +34,8 @@ export interface Picture {
 export function createPicture(): Picture {
   const lines = element('div', { class: 'columns', 'aria-hidden': 'true' });
   const calls = svg('svg', { class: 'calls', 'aria-hidden': 'true' });
-  const root = element('div', { class: 'rows', role: 'rowgroup' }, lines, calls);
+  const packet = createPacketLine();
+  const root = element('div', { class: 'rows', role: 'rowgroup' }, lines, packet.root, calls);
   const rows = new Map<string, RowView>();
   const boxes = new Map<string, BoxView>();
   let drawn: Picture['drawn'] = [];
@@ -72,6 +74,7 @@ export function createPicture(): Picture {
       root.style.height = `${scene.plan.height + 12}px`;
       drawLines(scene);
       calls.replaceChildren(...callLines(scene.calls, scene));
+      packet.draw(scene);
       const planned = rowsBetween(scene.plan, top - beyondPixels, bottom + beyondPixels);
       const left = new Map(rows);
       let hasChanged = false;

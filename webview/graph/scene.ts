@@ -1,5 +1,5 @@
 import type { App, Census, Plan, PodItem } from '../../src/graph/index.ts';
-import type { GraphPanelMessage, ObjectRef } from '../../src/protocol/index.ts';
+import type { GraphPacket, GraphPanelMessage, ObjectRef } from '../../src/protocol/index.ts';
 import type { Reasons } from './reasons.ts';
 
 /** What all parts of the picture share: the cluster, and what the user looks at. */
@@ -17,10 +17,17 @@ export interface Scene {
   readonly lit: ReadonlySet<string>;
   /** The pod whose box is open, by app; '' for the box of the app itself. */
   readonly open: ReadonlyMap<string, string>;
+  readonly packet: ShownPacket | undefined;
   /** What the user may do now. Nothing can be changed in the past. */
   readonly can: Abilities;
   readonly post: (message: GraphPanelMessage) => void;
   colourOf(app: App): number;
+}
+
+/** The packet that the user follows, and the stop at which it is. */
+export interface ShownPacket {
+  readonly way: GraphPacket;
+  readonly stop: number;
 }
 
 export interface Abilities {

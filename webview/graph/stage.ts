@@ -1,6 +1,7 @@
 import {
   type App,
   type Census,
+  countApp,
   isSystemNamespace,
   labelHelper,
   type Level,
@@ -28,7 +29,7 @@ import { createPicture } from './picture.ts';
 import { Reasons } from './reasons.ts';
 import { createRequests, requestStepMs } from './request-dots.ts';
 import { prepareContextMenu } from './context-menu.ts';
-import { objectKey, type Scene } from './scene.ts';
+import { objectKey, type Scene, type ShownPacket } from './scene.ts';
 import { silentMs } from './silence.ts';
 import { podsIn } from './speech.ts';
 import { createTools, type Filter, type Tools } from './tools.ts';
@@ -74,6 +75,7 @@ export class Stage {
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
   private lessonNamespace: string | undefined;
+  private packet: ShownPacket | undefined;
   private plan: Plan | undefined;
   private scene: Scene | undefined;
   private version = 0;
@@ -103,6 +105,7 @@ export class Stage {
       },
       hurry: (speed) => this.post({ type: 'hurry', speed }),
       slowDown: (isSlow) => (this.requests.isSlow = isSlow),
+      followPacket: () => this.post({ type: 'askPacket' }),
       toggleList: () => this.showList(this.list.root.hidden !== false),
     });
     this.heads = createHeads(this.tools.apps, (node) => silentMs(node, this.census, Date.now()));
@@ -120,6 +123,12 @@ export class Stage {
   /** Shows another cluster, e.g. from the past, in which nothing can be changed. undefined: the one of now. */
   showPast(past: Census | undefined): void {
     this.change(() => (this.census = past ?? this.live));
+  }
+
+  /** Shows the way of a packet, with only the rows that it touches. */
+  showPacket(packet: ShownPacket | undefined): void {
+    document.body.classList.toggle('has-packet', packet !== undefined);
+    this.change(() => (this.packet = packet));
   }
 
   /** Shows the menu that the user has asked for. */
@@ -170,21 +179,30 @@ export class Stage {
 
   /** Returns true if it must be called again. */
   private drawOnce(view: { readonly top: number; readonly width: number; readonly height: number }): boolean {
-    const { census, boxes, reasons, lessonNamespace } = this;
-    const { calls } = census;
+    const { census, boxes, reasons, packet } = this;
+    const lessonNamespace = packet === undefined ? this.lessonNamespace : undefined;
+    const calls = packet === undefined ? census.calls : [];
+    // Who talks with an app of the lesson belongs to the lesson.
+    const partners = new Set(
+      calls.flatMap(([from, to]) =>
+        from.namespace === lessonNamespace || to.namespace === lessonNamespace ? [from, to] : [],
+      ),
+    );
     const isNow = census === this.live;
     reasons.follow(census);
     const plan = planRows(census, {
       width: view.width,
-      height: view.height,
+      // Above the stops of a packet, the grid is as high as its rows.
+      height: packet === undefined ? view.height : window.innerHeight / 3,
       level: this.level,
-      hasCalls: calls.length > 0,
+      hasCalls: calls.some(([from, to]) => this.isShown(from) && this.isShown(to)),
       nowMs: Date.now(),
-      isShown: (app) => this.isShown(app),
-      isFolded: lessonNamespace === undefined ? undefined : ({ namespace }) => namespace !== lessonNamespace,
+      isShown: (app) => (packet === undefined ? this.isShown(app) : appsOfPacket(census, packet.way).includes(app)),
+      isFolded:
+        lessonNamespace === undefined ? undefined : (app) => app.namespace !== lessonNamespace && !partners.has(app),
       isUnfolded: ({ id }) => this.unfolded.has(id),
-      ownRows: isNow ? reasons.ownRows : [],
-      boxHeight: (app) => (boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
+      ownRows: isNow && packet === undefined ? reasons.ownRows : [],
+      boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
     });
     this.plan = plan;
     const troubles = isNow ? reasons.troubles.filter(({ app }) => app !== undefined && this.isShown(app)) : [];
@@ -198,12 +216,18 @@ export class Stage {
     document.body.classList.toggle('narrow', !isWide);
     this.grid.setAttribute('aria-rowcount', String(plan.rows.length + 1));
     this.grid.setAttribute('aria-colcount', String(columns.length + 1));
-    const shown = plan.rows.map(({ app }) => app);
+    // The heads and the tools also count the rows that a packet hides.
+    const shown =
+      packet === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
     const system = census.apps.filter((app) => isSystem(app) && !this.isShown(app));
     this.heads.update(scene, podsByNode(shown), podsByNode(system));
-    this.empty.hidden = plan.rows.length > 0 || !this.isRunning;
+    this.empty.hidden = plan.rows.length > 0 || !this.isRunning || packet !== undefined;
     this.tools.update({
-      ...countAll(plan),
+      ...countAll(
+        packet === undefined
+          ? plan.rows
+          : shown.map((app) => ({ count: countApp(app, (node) => census.isLost(node)) })),
+      ),
       problems: isNow ? reasons.count : 0,
       level: plan.level,
       isEmpty: plan.rows.length === 0,
@@ -228,7 +252,8 @@ export class Stage {
       version,
       marks,
       lit,
-      open: this.boxes.abouts,
+      packet: this.packet,
+      open: this.packet === undefined ? this.boxes.abouts : new Map(),
       can: {
         change: canChange,
         break: canChange && abilities.canBreak,
@@ -378,6 +403,12 @@ export class Stage {
     else if (plan.level === 'cell') this.fold(app.id);
   }
 }
+
+/** The apps that send and get a packet. */
+const appsOfPacket = (census: Census, { from, to, destination }: ShownPacket['way']): readonly (App | undefined)[] =>
+  [from, to, destination].map(({ service, pod = '', namespace = '' }) =>
+    census.appOf({ kind: service === undefined ? 'Pod' : 'Service', namespace, name: service ?? pod }),
+  );
 
 /** True for the cluster's own apps, and for Drydock's helper pods. */
 const isSystem = ({ namespace, workloads }: App): boolean =>

@@ -45,6 +45,7 @@ export interface ToolsActions {
   nextProblem(): void;
   /** Shows the list of pods instead of the picture, or the picture again. */
   toggleList(): void;
+  followPacket(): void;
   /** Shows requests in slow motion. */
   slowDown(isSlow: boolean): void;
   /** Sets how fast the cluster's time runs. */
@@ -70,6 +71,7 @@ export function createTools(actions: ToolsActions): Tools {
     slow.setAttribute('aria-pressed', String(isSlow));
     actions.slowDown(isSlow);
   });
+  const packet = element('button', { class: 'tab', onclick: actions.followPacket }, translate('Follow a packet…'));
   const step = (by: number) => () => {
     const next = levels[levels.indexOf(level) + by];
     if (next !== undefined) actions.setLevel(next);
@@ -128,6 +130,7 @@ export function createTools(actions: ToolsActions): Tools {
     summary,
     problems,
     element('span', { class: 'space' }),
+    packet,
     slow,
     less,
     more,
@@ -162,6 +165,7 @@ export function createTools(actions: ToolsActions): Tools {
       more.toggleAttribute('disabled', level === 'card');
       less.hidden = more.hidden = state.isEmpty || state.isList;
       list.hidden = state.isEmpty;
+      packet.hidden = state.ready === 0 || !state.isWide; // each pod's box has it too
       slow.hidden = !state.hasRequests || state.isList;
       list.setAttribute('aria-pressed', String(state.isList));
     },

@@ -20,6 +20,8 @@ export interface PacketTrace extends KubernetesObject {
     /** False: somebody has only asked what would happen. */
     readonly sent: boolean;
     readonly verdict: 'Delivered' | 'Refused' | 'Dropped' | 'Unreachable';
+    /** The name of the Service whose rules matched, also through a node port. */
+    readonly service?: string;
     /** Whom the packet was for at the end, after a Service has chosen. */
     readonly destination: PacketEnd;
     readonly hops: readonly PacketHop[];
@@ -95,6 +97,7 @@ const schema = addSchema(
             verdict: text(
               'Delivered, Refused (the sender hears it at once), Dropped (it hears nothing) or Unreachable.',
             ),
+            service: text('Name of the Service whose rules matched.'),
             destination: { type: 'object', description: 'Whom the packet was for at the end.', properties: end },
             hops: { type: 'array', description: 'Its way.', items: { type: 'object', properties: hop } },
           },

@@ -22,10 +22,11 @@ export async function askAbout(
     namespace: string,
   ): Promise<Found> => {
     if (service) {
-      const { ports = [] } = (await client.resource(services).get({ namespace, name: service })).spec;
-      // As a program would: the name of a headless Service leads straight to a pod.
+      const { ports = [], clusterIP = 'None' } = (await client.resource(services).get({ namespace, name: service }))
+        .spec;
+      // The name of a headless Service leads straight to a pod.
       const { answers } = network.query(`${service}.${namespace}.svc.${network.clusterDomain}`, 'A');
-      const ip = answers.find((answer) => answer.type === 'A')?.address;
+      const ip = clusterIP !== 'None' ? clusterIP : answers.find((answer) => answer.type === 'A')?.address;
       return {
         end: { service, namespace, address: ip ?? refuse(`${path}.service`, service, 'the DNS has no address for it') },
         ports,

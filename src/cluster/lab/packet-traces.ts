@@ -159,7 +159,7 @@ function traceOf(entry: Entry): PacketTrace {
       ...(packet.protocol === 'ICMP' ? {} : { port: packet.destinationPort }),
       protocol: packet.protocol,
     },
-    status: { sent: asked === undefined, verdict, destination, hops: hops.map(hopOf) },
+    status: { sent: asked === undefined, verdict, ...(service ? { service } : {}), destination, hops: hops.map(hopOf) },
   });
   return entry.made;
 }

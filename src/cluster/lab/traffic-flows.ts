@@ -144,7 +144,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
     return undefined;
   }
 
-  private newEntry({ sourceIp, sourceNode, servicePortName, endpoint, ip, port }: Flow): Entry {
+  private newEntry({ sourceIp, sourceNode, servicePortName, endpoint, ip, port, isUdp }: Flow): Entry {
     if (this.entries.size >= flowsMax) this.forgetQuietest();
     const source = this.network.ownerOf(sourceIp);
     const target = this.network.ownerOf(endpoint?.ip ?? ip);
@@ -172,7 +172,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
       judged:
         source?.pod === undefined || isNodePort
           ? undefined
-          : { protocol: 'TCP', sourceIp, sourcePort: 0, ...destination },
+          : { protocol: isUdp ? 'UDP' : 'TCP', sourceIp, sourcePort: 0, ...destination },
       lastDropMs: undefined,
       connections: 0,
       refused: 0,

@@ -1,0 +1,79 @@
+import { build } from 'esbuild';
+import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { launchChromium } from '../../scripts/browser.ts';
+import { bundles } from '../../scripts/build.ts';
+import { root } from '../../scripts/root.ts';
+import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/api/index.ts';
+import { withParticles } from '../../src/base/index.ts';
+import { toGraphPacket } from '../../src/extension/graph-packet.ts';
+import { type GraphItem, toGraphItem } from '../../src/graph/index.ts';
+import { startPacketScene } from '../stories/packet-scene.ts';
+import { openGraphPage } from './graph-page.ts';
+
+/*
+ * Takes pictures of NetworkPolicies and of “Follow a packet” in all themes, and uses the keys. Needs no VS Code: node
+ * test/browser/packet-pictures.ts. The pictures are in test/browser/screens/packet.
+ */
+const folder = path.join(root, 'test', 'browser', 'screens', 'packet');
+const scene = await startPacketScene();
+await scene.client.resource(resourceRefs.TrafficFlow).list();
+for (const [name, node] of Object.entries({ customer: 'node-1', stranger: 'node-3' })) {
+  const command = ['curl', '-m', '1', '10.96.0.50:8080'];
+  void scene.cluster.kubelets.connect(node)?.exec({ namespace: 'default', name }, 'main', command, { tty: false });
+  await new Promise((resolve) => setTimeout(resolve, 1000)); // the program is loaded in real time
+  await scene.world.clock.advance(3000);
+}
+const items: GraphItem[] = [];
+for (const kind of ['Node', 'Pod', 'Service', 'EndpointSlice', 'NetworkPolicy', 'TrafficFlow'] as const) {
+  const ref: ResourceRef<KubernetesObject> = resourceRefs[kind];
+  const list = await scene.client.resource(ref).list();
+  items.push(...list.items.flatMap((object) => toGraphItem(object, apiVersionOf(ref), kind) ?? []));
+}
+const traces = {
+  arrives: await scene.ask({ from: { pod: 'customer' }, to: { service: 'web' } }),
+  neighbour: await scene.ask({ from: { pod: 'customer' }, to: { service: 'cache' } }),
+  dropped: await scene.ask({ from: { pod: 'stranger' }, to: { service: 'web' } }),
+};
+
+mkdirSync(folder, { recursive: true });
+const [graph] = bundles.filter(({ entryPoints }) => entryPoints !== undefined && 'webview/graph' in entryPoints);
+await build({ ...graph, entryPoints: { 'webview/graph': 'webview/graph/main.ts' } });
+const korean = JSON.parse(readFileSync(path.join(root, 'media/l10n/bundle.l10n.ko.json'), 'utf8')) as Record<
+  string,
+  string
+>;
+const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+try {
+  for (const width of [520, 1040])
+    for (const theme of ['dark', 'light', 'high-contrast'] as const) {
+      const language = theme === 'light' ? 'ko' : 'en';
+      const t = (text: string, ...values: readonly unknown[]) =>
+        ((language === 'ko' && korean[text]) || text).replace(/\{(\d)\}/g, (_, at: string) =>
+          String(values[Number(at)]),
+        );
+      const panel = await openGraphPage(browser, { width, height: 760, theme, language });
+      const { page } = panel;
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      const picture = (name: string) => page.screenshot({ path: path.join(folder, `${name}-${width}-${theme}.png`) });
+      await panel.show({ items });
+      await page.locator('.calls .cross').waitFor({ state: 'attached' });
+      await picture('policies');
+      for (const [name, trace] of Object.entries(traces)) {
+        const packet = toGraphPacket(trace, (text, ...values) => withParticles(t(text, ...values)));
+        await panel.post(packet);
+        await page.locator('.packet h2', { hasText: packet.title }).waitFor();
+        for (const key of ['Home', 'ArrowDown']) await page.keyboard.press(key);
+        assert.equal(await page.locator('.hop[aria-current=step] b').textContent(), packet.stops[1]?.title);
+        await picture(name);
+      }
+      await page.keyboard.press('Escape');
+      await page.locator('.packet-line').waitFor({ state: 'hidden' });
+      assert.deepEqual(panel.problems, []);
+      await page.context().close();
+    }
+} finally {
+  await browser.close();
+}
+process.exit(0);
