@@ -153,6 +153,15 @@ describe('the container runtime', () => {
     expect((await lab.log(noisy.id)).length).toBeLessThanOrEqual(10 * 1024 * 1024);
   });
 
+  it('lets the processes of a fork bomb take turns, so that they leave the machine to others', async () => {
+    const lab = createSimulatedLab();
+    const { id } = await lab.run({ image: 'busybox', command: ['sh', '-c', 'b() { b | b & }; b; sleep 1d'] });
+    await lab.clock.advance(1000);
+    const { nextPid: forks } = lab.containerOf(id).system.table;
+    await lab.runtime.stopContainer(id, 0);
+    expect([forks > 500, forks < 3000]).toEqual([true, true]);
+  });
+
   it('starts hundreds of pause containers without a timer', async () => {
     const lab = createSimulatedLab();
     await lab.images.pullImage('registry.k8s.io/pause:3.9');

@@ -39,8 +39,10 @@ export const programMark = '#!drydock ';
 /** Each process is reckoned with this much memory, besides what it reports. */
 const processBytes = 1024 * 1024;
 
-/** From so many processes on, a container may fill its node's table. */
-const manyProcesses = 32;
+/** From so many processes on, a container may fill its node's table, and may be a fork bomb. */
+const manyProcesses = 128;
+/** So many processes take turns when they are busy: one step in this time of the machine. */
+const crowdedStepMs = 1;
 
 /** What a learner is told when a container comes to one of the lab's limits. */
 const limitTexts = {
@@ -256,6 +258,12 @@ export class System {
   /** Counts one step as processor time. Returns how long the caller must pause: mostly 0. */
   takeStep(process: Process, bytes: number): number {
     const nowMs = this.nowMs();
+    if (this.pausedUntilMs > nowMs && this.processCount >= manyProcesses) {
+      // If they all woke at once, their forks would leave no time for other containers.
+      const stepMs = crowdedStepMs * (this.clock.speed ?? 1);
+      process.cpuMs += stepMs;
+      this.pausedUntilMs = Math.max(this.pausedUntilMs + stepMs, nowMs + this.usage.charge(stepMs, nowMs));
+    }
     // All processes pause; otherwise a fork bomb would block the machine.
     if (this.pausedUntilMs > nowMs) return Math.max(slicePauseMs, this.pausedUntilMs - nowMs);
     // The machine does not get faster with the lab's clock.
