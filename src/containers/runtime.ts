@@ -1,5 +1,5 @@
 import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter, messageOf } from '../base/index.ts';
-import { type Cni, NetworkError, type PodNetwork } from '../network/index.ts';
+import { type Cni, NetworkError } from '../network/index.ts';
 import type { World } from '../world/index.ts';
 import { Container, execIn } from './container.ts';
 import {
@@ -15,12 +15,9 @@ import {
   type RuntimeService,
   RuntimeError,
 } from './cri.ts';
-import { deviceMount, fileMount, toMountPoint } from './files/mounts.ts';
-import { type MountPoint, FileSystem } from './files/file-system.ts';
-import { createFolderNode, FileError } from './files/nodes.ts';
-import { type Machine, procMount } from './files/proc.ts';
+import type { Machine } from './files/proc.ts';
 import { LogFiles } from './logs/log-files.ts';
-import { Volume } from './files/volume.ts';
+import type { Volume } from './files/volume.ts';
 import {
   type ImageStore,
   type StoredImage,
@@ -38,10 +35,11 @@ import { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
 import type { Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
-import { containerUser, namedUser, rootUser, type User } from './process/user.ts';
+import { containerUser, namedUser, type User } from './process/user.ts';
 import { type FindResult, System, type SystemHost } from './process/system.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import { programs } from './programs/programs.ts';
+import { containerFiles, pauseProcesses, type Sandbox } from './sandbox.ts';
 
 export interface RuntimeOptions {
   /**
@@ -72,19 +70,6 @@ export interface RuntimeSpec {
   /** The images on the node. Default: a new, empty store. */
   readonly images?: ImageStore;
   readonly options?: RuntimeOptions;
-}
-
-interface Sandbox {
-  readonly id: string;
-  readonly config: PodSandboxConfig;
-  readonly network: PodNetwork;
-  readonly kernel: PodKernel;
-  readonly containers: Set<Container>;
-  /** Only if the containers share their processes. */
-  processes: ProcessTable | undefined;
-  sharedFolders: Map<string, Volume> | undefined;
-  hostsFile: MountPoint | undefined;
-  isStopped: boolean;
 }
 
 /** Creates the container runtime of one node. Kubernetes: containerd behind the CRI. */
@@ -259,7 +244,8 @@ class Runtime implements RuntimeService {
         config.layer !== undefined || image.image.isPushed === true
           ? ['']
           : config.mounts.map((mount) => mount.containerPath),
-      makeFiles: (self) => this.makeFiles(self, sandbox, image, config),
+      makeFiles: (self) =>
+        containerFiles(self, sandbox, config, { machine: this.spec.machine, openLogs: () => this.openLogFiles() }),
     });
     const container = new Container({
       id,
@@ -454,44 +440,6 @@ class Runtime implements RuntimeService {
     return (this.logFiles = files).volume;
   }
 
-  private makeFiles(system: System, sandbox: Sandbox, image: StoredImage, config: ContainerConfig): FileSystem {
-    const nowMs = system.nowMs();
-    sandbox.hostsFile ??= fileMount(hostsText(sandbox), { readOnly: false, source: 'hosts' });
-    const mounts = new Map<string, MountPoint>([
-      ['/dev', deviceMount],
-      ['/proc', procMount(system, this.spec.machine)],
-      ['/etc/hosts', sandbox.hostsFile],
-      ['/etc/hostname', fileMount(`${sandbox.config.hostname}\n`, { readOnly: false, source: 'hostname' })],
-      ['/etc/resolv.conf', fileMount(sandbox.network.resolvConf, { readOnly: false, source: 'resolv.conf' })],
-      [config.terminationMessagePath, fileMount('', { readOnly: false, source: 'termination-log', mode: 0o666 })],
-    ]);
-    for (const mount of config.mounts) {
-      const path = mount.containerPath.replace(/\/+$/, '') || '/';
-      mounts.set(
-        path,
-        toMountPoint(
-          mount.isNodeLogs ? { ...mount, volume: this.openLogFiles() } : mount,
-          (name) => watched(sharedFolder(sandbox, name), system),
-          nowMs,
-        ),
-      );
-    }
-    const root = config.layer ?? watched(new Volume(image.image.root), system);
-    const files = new FileSystem(root, mounts, () => system.nowMs());
-    for (const path of mounts.keys()) {
-      const parent = path.slice(0, path.lastIndexOf('/'));
-      try {
-        if (parent !== '') files.makeFolders(parent);
-      } catch (error) {
-        // Inside a read-only mount, where upstream can't reach it either.
-        if (!(error instanceof FileError)) throw error;
-      }
-    }
-    root.readOnly = config.readOnlyRootFilesystem;
-    files.user = system.spec.user;
-    return files;
-  }
-
   /** Makes a container id with 64 hexadecimal digits, as in containerd. */
   private makeId(): string {
     const parts: string[] = [];
@@ -526,69 +474,8 @@ function containerEnvironment(
   return environment;
 }
 
-/** A table whose first process is the pod's pause container. */
-function pauseProcesses(host: SystemHost, { id, kernel, network }: Sandbox): ProcessTable {
-  const imageRoot = createFolderNode(undefined);
-  const system = new System(host, {
-    containerId: id,
-    kernel,
-    network,
-    user: { ...rootUser, uid: 65535, gid: 65535, groups: [65535] },
-    privileges: undefined,
-    sharedTable: undefined,
-    memoryLimitBytes: undefined,
-    coresMax: 1,
-    imageRoot,
-    mountPaths: [],
-    makeFiles: () => new FileSystem(new Volume(imageRoot), new Map(), () => 0),
-  });
-  const pause = system.spawn(() => 'resident', {
-    args: ['/pause'],
-    environment: new Map(),
-    workingFolder: '/',
-    files: [],
-  });
-  pause.signal = () => undefined; // containers can't end their pod
-  return system.table;
-}
-
-/** Lets the node know when a volume grows, and names the container when it is full. */
-function watched(volume: Volume, system: System): Volume {
-  volume.onGrowth = (isFull) => (isFull ? system.noteLimit('files') : system.host.onGrowth());
-  return volume;
-}
 const searchPathOf = ({ config, image }: Container) =>
   config.environment['PATH'] ?? image.image.config.environment['PATH'];
-
-function sharedFolder(sandbox: Sandbox, name: string): Volume {
-  const folders = (sandbox.sharedFolders ??= new Map());
-  let volume = folders.get(name);
-  if (volume === undefined) {
-    volume = new Volume();
-    folders.set(name, volume);
-  }
-  return volume;
-}
-
-/** Kubernetes: kubelet_pods.go, managedHostsFileContent. */
-function hostsText(sandbox: Sandbox): string {
-  const { hostname, fullName } = sandbox.config;
-  const lines = [
-    `# Kubernetes-managed hosts file${sandbox.config.hostNetwork ? ' (host network)' : ''}.`,
-    '127.0.0.1\tlocalhost',
-    '::1\tlocalhost ip6-localhost ip6-loopback',
-    'fe00::0\tip6-localnet',
-    'fe00::0\tip6-mcastprefix',
-    'fe00::1\tip6-allnodes',
-    'fe00::2\tip6-allrouters',
-    [sandbox.network.ip, ...(fullName === undefined ? [hostname] : [fullName, fullName.split('.')[0]])].join('\t'),
-  ];
-  if (sandbox.config.hostAliases.length > 0) {
-    lines.push('', '# Entries added by HostAliases.');
-    for (const alias of sandbox.config.hostAliases) lines.push(`${alias.ip}\t${alias.hostnames.join('\t')}`);
-  }
-  return `${lines.join('\n')}\n`;
-}
 
 /** The error texts of runc and of Go's os/exec. */
 function execErrorText(args: readonly string[], error: string): string {
