@@ -104,6 +104,9 @@ explains:
   - lesson: service-types
     title: { en: The ports of a Service, ko: 서비스의 포트 }
     reasons: [service-port, service-port-name]
+  - lesson: ingress
+    title: { en: By host and path, ko: 도메인과 경로로 }
+    reasons: [ingress-class, ingress-service, ingress-port, ingress-secret]
   - lesson: network-policy
     title: { en: Who may talk, ko: 누가 누구와 말해도 되나 }
     reasons: [policy-no-pods, policy-dns, policy-drops]
@@ -151,13 +154,9 @@ coming:
     title: { en: Three control planes, ko: 컨트롤 플레인 셋 }
     needs: { en: There is only one control plane so far., ko: 아직 컨트롤 플레인이 하나뿐입니다. }
     covers: [distributed-highly-available, scales-out, least-three-masters, master-lost, load-balancer-front]
-  ingress:
-    title: { en: By host and path, ko: 도메인과 경로로 }
-    needs: { en: There is no ingress controller yet., ko: 인그레스 컨트롤러가 아직 없습니다. }
-    covers: [ingress, ingress-domain-path, rules-access-from]
   web-service:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
-    needs: { en: Ingress and Helm are missing., ko: 인그레스와 Helm이 아직 없습니다. }
+    needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }
     covers: [helm, web-service]
   gitops:
     title: { en: As written in Git, ko: 깃에 적힌 대로 }

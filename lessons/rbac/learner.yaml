@@ -1,6 +1,11 @@
 account:
   values: { name: robot }
   sees: [token]
+knock:
+  # For a moment, the command may still reach the old pod.
+  instead:
+    - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: "serviceaccount:rbac:robot" }
+  sees: [HTTP 403]
 role:
   sees: [cannot list]
 bind:
@@ -11,6 +16,8 @@ bind:
     - do: ["kubectl create rolebinding reads --clusterrole=edit --serviceaccount=rbac:robot"]
       meets: delete
       undo: [kubectl delete rolebinding reads]
+  more:
+    - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: HTTP 200 }
   sees: [in the namespace "rbac-shop"]
 least:
   wrong:

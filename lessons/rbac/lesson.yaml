@@ -1,5 +1,5 @@
 id: rbac
-minutes: 14
+minutes: 15
 namespace: rbac
 start: [start/robot.yaml]
 resources: [namespaces/rbac-shop, clusterrolebindings.rbac.authorization.k8s.io/robot-views]
@@ -22,6 +22,14 @@ steps:
       - { id: account, object: "serviceaccounts/{{name}}" }
       - { id: used, object: pods -l app=robot, equals: { spec.serviceAccountName: "{{name}}" } }
     covers: [pod-account]
+  - id: knock
+    type: observe
+    commands:
+      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
+    options: [unknown, rights]
+    right: rights
+    checks:
+      - { id: refused, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, command: "", code: 403 } }
   - id: role
     type: do
     commands:
@@ -40,8 +48,10 @@ steps:
       - "kubectl create rolebinding reads --role=reader --serviceaccount=rbac:{{name}}"
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "" }
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}} -n rbac-shop", shown: "" }
+      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
     checks:
       - { id: may, access: list pods, user: "system:serviceaccount:rbac:{{name}}" }
+      - { id: itself, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, command: "", code: 200 } }
       - { id: other, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, namespace: rbac-shop, code: 403 } }
     keeps:
       - { id: delete, access: delete pods, user: "system:serviceaccount:rbac:{{name}}", allowed: false }

@@ -14,3 +14,13 @@ export function builtInAddOn(image: string): string | undefined {
 export function builtInAddOnText(addOn: string): string {
   return `this lab has its own ${addOn} built in, so nothing needs installing. The installed one can't run, and gets in the way. Undo it with: kubectl delete -f <the same file>`;
 }
+
+/** With this label set to `on`, the namespace kube-system asks the lab to install the Gateway API. */
+export const gatewayApiLabel = 'lab.drydock.dev/gateway-api';
+
+/** A further line for the error about an unknown kind, if the lab can install it. Otherwise empty. */
+export function unknownKindHint(apiVersion: string): string {
+  return apiVersion.startsWith('gateway.networking.k8s.io/')
+    ? `\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system ${gatewayApiLabel}=on`
+    : '';
+}

@@ -45,7 +45,7 @@ import { startEndpointSliceController } from './endpointslice/index.ts';
 import { startEndpointSliceMirroringController } from './endpointslicemirroring/index.ts';
 import { garbageCollector } from './garbagecollector/index.ts';
 import { isTracked, startFinalizerCleaner, startJobController } from './job/index.ts';
-import { gatewayController, startIngressController } from './ingress/index.ts';
+import { gatewayController, gatewayInstaller, startIngressController } from './ingress/index.ts';
 import { namespaceController } from './namespace/index.ts';
 import { nodeIpamController } from './nodeipam/index.ts';
 import { startNodeLifecycleController, startTaintEvictionController } from './nodelifecycle/index.ts';
@@ -88,7 +88,7 @@ export interface ControllerUser {
 export interface ControllersOptions {
   /** Returns a connection to the API server with the identity of user. */
   readonly transportFor: (user: ControllerUser) => Transport;
-  readonly world: Pick<World, 'clock' | 'random'>;
+  readonly world: Pick<World, 'clock' | 'random' | 'tls'>;
   /** The content of the ConfigMap kube-root-ca.crt. */
   readonly rootCertificatePem: string;
   /** Signs certificates with the cluster's authority. Without it, approved requests wait for another signer. */
@@ -242,8 +242,13 @@ function entries(options: ControllersOptions): readonly Entry[] {
       account: 'service-cidrs-controller',
       start: whenNeeded(serviceCidrs, startServiceCidrController, ({ metadata }) => metadata.name !== 'kubernetes'),
     },
-    { name: 'ingress', account: 'lab-ingress', start: whenNeeded(ingresses, startIngressController) },
-    { name: 'gateway', account: 'lab-ingress', start: gatewayController(options.resources) },
+    {
+      name: 'ingress',
+      account: 'lab-ingress',
+      start: whenNeeded(ingresses, (context) => startIngressController(context, options.world.tls)),
+    },
+    { name: 'gateway', account: 'lab-ingress', start: gatewayController(options.resources, options.world.tls) },
+    { name: 'gateway-installer', account: 'lab-ingress', start: gatewayInstaller },
     {
       name: 'resourceclaim',
       account: 'resource-claim-controller',

@@ -108,7 +108,8 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
 
 /** Opens a host and port of the computer on which the cluster runs, also from a remote window. */
 export async function openInBrowser(address: string): Promise<void> {
-  await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(`http://${address}/`)));
+  const uri = vscode.Uri.parse(address.startsWith('https://') ? address : `http://${address}`);
+  await vscode.env.openExternal(await vscode.env.asExternalUri(uri.with({ path: uri.path || '/' })));
 }
 
 /** Finds the port in the pod. If there are several, the user picks or types one. */

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { splitApiVersion, type KubernetesObject, type ObjectRef } from '../api/index.ts';
-import { type Disposable, messageOf } from '../base/index.ts';
+import { type Disposable, messageOf, unknownKindHint } from '../base/index.ts';
 import { type Client, createClient } from '../client/index.ts';
 import { discover, type Discovery, type ServedResource } from './discovery.ts';
 import { createHttpsTransport, type HttpsTransport } from './https-transport.ts';
@@ -67,7 +67,8 @@ export async function connectSession(
         if (found !== undefined) return found;
         await session.refreshDiscovery();
         const foundNow = find();
-        if (foundNow === undefined) throw new Error(`no matches for kind "${kind}" in version "${apiVersion}"`);
+        if (foundNow === undefined)
+          throw new Error(`no matches for kind "${kind}" in version "${apiVersion}"${unknownKindHint(apiVersion)}`);
         return foundNow;
       },
       async get(ref) {

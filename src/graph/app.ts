@@ -17,7 +17,7 @@ export interface App {
   /** New ones first. Some may have no pods. */
   readonly sets: readonly AppSet[];
   readonly services: readonly ServiceItem[];
-  /** The host names that an Ingress leads here. '' stands for all hosts. */
+  /** The hosts that an Ingress leads here, perhaps with a path. '' stands for all hosts. */
   readonly hosts: readonly string[];
   /** The NetworkPolicies that select its pods. */
   readonly policies: readonly PolicyItem[];

@@ -130,7 +130,7 @@ export interface SliceItem extends ItemBase {
 
 export interface IngressItem extends ItemBase {
   readonly kind: 'Ingress';
-  /** Which host leads to which Service. '' stands for all hosts. */
+  /** Which host, perhaps with a path, leads to which Service. '' stands for all hosts. */
   readonly routes: readonly (readonly [host: string, service: string])[];
 }
 

@@ -254,7 +254,8 @@ function routesOf({ spec }: Ingress): readonly (readonly [string, string])[] {
       routes.push([host, service]);
   };
   for (const { host = '', http } of spec.rules ?? [])
-    for (const { backend } of http?.paths ?? []) add(host, backend.service?.name);
+    for (const { path = '/', backend } of http?.paths ?? [])
+      add(path === '/' ? host : host + path, backend.service?.name);
   add('', spec.defaultBackend?.service?.name);
   return routes;
 }

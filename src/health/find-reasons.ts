@@ -4,6 +4,7 @@ import {
   type DaemonSet,
   type Deployment,
   type HorizontalPodAutoscaler,
+  type Ingress,
   type Job,
   type KubernetesObject,
   type NetworkPolicy,
@@ -23,6 +24,7 @@ import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { idleReason } from './rules/idle.ts';
+import { ingressReason } from './rules/ingress.ts';
 import { failedJobReason } from './rules/job.ts';
 import { policyReason } from './rules/network-policy.ts';
 import { nodeReason } from './rules/node.ts';
@@ -42,6 +44,7 @@ export const explainedKinds = [
   'DaemonSet',
   'Deployment',
   'HorizontalPodAutoscaler',
+  'Ingress',
   'Job',
   'Namespace',
   'NetworkPolicy',
@@ -59,7 +62,8 @@ export type ExplainedKind = (typeof explainedKinds)[number];
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
-  if (kind === 'Service' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler') return true;
+  if (kind === 'Service' || kind === 'Ingress' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler')
+    return true;
   if (kind === 'NetworkPolicy') return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
@@ -86,6 +90,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return autoscalerReason(object as HorizontalPodAutoscaler, view);
     case 'NetworkPolicy':
       return policyReason(object as NetworkPolicy, view);
+    case 'Ingress':
+      return ingressReason(object as Ingress, view);
     case 'Node':
       return nodeReason(object as Node, view) ?? pressureReason(object as Node);
     case 'PersistentVolume':

@@ -1,8 +1,8 @@
 import type { Ingress, KubernetesObject, Service } from '../api/index.ts';
 
 /**
- * Where the user's own computer reaches a Service or an Ingress of the lab, as host and port. Empty if it can't be
- * reached from there, or not yet.
+ * Where the user's own computer reaches a Service or an Ingress of the lab, as `host:port`, perhaps with a path, and
+ * with `https://` if it has TLS. Empty if it can't be reached from there, or not yet.
  */
 export function outsideAddresses(object: KubernetesObject, kind: string): readonly string[] {
   if (kind === 'Service') return addressesOfService(object as Service);
@@ -12,21 +12,33 @@ export function outsideAddresses(object: KubernetesObject, kind: string): readon
 /** A port that the load balancer could not open is still open as a node port. */
 function addressesOfService({ spec, status }: Service): readonly string[] {
   const balanced = status?.loadBalancer?.ingress?.[0]?.ports ?? [];
-  return (spec.ports ?? []).flatMap(({ port, nodePort, protocol = 'TCP' }) => {
+  return (spec.ports ?? []).flatMap(({ name = '', port, nodePort, protocol = 'TCP' }) => {
     const isOpen = balanced.some((each) => each.port === port && each.protocol === protocol && !each.error);
     const open = isOpen ? port : nodePort;
-    return protocol === 'TCP' && open ? [`localhost:${open}`] : [];
+    const scheme = port === 443 || /^https(?:-|$)/.test(name) ? 'https://' : '';
+    return protocol === 'TCP' && open ? [`${scheme}localhost:${open}`] : [];
   });
 }
 
 /** Browsers take every name that ends with .localhost for this computer. Other names would lead elsewhere. */
 function addressesOfIngress({ spec, status }: Ingress): readonly string[] {
-  const port = status?.loadBalancer?.ingress?.[0]?.ports?.[0]?.port;
-  const hosts = [
-    ...(spec?.rules ?? []).map(({ host }) => host || 'localhost'),
-    ...(spec?.defaultBackend ? ['localhost'] : []),
+  const [http, https] = status?.loadBalancer?.ingress?.[0]?.ports ?? [];
+  if (http === undefined) return [];
+  const tlsHosts = (spec?.tls ?? []).flatMap(({ hosts }) => hosts ?? (spec?.rules ?? []).map(({ host = '' }) => host));
+  const places = [
+    ...(spec?.rules ?? []).flatMap(({ host, http }) =>
+      (http?.paths ?? [{ path: '/' }]).map(({ path }) => ({ host, path })),
+    ),
+    ...(spec?.defaultBackend ? [{ host: '', path: '/' }] : []),
   ];
-  return port === undefined
-    ? []
-    : [...new Set(hosts)].filter((host) => /^([a-z0-9.-]+\.)?localhost$/.test(host)).map((host) => `${host}:${port}`);
+  const addresses = places
+    .filter(({ host }) => !host || /^([a-z0-9.-]+\.)?localhost$/.test(host))
+    .map(({ host, path = '/' }) => {
+      const hasTls =
+        https !== undefined && host && tlsHosts.some((each) => each === host || each === host.replace(/^[^.]*/, '*'));
+      // Of a regular expression, only its plain start is a path.
+      const start = /^[\w/-]*(?:\.\w+)?/.exec(path)?.[0].replace(/^\/$/, '') ?? '';
+      return `${hasTls ? `https://${host}:${https.port}` : `${host || 'localhost'}:${http.port}`}${start}`;
+    });
+  return [...new Set(addresses)];
 }

@@ -6,6 +6,8 @@ import {
   type EndpointSlice,
   type Event,
   type HorizontalPodAutoscaler,
+  type Ingress,
+  type IngressClass,
   type Job,
   type KubernetesObject,
   type Namespace,
@@ -35,6 +37,8 @@ export interface ViewedKinds {
   readonly EndpointSlice: EndpointSlice;
   readonly Event: Event;
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler;
+  readonly Ingress: Ingress;
+  readonly IngressClass: IngressClass;
   readonly Job: Job;
   readonly Namespace: Namespace;
   readonly NetworkPolicy: NetworkPolicy;

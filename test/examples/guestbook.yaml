@@ -9,7 +9,7 @@ spec:
     spec:
       containers:
         - name: redis
-          image: redis:6.0.5
+          image: registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee
 ---
 apiVersion: v1
 kind: Service
@@ -29,8 +29,7 @@ spec:
     spec:
       containers:
         - name: redis
-          image: redis:6.0.5
-          args: [--replicaof, redis-leader, "6379"]
+          image: us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2
 ---
 apiVersion: v1
 kind: Service

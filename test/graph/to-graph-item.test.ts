@@ -71,7 +71,10 @@ describe('what the graph knows of an object', () => {
     const backend = { service: { name: 'front' } };
     const rules = [{ host: 'shop.local', http: { paths: [{ backend }, { path: '/api', backend }] } }];
     expect(item('networking.k8s.io/v1', 'Ingress', { spec: { rules } })).toMatchObject({
-      routes: [['shop.local', 'front']],
+      routes: [
+        ['shop.local', 'front'],
+        ['shop.local/api', 'front'],
+      ],
     });
   });
   it('requests from a pod to a pod behind a Service, as the network counts them', () => {

@@ -98,7 +98,12 @@ export class Reasons {
 }
 
 /** The graph shows these kinds only beside an app. */
-const sideKinds: ReadonlySet<string> = new Set(['PersistentVolumeClaim', 'HorizontalPodAutoscaler', 'NetworkPolicy']);
+const sideKinds: ReadonlySet<string> = new Set([
+  'PersistentVolumeClaim',
+  'HorizontalPodAutoscaler',
+  'Ingress',
+  'NetworkPolicy',
+]);
 /** The reasons that say that pods were refused. */
 const refusedPods: ReadonlySet<string> = new Set(['refused', 'refused-quota']);
 const keyOf = ({ id, object }: GraphReason): string => `${id}/${objectKey(object)}`;

@@ -1,4 +1,15 @@
 # A program that will get an account, and a shop in another namespace.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: ask
+data:
+  pods.sh: |
+    cd /var/run/secrets/kubernetes.io/serviceaccount
+    curl -sS --cacert ca.crt -H "Authorization: Bearer $(cat token)" -o /tmp/answer -w 'HTTP %{http_code}\n' \
+      https://kubernetes.default.svc/api/v1/namespaces/rbac/pods
+    head -n 12 /tmp/answer
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -17,6 +28,13 @@ spec:
         - name: robot
           image: curlimages/curl
           command: [sleep, infinity]
+          volumeMounts:
+            - name: ask
+              mountPath: /ask
+      volumes:
+        - name: ask
+          configMap:
+            name: ask
 ---
 apiVersion: v1
 kind: Namespace

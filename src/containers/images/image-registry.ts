@@ -35,10 +35,13 @@ export function createRegistry({ listed, families, images }: Catalog): ImageRegi
   );
   /** Images that were registered by name, by repository and tag. */
   const named = new Map<string, Map<string, () => Image>>();
+  /** Images of the catalog that manifests name by the digest of the original. */
+  const pinned = new Map<string, () => Image>();
   const addNames = (names: readonly string[], get: () => Image) => {
     for (const name of names) {
-      const { repository, tag = 'latest' } = parseImageReference(name);
-      named.set(repository, (named.get(repository) ?? new Map<string, () => Image>()).set(tag, get));
+      const { repository, tag = 'latest', digest } = parseImageReference(name);
+      if (digest !== undefined) pinned.set(`${repository}@${digest}`, get);
+      else named.set(repository, (named.get(repository) ?? new Map<string, () => Image>()).set(tag, get));
     }
   };
   /** The repositories that error messages list. */
@@ -52,7 +55,9 @@ export function createRegistry({ listed, families, images }: Catalog): ImageRegi
 
   const find = ({ repository, tag, digest }: ImageReference): Image | undefined => {
     if (digest === undefined) return named.get(repository)?.get(tag ?? '')?.() ?? open.get(repository)?.find(tag ?? '');
-    const own = [...(named.get(repository)?.values() ?? [])].find((get) => get().digest === digest);
+    const own =
+      pinned.get(`${repository}@${digest}`) ??
+      [...(named.get(repository)?.values() ?? [])].find((get) => get().digest === digest);
     return byDigest.get(`${repository}@${digest}`) ?? own?.() ?? open.get(repository)?.findDigest(digest);
   };
   return {

@@ -1,61 +1,25 @@
-import type { Condition, KubernetesObject, Service } from '../../api/index.ts';
-import type { Lister } from '../../client/index.ts';
+import { type KubernetesObject, selectorOf } from '../../api/index.ts';
 import type { NewCondition } from '../shared/conditions.ts';
-import { findBackend, pathsMax } from './ingress-routes.ts';
-import type { Route } from './nginx-config.ts';
+import {
+  type Gateway,
+  gatewayCondition,
+  type GatewayListener,
+  type HttpRoute,
+  type HttpRule,
+  type ParentRef,
+  type Reference,
+  type ReferenceGrant,
+  type Refusal,
+} from './gateway-api.ts';
+import { type Place, readRule, UnsupportedRule } from './http-rule.ts';
+import type { FoundCertificate, References } from './references.ts';
+import { type Backend, covers, pathsMax, type Route } from './route.ts';
 
-/** The fields of the Gateway API that the lab reads. Its definitions are installed by the user. */
-export interface GatewayClass extends KubernetesObject {
-  readonly spec?: { readonly controllerName?: string };
-  readonly status?: { readonly conditions?: readonly Condition[] };
-}
-
-export interface Gateway extends KubernetesObject {
-  readonly spec?: { readonly gatewayClassName?: string; readonly listeners?: readonly GatewayListener[] };
-  readonly status?: {
-    readonly conditions?: readonly Condition[];
-    readonly listeners?: readonly { readonly name: string; readonly conditions?: readonly Condition[] }[];
-  };
-}
-
-export interface GatewayListener {
-  readonly name: string;
-  readonly port: number;
-  readonly protocol: string;
-  readonly hostname?: string;
-  readonly allowedRoutes?: { readonly namespaces?: { readonly from?: string } };
-}
-
-export interface HttpRoute extends KubernetesObject {
-  readonly spec?: {
-    readonly parentRefs?: readonly ParentRef[];
-    readonly hostnames?: readonly string[];
-    readonly rules?: readonly HttpRule[];
-  };
-  readonly status?: { readonly parents?: readonly RouteParent[] };
-}
-
-export interface ParentRef {
-  readonly name: string;
-  readonly namespace?: string;
-  readonly sectionName?: string;
-}
-
-export interface RouteParent {
-  readonly parentRef: ParentRef;
-  readonly controllerName: string;
-  readonly conditions?: readonly Condition[];
-}
-
-interface HttpRule {
-  readonly matches?: readonly { readonly path?: { readonly type?: string; readonly value?: string } }[];
-  readonly filters?: readonly unknown[];
-  readonly backendRefs?: readonly {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly port?: number;
-    readonly weight?: number;
-  }[];
+/** What Gateways and routes may refer to. */
+export interface Surroundings {
+  readonly references: References;
+  readonly grants: readonly ReferenceGrant[];
+  labelsOf(namespace: string): Readonly<Record<string, string>> | undefined;
 }
 
 /** What an HTTPRoute adds to a Gateway: routes for each listener that takes it, and its conditions. */
@@ -64,76 +28,144 @@ export interface Attachment {
   readonly conditions: readonly NewCondition[];
 }
 
-/** A condition of the Gateway API. It is true if there is no problem, and then its reason is its type. */
-export function gatewayCondition(
-  { metadata: { generation = 0 } }: KubernetesObject,
-  type: string,
-  problem?: readonly [reason: string, message: string],
-): NewCondition {
-  const [reason, message] = problem ?? [type, ''];
-  return { type, status: problem === undefined ? 'True' : 'False', reason, message, observedGeneration: generation };
+/** A listener, and why it is not served. */
+export interface CheckedListener {
+  readonly listener: GatewayListener;
+  readonly refusal?: Refusal;
+  readonly unresolved?: Refusal;
+  readonly certificate?: FoundCertificate;
+}
+
+/** Checks the protocol and the certificate of each listener. */
+export function checkListeners(gateway: Gateway, around: Surroundings): readonly CheckedListener[] {
+  const listeners = gateway.spec?.listeners ?? [];
+  return listeners.map((listener): CheckedListener => {
+    if (!isHttp(listener)) return { listener, refusal: ['UnsupportedProtocol', 'The lab serves only HTTP and HTTPS.'] };
+    if (
+      listeners.some((other) => isHttp(other) && other.port === listener.port && other.protocol !== listener.protocol)
+    )
+      return { listener, refusal: ['ProtocolConflict', `The port ${listener.port} can't be both HTTP and HTTPS.`] };
+    if (listener.protocol === 'HTTP') return { listener };
+    const [secret] = listener.tls?.certificateRefs ?? [];
+    if (secret === undefined)
+      return { listener, unresolved: ['InvalidCertificateRef', 'tls.certificateRefs names no Secret.'] };
+    const unresolved = checkReference(gateway, 'Gateway', secret, 'Secret', around);
+    if (unresolved !== undefined) return { listener, unresolved };
+    const found = around.references.certificate(secret.namespace ?? gateway.metadata.namespace ?? '', secret.name);
+    return 'problem' in found
+      ? { listener, unresolved: ['InvalidCertificateRef', found.problem] }
+      : { listener, certificate: found };
+  });
 }
 
 /** Attaches an HTTPRoute to the Gateway that one of its parents names. */
-export function attach(route: HttpRoute, parent: ParentRef, gateway: Gateway, services: Lister<Service>): Attachment {
-  const { namespace = '' } = route.metadata;
-  let unresolved: readonly [string, string] | undefined;
-  const rules = (route.spec?.rules ?? []).flatMap(({ matches = [{}], backendRefs = [] }) => {
-    const backends = backendRefs.map(({ name, namespace: other = namespace, port, weight = 1 }) => {
-      const found = findBackend(services, namespace, name, port);
-      if (other !== namespace) unresolved = ['RefNotPermitted', 'The lab reads no ReferenceGrants.'];
-      else if ('problem' in found) unresolved = ['BackendNotFound', found.problem];
-      return { address: other === namespace && 'address' in found ? found.address : undefined, weight };
-    });
-    return matches.map(({ path: { type, value = '/' } = {} }) => ({
-      path: value,
-      match: type === 'Exact' ? ('exact' as const) : ('segments' as const),
-      backends,
-    }));
-  });
-  const named = (gateway.spec?.listeners ?? []).filter(({ name }) => (parent.sectionName ?? name) === name);
-  const allowing = named.filter(
-    ({ protocol, allowedRoutes }) =>
-      protocol === 'HTTP' && (allowedRoutes?.namespaces?.from === 'All' || namespace === gateway.metadata.namespace),
-  );
+export function attach(route: HttpRoute, parent: ParentRef, gateway: Gateway, around: Surroundings): Attachment {
+  const all = gateway.spec?.listeners ?? [];
+  const unresolved: Refusal[] = [];
+  const rules = (route.spec?.rules ?? []).map((rule) => ({
+    rule,
+    backends: backendsOf(route, rule, around, unresolved),
+  }));
+  const named = all.filter(({ name, port }) => (parent.sectionName ?? name) === name && (parent.port ?? port) === port);
+  const allowing = named.filter((listener) => isHttp(listener) && allows(gateway, listener, route, around));
   const listeners = allowing.filter((listener) => hostsOf(route, listener).length > 0);
-  const refusals: readonly (readonly [applies: boolean, reason: string, message: string])[] = [
-    [named.length === 0, 'NoMatchingParent', 'The Gateway has no such listener.'],
-    [allowing.length === 0, 'NotAllowedByListeners', 'No listener takes HTTP routes from this namespace.'],
-    [listeners.length === 0, 'NoMatchingListenerHostname', 'No listener has one of these host names.'],
+  const pathCount = rules.reduce((sum, { rule }) => sum + (rule.matches?.length || 1), 0);
+  const refusals: readonly (readonly [applies: boolean, Refusal])[] = [
+    [named.length === 0, ['NoMatchingParent', 'The Gateway has no such listener.']],
+    [allowing.length === 0, ['NotAllowedByListeners', 'No listener takes HTTP routes from this namespace.']],
+    [listeners.length === 0, ['NoMatchingListenerHostname', 'No listener has one of these host names.']],
     [
-      route.spec?.rules?.every(isSupported) === false,
-      'UnsupportedValue',
-      'The lab matches only by host and by path (Exact, PathPrefix), and has no filters.',
-    ],
-    [
-      rules.length * (route.spec?.hostnames?.length || 1) > pathsMax,
-      'UnsupportedValue',
-      `The lab serves no route with more than ${pathsMax} hosts and paths.`,
+      pathCount * (route.spec?.hostnames?.length || 1) > pathsMax,
+      ['UnsupportedValue', `The lab serves no route with more than ${pathsMax} hosts and paths.`],
     ],
   ];
-  const refusal = refusals.find(([applies]) => applies);
+  const result = (routes: Attachment['routes'], refusal?: Refusal) => ({
+    routes,
+    conditions: [gatewayCondition(route, 'Accepted', refusal), gatewayCondition(route, 'ResolvedRefs', unresolved[0])],
+  });
+  const refusal = refusals.find(([applies]) => applies)?.[1];
+  if (refusal !== undefined) return result(new Map(), refusal);
   const routesOf = (listener: GatewayListener) =>
-    hostsOf(route, listener).flatMap((host) => rules.map((rule) => ({ ...rule, host })));
-  return {
-    routes: new Map(refusal === undefined ? listeners.map((listener) => [listener, routesOf(listener)]) : []),
-    conditions: [
-      gatewayCondition(route, 'Accepted', refusal && [refusal[1], refusal[2]]),
-      gatewayCondition(route, 'ResolvedRefs', unresolved),
-    ],
-  };
+    rules
+      .flatMap(({ rule, backends }) => routesOfRule(rule, backends, { listener, ports: all.map(({ port }) => port) }))
+      .flatMap((each) => hostsOf(route, listener).map((host) => ({ ...each, host })));
+  try {
+    return result(new Map(listeners.map((listener) => [listener, routesOf(listener)])));
+  } catch (error) {
+    if (!(error instanceof UnsupportedRule)) throw error;
+    return result(new Map(), ['UnsupportedValue', error.message]);
+  }
 }
 
-function isSupported({ matches = [], filters = [] }: HttpRule): boolean {
-  const isPlain = ({ path, ...others }: (typeof matches)[number]) =>
-    path?.type !== 'RegularExpression' && Object.keys(others).length === 0;
-  return filters.length === 0 && matches.every(isPlain);
+/** A rule without a usable backend answers 500, as the Gateway API says. */
+function routesOfRule(
+  { matches = [], filters = [], backendRefs = [] }: HttpRule,
+  backends: readonly Backend[],
+  place: Place,
+) {
+  if (backendRefs.some((backend) => backend.filters?.length))
+    throw new UnsupportedRule('The lab has filters only for rules, not for backends.');
+  const redirects = filters.some(({ type }) => type === 'RequestRedirect');
+  const isBroken = !redirects && !backends.some(({ address, weight }) => address !== undefined && weight > 0);
+  return (matches.length === 0 ? [{}] : matches).map((match) => ({
+    ...readRule(match, filters, place),
+    ...(isBroken ? { lines: ['return 500;'] } : {}),
+    backends: redirects ? [] : backends,
+  }));
+}
+
+function backendsOf(route: HttpRoute, { backendRefs = [] }: HttpRule, around: Surroundings, unresolved: Refusal[]) {
+  return backendRefs.map(({ weight = 1, ...service }): Backend => {
+    const found = around.references.backend(
+      service.namespace ?? route.metadata.namespace ?? '',
+      service.name,
+      service.port,
+    );
+    const refusal =
+      checkReference(route, 'HTTPRoute', service, 'Service', around) ??
+      ('problem' in found ? (['BackendNotFound', found.problem] as const) : undefined);
+    if (refusal !== undefined) unresolved.push(refusal);
+    return { address: refusal === undefined && 'address' in found ? found.address : undefined, weight };
+  });
+}
+
+/** An object of another namespace may be used only if a ReferenceGrant there allows it. */
+function checkReference(
+  { metadata }: KubernetesObject,
+  fromKind: string,
+  { name, kind: givenKind, namespace = metadata.namespace }: Reference,
+  kind: string,
+  { grants }: Surroundings,
+): Refusal | undefined {
+  if ((givenKind ?? kind) !== kind) return ['InvalidKind', `The lab expects a ${kind} here.`];
+  const isGranted = grants.some(
+    (grant) =>
+      grant.metadata.namespace === namespace &&
+      grant.spec?.from?.some((from) => from.kind === fromKind && from.namespace === metadata.namespace) &&
+      grant.spec.to?.some((to) => to.kind === kind && (to.name ?? name) === name),
+  );
+  return namespace === metadata.namespace || isGranted
+    ? undefined
+    : ['RefNotPermitted', `No ReferenceGrant in the namespace ${namespace} allows the use of the ${kind} "${name}".`];
+}
+
+function isHttp({ protocol }: GatewayListener): boolean {
+  return protocol === 'HTTP' || protocol === 'HTTPS';
+}
+
+function allows(
+  gateway: Gateway,
+  { allowedRoutes }: GatewayListener,
+  { metadata }: HttpRoute,
+  around: Surroundings,
+): boolean {
+  const { from, selector } = allowedRoutes?.namespaces ?? {};
+  if (from === 'Selector') return selectorOf(selector).matches(around.labelsOf(metadata.namespace ?? ''));
+  return from === 'All' || metadata.namespace === gateway.metadata.namespace;
 }
 
 /** The hosts that both name. Of a wildcard and a name that fits it, the name counts. */
 function hostsOf({ spec }: HttpRoute, { hostname = '' }: GatewayListener): readonly string[] {
-  const covers = (wide: string, host: string) =>
-    wide === '' || wide === host || (wide.startsWith('*.') && host.endsWith(wide.slice(1)));
   return (spec?.hostnames?.length ? spec.hostnames : ['']).flatMap((host) =>
     covers(hostname, host) ? [host] : covers(host, hostname) ? [hostname] : [],
   );

@@ -1,18 +1,33 @@
-import { type Ingress, ingressClasses, ingresses, oldestFirst, sameValue, services } from '../../api/index.ts';
-import { DisposableStore } from '../../base/index.ts';
-import { objectReference, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
-import type { StartController } from '../shared/context.ts';
+import {
+  endpointSlices,
+  type Ingress,
+  ingressClasses,
+  ingresses,
+  oldestFirst,
+  sameValue,
+  secrets,
+} from '../../api/index.ts';
+import { type Disposable, DisposableStore, encodeBase64, encodeText } from '../../base/index.ts';
+import {
+  objectReference,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+} from '../../client/index.ts';
+import type { Tls } from '../../world/index.ts';
+import type { ControllerContext } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
-import { routesOfIngress } from './ingress-routes.ts';
-import { bytesOfRoutes, configBytesMax } from './nginx-config.ts';
-import { applyNginx, deleteNginx, type NginxName, onRoutingChange } from './nginx-objects.ts';
+import { defaultCertificate, planSite } from './ingress-site.ts';
+import { applyNginx, collectMs, deleteNginx, type NginxName, onRoutingChange, type Served } from './nginx-objects.ts';
+import { References } from './references.ts';
 
 export { gatewayController } from './gateway.ts';
+export { gatewayInstaller } from './gateway-installer.ts';
 
 const nginx: NginxName = { namespace: 'kube-system', name: 'lab-ingress' };
 /** Most manifests of courses ask for the class nginx, or for none. */
 const ownClass = 'nginx';
-const noRoom = "The lab's nginx has no room for these rules. Delete other Ingresses.";
 const ownControllers = ['lab.drydock.dev/ingress', 'k8s.io/ingress-nginx'];
 /** A file may list an Ingress before its Service or its class. So a warning waits this long. */
 const warnAfterMs = 2_000;
@@ -26,30 +41,31 @@ interface Told {
 }
 
 /** Serves all Ingresses with one nginx, which runs only while there is an Ingress. As ingress-nginx does. */
-export const startIngressController: StartController = (context) => {
+export function startIngressController(context: ControllerContext, tls: Tls): Disposable {
   const { client, clock, informers, recorder } = context;
   const disposables = new DisposableStore();
   const queue = new RateLimitedQueue<string>(clock);
   const ingressInformer = informers.informer(ingresses);
   const classes = informers.informer(ingressClasses);
-  const serviceLister = informers.informer(services).lister;
+  const references = new References(informers, tls);
   /** By the uid of the Ingress. */
   let told = new Map<string, Told>();
-  void onRoutingChange(informers, [ingresses, ingressClasses], queue, disposables).then(() =>
+  /** Only sticky sessions need to know the pods of a Service. */
+  let followsPods = false;
+  let ownCertificate: readonly (readonly [string, string])[] | undefined;
+  const slices = informers.informer(endpointSlices);
+  disposables.add(onEveryChange(slices, () => followsPods && queue.addAfter('', collectMs)));
+  const known = onRoutingChange(informers, [ingresses, ingressClasses], queue, disposables);
+  void Promise.all([known, slices.waitForSync()]).then(() =>
     disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile })),
   );
   return disposables;
 
   async function reconcile(): Promise<ReconcileResult> {
     const all = [...ingressInformer.lister.list()].toSorted(oldestFirst);
-    let freeBytes = configBytesMax;
-    const served = all.filter(isOurs).map((ingress) => {
-      const found = routesOfIngress(ingress, serviceLister);
-      const bytes = bytesOfRoutes([...found.routes, ...found.fallbacks]);
-      if (bytes > freeBytes) return { ingress, routes: [], fallbacks: [], problems: [noRoom] };
-      freeBytes -= bytes;
-      return { ingress, ...found };
-    });
+    const { site, plans } = planSite(all.filter(isOurs), references);
+    followsPods = plans.some(({ annotations }) => annotations.affinity !== undefined);
+    const served = plans.map(({ ingress, problems }) => ({ ingress, problems: [...problems] }));
     const others = all
       .filter((each) => !isOurs(each))
       .map((ingress) => ({ ingress, problems: classProblems(ingress) }));
@@ -61,11 +77,36 @@ export const startIngressController: StartController = (context) => {
       await deleteNginx(context, nginx);
       return reconciled;
     }
-    const routes = [...served.flatMap((each) => each.routes), ...served.flatMap((each) => each.fallbacks)];
-    const ip = await applyNginx(context, nginx, [{ port: 80, routes }]);
-    if (ip !== undefined)
-      for (const { ingress } of served) await setStatus(ingress, { ingress: [{ ip, ports: ports() }] });
+    ownCertificate ??= await loadDefaultCertificate();
+    const at = await applyNginx(context, nginx, { ...site, files: new Map([...ownCertificate, ...site.files]) });
+    if (at !== undefined) for (const { ingress } of served) await announce(ingress, at);
     return reconciled;
+  }
+
+  /** It is kept in the nginx's Secret, so that a browser's exception for it outlasts a restart of the lab. */
+  async function loadDefaultCertificate(): Promise<readonly (readonly [string, string])[]> {
+    const names = [`${defaultCertificate}.crt`, `${defaultCertificate}.key`] as const;
+    const kept = informers.informer(secrets).lister.get(nginx.namespace, nginx.name)?.data ?? {};
+    if (names.every((name) => kept[name])) return names.map((name) => [name, kept[name] ?? '']);
+    const keyPem = await tls.makeKey();
+    const subject = [
+      ['O', 'Acme Co'],
+      ['CN', 'Kubernetes Ingress Controller Fake Certificate'],
+    ] as const;
+    const pem = tls.makeCertificate({ keyPem, subject, alternativeNames: ['ingress.local'], days: 365 });
+    return [
+      [names[0], encodeBase64(encodeText(pem))],
+      [names[1], encodeBase64(encodeText(keyPem))],
+    ];
+  }
+
+  /** The status has the ports that a browser opens: 80 and 443, or node ports if the load balancer can't have them. */
+  async function announce(ingress: Ingress, { ip, ports }: Served): Promise<void> {
+    const [http, https] = ports.map(({ port, nodePort, isOpen }) => (isOpen ? port : nodePort));
+    const status = { ingress: [{ ip, ports: [http, https].map((port = 0) => ({ port, protocol: 'TCP' })) }] };
+    if (!(await setStatus(ingress, status)) || ports.every(({ isOpen }) => isOpen)) return;
+    const message = `This computer does not give the lab the ports 80 and 443. Use the port ${http} for http, and ${https} for https.`;
+    recorder.event(objectReference(ingresses, ingress), 'Normal', 'OtherPorts', message);
   }
 
   function isOurs(ingress: Ingress): boolean {
@@ -81,13 +122,6 @@ export const startIngressController: StartController = (context) => {
     return [
       `There is no IngressClass "${name}", so nothing serves this Ingress. The lab serves the class ${ownClass}.`,
     ];
-  }
-
-  /** The port that a browser opens: 80, or the node port if the load balancer can't have it. */
-  function ports() {
-    const { spec, status } = serviceLister.get(nginx.namespace, nginx.name) ?? {};
-    const isOpen = status?.loadBalancer?.ingress?.[0]?.ports?.[0]?.error === undefined;
-    return [{ port: isOpen ? 80 : (spec?.ports?.[0]?.nodePort ?? 80), protocol: 'TCP' }];
   }
 
   /** Writes events, unless the Ingress has had the same before. Returns what it has told. */
@@ -108,11 +142,13 @@ export const startIngressController: StartController = (context) => {
     return { text, isServed, warnAtMs: undefined };
   }
 
+  /** Resolves with true if the status has changed. */
   async function setStatus(ingress: Ingress, loadBalancer: NonNullable<Ingress['status']>['loadBalancer'] & {}) {
-    if (sameValue(loadBalancer, ingress.status?.loadBalancer)) return;
+    if (sameValue(loadBalancer, ingress.status?.loadBalancer)) return false;
     await unlessGone(client.resource(ingresses).updateStatus({ ...ingress, status: { loadBalancer } }));
+    return true;
   }
-};
+}
 
 function classOf({ metadata, spec }: Ingress): string {
   return spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? ownClass;

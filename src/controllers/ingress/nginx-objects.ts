@@ -4,24 +4,33 @@ import {
   type KubernetesObject,
   type OwnerReference,
   type ResourceRef,
+  secrets,
+  type Service,
   services,
 } from '../../api/index.ts';
 import { crc32, type DisposableStore, encodeText } from '../../base/index.ts';
 import { type Client, type InformerFactory, onEveryChange, type RateLimitedQueue } from '../../client/index.ts';
 import { unlessGone } from '../shared/retry.ts';
-import { bytesOfRoutes, configBytesMax, type Listener, nginxConfig } from './nginx-config.ts';
+import { nginxConfig, type OutsidePort } from './nginx-config.ts';
+import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.ts';
 
 /** The label of the objects that the lab's ingress and gateway controllers have made. */
 const managedBy = { 'app.kubernetes.io/managed-by': 'lab-ingress' } as const;
 
-const nginxKinds: readonly ResourceRef<KubernetesObject>[] = [services, deployments, configMaps];
+const nginxKinds: readonly ResourceRef<KubernetesObject>[] = [services, deployments, configMaps, secrets];
 /** Each new configuration costs a pod, so changes are collected for a moment. */
-const collectMs = 100;
+export const collectMs = 100;
 
-/** The name of an nginx: of its ConfigMap, its Deployment and its Service. */
+/** The name of an nginx: of its ConfigMap, its Secret, its Deployment and its Service. */
 export interface NginxName {
   readonly namespace: string;
   readonly name: string;
+}
+
+/** Where an nginx serves. */
+export interface Served {
+  readonly ip: string;
+  readonly ports: readonly OutsidePort[];
 }
 
 /** True if one of these controllers has made the object. */
@@ -30,18 +39,17 @@ function isOfNginx({ metadata }: KubernetesObject): boolean {
 }
 
 /**
- * Runs an nginx for the listeners, as a pod behind a load balancer. A new configuration gets a new pod. Resolves with
+ * Runs an nginx for a site, as a pod behind a load balancer. A new configuration gets a new pod. Resolves with
  * the load balancer's address once the configuration is served. Rejects if somebody else's object has the name.
  */
 export async function applyNginx(
   { client, informers }: { readonly client: Client; readonly informers: InformerFactory },
   { namespace, name }: NginxName,
-  listeners: readonly Listener[],
+  { listeners, files }: Site,
   ownerReferences: readonly OwnerReference[] = [],
-): Promise<string | undefined> {
+): Promise<Served | undefined> {
   if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
     throw new Error('the routes are too many for one nginx of the lab');
-  const config = nginxConfig(listeners);
   const labels = { 'app.kubernetes.io/name': name, ...managedBy };
   const metadata = { namespace, name, labels, ...(ownerReferences.length === 0 ? {} : { ownerReferences }) };
   const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
@@ -51,17 +59,32 @@ export async function applyNginx(
     const options = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
     return client.resource(ref).patch(metadata, { apiVersion, kind: ref.kind, metadata, ...content }, options);
   };
+  // The Service comes first, because redirects need to know its ports.
+  const ports = listeners
+    .flatMap((listener) => listener.ports)
+    .map(({ port, hasTls }) => ({ name: `${hasTls ? 'https' : 'http'}-${port}`, port }));
+  const served = servedAt(await apply(services, 'v1', { spec: { type: 'LoadBalancer', selector: labels, ports } }));
+  if (served === undefined) return undefined;
+  const config = nginxConfig(listeners, served.ports);
+  await apply(secrets, 'v1', { data: Object.fromEntries(files) });
   await apply(configMaps, 'v1', { data: { 'nginx.conf': config } });
-  const template = podTemplate(name, labels, String(crc32(encodeText(config))));
+  // The default certificate is random, and would make the pod's name so.
+  const contents = [...files].filter(([file]) => !file.startsWith('default.'));
+  const template = podTemplate(name, labels, String(crc32(encodeText(config + contents.join()))));
   const spec = { replicas: 1, revisionHistoryLimit: 0, selector: { matchLabels: labels }, template };
   const deployment = await apply(deployments, 'apps/v1', { spec });
-  const ports = listeners.map(({ port }) => ({ name: `http-${port}`, port }));
-  const service = await apply(services, 'v1', { spec: { type: 'LoadBalancer', selector: labels, ports } });
   const { observedGeneration, replicas, updatedReplicas, availableReplicas } = deployment.status ?? {};
   const isServed =
     observedGeneration === deployment.metadata.generation &&
     [replicas, updatedReplicas, availableReplicas].every((count) => count === 1);
-  return isServed ? service.status?.loadBalancer?.ingress?.[0]?.ip : undefined;
+  return isServed ? served : undefined;
+}
+
+function servedAt({ spec, status }: Service): Served | undefined {
+  const { ip, ports = [] } = status?.loadBalancer?.ingress?.[0] ?? {};
+  const isOpen = (port: number) => ports.every((each) => each.port !== port || each.error === undefined);
+  const outside = (spec.ports ?? []).map(({ port, nodePort = port }) => ({ port, nodePort, isOpen: isOpen(port) }));
+  return ip === undefined ? undefined : { ip, ports: outside };
 }
 
 /** Deletes what applyNginx has made. */
@@ -76,8 +99,8 @@ export async function deleteNginx(
 }
 
 /**
- * Adds the key '' to the queue after each change of these kinds, of a Service or of an nginx's objects. Resolves when
- * all of them are known.
+ * Adds the key '' to the queue after each change of these kinds, of a Service, a Secret or an nginx's objects. Resolves
+ * when all of them are known.
  */
 export async function onRoutingChange(
   informers: InformerFactory,
@@ -87,7 +110,8 @@ export async function onRoutingChange(
 ): Promise<void> {
   const watched = [...kinds, ...nginxKinds].map((ref) => {
     const onChange = (object: KubernetesObject): void => {
-      if (ref === services || kinds.includes(ref) || isOfNginx(object)) queue.addAfter('', collectMs);
+      if (ref === services || ref === secrets || kinds.includes(ref) || isOfNginx(object))
+        queue.addAfter('', collectMs);
     };
     const informer = informers.informer(ref);
     disposables.add(onEveryChange(informer, onChange));
@@ -97,13 +121,19 @@ export async function onRoutingChange(
 }
 
 function podTemplate(name: string, labels: Readonly<Record<string, string>>, checksum: string) {
-  const mount = { name: 'config', mountPath: '/etc/nginx/nginx.conf', subPath: 'nginx.conf' };
+  const volumeMounts = [
+    { name: 'config', mountPath: '/etc/nginx/nginx.conf', subPath: 'nginx.conf' },
+    { name: 'secrets', mountPath: filesFolder },
+  ];
   return {
     metadata: { labels, annotations: { 'lab.drydock.dev/config-checksum': checksum } },
     spec: {
       automountServiceAccountToken: false,
-      containers: [{ name: 'nginx', image: 'nginx:1.27', volumeMounts: [mount] }],
-      volumes: [{ name: 'config', configMap: { name } }],
+      containers: [{ name: 'nginx', image: 'nginx:1.27', volumeMounts }],
+      volumes: [
+        { name: 'config', configMap: { name } },
+        { name: 'secrets', secret: { secretName: name } },
+      ],
     },
   };
 }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, unknownKindHint } from '../../base/index.ts';
 import {
   apiVersionOf,
   type KubernetesList,
@@ -263,7 +263,7 @@ export async function targetOf(
     : await kubectl.mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
         const name = metadata.name ?? '';
         throw new CommandError(
-          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source ?? ''}": ${messageOf(error)}\nensure CRDs are installed first`,
+          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source ?? ''}": ${messageOf(error)}\nensure CRDs are installed first${unknownKindHint(apiVersion)}`,
         );
       });
   if (!mapping.namespaced) {

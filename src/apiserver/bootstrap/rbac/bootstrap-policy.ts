@@ -61,7 +61,9 @@ const labRoleBindings: readonly (readonly [role: string, rules: readonly PolicyR
   [
     'system:lab.drydock.dev:ingress',
     [
-      rule('create delete patch', 'core', 'configmaps services'),
+      rule('create delete patch', 'core', 'configmaps secrets services'),
+      rule('create', 'apiextensions.k8s.io', 'customresourcedefinitions'),
+      rule('create', 'gateway.networking.k8s.io', 'gatewayclasses'),
       rule('create delete patch', 'apps', 'deployments'),
       rule('update', 'networking.k8s.io', 'ingresses/status'),
       rule('update', 'gateway.networking.k8s.io', 'gatewayclasses/status gateways/status httproutes/status'),

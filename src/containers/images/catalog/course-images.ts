@@ -60,7 +60,9 @@ export const courseImages: readonly ImageSpec[] = [
     'gcr.io/google_samples/gb-redisslave:v1 gcr.io/google_samples/gb-redisslave:v3',
     '--replicaof redis-master 6379',
   ),
-  redis('registry.k8s.io/redis:e2e k8s.gcr.io/redis:e2e'),
+  redis(
+    'registry.k8s.io/redis:e2e k8s.gcr.io/redis:e2e registry.k8s.io/redis@sha256:cb111d1bd870a6a471385a4a69ad17469d326e9dd91e0e455350cacf36e1b3ee',
+  ),
   redis('redislabs/redismod'), // without its modules, which Docker's sample does not use
   page('gcr.io/google-samples/node-hello:1.0', 8080, 'Hello Kubernetes!'),
   page('gcr.io/google-samples/hello-go-gke:1.0', 80, '{"message":"Hello"}\n'),

@@ -1,0 +1,30 @@
+host:
+  instead:
+    - kubectl apply -f files/class.yaml
+    - { passed: address }
+    - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}", until: This is the shop }
+    - { run: "curl http://blog.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}", until: This is the blog }
+path:
+  instead:
+    - kubectl apply -f files/api.yaml
+    - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", until: 503 Service Temporarily Unavailable }
+port:
+  wrong:
+    - do: ['kubectl patch service api --type=json -p "[{op: replace, path: /spec/ports/0/port, value: 81}]"']
+      meets: service
+      undo: ['kubectl patch service api --type=json -p "[{op: replace, path: /spec/ports/0/port, value: 80}]"']
+  instead:
+    - { file: files/api.yaml, replace: "5678", with: "80" }
+    - kubectl apply -f files/api.yaml
+    - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", until: This is the api }
+tls:
+  wrong:
+    - { do: [kubectl create secret generic shop], meets: secret, undo: [kubectl delete secret shop] }
+  instead:
+    - docker run --rm -v .:/out alpine/openssl req -x509 -nodes -keyout /out/tls.key -out /out/tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
+    - kubectl create secret tls shop --cert=tls.crt --key=tls.key
+    - { file: files/door.yaml, replace: "# tls:\n  #   - hosts: [shop.localhost]\n  #     secretName", with: "tls:\n    - hosts: [shop.localhost]\n      secretName" }
+    - kubectl apply -f files/door.yaml
+    - { passed: named }
+    # The certificate is trusted only when the controller serves it.
+    - { run: "curl --cacert tls.crt https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }

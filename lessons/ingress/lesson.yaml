@@ -1,0 +1,77 @@
+id: ingress
+minutes: 15
+namespace: ingress
+start: [start/apps.yaml]
+resources: [ingressclasses.networking.k8s.io/front]
+steps:
+  - id: guess
+    type: predict
+    options: [error, nothing, works]
+    right: nothing
+  - id: nothing
+    type: observe
+    guess: guess
+    files: [files/door.yaml]
+    commands:
+      - { run: kubectl apply -f files/door.yaml, shown: "" }
+      - kubectl get ingress
+    options: [slow, nobody, services]
+    right: nobody
+    checks:
+      - { id: stored, object: ingresses.networking.k8s.io/door }
+    leavesRiddle: true
+    covers: [ingress, rules-access-from]
+  - id: host
+    type: do
+    files: [files/class.yaml]
+    commands:
+      - { run: kubectl apply -f files/class.yaml, shown: "" }
+      - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}", hasButton: true }
+      - { run: "curl http://blog.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}", hasButton: true }
+    objects:
+      - { id: door, object: ingresses.networking.k8s.io/door }
+    checks:
+      - { id: address, object: ingresses.networking.k8s.io/door, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: shop, logs: app=shop, contains: shop.localhost, grows: true }
+      - { id: blog, logs: app=blog, contains: blog.localhost, grows: true }
+    picture: pictures/door.svg
+    covers: [ingress-domain-path]
+  - id: path
+    type: observe
+    files: [files/api.yaml]
+    commands:
+      - { run: kubectl apply -f files/api.yaml, shown: "" }
+      - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", hasButton: true }
+    options: [longest, first]
+    right: longest
+    checks:
+      - { id: served, object: ingresses.networking.k8s.io/api, has: [status.loadBalancer.ingress.0.ip] }
+    leavesRiddle: true
+    covers: [ingress-domain-path]
+  - id: port
+    type: repair
+    files: [files/api.yaml]
+    commands:
+      - { run: kubectl apply -f files/api.yaml, shown: "" }
+      - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", hasButton: true }
+    checks:
+      - { id: reached, logs: app=api, contains: /api, grows: true }
+    keeps:
+      - { id: service, object: services/api, equals: { spec.ports.0.port: 80 } }
+  - id: tls
+    type: do
+    files: [files/door.yaml]
+    commands:
+      - run: docker run --rm -v .:/out alpine/openssl req -x509 -nodes -keyout /out/tls.key -out /out/tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
+        hasButton: true
+      - kubectl create secret tls shop --cert=tls.crt --key=tls.key
+      - { run: kubectl apply -f files/door.yaml, shown: "" }
+      - { run: "curl -k https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", hasButton: true }
+    checks:
+      - { id: secret, object: secrets/shop, equals: { type: kubernetes.io/tls } }
+      - { id: named, object: ingresses.networking.k8s.io/door, equals: { spec.tls.0.secretName: shop } }
+      - { id: asked, after: named, logs: app.kubernetes.io/name=lab-ingress, namespace: kube-system, contains: "https://shop.localhost", grows: true }
+  - id: recap
+    type: recap
+    questions:
+      - { id: empty, options: [type, controller, pods], right: controller }

@@ -1,0 +1,111 @@
+import type { GatewayListener, HeaderChanges, HttpFilter, HttpMatch, PathChange } from './gateway-api.ts';
+import { portVariable } from './nginx-config.ts';
+import { isPattern } from './references.ts';
+import { headerVariable, literally, quoted, type Route, type Test } from './route.ts';
+
+/** A rule asks for something that the lab's nginx can't do. */
+export class UnsupportedRule extends Error {}
+
+/** The listener that a rule is for, and the ports of its Gateway. */
+export interface Place {
+  readonly listener: GatewayListener;
+  readonly ports: readonly number[];
+}
+
+/** The part of a route that one match and the filters of its rule decide. Throws UnsupportedRule. */
+export function readRule(
+  match: HttpMatch,
+  filters: readonly HttpFilter[],
+  place: Place,
+): Omit<Route, 'host' | 'backends'> {
+  const { type = 'PathPrefix', value: path = '/' } = match.path ?? {};
+  if (type === 'RegularExpression') throw new UnsupportedRule('The lab matches paths only by Exact and PathPrefix.');
+  const lines: string[] = [];
+  const last: string[] = [];
+  const headers: (readonly [string, string])[] = [];
+  for (const filter of filters) {
+    const { requestRedirect: redirect = {}, urlRewrite: rewrite = {} } = filter;
+    if (filter.type === 'RequestHeaderModifier') headers.push(...requestHeaders(filter.requestHeaderModifier ?? {}));
+    else if (filter.type === 'ResponseHeaderModifier')
+      lines.push(...responseLines(filter.responseHeaderModifier ?? {}));
+    else if (filter.type === 'URLRewrite') {
+      if (rewrite.hostname !== undefined) headers.push(['Host', plain(rewrite.hostname)]);
+      if (rewrite.path !== undefined) last.push(`${rewriting(path, rewrite.path)} break;`);
+    } else if (filter.type === 'RequestRedirect') {
+      if (redirect.path !== undefined) last.push(`${rewriting(path, redirect.path)};`);
+      last.push(redirecting(redirect, place));
+    } else throw new UnsupportedRule(`The lab has no filter ${filter.type}.`);
+  }
+  return {
+    path,
+    match: type === 'Exact' ? 'exact' : 'segments',
+    tests: testsOf(match),
+    headers,
+    lines: [...lines, ...last],
+  };
+}
+
+function testsOf({ method, headers = [], queryParams = [] }: HttpMatch): readonly Test[] {
+  const test = (
+    variable: string | undefined,
+    { name, type, value }: { name: string; type?: string; value: string },
+  ): Test => {
+    const pattern = `^(?:${type === 'RegularExpression' ? value : literally(value)})$`;
+    if (variable === undefined || !isPattern(pattern))
+      throw new UnsupportedRule(`The lab can't match ${name} with ${value}.`);
+    return [variable, pattern];
+  };
+  return [
+    ...(method === undefined ? [] : [test('$request_method', { name: 'the method', value: method })]),
+    ...headers.map((header) => test(headerVariable(header.name), header)),
+    ...queryParams.map((param) => test(/^\w+$/.test(param.name) ? `$arg_${param.name}` : undefined, param)),
+  ];
+}
+
+function requestHeaders({ set = [], add = [], remove = [] }: HeaderChanges): readonly (readonly [string, string])[] {
+  return [
+    ...[...set, ...add].map(({ name, value }) => [headerName(name), plain(value)] as const),
+    ...remove.map((name) => [headerName(name), ''] as const),
+  ];
+}
+
+function responseLines({ set = [], add = [], remove = [] }: HeaderChanges): readonly string[] {
+  return [
+    ...[...set.map(({ name }) => name), ...remove].map((name) => `proxy_hide_header ${headerName(name)};`),
+    ...[...set, ...add].map(({ name, value }) => `add_header ${headerName(name)} ${quoted(plain(value))} always;`),
+  ];
+}
+
+/** A `rewrite` without its end. */
+function rewriting(prefix: string, { type, replaceFullPath = '/', replacePrefixMatch = '/' }: PathChange): string {
+  const wanted = plain(type === 'ReplaceFullPath' ? replaceFullPath : replacePrefixMatch);
+  if (!/^(?:\/[^?]*)?$/.test(wanted)) throw new UnsupportedRule(`${wanted} is not a path.`);
+  if (type === 'ReplaceFullPath') return `rewrite ^ ${quoted(wanted || '/')}`;
+  const [from, to] = [literally(prefix.replace(/\/$/, '')), wanted.replace(/\/$/, '')];
+  return to === ''
+    ? `rewrite ${quoted(`^${from}/?(.*)`)} "/$1"`
+    : `rewrite ${quoted(`^${from}(.*)`)} ${quoted(`${to}$1`)}`;
+}
+
+/** Without a port, the scheme decides it. Without both, the listener does. */
+function redirecting(redirect: NonNullable<HttpFilter['requestRedirect']>, { listener, ports }: Place): string {
+  const { scheme = listener.protocol.toLowerCase(), hostname, statusCode = 302, path } = redirect;
+  const usual = scheme === 'https' ? 443 : 80;
+  const port = redirect.port ?? (redirect.scheme === undefined ? listener.port : usual);
+  const portText =
+    ports.includes(port) && hostname === undefined ? portVariable(port) : port === usual ? '' : `:${port}`;
+  const target = path === undefined ? '$request_uri' : '$uri$is_args$args';
+  if (![301, 302, 303, 307, 308].includes(statusCode)) throw new UnsupportedRule(`${statusCode} is not a redirect.`);
+  return `return ${statusCode} ${quoted(`${plain(scheme)}://${hostname === undefined ? '$host' : plain(hostname)}${portText}${target}`)};`;
+}
+
+function headerName(name: string): string {
+  if (!/^[\w-]+$/.test(name)) throw new UnsupportedRule(`The lab can't change the header ${name}.`);
+  return name;
+}
+
+/** nginx would take a $ for the start of a variable. */
+function plain(text: string): string {
+  if (text.includes('$')) throw new UnsupportedRule(`The lab accepts no $ in ${text}.`);
+  return text;
+}

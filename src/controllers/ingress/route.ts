@@ -1,0 +1,82 @@
+/** A configuration has to fit in a ConfigMap, and its files in a Secret. This is enough for about 1,400 routes. */
+export const configBytesMax = 1_000_000;
+/** In one Ingress or HTTPRoute. */
+export const pathsMax = 200;
+
+/** Where requests go. Without an address, the Service or its port does not exist. */
+export interface Backend {
+  /** For example web.default.svc.cluster.local:80. */
+  readonly address: string | undefined;
+  readonly weight: number;
+}
+
+/** A variable of nginx, such as `$http_x_version`, and a regular expression that it has to match. */
+export type Test = readonly [variable: string, pattern: string];
+
+/** Which requests go to which backends. */
+export interface Route {
+  /** '' stands for all hosts that no other route names. It may begin with `*.`. */
+  readonly host: string;
+  readonly path: string;
+  /** segments: the path, and everything below it. letters: every path that begins like it. */
+  readonly match: 'exact' | 'segments' | 'letters' | 'pattern';
+  /** If one of them fails, the next route that matches gets the request. */
+  readonly tests?: readonly Test[];
+  /** Without a usable backend, `lines` have to answer. Otherwise the answer is 503. */
+  readonly backends: readonly Backend[];
+  /** More directives of the location. */
+  readonly lines?: readonly string[];
+  /** The directive `sticky` of the upstream. */
+  readonly sticky?: string | undefined;
+  /** They replace the usual headers of a request. An empty value removes a header. */
+  readonly headers?: readonly (readonly [string, string])[];
+  readonly usesTls?: boolean;
+}
+
+/** Ports with the same routes. If two routes match the same requests, the first counts. */
+export interface Listener {
+  readonly ports: readonly { readonly port: number; readonly hasTls: boolean }[];
+  readonly routes: readonly Route[];
+  /** The names of the files NAME.crt and NAME.key, by host. The first also stands in for hosts without one. */
+  readonly certificates: ReadonlyMap<string, string>;
+}
+
+/** All that one nginx serves. */
+export interface Site {
+  readonly listeners: readonly Listener[];
+  /** Certificates, keys and passwords by name, in base64. */
+  readonly files: ReadonlyMap<string, string>;
+}
+
+/** Where an nginx has the files of its site. */
+export const filesFolder = '/etc/nginx/secrets';
+
+/** About how many bytes a configuration needs for the routes, at most. */
+export function bytesOfRoutes(routes: readonly Route[]): number {
+  const bytesOf = ({ host, path, backends, tests = [], lines = [], headers = [] }: Route) =>
+    200 +
+    6 * (host.length + path.length + [...tests, ...headers].join().length) +
+    3 * lines.join('       ').length +
+    350 * (backends.length + 2 * tests.length + (headers.length > 0 ? 4 : 0));
+  return routes.reduce((sum, route) => sum + bytesOf(route), 0);
+}
+
+/** True if a host, which may be '' or begin with `*.`, stands also for the other one. */
+export function covers(wide: string, host: string): boolean {
+  return wide === '' || wide === host || (wide.startsWith('*.') && host.endsWith(wide.slice(1)));
+}
+
+/** Users write paths, hosts and values. In quotes, they can't become directives. */
+export function quoted(text: string): string {
+  return `"${text.replaceAll(/["\\]/g, '\\$&').replaceAll(/\p{Control}/gu, ' ')}"`;
+}
+
+/** A regular expression that matches these letters. */
+export function literally(text: string): string {
+  return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}
+
+/** The variable of a request's header. Undefined if nginx has none for such a name. */
+export function headerVariable(name: string): string | undefined {
+  return /^[a-z0-9-]+$/i.test(name) ? `$http_${name.toLowerCase().replaceAll('-', '_')}` : undefined;
+}
