@@ -115,7 +115,7 @@ export const packetTraces = defineResource<PacketTrace>({
   kind: 'PacketTrace',
   namespaced: false,
   schema: schema.name,
-  verbs: ['create', 'delete', 'get', 'list', 'watch'],
+  verbs: ['create', 'delete', 'get', 'list', 'patch', 'watch'],
   computed: true,
   columns: [
     nameColumn,

@@ -15,7 +15,7 @@ export interface ComputedResource {
   get(name: string, namespace: string): KubernetesObject | undefined;
   /** It may leave out the objects that are not selected. */
   list(selection?: Selection): readonly KubernetesObject[];
-  /** Answers a new object, which is valid. If missing, objects can't be created. */
+  /** Answers a valid object that was created or applied by the server. If missing, objects can't be created. */
   create?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */
   delete?(name: string): Promise<void>;

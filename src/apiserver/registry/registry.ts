@@ -8,7 +8,7 @@ import { type ComputedResource, type ComputedResources, getComputed, listCompute
 import { handleConverted } from './converted.ts';
 import { createObject } from './create.ts';
 import { deleteCollection, deleteObject } from './delete.ts';
-import { noteCreate } from './field-management.ts';
+import { isApply, noteCreate } from './field-management.ts';
 import { listObjects } from './list.ts';
 import { patchObject } from './patch.ts';
 import { getObject } from './read.ts';
@@ -93,7 +93,7 @@ function handleComputed(
   if (verb === 'get') return getComputed(resource, call, name);
   if (verb === 'list') return listComputed(resource, call);
   const create = resource.create?.bind(resource);
-  if (verb === 'create' && create !== undefined)
+  if ((verb === 'create' || (verb === 'patch' && isApply(call))) && create !== undefined)
     return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun), call);
   if (verb === 'delete' && resource.delete !== undefined) {
     const object = getComputed(resource, call, name);

@@ -83,7 +83,11 @@ export function garbageCollector(resources: ServedResources): StartController {
   };
 }
 
-/** Events are not collected: there are many, and they own nothing. Kubernetes: DefaultIgnoredResources. */
+/** There are many of these, and they own nothing. Kubernetes: DefaultIgnoredResources. */
+const ignored = ['events', 'packettraces'];
+
 function isCollected(resource: ServedResource): boolean {
-  return resource.resource !== 'events' && ['list', 'watch', 'delete'].every((verb) => resource.verbs.includes(verb));
+  return (
+    !ignored.includes(resource.resource) && ['list', 'watch', 'delete'].every((verb) => resource.verbs.includes(verb))
+  );
 }
