@@ -9,6 +9,7 @@ import {
   type Service,
 } from '../../api/index.ts';
 import { findPort, hasAddress, hostnameIn, isHeadless } from '../shared/service-pods.ts';
+import { wantsZoneHints } from './zone-hints.ts';
 
 /** Endpoints with the same list of ports. Only these can be in the same slice. */
 export interface PortGroup {
@@ -86,8 +87,9 @@ function endpointOf(service: Service, pod: Pod, nodeOf: (name: string) => Node |
 }
 
 /** Tells kube-proxy which clients are near a ready endpoint. Kubernetes: endpointslice/trafficdist. */
-function hintsOf({ spec }: Service, node: string | undefined, zone: string | undefined): Endpoint['hints'] {
-  if (spec.trafficDistribution === undefined) return undefined;
+function hintsOf(service: Service, node: string | undefined, zone: string | undefined): Endpoint['hints'] {
+  const { spec } = service;
+  if (spec.trafficDistribution === undefined || wantsZoneHints(service)) return undefined;
   const forZones = zone ? { forZones: [{ name: zone }] } : undefined;
   return spec.trafficDistribution === 'PreferSameNode' && node ? { ...forZones, forNodes: [{ name: node }] } : forZones;
 }

@@ -3,6 +3,7 @@ import {
   type Endpoint,
   type EndpointSlice,
   endpointSlices,
+  isNodeReady,
   labelEndpointSliceManagedBy,
   labelHeadlessService,
   labelServiceName,
@@ -28,6 +29,7 @@ import { isHeadless, watchServicePods } from '../shared/service-pods.ts';
 import { annotationLastChangeTriggerTime, TriggerTimes } from '../shared/trigger-times.ts';
 import { desiredGroups } from './desired.ts';
 import { planSlices, type SliceContent, slicesConcerned } from './plan-slices.ts';
+import { addZoneHints, wantsZoneHints } from './zone-hints.ts';
 
 const concurrency = 5;
 const manager = 'endpointslice-controller.k8s.io';
@@ -51,6 +53,11 @@ export const startEndpointSliceController: StartController = (context) => {
   /** The versions of each Service's slices after its last pass, if that succeeded. They are known to be right. */
   const rightVersions = new Map<string, ReadonlySet<string>>();
   let zoneChanges = 0;
+  /** The Services with topology-mode: Auto, and what their last event about it said. */
+  const hintMessages = new Map<string, string>();
+  const rehint = () => {
+    for (const key of hintMessages.keys()) queue.add(key);
+  };
 
   const servicePods = disposables.add(watchServicePods(informers, (key, delayMs) => queue.addAfter(key, delayMs)));
   disposables.add(
@@ -74,7 +81,10 @@ export const startEndpointSliceController: StartController = (context) => {
   );
   disposables.add(
     nodeInformer.addEventHandler({
+      onAdd: rehint,
+      onDelete: rehint,
       onUpdate(old, node) {
+        if (hintMessages.size > 0 && isNodeReady(old) !== isNodeReady(node)) rehint();
         if (old.metadata.labels?.[labelZone] === node.metadata.labels?.[labelZone]) return;
         rightVersions.clear();
         zoneChanges++;
@@ -87,6 +97,8 @@ export const startEndpointSliceController: StartController = (context) => {
 
   async function reconcile(key: string): Promise<ReconcileResult> {
     const service = serviceInformer.lister.getByKey(key);
+    const hasZoneHints = service !== undefined && wantsZoneHints(service);
+    if (!hasZoneHints) hintMessages.delete(key);
     if (service === undefined) {
       triggerTimes.forget(key); // the garbage collector deletes its slices
       expectations.forget(key);
@@ -108,11 +120,12 @@ export const startEndpointSliceController: StartController = (context) => {
     const right = rightVersions.get(key);
     rightVersions.delete(key);
     const areRight = right?.size === slices.length && slices.every((slice) => right.has(versionOf(slice)));
-    const changes = servicePods.take(service, !areRight);
+    const changes = servicePods.take(service, !areRight || hasZoneHints);
     const triggerTime = triggerTimes.compute(key, service, changes);
     const { concerned, kept } =
       changes.names === undefined ? { concerned: slices, kept: [] } : slicesConcerned(slices, changes.names);
     const groups = desiredGroups(service, changes.pods, (name) => nodeInformer.lister.getByKey(name), kept);
+    if (hasZoneHints) tellOfHints(key, service, addZoneHints(groups.values(), nodeInformer.lister.list()));
     const labels = labelsOf(service);
     const plan = planSlices(groups, concerned, (slice) => !sameLabels(slice.metadata.labels ?? {}, labels));
     const annotations = triggerTime === undefined ? undefined : { [annotationLastChangeTriggerTime]: triggerTime };
@@ -140,6 +153,14 @@ export const startEndpointSliceController: StartController = (context) => {
       `Error updating Endpoint Slices for Service ${key}: ${messageOf(failed.reason)}`,
     );
     throw failed.reason;
+  }
+
+  function tellOfHints(key: string, service: Service, problem: string | undefined): void {
+    const message = `${problem ?? 'Topology Aware Hints has been enabled'}, addressType: IPv4`;
+    if (hintMessages.get(key) === message) return;
+    hintMessages.set(key, message);
+    const reason = `TopologyAwareHints${problem === undefined ? 'Enabled' : 'Disabled'}`;
+    recorder.event(objectReference(services, service), problem === undefined ? 'Normal' : 'Warning', reason, message);
   }
 
   async function createSlice(
