@@ -5,6 +5,7 @@ import { startCluster } from '../../src/cluster/index.ts';
 import { openMemoryStore } from '../../src/etcd/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
 import type { Row } from './row.ts';
+import { measureRuleUpdates } from './service-rules.ts';
 
 const requestsPerSecondMin = 20_000;
 const requestCount = 60_000;
@@ -14,7 +15,7 @@ const replicas = 4;
 /** The network's goals. Each function adds its own rows. */
 export async function measureNetwork(): Promise<readonly Row[]> {
   const rows: Row[] = [];
-  for (const measure of [measureRequests]) rows.push(...(await measure()));
+  for (const measure of [measureRuleUpdates, measureRequests]) rows.push(...(await measure()));
   return rows;
 }
 
