@@ -1,13 +1,33 @@
 nobody:
-  sees: [100% packet loss, "You've hit shop-"]
-walk:
-  wrong:
-    - do: [kubectl exec on-two -- curl -sS shop]
-      meets: stopped
-  first: [kubectl apply -f files/stop-proxy.yaml, { passed: stopped }]
+  sees: [inet 172.18.0.3/16, 100% packet loss, "You've hit shop-"]
 rules:
-  values: { name: second }
-  sees: [timed out, "You've hit shop-"]
-mend:
   wrong:
-    - { do: [kubectl rollout restart deployment/shop], meets: pods }
+    - { do: [kubectl exec node-tools -- iptables-save], meets: three }
+  more:
+    - { run: kubectl exec node-tools -- iptables-save, until: probability 0.33333333349 }
+  sees: [--probability 0.50000000000, --to-destination 10.244.]
+walk:
+  sees: [KUBE-SVC-, KUBE-SEP-, DNAT]
+stopped:
+  values: { name: second }
+  wrong:
+    - { do: [kubectl exec on-two -- curl -sS shop], meets: stopped }
+  instead:
+    - kubectl apply -f files/stop-proxy.yaml
+    - { passed: stopped }
+    - kubectl expose deployment shop --name=second --port=80 --target-port=8080
+    - { passed: service }
+    - kubectl exec on-two -- curl -sS -m 2 shop second
+    - { run: kubectl exec on-three -- curl -sS second, until: "You've hit shop-" }
+  sees: [timed out, "You've hit shop-"]
+modes:
+  wrong:
+    - { do: [kubectl exec on-three -- curl -sS shop], meets: ipvs }
+  instead:
+    - kubectl delete faults --all
+    - { passed: running }
+    - kubectl apply -f files/ipvs.yaml
+    - { passed: ipvs }
+    - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, until: "You've hit shop-" }
+    - kubectl exec node-tools -- ipvsadm -Ln
+  sees: [":80 rr"]

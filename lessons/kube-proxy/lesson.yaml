@@ -1,8 +1,9 @@
 id: kube-proxy
-minutes: 11
+minutes: 15
 namespace: service-rules
 usesWholeCluster: true
-start: [start/shop.yaml]
+start: [start/mode.yaml, start/shop.yaml]
+resources: [packettraces.lab.drydock.dev/to-shop]
 steps:
   - id: guess
     type: predict
@@ -12,7 +13,7 @@ steps:
     type: observe
     guess: guess
     commands:
-      - kubectl get "nodes,pods" -o wide
+      - { run: kubectl exec node-tools -- ip addr, shown: "" }
       - "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}"
       - { run: "kubectl exec on-two -- curl -sS {{shop.spec.clusterIP}}", shown: "" }
     objects:
@@ -21,48 +22,64 @@ steps:
     right: curl
     checks:
       - { id: asked, logs: app=shop, contains: Received request, grows: true }
-  - id: walk
+  - id: rules
     type: do
-    files: [files/stop-proxy.yaml]
     commands:
-      - { run: kubectl apply -f files/stop-proxy.yaml, shown: "" }
-      - { run: kubectl exec on-two -- curl -sS shop, shown: "" }
-    objects:
-      - { id: pod, object: pods -l app=shop }
-    options: [through, past]
-    right: past
+      - 'kubectl exec node-tools -- sh -c "iptables-save | grep service-rules/shop"'
+      - { run: kubectl scale deployment shop --replicas=3, shown: "" }
+      - 'kubectl exec node-tools -- sh -c "iptables-save | grep service-rules/shop"'
+    options: [more, same]
+    right: same
     checks:
-      - { id: stopped, absent: pods/kube-proxy-node-2, namespace: kube-system }
-      - { id: asked, logs: app=shop, contains: Received request, grows: true, after: stopped }
+      - { id: three, endpoints: shop, ready: 3 }
+    covers: [proxy-load-balancing]
+  - id: walk
+    type: observe
+    files: [files/packet.yaml]
+    commands:
+      - { run: kubectl create -f files/packet.yaml, shown: "" }
+      - { run: kubectl describe packettrace to-shop, shown: "" }
+    objects:
+      - { id: packet, object: packettraces.lab.drydock.dev/to-shop }
+    checks:
+      - { id: target, answer: packettraces.lab.drydock.dev/to-shop, path: status.destination.address }
     picture: pictures/rule.svg
     covers: [clusterip-endpoint-pod]
-  - id: rules
+  - id: stopped
     type: observe
+    files: [files/stop-proxy.yaml]
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
     commands:
+      - { run: kubectl apply -f files/stop-proxy.yaml, shown: "" }
       - "kubectl expose deployment shop --name={{name}} --port=80 --target-port=8080"
-      - { run: "kubectl exec on-three -- curl -sS -m 2 {{name}}", hasButton: true }
-      - { run: "kubectl exec on-two -- curl -sS -m 2 {{name}}", hasButton: true }
-    options: [rule, pods, name]
+      - { run: "kubectl exec on-two -- curl -sS -m 2 shop {{name}}", hasButton: true }
+      - { run: "kubectl exec on-three -- curl -sS -m 2 shop {{name}}", hasButton: true }
+    options: [rule, through, name]
     right: rule
     checks:
-      - { id: service, endpoints: "{{name}}", ready: 2 }
-      - { id: asked, logs: app=shop, contains: Received request, grows: true }
-    covers: [proxy-load-balancing, rules-node-watches]
-    keeps:
       - { id: stopped, absent: pods/kube-proxy-node-2, namespace: kube-system }
-  - id: mend
-    type: repair
+      - { id: service, endpoints: "{{name}}", ready: 3, after: stopped }
+      - { id: asked, logs: app=shop, contains: Received request, grows: true, after: service }
+    covers: [rules-node-watches]
+  - id: modes
+    type: do
+    files: [files/ipvs.yaml]
     commands:
       - { run: kubectl delete faults --all, shown: "" }
+      - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
+      - { run: kubectl apply -f files/ipvs.yaml, shown: "" }
+      - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
+      - kubectl exec node-tools -- ipvsadm -Ln
+    options: [chance, turn, first]
+    right: turn
     checks:
       - { id: running, object: pods/kube-proxy-node-2, namespace: kube-system }
-      - { id: answers, http: "http://{{name}}", from: run=on-two, contains: "You've hit", after: running }
-    mistakes:
-      - { id: pods, event: Killing, about: pods/shop- }
-  - id: modes
-    type: explain
+      - id: ipvs
+        object: configmaps/kube-proxy
+        namespace: kube-system
+        equals: { 'data.config\.conf': "mode: ipvs\nipvs:\n  scheduler: rr\n" }
+      - { id: asked, logs: app=shop, contains: Received request, grows: true, after: ipvs }
     covers: [speed-no-proxy, usernamespace-userspace-iptables]
   - id: recap
     type: recap

@@ -38,7 +38,7 @@ export async function installNetwork(client: Client, dnsIp: string, clusterCidr:
       },
     }),
     settings(dnsSettings, { Corefile: defaultCorefile }),
-    settings(proxySettings, { [proxyKey]: defaultProxyConfigText }),
+    createProxySettings(client),
     settings(cniSettings, {
       [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
     }),
@@ -47,6 +47,11 @@ export async function installNetwork(client: Client, dnsIp: string, clusterCidr:
     if (!hasReason(error, 'AlreadyExists', 'Invalid')) throw error; // Invalid: another Service has the address
   };
   await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
+}
+
+function createProxySettings(client: Client): Promise<ConfigMap> {
+  const data = { [proxyKey]: defaultProxyConfigText };
+  return client.resource(configMaps).create({ metadata: { name: proxySettings, namespace }, data });
 }
 
 export interface NetworkAddonOptions {
@@ -60,7 +65,7 @@ export interface NetworkAddonOptions {
 
 /**
  * Applies the ConfigMaps of CoreDNS, kube-proxy and flannel whenever they change. If one is wrong, it gets an event, and
- * the old settings stay. They also stay if it is deleted.
+ * the old settings stay. They also stay if it is deleted; only kube-proxy's is then made again with its defaults.
  */
 export function followNetworkSettings(options: NetworkAddonOptions): Disposable {
   const { client, clock, network, dnsLog } = options;
@@ -94,7 +99,11 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
   const informers = store.add(createInformerFactory({ client, clock }));
   for (const name of Object.keys(appliers)) {
     const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
-    store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings) }));
+    const onDelete = () => {
+      // It fails if somebody has made a new one meanwhile.
+      if (name === proxySettings) createProxySettings(client).catch(() => undefined);
+    };
+    store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings), onDelete }));
   }
   informers.start();
   return store;

@@ -169,7 +169,12 @@ async function clearScene(
   const room = await namespaceOf(session, namespace);
   const isOurs = room?.metadata.labels?.[lessonLabel] === id;
   // First, because only a cluster that works can delete a namespace.
-  if (usesWholeCluster && isOurs) await repairAll(client);
+  if (usesWholeCluster && isOurs) {
+    await repairAll(client);
+    // The cluster makes the settings of kube-proxy again, with their defaults.
+    const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${id}` };
+    await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);
+  }
   const nodes = client.resource(resourceRefs.Node);
   for (const key of nodeLabels)
     for (const { metadata } of (await nodes.list({ labelSelector: key })).items)

@@ -6,11 +6,13 @@ import { type Route, type Router, type Topology, tunnelIpOf } from './topology.t
 export interface Link {
   readonly index: number;
   readonly name: string;
-  readonly kind: 'loopback' | 'ether' | 'veth' | 'bridge' | 'vxlan';
+  readonly kind: 'loopback' | 'ether' | 'veth' | 'bridge' | 'vxlan' | 'dummy';
   readonly mtu: number;
   readonly mac: string;
   /** With its prefix length, e.g. 10.244.0.1/24. */
   readonly address?: string;
+  /** A dummy carries nothing. It only has these addresses, so that the node takes their packets for its own. */
+  readonly ips?: readonly string[];
   /** For a veth: the index of its other end, in another namespace. */
   readonly peerIndex?: number;
   /** The bridge that it is a port of. */
@@ -74,6 +76,8 @@ export function interfacesOf(topology: Topology, node: Router, namespace: NetNam
       master: 'cni0',
     }),
   );
+  const ips = node.translator.ipvsAddresses();
+  const dummy = { index: 1000, name: 'kube-ipvs0', kind: 'dummy', mtu: ethernetMtu, mac: macOf('kube-ipvs0') } as const;
   const hasTunnel = topology.backend === 'vxlan';
   const neighbour = (ip: string, device: string): Neighbour => ({ ip, device, mac: macOf(ip) });
   return {
@@ -83,6 +87,7 @@ export function interfacesOf(topology: Topology, node: Router, namespace: NetNam
       ...(hasTunnel ? [link(3, 'flannel.1', 'vxlan', tunnelIpOf(node), 32)] : []),
       link(4, 'cni0', 'bridge', node.bridgeIp, prefixOf(node.podCidr)),
       ...veths.sort((a, b) => a.index - b.index),
+      ...(ips === undefined ? [] : [{ ...dummy, ips }]),
     ],
     routes: topology.routesOf(node),
     neighbours: [

@@ -77,7 +77,9 @@ export class NodeRules implements Translator, ShownRules {
   }
 
   ipvsAddresses(): readonly string[] | undefined {
-    return this.mode === 'ipvs' ? [...this.table.byIp.keys()].filter((ip) => !this.options.hasAddress(ip)) : undefined;
+    return this.mode === 'ipvs'
+      ? [...this.table.byIp.keys()].filter((ip) => !this.options.hasAddress(ip)).sort()
+      : undefined;
   }
 
   translate(sent: Packet, { isToNode }: Arrival, trace: Trace | undefined): Translation | undefined {

@@ -148,19 +148,26 @@ function routeLine(route: Route, { isBusybox }: Style): string {
 
 const nameOf = ({ name, peerIndex }: Link) => (peerIndex === undefined ? name : `${name}@if${peerIndex}`);
 const flagsOf = ({ kind }: Link) =>
-  kind === 'loopback' ? '<LOOPBACK,UP,LOWER_UP>' : '<BROADCAST,MULTICAST,UP,LOWER_UP>';
+  kind === 'dummy'
+    ? '<BROADCAST,NOARP>'
+    : kind === 'loopback'
+      ? '<LOOPBACK,UP,LOWER_UP>'
+      : '<BROADCAST,MULTICAST,UP,LOWER_UP>';
 const headOf = (link: Link) => `${link.index}: ${nameOf(link)}: ${flagsOf(link)} mtu ${link.mtu}`;
 
 function linkLines(link: Link, withAddress: boolean, style: Style, { links }: Interfaces): readonly string[] {
-  const { kind, mac, address, master, name } = link;
-  if (withAddress && style.isOnlyIpv4 && address === undefined) return [];
-  const state = kind === 'loopback' || kind === 'vxlan' ? 'UNKNOWN' : 'UP';
+  const { kind, mac, master, name } = link;
+  const addresses = link.address === undefined ? (link.ips ?? []).map((each) => `${each}/32`) : [link.address];
+  if (withAddress && style.isOnlyIpv4 && addresses.length === 0) return [];
+  const state = kind === 'dummy' ? 'DOWN' : kind === 'loopback' || kind === 'vxlan' ? 'UNKNOWN' : 'UP';
   if (style.isBrief) {
-    const rest = withAddress ? (address === undefined ? '' : `${address} `) : `${mac} ${flagsOf(link)} `;
+    const rest = withAddress ? addresses.map((address) => `${address} `).join('') : `${mac} ${flagsOf(link)} `;
     return [`${nameOf(link).padEnd(16)} ${state.padEnd(14)} ${rest}`];
   }
   const more = style.isBusybox ? '' : `state ${state} ${withAddress ? '' : 'mode DEFAULT '}group default `;
-  const lines = [`${headOf(link)} qdisc noqueue ${master === undefined ? '' : `master ${master} `}${more}qlen 1000`];
+  const lines = [
+    `${headOf(link)} qdisc ${kind === 'dummy' ? 'noop' : 'noqueue'} ${master === undefined ? '' : `master ${master} `}${more}qlen 1000`,
+  ];
   if (!(withAddress && style.isOnlyIpv4))
     lines.push(
       kind === 'loopback' ? `    link/loopback ${mac} brd ${mac}` : `    link/ether ${mac} brd ff:ff:ff:ff:ff:ff`,
@@ -169,8 +176,13 @@ function linkLines(link: Link, withAddress: boolean, style: Style, { links }: In
   if (style.hasDetails && kind === 'vxlan')
     lines.push(`    vxlan id 1 local ${outerIp} dev eth0 srcport 0 0 dstport 8472 nolearning ttl auto ageing 300 `);
   else if (style.hasDetails && (kind === 'veth' || kind === 'bridge')) lines.push(`    ${kind} `);
-  if (!withAddress || address === undefined) return lines;
-  const scope =
-    kind === 'loopback' ? 'scope host' : kind === 'vxlan' ? 'scope global' : `brd ${broadcastOf(address)} scope global`;
-  return [...lines, `    inet ${address} ${scope} ${name}`, '       valid_lft forever preferred_lft forever'];
+  if (!withAddress) return lines;
+  const scopeOf = (address: string) =>
+    kind === 'loopback'
+      ? 'scope host'
+      : address.endsWith('/32')
+        ? 'scope global'
+        : `brd ${broadcastOf(address)} scope global`;
+  const lifetime = '       valid_lft forever preferred_lft forever';
+  return lines.concat(addresses.flatMap((address) => [`    inet ${address} ${scopeOf(address)} ${name}`, lifetime]));
 }
