@@ -32,6 +32,8 @@ interface RealServer extends Load {
 
 /** What a virtual server remembers. It survives changes of its Service. */
 interface Memory extends Address {
+  /** The port as it was at the last look. */
+  owner: ProxiedPort;
   turn: number;
   readonly counters: Map<string, Counter>;
 }
@@ -67,7 +69,14 @@ export class IpvsRuleset implements Ruleset {
       tell('has no real server');
       return { verdict: 'reject' };
     }
-    const memory = this.memories.get(key) ?? { protocol, ip, port: packet.port, turn: 0, counters: new Map() };
+    const memory = this.memories.get(key) ?? {
+      protocol,
+      ip,
+      port: packet.port,
+      owner: port,
+      turn: 0,
+      counters: new Map(),
+    };
     this.memories.set(key, memory);
     const endpoint = node.affinity.choose(port, sourceIp, endpoints, () => {
       const loads = endpoints.map((each) => this.counterOf(memory, each));
@@ -85,10 +94,12 @@ export class IpvsRuleset implements Ruleset {
   }
 
   tableChanged(): void {
+    const { byService } = this.node.table();
     for (const [key, memory] of this.memories) {
+      if (byService.get(memory.owner.serviceKey)?.includes(memory.owner)) continue;
       const port = this.portAt(memory);
       if (port === undefined) this.memories.delete(key);
-      else if (memory.counters.size > 2 * port.endpoints.length) this.forgetRemoved(memory, port);
+      else this.forgetRemoved(memory, port);
     }
   }
 
@@ -138,7 +149,9 @@ export class IpvsRuleset implements Ruleset {
     return counter;
   }
 
-  private forgetRemoved({ counters }: Memory, port: ProxiedPort): void {
+  private forgetRemoved(memory: Memory, port: ProxiedPort): void {
+    const { counters } = memory;
+    memory.owner = port;
     const wanted = new Set(port.endpoints.map(endpointText));
     for (const [key, { active }] of counters) if (active === 0 && !wanted.has(key)) counters.delete(key);
   }
