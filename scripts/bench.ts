@@ -62,7 +62,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   kubectl: () => measureKubectl(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   traffic: measureTraffic,
-  network: measureNetwork,
+  network: () => measureNetwork(folder),
   decisions: measureDecisions,
   workloads: () => bundle('workloads/sample').then(() => measureWorkloads(folder)),
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),

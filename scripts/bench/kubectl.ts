@@ -1,10 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
-import path from 'node:path';
-import { build } from 'esbuild';
-import { bundles } from '../build.ts';
+import { startBuiltCluster } from './built-cluster.ts';
 import type { Row } from './row.ts';
 
 const rounds = 21;
@@ -12,23 +9,7 @@ const startMsMax = 60;
 
 /** Measures how long kubectl needs for its first byte, and for `get pods`. Compares this with the real kubectl. */
 export async function measureKubectl(folder: string): Promise<Row[]> {
-  const program = path.join(folder, 'program');
-  const parts = bundles.filter(({ entryPoints }) =>
-    /"(cli|kubectl|yaml|pod-preload)"/.test(JSON.stringify(entryPoints)),
-  );
-  await Promise.all(parts.map((options) => build({ ...options, outdir: program })));
-  await writeFile(path.join(program, 'package.json'), '{"type":"commonjs"}');
-  const cli = path.join(program, 'cli.js');
-  const home = path.join(folder, 'home');
-  const lab = path.join(home, '.drydock', 'lab');
-  await mkdir(lab, { recursive: true });
-  const kubeconfig = path.join(lab, 'kubeconfig');
-  const environment = { PATH: process.env['PATH'] ?? '', HOME: home, KUBECONFIG: kubeconfig };
-  const cluster = spawn(process.execPath, [cli, 'up', '--memory', '--kubeconfig', kubeconfig], {
-    env: environment,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  await once(cluster.stdout, 'data');
+  const { cli, environment, cluster } = await startBuiltCluster(folder);
 
   /** Runs a command line in a shell. Resolves with the milliseconds until its first and its last byte. */
   const time = async (line: string) => {

@@ -4,45 +4,53 @@ import { createClient } from '../../src/client/index.ts';
 import { startCluster } from '../../src/cluster/index.ts';
 import { openMemoryStore } from '../../src/etcd/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
+import { measurePortForward } from './port-forward.ts';
 import type { Row } from './row.ts';
 import { measureRuleUpdates } from './service-rules.ts';
 
 const requestsPerSecondMin = 20_000;
-const requestCount = 60_000;
-const clientCount = 32;
-const replicas = 4;
+const requestCount = 40_000;
+const clientCount = 64;
+/** A container of the lab may use one processor, and a request counts as 0.5 ms of it. */
+const replicas = 24;
 
 /** The network's goals. Each function adds its own rows. */
-export async function measureNetwork(): Promise<readonly Row[]> {
+export async function measureNetwork(folder: string): Promise<readonly Row[]> {
   const rows: Row[] = [];
-  for (const measure of [measureRuleUpdates, measureRequests]) rows.push(...(await measure()));
+  for (const measure of [measureRuleUpdates, measureRequests, () => measurePortForward(folder)])
+    rows.push(...(await measure()));
   return rows;
 }
 
-/** A pod on one node asks nginx in other pods through a Service. The floor: the same bytes through a bare pipe. */
+/** A pod on one node asks servers in other pods through a Service. The floor: the same bytes through a bare pipe. */
 async function measureRequests(): Promise<readonly Row[]> {
   const world = createRealWorld('/nonexistent');
   const cluster = await startCluster({ world, store: openMemoryStore(), spec: { nodes: 3 } });
   const client = createClient(cluster.adminTransport);
   await cluster.ready;
-  const metadata = { namespace: 'default', name: 'web' };
-  const labels = { app: 'web' };
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
-  const spec = { replicas, selector: { matchLabels: labels }, template };
-  await client.resource(deployments).create({ metadata, spec } as unknown as NewObject<Deployment>);
-  const service = { metadata, spec: { selector: labels, ports: [{ port: 80 }] } };
-  await client.resource(services).create(service as unknown as NewObject<Service>);
-  while ((await client.resource(deployments).get(metadata)).status?.readyReplicas !== replicas)
-    await world.clock.sleep(10);
+  const deploy = async (name: string, container: object) => {
+    const [metadata, labels] = [{ namespace: 'default', name }, { app: name }];
+    const podSpec = { automountServiceAccountToken: false, containers: [{ name, ...container }] };
+    const spec = { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: podSpec } };
+    await client.resource(deployments).create({ metadata, spec } as unknown as NewObject<Deployment>);
+    const service = { metadata, spec: { selector: labels, ports: [{ port: 80 }] } };
+    await client.resource(services).create(service as unknown as NewObject<Service>);
+    while ((await client.resource(deployments).get(metadata)).status?.readyReplicas !== replicas)
+      await world.clock.sleep(10);
+  };
+  await deploy('http-echo', { image: 'hashicorp/http-echo', args: ['-listen=:80', '-text=<html></html>'] });
+  await deploy('nginx', { image: 'nginx:1.27' });
   await world.clock.sleep(200);
   const sandbox = { sandboxId: 'client', namespace: 'default', name: 'client', hostname: 'client' };
   const pod = cluster.network
     .node('node-2')
     ?.cni.add({ ...sandbox, hostNetwork: false, dnsSearches: [], hostAliases: [] });
   if (pod === undefined) throw new Error('node-2 is missing');
-  const connect = () => pod.connect('web', 80);
   const floor = await rateOf(async () => bareServer(), 100);
-  const row = async (id: string, perConnection: number, isGoal: boolean): Promise<Row> => {
+  const row = async (name: string, perConnection: number): Promise<Row> => {
+    const connect = () => pod.connect(name, 80);
+    const isGoal = perConnection > 1;
+    const id = `${name}, ${isGoal ? 'keep-alive' : 'a look-up and a connection each'}`;
     await rateOf(connect, perConnection); // compiles the code
     const { perSecond, cpuSeconds } = await rateOf(connect, perConnection);
     return {
@@ -55,7 +63,7 @@ async function measureRequests(): Promise<readonly Row[]> {
       met: !isGoal || perSecond >= requestsPerSecondMin,
     };
   };
-  const rows = [await row('keep-alive', 100, true), await row('a look-up and a connection each', 1, false)];
+  const rows = [await row('http-echo', 100), await row('nginx', 100), await row('http-echo', 1)];
   await cluster.stop();
   return rows;
 }

@@ -52,8 +52,20 @@ const months = [
   'December',
 ];
 
+/** A busy server writes the same few times again and again. */
+const latest: { readonly format: string; readonly second: number; readonly text: string }[] = [];
+const latestMax = 4;
+
 /** Works like strftime in the C locale and UTC. Unknown letters stay as they are. */
 export function formatCalendar(format: string, timeMs: number): string {
+  const second = Math.floor(timeMs / 1000);
+  for (const known of latest) if (known.second === second && known.format === format) return known.text;
+  const text = fillCalendar(format, timeMs);
+  if (!format.includes('%N') && latest.unshift({ format, second, text }) > latestMax) latest.pop();
+  return text;
+}
+
+function fillCalendar(format: string, timeMs: number): string {
   const time = toCalendar(timeMs);
   const two = (value: number) => String(value).padStart(2, '0');
   const weekday = weekdays[time.weekday] ?? '';

@@ -2,16 +2,22 @@ import { assert } from '../base/index.ts';
 
 /** Parses an IPv4 address into an unsigned number. Returns undefined if the text is not an IPv4 address. */
 export function parseIpv4(text: string): number | undefined {
-  const parts = text.split('.');
-  if (parts.length !== 4) return undefined;
-  let value = 0;
-  for (const part of parts) {
-    if (!/^(0|[1-9]\d{0,2})$/.test(part)) return undefined;
-    const byte = Number(part);
+  // Each rule of a Service asks, so this makes no arrays.
+  let [value, byte, digits, dots] = [0, 0, 0, 0];
+  for (let index = 0; index < text.length; index++) {
+    const digit = text.charCodeAt(index) - 48;
+    if (text[index] === '.' && digits > 0) {
+      value = value * 256 + byte;
+      byte = digits = 0;
+      dots++;
+      continue;
+    }
+    if (digit < 0 || digit > 9 || (digits > 0 && byte === 0)) return undefined;
+    byte = byte * 10 + digit;
+    digits++;
     if (byte > 255) return undefined;
-    value = value * 256 + byte;
   }
-  return value;
+  return dots === 3 && digits > 0 ? value * 256 + byte : undefined;
 }
 
 /** Turns an unsigned number into the text of an IPv4 address. */

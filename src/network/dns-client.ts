@@ -43,7 +43,9 @@ function exchangeOnce(
     result.reject(error);
     store.dispose();
   };
-  const timeOut = () => fail(connectError('ETIMEDOUT', server, port));
+  const timeOut = () => {
+    if (!store.isDisposed) fail(connectError('ETIMEDOUT', server, port));
+  };
   const receive = (bytes: Uint8Array) => {
     const message = decodeDns(bytes);
     if (message?.isResponse !== true || message.id !== question.id) return;
@@ -68,7 +70,7 @@ function exchangeOnce(
       sockets.bindUdp(0, {
         onDatagram: ({ data }) => receive(data),
         onError: fail,
-        onClose: () => queueMicrotask(timeOut),
+        onClose: timeOut,
       }),
     );
     const send = () => socket.send(bytes, server, port);

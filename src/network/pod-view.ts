@@ -112,8 +112,8 @@ export class PodView implements PodNetwork {
 
   async query(text: string, type: DnsType, options: QueryOptions = {}): Promise<DnsReply> {
     const name = text.endsWith('.') ? text.slice(0, -1) : text;
-    let failure: unknown = notFoundError(text);
-    if (!isDnsName(name)) throw failure;
+    if (!isDnsName(name)) throw notFoundError(text);
+    let failure: unknown;
     // Ids only have to differ, and the world's random numbers stay the same with and without look-ups.
     const id = (++this.questionCount * 40_503) % 65_536;
     const { port = 53, overTcp = false, udpBytes } = options;

@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestOptions } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { concatBytes } from '../../base/index.ts';
 import { type HttpRequest, type MessageSocket, UpgradeRefused } from '../machine.ts';
 
 /*
@@ -62,6 +63,9 @@ function toMessageSocket(socket: Duplex, head: Buffer, protocol: string): Messag
   const waiting: Uint8Array[] = [];
   let wake: (() => void) | undefined;
   let unread: Buffer = head;
+  /** What has arrived since. It is joined to the rest only when the frame is complete. */
+  let arrived: Buffer[] = [];
+  let missingBytes = 0;
   let parts: Buffer[] = [];
   let isClosed = false;
   const notify = () => {
@@ -75,7 +79,8 @@ function toMessageSocket(socket: Duplex, head: Buffer, protocol: string): Messag
   /** Removes the next complete frame from the received bytes. Returns false if there is none. */
   const takeFrame = (): boolean => {
     const frame = readFrame(unread);
-    if (frame === undefined) return false;
+    missingBytes = typeof frame === 'number' ? frame : 0;
+    if (typeof frame === 'number') return false;
     unread = unread.subarray(frame.end);
     if (frame.code === ping) socket.write(toFrame(pong, frame.payload));
     else if (frame.code === close) {
@@ -83,7 +88,7 @@ function toMessageSocket(socket: Duplex, head: Buffer, protocol: string): Messag
       finish();
     } else if (frame.code <= binary && (frame.code !== continuation || parts.length > 0)) {
       parts.push(frame.payload);
-      if (frame.isLast) waiting.push(Buffer.concat(parts.splice(0)));
+      if (frame.isLast) waiting.push(concatBytes(parts.splice(0)));
     }
     return true;
   };
@@ -98,7 +103,11 @@ function toMessageSocket(socket: Duplex, head: Buffer, protocol: string): Messag
     notify();
   };
   socket.on('data', (chunk: Buffer) => {
-    unread = unread.length === 0 ? chunk : Buffer.concat([unread, chunk]);
+    arrived.push(chunk);
+    missingBytes -= chunk.length;
+    if (missingBytes > 0) return;
+    unread = unread.length === 0 && arrived.length === 1 ? chunk : Buffer.concat([unread, ...arrived]);
+    arrived = [];
     take();
   });
   socket.on('error', finish);
@@ -138,20 +147,23 @@ function toMessageSocket(socket: Duplex, head: Buffer, protocol: string): Messag
   };
 }
 
-/** Reads the frame at the start of the bytes. Returns undefined if it is not complete yet. Throws if it is too long. */
+/**
+ * Reads the frame at the start of the bytes. If it is not complete, returns how many bytes are missing at least.
+ * Throws if it is too long.
+ */
 function readFrame(bytes: Buffer) {
-  if (bytes.length < 2) return undefined;
+  if (bytes.length < 2) return 1;
   const [first, second] = [bytes.readUInt8(0), bytes.readUInt8(1)];
   let length = second & 0x7f;
   let start = 2;
   if (length >= 126) {
     start = length === 126 ? 4 : 10;
-    if (bytes.length < start) return undefined;
+    if (bytes.length < start) return 1;
     length = start === 4 ? bytes.readUInt16BE(2) : Number(bytes.readBigUInt64BE(2));
   }
   if (length > messageBytesMax) throw new Error('the message is too long');
   const end = start + length;
-  if (bytes.length < end) return undefined;
+  if (bytes.length < end) return end - bytes.length;
   return { code: first & 0x0f, isLast: first >= 0x80, payload: bytes.subarray(start, end), end };
 }
 

@@ -157,7 +157,7 @@ export function readMessages(
   });
 }
 
-/** A stream of bytes over a WebSocket with binary messages. */
+/** A stream of bytes over a WebSocket with binary messages. Its clients read messages of any size. */
 export function webSocketDuplex(webSocket: WebSocket): ByteDuplex {
   const { reader, writer } = createBytePipe(unreadBytesMax);
   readMessages(
@@ -174,7 +174,7 @@ export function webSocketDuplex(webSocket: WebSocket): ByteDuplex {
       },
     },
     writer: {
-      write: (chunk) => sendPieces(webSocket, chunk, messageBytes, (piece) => piece),
+      write: (chunk) => sendMessage(webSocket, chunk),
       end: () => closeAfterSending(webSocket),
       abort: () => webSocket.terminate(),
     },

@@ -61,8 +61,9 @@ async function logExchange(exchange: Exchange): Promise<void> {
 }
 
 function escapeByDefault(value: string): string {
+  if (!/[^ -~]|["\\]/.test(value)) return value || '-';
   const hex = (byte: number) => `\\x${byte.toString(16).toUpperCase().padStart(2, '0')}`;
-  return value.replace(/[^ -~]+|["\\]/g, (text) => [...encodeText(text)].map(hex).join('')) || '-';
+  return value.replace(/[^ -~]+|["\\]/g, (text) => [...encodeText(text)].map(hex).join(''));
 }
 
 /** What can't be written to its file goes to the descriptor. */

@@ -9,6 +9,11 @@ import { hostName } from './servers.ts';
 const valueLengthMax = 1024 * 1024;
 const variablePattern = /\$(?:(\d)|\{(\w+)\}|(\w+))/g;
 
+/** Plain text, a variable, or a group of the last pattern. */
+type Part = string | { readonly name: string; readonly group: number | undefined };
+
+let latest: { readonly text: string; readonly parts: readonly Part[] } | undefined;
+
 /** Replaces nginx's variables in a text by their values. Unknown ones are empty. */
 export async function fill(exchange: Exchange, text: string, encode = (value: string) => value): Promise<string> {
   if (!text.includes('$')) return text;
@@ -20,21 +25,24 @@ export async function fill(exchange: Exchange, text: string, encode = (value: st
     variables.set(name, ''); // a map may name itself
     variables.set(name, await lookUp(exchange, map));
   }
-  let length = 0;
-  return text.replace(variablePattern, (_, digit?: string, braced?: string, plain?: string) => {
-    if (length > valueLengthMax) return '';
-    const name = (braced ?? plain ?? '').toLowerCase();
-    const value =
-      digit === undefined ? (variables.get(name) ?? builtIn(exchange, name)) : exchange.groups[Number(digit)];
-    length += value?.length ?? 0;
-    return encode(value ?? '');
-  });
+  let filled = '';
+  for (const part of partsOf(text)) {
+    if (typeof part === 'string') filled += part;
+    else if (filled.length <= valueLengthMax) {
+      const { name, group } = part;
+      filled += encode(
+        (group === undefined ? (variables.get(name) ?? builtIn(exchange, name)) : exchange.groups[group]) ?? '',
+      );
+    }
+  }
+  return filled;
 }
 
 /** The user and the password of the header Authorization. */
 export function credentials({ request }: Exchange): readonly [string, string] | undefined {
   const [, encoded] = /^basic +(\S+)$/i.exec(request.header('authorization') ?? '') ?? [];
-  const text = decodeText(decodeBase64(encoded ?? '') ?? new Uint8Array(0));
+  if (encoded === undefined) return undefined;
+  const text = decodeText(decodeBase64(encoded) ?? new Uint8Array(0));
   const colon = text.indexOf(':');
   return colon <= 0 ? undefined : [text.slice(0, colon), text.slice(colon + 1)];
 }
@@ -49,6 +57,21 @@ export function rootOf({ block }: Exchange): string {
   return (setting(block, 'root') ?? '/usr/share/nginx/html').replace(/\/$/, '');
 }
 
+/** Splits a text at its variables. The last one is kept, because each request fills the format of the log. */
+function partsOf(text: string): readonly Part[] {
+  if (latest?.text === text) return latest.parts;
+  const parts: Part[] = [];
+  let end = 0;
+  for (const { 0: whole, 1: digit, 2: braced, 3: plain, index } of text.matchAll(variablePattern)) {
+    const name = (braced ?? plain ?? '').toLowerCase();
+    parts.push(text.slice(end, index), { name, group: digit === undefined ? undefined : Number(digit) });
+    end = index + whole.length;
+  }
+  parts.push(text.slice(end));
+  latest = { text, parts };
+  return parts;
+}
+
 async function lookUp(exchange: Exchange, { source, values, patterns, fallback }: VariableMap): Promise<string> {
   await undefined; // a long chain of maps must not fill the stack
   const key = await fill(exchange, source);
@@ -59,10 +82,10 @@ async function lookUp(exchange: Exchange, { source, values, patterns, fallback }
 }
 
 function builtIn(exchange: Exchange, name: string): string | undefined {
+  if (Object.hasOwn(builtIns, name)) return builtIns[name]?.(exchange);
   if (name.startsWith('http_')) return exchange.request.header(name.slice(5).replaceAll('_', '-'));
   if (name.startsWith('arg_')) return pairValue(exchange.query.split('&'), name.slice(4));
-  if (name.startsWith('cookie_')) return cookie(exchange, name.slice(7));
-  return Object.hasOwn(builtIns, name) ? builtIns[name]?.(exchange) : undefined;
+  return name.startsWith('cookie_') ? cookie(exchange, name.slice(7)) : undefined;
 }
 
 function pairValue(pairs: readonly string[], name: string): string | undefined {
