@@ -1,4 +1,5 @@
 import { deployments } from '../../src/api/index.ts';
+import { createCertificates, createTokenSigner } from '../../src/apiserver/http/index.ts';
 import { keepMemorySmall } from '../../src/cli/memory.ts';
 import { createClient } from '../../src/client/index.ts';
 import { startCluster } from '../../src/cluster/index.ts';
@@ -13,7 +14,9 @@ async function run(): Promise<void> {
   const { nodes, pods } = readScenario();
   keepMemorySmall();
   const world = createRealWorld('/nonexistent');
-  const cluster = await startCluster({ world, store: openMemoryStore(), spec: { nodes } });
+  const { authority, tokenKeyPem } = await createCertificates(world);
+  const spec = { nodes, authorityPem: authority.certificatePem, tokenSigner: createTokenSigner(tokenKeyPem) };
+  const cluster = await startCluster({ world, store: openMemoryStore(), spec });
   await cluster.ready;
   const stop = startStopwatch();
   const client = createClient(cluster.adminTransport).resource(deployments);
