@@ -10,8 +10,9 @@ import {
   http2Preface,
   readHttp2Frames,
 } from '../../base/index.ts';
-import type { Process } from '../process/process.ts';
+import type { Process, Program } from '../process/process.ts';
 import { acceptConnections } from './connections.ts';
+import { flag } from './demo-servers.ts';
 
 /**
  * Serves grpc.health.v1 until the process ends. It takes every call for Check, and knows one service besides the whole
@@ -34,6 +35,14 @@ export function serveGrpcHealth(process: Process, port: number, service: string,
     }
   });
 }
+
+/** Stands in for etcd in the example of the Kubernetes docs on gRPC probes. */
+export const etcdHealth: Program = async (process) => {
+  const port = Number(/:(\d+)$/.exec(flag(process, 'listen-client-urls') ?? '')?.[1] ?? 2379);
+  serveGrpcHealth(process, port, '', () => true);
+  await process.print(`This is not etcd. The lab's stand-in only answers gRPC health checks, on port ${port}.\n`);
+  return process.block(process.exited);
+};
 
 function answer(stream: number, isServing: boolean | undefined): Uint8Array {
   const headers = (flags: number, fields: Readonly<Record<string, string>>) =>

@@ -21,6 +21,7 @@ import { tar } from './applets/tar.ts';
 import * as text from './applets/text-commands.ts';
 import { curl } from './curl.ts';
 import * as demo from './demo-servers.ts';
+import { etcdHealth } from './grpc-health-server.ts';
 import { hasBusybox } from './input.ts';
 import { lazyProgram } from './lazy-program.ts';
 import { nginx, nginxEntrypoint } from './nginx/nginx.ts';
@@ -215,6 +216,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['hello-app', demo.helloApp],
   ['whoami-server', demo.whoamiServer],
   ['echoserver', demo.echoserver],
+  ['etcd', etcdHealth],
   ['agnhost', agnhost],
   ['stress', demo.stress],
   ['openssl', lazyProgram(async () => (await import('./openssl.ts')).openssl)],

@@ -74,6 +74,11 @@ export const demoImages: readonly ImageSpec[] = [
     ],
   },
   {
+    names: ['registry.k8s.io/etcd:3.5.1-0'],
+    config: { command: ['etcd'] },
+    layers: [commandsIn('/usr/local/bin', ['etcd'])],
+  },
+  {
     names: ['polinux/stress'],
     config: { command: ['stress'] },
     layers: [alpineLayer, { '/usr/local/bin/stress': { program: 'stress' } }],
