@@ -2,11 +2,12 @@ import {
   type ByteReader,
   type ByteWriter,
   type Deferred,
+  type Emitter,
   createBytePipe,
   createDeferred,
   decodeText,
 } from '../base/index.ts';
-import type { ContainerConfig, ContainerState, ContainerStats, ExecStreams } from './cri.ts';
+import type { ContainerConfig, ContainerEvent, ContainerState, ContainerStats, ExecStreams } from './cri.ts';
 import type { StoredImage } from './images/node-images.ts';
 import { ContainerLog, type LogStream } from './logs/container-log.ts';
 import { FunctionOutput, type OpenFile, StreamInput, StreamOutput, DeviceFile } from './process/open-file.ts';
@@ -36,7 +37,7 @@ export class Container {
   private terminal: Terminal | undefined;
   private stdin: { readonly reader: ByteReader; readonly writer: ByteWriter } | undefined;
   private exitWaiting: Deferred<void> | undefined;
-  private readonly onChange: (container: Container, type: 'started' | 'exited') => void;
+  private readonly events: Emitter<ContainerEvent>;
 
   constructor(spec: {
     readonly id: string;
@@ -44,14 +45,14 @@ export class Container {
     readonly config: ContainerConfig;
     readonly image: StoredImage;
     readonly system: System;
-    readonly onChange: (container: Container, type: 'started' | 'exited') => void;
+    readonly events: Emitter<ContainerEvent>;
   }) {
     this.id = spec.id;
     this.sandboxId = spec.sandboxId;
     this.config = spec.config;
     this.image = spec.image;
     this.system = spec.system;
-    this.onChange = spec.onChange;
+    this.events = spec.events;
     this.current = Object.freeze({
       id: spec.id,
       sandboxId: spec.sandboxId,
@@ -100,7 +101,7 @@ export class Container {
     this.main = process;
     if (this.terminal !== undefined) this.terminal.foregroundGroup = process.group;
     this.current = Object.freeze({ ...this.current, state: 'running', startedAtMs: this.system.nowMs() });
-    this.onChange(this, 'started');
+    this.tell('started');
     process.onExit((code) => this.finish(code));
     process.start(executable.program);
   }
@@ -155,6 +156,10 @@ export class Container {
     io.stdout?.end();
     io.stderr?.end();
     return this.current.exitCode ?? 0;
+  }
+
+  private tell(type: 'started' | 'exited'): void {
+    this.events.fire({ type, sandboxId: this.sandboxId, containerId: this.id });
   }
 
   private mainTrust(): ProcessTrust | undefined {
@@ -247,7 +252,7 @@ export class Container {
       ...(message === '' ? {} : { message }),
     });
     this.stdin?.reader.cancel();
-    this.onChange(this, 'exited');
+    this.tell('exited');
     this.exitWaiting?.resolve();
   }
 

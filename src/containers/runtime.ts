@@ -253,7 +253,7 @@ class Runtime implements RuntimeService {
       config,
       image,
       system,
-      onChange: (changed, type) => this.events.fire({ type, sandboxId, containerId: changed.id }),
+      events: this.events,
     });
     if (this.waitsForTrust(container)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);

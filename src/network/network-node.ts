@@ -121,7 +121,7 @@ export class BridgedNode implements NetworkNode, Router {
       { node: this, namespace, owner: sandbox.sandboxId },
       sandbox.hostNetwork ? this.name : sandbox.hostname,
       resolverConfig(sandbox.dnsSearches, sandbox.namespace, parts),
-      aliases,
+      aliases.size === 0 ? undefined : aliases,
     );
   }
 

@@ -43,14 +43,14 @@ export class PodView implements PodNetwork {
   private readonly sender: Sender & { readonly namespace: NetNamespace };
   private readonly resolver: ResolverConfig;
   /** What /etc/hosts says, by name in lower case. */
-  private readonly aliases: ReadonlyMap<string, string>;
+  private readonly aliases: ReadonlyMap<string, string> | undefined;
 
   constructor(
     parts: NetworkParts,
     sender: PodView['sender'],
     hostname: string,
     resolver: ResolverConfig,
-    aliases: ReadonlyMap<string, string>,
+    aliases: ReadonlyMap<string, string> | undefined,
   ) {
     this.ip = sender.namespace.ip;
     this.hostname = hostname;
@@ -141,6 +141,6 @@ export class PodView implements PodNetwork {
   private knownAddressOf(name: string): string | undefined {
     if (isLoopback(name)) return name === 'localhost' ? '127.0.0.1' : name;
     if (parseIpv4(name) !== undefined) return name;
-    return name === this.hostname ? this.ip : this.aliases.get(name.toLowerCase());
+    return name === this.hostname ? this.ip : this.aliases?.get(name.toLowerCase());
   }
 }

@@ -5,8 +5,9 @@ import type { Program } from '../process/process.ts';
  * and INT.
  */
 export const pause: Program = (process) => {
-  process.handle('TERM', () => process.finish(0));
-  process.handle('INT', () => process.finish(0));
+  const end = () => process.finish(0);
+  process.handle('TERM', end);
+  process.handle('INT', end);
   return 'resident';
 };
 
@@ -17,7 +18,5 @@ export const placeholder: Program = (process) => {
     1,
     `This is a placeholder. The lab's registry does not have ${image}, so nothing of it runs here: the container only waits to be stopped.\n`,
   );
-  process.handle('TERM', () => process.finish(0));
-  process.handle('INT', () => process.finish(0));
-  return 'resident';
+  return pause(process);
 };
