@@ -18,7 +18,9 @@ function record(): void {
 }
 
 async function run(script: string, files: Readonly<Record<string, string>> = {}) {
-  await import('../../src/containers/programs/openssl.ts'); // simulated time would not wait for it
+  // Simulated time would not wait for these modules.
+  await import('../../src/containers/programs/openssl.ts');
+  await import('../../src/containers/programs/package-manager.ts');
   const lab = createSimulatedLab();
   let result: Awaited<ReturnType<typeof lab.exec>> | undefined;
   void lab
@@ -47,7 +49,6 @@ it('curl says what is wrong with a certificate, and openssl shows it', async () 
     apt-get update >/dev/null; apt-get install -y wget >/dev/null
     wget -q https://localhost; wget -q --ca-certificate c -O - https://localhost; echo $?
     openssl req -x509 -newkey ec -keyout k -out /dev/null -subj /CN=other; nginx -t -c /site/a.conf; kill $!`;
-  await import('../../src/containers/programs/package-manager.ts');
   expect(await run(script, { 'a.conf': conf })).toMatchInlineSnapshot(`
     "curl: (60) SSL certificate problem: self-signed certificate
     More details here: https://curl.se/docs/sslcerts.html
@@ -80,8 +81,19 @@ it('gives up on a server that does not answer in time', async () => {
   const script = `apt-get update >/dev/null; apt-get install -y netcat >/dev/null; sleep 100 | nc -l -p 81 >/dev/null &
     nginx -c /site/a.conf 2>errors & sleep 1
     curl -so /dev/null -w '%{http_code} %{time_total}' localhost | cut -c 1-5; grep -o 'upstream timed [^,]*' errors; kill $!`;
-  await import('../../src/containers/programs/package-manager.ts');
   expect(await run(script, { 'a.conf': conf })).toBe(
     '504 7\nupstream timed out (110: Connection timed out) while reading response header from upstream\n',
+  );
+});
+
+it('passes bytes both ways after an upgrade', async () => {
+  const proxy = 'proxy_pass http://127.0.0.1:81; proxy_set_header Upgrade $http_upgrade;';
+  const script = `apt-get update >/dev/null; apt-get install -y netcat >/dev/null
+    { sleep 2; printf 'HTTP/1.1 101 OK\\r\\nUpgrade: x\\r\\n\\r\\nearly\\n'; sleep 2; echo late; } | nc -l -p 81 > got &
+    nginx -c /site/a.conf 2>/dev/null & sleep 1
+    { printf 'GET / HTTP/1.1\\r\\nHost: a\\r\\nUpgrade: x\\r\\n\\r\\n'; sleep 2; echo hello; sleep 2; } | nc localhost 80 | tail -n 5
+    tail -n 1 got; kill $!`;
+  expect(await run(script, { 'a.conf': `http { access_log off; server { location / { ${proxy} } } }` })).toBe(
+    'Connection: upgrade\r\nUpgrade: x\r\n\r\nearly\nlate\nhello\n',
   );
 });

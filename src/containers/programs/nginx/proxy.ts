@@ -11,6 +11,7 @@ import {
 } from '../http/http-client.ts';
 import { HttpProtocolError, rawHeaders } from '../http/http-message.ts';
 import type { HttpResponse } from '../http/http-server.ts';
+import { giveWay } from '../work.ts';
 import { inherited, setting } from './block.ts';
 import { readMs } from './directives.ts';
 import { encodePath, type Exchange } from './exchange.ts';
@@ -126,6 +127,7 @@ async function askUpstream(exchange: Exchange, upstream: Upstream, request: Clie
       if (!(error instanceof UpstreamError)) throw error;
       peer.restsUntilMs = system.nowMs() + peer.restMs;
       failure = error;
+      await giveWay(exchange.process);
       // The server may have acted already.
       if (!error.message.endsWith('connecting to upstream') && /^(?:POST|PATCH)$/.test(request.method)) break;
     }

@@ -1,12 +1,15 @@
 import { decodeBase64, decodeText } from '../../../base/index.ts';
 import { formatCalendar } from '../../calendar.ts';
+import { giveWay } from '../work.ts';
 import { setting } from './block.ts';
 import type { VariableMap } from './config.ts';
 import { type Exchange, matches, version } from './exchange.ts';
 import { hostName } from './servers.ts';
 
 /** Variables can double each other's length. */
-const valueLengthMax = 1024 * 1024;
+const valueLengthMax = 64 * 1024;
+/** After a longer value, the cluster may work. */
+const shortLengthMax = 4096;
 const variablePattern = /\$(?:(\d)|\{(\w+)\}|(\w+))/g;
 
 /** Plain text, a variable, or a group of the last pattern. */
@@ -35,6 +38,7 @@ export async function fill(exchange: Exchange, text: string, encode = (value: st
       );
     }
   }
+  if (filled.length > shortLengthMax) await giveWay(exchange.process);
   return filled;
 }
 
@@ -73,7 +77,7 @@ function partsOf(text: string): readonly Part[] {
 }
 
 async function lookUp(exchange: Exchange, { source, values, patterns, fallback }: VariableMap): Promise<string> {
-  await undefined; // a long chain of maps must not fill the stack
+  await giveWay(exchange.process); // this also keeps a long chain of maps off the stack
   const key = await fill(exchange, source);
   const exact = values.get(key.toLowerCase());
   if (exact !== undefined) return fill(exchange, exact);
