@@ -9,6 +9,9 @@ import { endpointText, type ProxiedPort, type RuleEndpoint } from './service-por
 /** How long a connection counts as inactive. Linux: the timeouts of TIME_WAIT and of UDP. */
 const inactiveSeconds = { closed: 120, udp: 300 };
 
+/** With more virtual servers in use than this, a node does not look for deleted ones after every change. */
+const memoriesPerChange = 100;
+
 /** One address of a Service port. */
 interface Address {
   readonly protocol: string;
@@ -43,6 +46,7 @@ export class IpvsRuleset implements Ruleset {
   readonly baseChains: Ruleset['baseChains'];
   private readonly node: ProxyNode;
   private readonly memories = new Map<string, Memory>();
+  private unseenChanges = 0;
 
   constructor(node: ProxyNode) {
     this.node = node;
@@ -94,6 +98,8 @@ export class IpvsRuleset implements Ruleset {
   }
 
   tableChanged(): void {
+    if (++this.unseenChanges * memoriesPerChange < this.memories.size) return;
+    this.unseenChanges = 0;
     const { byService } = this.node.table();
     for (const [key, memory] of this.memories) {
       if (byService.get(memory.owner.serviceKey)?.includes(memory.owner)) continue;

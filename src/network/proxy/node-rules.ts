@@ -78,7 +78,10 @@ export class NodeRules implements Translator, ShownRules {
 
   ipvsAddresses(): readonly string[] | undefined {
     return this.mode === 'ipvs'
-      ? [...this.table.byIp.keys()].filter((ip) => !this.options.hasAddress(ip)).sort()
+      ? this.table.byIp
+          .keys()
+          .filter((ip) => !this.options.hasAddress(ip))
+          .sort()
       : undefined;
   }
 

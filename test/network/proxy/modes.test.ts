@@ -256,11 +256,39 @@ describe('The table', () => {
     expect(compileService({ ...newService('out', {}), spec: { type: 'ExternalName' } }, [])).toEqual([]);
   });
 
+  it('knows the newest ports after many changes, and old tables stay as they were', () => {
+    const changes = fc.array(fc.tuple(fc.nat(30), fc.nat(3)), { minLength: 100, maxLength: 200 });
+    const check = fc.property(changes, (steps) => {
+      const ports = new Map<string, number>();
+      let table = emptyRuleTable;
+      const versions = steps.map(([index, port]) => {
+        const clusterIP = `10.96.1.${index}`;
+        const service = newService(`web-${index}`, { clusterIP, ports: port === 0 ? [] : [{ port }] });
+        table = updateRuleTable(table, new Map([[`default/web-${index}`, compileService(service, [])]]));
+        if (port === 0) ports.delete(clusterIP);
+        else ports.set(clusterIP, port);
+        return { byIp: table.byIp, expected: [...ports].sort().join() };
+      });
+      for (const { byIp, expected } of versions)
+        expect(
+          byIp
+            .keys()
+            .map((ip) => [ip, byIp.get(ip)?.map(({ port }) => port)])
+            .sort()
+            .join(),
+        ).toBe(expected);
+    });
+    fc.assert(check, { numRuns: 10, seed: 1 });
+  });
+
   it('is new after a change, and keeps an address that another Service still has', () => {
     const shared = { externalIPs: ['192.0.2.7'] };
     const before = tableOf([newService('web', shared)], [newService('api', { ...shared, clusterIP: '10.96.0.30' })]);
     const after = updateRuleTable(before, new Map([['default/api', []]]));
-    expect([before.byIp.size, [...after.byIp].map(([ip, ports]) => [ip, ...ports.map(({ name }) => name)])]).toEqual([
+    expect([
+      before.byIp.keys().length,
+      [...after.byIp].map(([ip, ports]) => [ip, ...ports.map(({ name }) => name)]),
+    ]).toEqual([
       3,
       [
         ['10.96.0.20', 'default/web'],
