@@ -12,6 +12,7 @@ import { createNetwork } from '../../src/network/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import type { World } from '../../src/world/index.ts';
+import { viewOf } from '../network/objects.ts';
 
 /** A node with a runtime on the lab's real network, and short ways to do what a kubelet does. */
 export function createLab(options: RuntimeOptions & { readonly world?: World } = {}) {
@@ -23,6 +24,7 @@ export function createLab(options: RuntimeOptions & { readonly world?: World } =
     exposeNodePorts: false,
   });
   const node = network.addNode({ name: 'node-1', internalIp: '172.18.0.2', podCidr: '10.244.1.0/24' });
+  network.serveDns(viewOf([], []));
   const registry = createRegistry(imageCatalog);
   const { runtime, images, containerOf } = createRuntime({
     world,

@@ -2,6 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { type ByteDuplex, decodeText, encodeText } from '../../src/base/index.ts';
 import { createNetwork, type Network, type PodNetwork, type Trouble } from '../../src/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
+import { readText } from '../containers/lab.ts';
 
 let world: SimulatedWorld;
 let network: Network;
@@ -105,4 +106,23 @@ it('a sender waits when its buffer is full, and nothing is left when the network
   network.dispose();
   await world.clock.advance(0);
   expect(world.clock.pendingCount).toBe(0);
+});
+
+it('a lossy way loses datagrams for good, while TCP sends again after 200 ms or more', async () => {
+  const [one, two] = pods as [PodNetwork, PodNetwork];
+  const connection = await one.connect(two.ip, 80);
+  network.setTrouble({ ...between1And2(0), linkLoss: () => 0.25 });
+  let arrivedCount = 0;
+  two.bindUdp(9, { onDatagram: () => arrivedCount++ });
+  const socket = one.bindUdp(0, { onDatagram: () => undefined });
+  for (let count = 0; count < 1000; count++) socket.send(encodeText('x'), two.ip, 9);
+  expect(arrivedCount).toBeCloseTo(750, -2);
+
+  const startMs = world.clock.nowMs();
+  const words = Array.from({ length: 40 }, (_, index) => `${index} `);
+  for (const word of words) void connection.writer.write(encodeText(word));
+  connection.writer.end();
+  const echoed = readText(connection.reader).then((text) => [text, world.clock.nowMs() - startMs >= 200]);
+  await world.clock.advance(300_000);
+  expect(await echoed).toEqual([words.join(''), true]);
 });
