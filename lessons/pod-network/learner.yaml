@@ -7,11 +7,9 @@ localhost:
   sees: [Failed to connect to localhost port 8080, "You've hit server"]
 across:
   sees: ["from ::ffff:10.244.0."]
-routes:
-  sees: [10.244.2.0/24 via 172.18.0.4 dev eth0]
 overlay:
   wrong:
     - { do: ["kubectl apply -f files/host-gw.yaml"], meets: wrapped }
   sees: [10.244.2.0/24 via 10.244.2.0 dev flannel.1 onlink, dst 172.18.0.4]
-cost:
-  sees: [mtu 1450, mtu 1500]
+routes:
+  sees: [10.244.2.0/24 via 172.18.0.4 dev eth0]

@@ -1,5 +1,5 @@
 id: pod-network
-minutes: 15
+minutes: 14
 namespace: pod-network
 start: [start/routes.yaml, start/pods.yaml]
 steps:
@@ -45,18 +45,6 @@ steps:
       - { id: caller, answer: pods/client, path: status.podIP }
     picture: pictures/across.svg
     covers: [no-nat]
-  - id: four-rules
-    type: explain
-    covers: [four-requirements]
-  - id: routes
-    type: observe
-    commands:
-      - kubectl exec node-tools -- ip route
-      - { run: 'kubectl get nodes -o "custom-columns=NODE:.metadata.name,INTERNAL-IP:.status.addresses[0].address"', hasButton: true }
-    objects:
-      - { id: server, object: pods/server }
-    checks:
-      - { id: via, answer: pods/server, path: status.hostIP }
   - id: overlay
     type: do
     files: [files/vxlan.yaml]
@@ -72,21 +60,23 @@ steps:
         namespace: kube-system
         equals: { 'data.net-conf\.json': '{ "Network": "10.244.0.0/16", "Backend": { "Type": "vxlan" } }' }
     covers: [routed-gke-software]
-  - id: cost
+  - id: routes
     type: do
     files: [files/host-gw.yaml]
     commands:
-      - kubectl exec client -- ip link show eth0
       - { run: kubectl apply -f files/host-gw.yaml, shown: "" }
-      - kubectl exec client -- ip link show eth0
-    options: [plain, wrapped]
-    right: plain
+      - kubectl exec node-tools -- ip route
+      - { run: 'kubectl get nodes -o "custom-columns=NODE:.metadata.name,INTERNAL-IP:.status.addresses[0].address"', hasButton: true }
+    objects:
+      - { id: server, object: pods/server }
     checks:
       - id: plain
         object: configmaps/kube-flannel-cfg
         namespace: kube-system
         equals: { 'data.net-conf\.json': '{ "Network": "10.244.0.0/16", "Backend": { "Type": "host-gw" } }' }
+      - { id: via, answer: pods/server, path: status.hostIP }
   - id: recap
     type: recap
+    covers: [four-requirements]
     questions:
       - { id: ports, options: [fine, clash], right: fine }
