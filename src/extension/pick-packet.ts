@@ -41,10 +41,11 @@ async function pickSender(
   pods: readonly Pod[],
   service: ObjectRef | undefined,
 ): Promise<Pod | PacketTrace | undefined> {
-  const labelSelector = `sent=true,${service ? `to=${service.name}` : 'port!=53'}`;
+  const labelSelector = service ? `sent=true,to=${service.name}` : 'sent=true';
   const traces = await client.resource(resourceRefs.PacketTrace).list({ labelSelector });
   const newest = new Map<string, Item<PacketTrace>>();
   for (const trace of traces.items.toReversed()) {
+    if (trace.spec.port === 53 && trace.status?.verdict === 'Delivered') continue; // a look-up comes before most calls
     const item = { label: packetTitle(trace), description: say(tellPacket(trace).summary, t), value: trace };
     const key = `${item.label} ${trace.status?.verdict}`;
     if (!newest.has(key) && newest.set(key, item).size === recentMax) break;

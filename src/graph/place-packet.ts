@@ -10,7 +10,7 @@ interface PodName {
 /** What the picture needs of a packet. */
 export interface PacketWay {
   readonly from: PodName;
-  readonly destination: PodName;
+  readonly destination: PodName & { readonly node?: string };
   readonly stops: readonly { readonly at: 'sender' | 'node' | 'receiver'; readonly node: string }[];
 }
 
@@ -39,7 +39,7 @@ export function placePacket(
   const pods = { sender: podOf(from), receiver: podOf(destination), node: undefined };
   const columnOf = (node: string) =>
     grid.columns.find(({ nodes }) => nodes.includes(node)) ?? { x: grid.left, width: 0 };
-  const isLeftwards = columnOf(stops.at(-1)?.node ?? '').x < columnOf(stops[0]?.node ?? '').x;
+  const isLeftwards = columnOf(destination.node ?? stops.at(-1)?.node ?? '').x < columnOf(stops[0]?.node ?? '').x;
   /** A place in a column: 0 is where the packet enters it, 1 where it leaves. */
   const across = ({ x, width }: { readonly x: number; readonly width: number }, part: number) =>
     x + edge + (width - 2 * edge) * (isLeftwards ? 1 - part : part);

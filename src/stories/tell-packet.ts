@@ -105,7 +105,7 @@ function summaryOf(verdict: string | undefined, policies: string | undefined, de
   if (verdict === 'Unreachable') return message('Nobody has this address.');
   return policies === undefined
     ? message('It is lost. The sender waits in vain.')
-    : message('The NetworkPolicy {0} drops it. The sender waits in vain.', policies);
+    : message('The NetworkPolicy “{0}” drops it. The sender waits in vain.', policies);
 }
 
 const words: Readonly<Record<Step, (told: Told) => Words>> = {
@@ -139,13 +139,13 @@ const words: Readonly<Record<Step, (told: Told) => Words>> = {
     const isOut = policy.direction === 'Egress';
     if (isEnd)
       return [
-        message('The NetworkPolicy {0} drops it', names),
+        message('The NetworkPolicy “{0}” drops it', names),
         isOut
           ? message('It selects {0}, and no rule lets this packet out.', from)
           : message('It selects {0}, and no rule lets this packet in.', destination),
       ];
     return [
-      message('The NetworkPolicy {0} allows it', names),
+      message('The NetworkPolicy “{0}” allows it', names),
       isOut
         ? message('One of its rules lets this packet out of {0}.', from)
         : message('One of its rules lets this packet in to {0}.', destination),

@@ -49,7 +49,7 @@ it('a policy for egress that forgets the DNS', async () => {
   const reason = await clinic.reason('policy-dns');
   expect(tell(reason)).toMatchInlineSnapshot(`
     "warning NetworkPolicy guard (blocks DNS)
-    The NetworkPolicy guard keeps pods from looking up names. It limits where client may call, and no rule lets it ask the DNS.
+    The NetworkPolicy “guard” keeps pods from looking up names. It limits where client may call, and no rule lets it ask the DNS.
     No egress rule allows: UDP 53 → kube-system/kube-dns
     (Allow DNS) NetworkPolicy guard: spec.egress = [{"ports":[{"port":80,"protocol":"TCP"}]},{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"protocol":"UDP","port":53},{"protocol":"TCP","port":53}]}]
     (Open manifest) manifest of NetworkPolicy"
@@ -75,7 +75,7 @@ it('a policy that has dropped a call, for a minute or until it allows it', async
   const reason = await clinic.reason('policy-drops');
   expect(tell(reason)).toMatchInlineSnapshot(`
     "warning NetworkPolicy guard (drops calls)
-    The NetworkPolicy guard drops calls from client to web. The caller gets no answer, and waits. If you want this, nothing is wrong.
+    The NetworkPolicy “guard” drops calls from client to web. The caller gets no answer, and waits. If you want this, nothing is wrong.
     No ingress rule allows: default/client → default/web:80
     (Open manifest) manifest of NetworkPolicy"
   `);

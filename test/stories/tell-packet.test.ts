@@ -25,19 +25,19 @@ it('a packet through a Service and a policy to another node', async () =>
     node: node-1 sends it to node-2
     node: It reaches node-2
     node: The bridge of node-2 passes it on
-    node: The NetworkPolicy customers-only allows it
+    node: The NetworkPolicy “customers-only” allows it
     receiver: It arrives at web
     A program listens on this port, and gets it."
   `));
 
 it('a packet that a policy drops', async () =>
   expect(await told({ from: { pod: 'stranger' }, to: { pod: 'web' } })).toMatchInlineSnapshot(`
-    "The NetworkPolicy customers-only drops it. The sender waits in vain.
+    "The NetworkPolicy “customers-only” drops it. The sender waits in vain.
     sender: It leaves the pod stranger
     node: node-3 sends it to node-2
     node: It reaches node-2
     node: The bridge of node-2 passes it on
-    node: The NetworkPolicy customers-only drops it
+    node: The NetworkPolicy “customers-only” drops it
     It selects web, and no rule lets this packet in."
   `));
 

@@ -24,7 +24,8 @@ export function callLines(calls: readonly Call[], scene: Scene): readonly SVGEle
     const down = end > start ? 1 : -1;
     const path = `M${grid.left} ${start}H${x + 4}q-4 0 -4 ${4 * down}V${end - 4 * down}q0 ${4 * down} 4 ${4 * down}H${grid.left - 3}`;
     const group = svg('g', { class: `colour-${scene.colourOf(from)}` });
-    const crossY = barredAt === 'Egress' ? start + 12 * down : end - 12 * down;
+    const inset = (12 + (index % lanes) * 11) * down; // the crosses of neighbouring lines must not touch
+    const crossY = barredAt === 'Egress' ? start + inset : end - inset;
     group.append(
       svg('path', { class: barredAt === undefined ? 'rail' : 'dead', d: path }),
       barredAt === undefined

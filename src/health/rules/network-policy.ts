@@ -92,7 +92,7 @@ function blocksNames(policy: NetworkPolicy, pods: readonly Pod[], view: HealthVi
     id: 'policy-dns',
     health: 'warning',
     object,
-    sentence: message('The NetworkPolicy {0} keeps pods from looking up names.', object.name),
+    sentence: message('The NetworkPolicy “{0}” keeps pods from looking up names.', object.name),
     more: message('It limits where {0} may call, and no rule lets it ask the DNS.', blocked.metadata.name),
     short: message('blocks DNS'),
     proof: { label: message('No egress rule allows'), parts: [{ text: `UDP ${dnsPort} → kube-system/kube-dns` }] },
@@ -112,21 +112,21 @@ function dropsCalls(policy: NetworkPolicy, view: HealthView): Reason | undefined
     .filter((one) => one.status.lastDropTime !== undefined && !view.isPast(timeOf(one) + droppedMs))
     .sort((a, b) => timeOf(b) - timeOf(a));
   if (flow === undefined) return undefined;
-  const { source, destination, address, port } = flow.spec;
+  const { source, service, destination, address, port } = flow.spec;
   const from = source.name ?? source.kind;
-  const to = destination?.name ?? address;
+  const to = service?.name ?? destination?.name ?? address;
   const object = refOf(policy, 'NetworkPolicy');
   const isEgress = flow.status.deniedBy?.direction === 'Egress';
   return {
     id: 'policy-drops',
     health: 'warning',
     object,
-    sentence: message('The NetworkPolicy {0} drops calls from {1} to {2}.', name, from, to),
+    sentence: message('The NetworkPolicy “{0}” drops calls from {1} to {2}.', name, from, to),
     more: message('The caller gets no answer, and waits. If you want this, nothing is wrong.'),
     short: message('drops calls'),
     proof: {
       label: isEgress ? message('No egress rule allows') : message('No ingress rule allows'),
-      parts: [{ text: `${fullName(source) ?? from} → ${fullName(destination) ?? to}:${port}` }],
+      parts: [{ text: `${fullName(source) ?? from} → ${fullName(destination) ?? address}:${port}` }],
     },
     fixes: [openManifest(object)],
   };
