@@ -5,9 +5,9 @@ open:
 deny:
   wrong:
     - { do: [kubectl apply -f files/closed.yaml], meets: dropped }
-  sees: [timed out]
-follow:
-  sees: [no ingress rule of closed allows it]
+  # Only where no call has to succeed in time.
+  first: [{ speed: 3 }]
+  sees: [timed out, no ingress rule of closed allows it]
 allow:
   wrong:
     - { do: [kubectl apply -f files/allow.yaml], meets: customer }
@@ -16,6 +16,7 @@ allow:
     - { file: files/allow.yaml, replace: "role: nobody", with: "role: customer" }
   sees: [Welcome to nginx, timed out]
 egress:
+  first: [{ speed: 3 }]
   sees: [timed out]
 names:
   wrong:

@@ -13,7 +13,8 @@ steps:
     type: do
     guess: guess
     commands:
-      - { run: "kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
+      - run: kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
+        shown: kubectl ___ stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
     checks:
       - { id: called, packet: "from=stranger,to=web,sent=true,verdict=Delivered", namespace: street }
   - id: deny
@@ -22,16 +23,13 @@ steps:
     commands:
       - { run: kubectl apply -f files/closed.yaml, hasButton: true }
       - { run: "kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
+      - { run: 'kubectl describe packettraces -l "from=stranger,verdict=Dropped"', hasButton: true }
+    options: [sender, service, pod]
+    right: pod
     checks:
       - { id: policy, object: networkpolicies.networking.k8s.io/closed }
       - { id: dropped, packet: "from=stranger,to=web,sent=true,verdict=Dropped", namespace: street }
     covers: [which-pods-may]
-  - id: follow
-    type: observe
-    commands:
-      - { run: 'kubectl describe packettraces -l "from=stranger,verdict=Dropped"', hasButton: true }
-    options: [sender, service, pod]
-    right: pod
   - id: allow
     type: do
     files: [files/allow.yaml]

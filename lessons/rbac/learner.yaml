@@ -1,11 +1,9 @@
 account:
   values: { name: robot }
-  sees: [token]
-knock:
   # For a moment, the command may still reach the old pod.
-  instead:
+  more:
     - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: "serviceaccount:rbac:robot" }
-  sees: [HTTP 403]
+  sees: [token, HTTP 403]
 role:
   sees: [cannot list]
 bind:

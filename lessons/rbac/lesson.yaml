@@ -16,20 +16,16 @@ steps:
       - "kubectl create serviceaccount {{name}}"
       - "kubectl set serviceaccount deployment/robot {{name}}"
       - { run: kubectl exec deployment/robot -- ls /var/run/secrets/kubernetes.io/serviceaccount, hasButton: true }
+      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
+    options: [unknown, rights]
+    right: rights
     objects:
       - { id: robot, new: pods -l app=robot }
     checks:
       - { id: account, object: "serviceaccounts/{{name}}" }
       - { id: used, object: pods -l app=robot, equals: { spec.serviceAccountName: "{{name}}" } }
-    covers: [pod-account]
-  - id: knock
-    type: observe
-    commands:
-      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
-    options: [unknown, rights]
-    right: rights
-    checks:
       - { id: refused, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, command: "", code: 403 } }
+    covers: [pod-account]
   - id: role
     type: do
     commands:

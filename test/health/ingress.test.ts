@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type Reason, viewedResources, withChanges } from '../../src/health/index.ts';
+import { viewedResources, withChanges } from '../../src/health/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
 
 let clinic: Clinic;
@@ -8,9 +8,13 @@ beforeEach(async () => {
 });
 afterEach(() => clinic.close());
 
-async function pressFirstFix({ fixes: [fix] }: Reason): Promise<void> {
+/** Waits for the reason, presses its first fix, and returns what it said. */
+async function mend(id: string): Promise<string> {
+  const reason = await clinic.reason(id);
+  const [fix] = reason.fixes;
   const client = clinic.client.resource(viewedResources.Ingress);
   if (fix?.kind === 'change') await client.update(withChanges(await client.get(fix.object), fix.changes));
+  return tell(reason);
 }
 
 it('an Ingress with a wrong class, Service, port and Secret is mended step by step', async () => {
@@ -23,32 +27,29 @@ spec:
   ingressClassName: alb
   tls: [{secretName: cert}]
   rules: [{http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: shpo, port: {number: 8080}}}}]}}]`);
-  const told: string[] = [];
-  for (const id of ['ingress-class', 'ingress-service', 'ingress-port', 'ingress-secret']) {
-    const reason = await clinic.reason(id);
-    told.push(tell(reason));
-    await pressFirstFix(reason);
-  }
-  expect(told.join('\n\n')).toMatchInlineSnapshot(`
+  expect(await mend('ingress-class')).toMatchInlineSnapshot(`
     "warning Ingress door (no controller)
     No controller serves this Ingress. There is no IngressClass called “alb”.
     It is set to: ingressClassName: [alb]
     (Change to nginx) Ingress door: spec.ingressClassName = "nginx"
-    (Open manifest) manifest of Ingress
-
-    warning Ingress door (no such Service)
+    (Open manifest) manifest of Ingress"
+  `);
+  expect(await mend('ingress-service')).toMatchInlineSnapshot(`
+    "warning Ingress door (no such Service)
     A rule of this Ingress leads nowhere. There is no Service called “shpo”.
     It is set to: name: sh[po]
     (Change to shop) Ingress door: spec.rules.0.http.paths.0.backend.service.name = "shop"
-    (Open manifest) manifest of Ingress
-
-    warning Ingress door (wrong port)
+    (Open manifest) manifest of Ingress"
+  `);
+  expect(await mend('ingress-port')).toMatchInlineSnapshot(`
+    "warning Ingress door (wrong port)
     A rule of this Ingress leads nowhere. The Service shop has no port 8080.
     It is set to: port: [8080] but the Service has: 80
     (Change to 80) Ingress door: spec.rules.0.http.paths.0.backend.service.port = {"number":80}
-    (Open manifest) manifest of Ingress
-
-    warning Ingress door (no certificate)
+    (Open manifest) manifest of Ingress"
+  `);
+  expect(await mend('ingress-secret')).toMatchInlineSnapshot(`
+    "warning Ingress door (no certificate)
     This Ingress has no certificate of its own. There is no Secret called “cert”.
     It is set to: secretName: [cert]
     (Open manifest) manifest of Ingress"

@@ -46,6 +46,7 @@ describe('a manifest without mistakes', () => {
     expect(problemsIn(manifestsBelow('media/sample-workspace'))).toEqual([]));
   it('has no problems in the lessons, except where the learner has to find one', () =>
     expect(problemsIn(manifestsBelow('lessons'))).toEqual([
+      'ingress/files/api.yaml: The Service "api" has no port "5678". Did you mean "80"?',
       'manifest/files/notes.yaml: YAML does not allow tabs at the start of a line. Use spaces.',
       'manifest/files/typo.yaml: DeploymentSpec has no field "replica". Did you mean "replicas"?',
       'quiet-shop/start/shop.yaml: This Service leads nowhere: no pod has the label app: shopp. Did you mean app: shop?',
