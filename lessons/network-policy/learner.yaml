@@ -7,7 +7,7 @@ deny:
     - { do: [kubectl apply -f files/closed.yaml], meets: dropped }
   # Only where no call has to succeed in time.
   first: [{ speed: 3 }]
-  sees: [timed out, no ingress rule of closed allows it]
+  sees: [Connection timed out, no ingress rule of closed allows it]
 allow:
   wrong:
     - { do: [kubectl apply -f files/allow.yaml], meets: customer }
@@ -17,7 +17,7 @@ allow:
   sees: [Welcome to nginx, timed out]
 egress:
   first: [{ speed: 3 }]
-  sees: [timed out]
+  sees: [Resolving timed out]
 names:
   wrong:
     - { do: [kubectl delete -f files/way-out.yaml], meets: limited, undo: [kubectl apply -f files/way-out.yaml] }

@@ -54,7 +54,7 @@ export async function breakChoices(client: Client, ref: ObjectRef, text: Transla
   const choices = breakages.map((breakage): BreakChoice => {
     const { spec, label, detail, undo } = breakage;
     const existing = active.filter((fault) => isSame(fault.spec, spec));
-    const id = [spec.type, spec.peer, spec.component].filter((part) => part !== undefined).join('/');
+    const id = [spec.type, spec.peer, spec.component, spec.lossPercent].filter((part) => part !== undefined).join('/');
     if (existing.length === 0) return { id, label, detail, group: 'break', run: () => createFault(client, spec) };
     const run = () => Promise.all(existing.map(({ metadata }) => client.resource(resourceRefs.Fault).delete(metadata)));
     return { id: `repair/${id}`, label: undo, detail: existing[0]?.status?.message ?? '', group: 'repair', run };
@@ -94,6 +94,12 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
           detail: text('Their pods answer each other late.'),
           undo: text('Make the wire between {0} and {1} fast again', node, peer),
         },
+        {
+          spec: { type: 'NetworkSlow', node, peer, lossPercent: 30 } as const,
+          label: text('Lose packets between {0} and {1}', node, peer),
+          detail: text('30 of 100 packets are lost. TCP sends them again, UDP and ping do not.'),
+          undo: text('Lose no more packets between {0} and {1}', node, peer),
+        },
       ]),
     {
       spec: { type: 'CPUPressure', node, duration: '30s' },
@@ -106,6 +112,18 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
       label: text('Use up the memory of {0}', node),
       detail: text('The node evicts its pods, one every 10 s.'),
       undo: text('Free the memory of {0}', node),
+    },
+    {
+      spec: { type: 'DiskPressure', node },
+      label: text('Fill the disk of {0}', node),
+      detail: text('The node evicts its pods, and takes no new ones.'),
+      undo: text('Free the disk of {0}', node),
+    },
+    {
+      spec: { type: 'PIDPressure', node },
+      label: text('Use up the process numbers (PIDs) of {0}', node),
+      detail: text('The node evicts its pods, and takes no new ones.'),
+      undo: text('Free the process numbers (PIDs) of {0}', node),
     },
     {
       spec: { type: 'ComponentStopped', component: 'kubelet', node },
@@ -252,7 +270,7 @@ async function createFault(client: Client, spec: Fault['spec']): Promise<void> {
 function isSame(a: Fault['spec'], b: Fault['spec']): boolean {
   const keyOf = ({ type, node, peer, component, namespace = 'default', pod }: Fault['spec']) =>
     [type, ...[node, peer].sort(), component, pod === undefined ? '' : `${namespace}/${pod}`].join('|');
-  return keyOf(a) === keyOf(b);
+  return keyOf(a) === keyOf(b) && (a.lossPercent === undefined) === (b.lossPercent === undefined);
 }
 
 /** Ends all faults, lets pods run on every node, and time at its usual speed. */

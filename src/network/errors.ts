@@ -14,6 +14,13 @@ export function connectError(
   return new NetworkError(code, `connect ${code} ${ip}:${port}`);
 }
 
+/** The ECONNREFUSED of a Service without endpoints. Only the lab's ingress tells it from a pod's. */
+export class NoEndpointsError extends NetworkError {
+  constructor(ip: string, port: number) {
+    super('ECONNREFUSED', connectError('ECONNREFUSED', ip, port).message);
+  }
+}
+
 /** The error when the other end resets a connection. */
 export function resetError(): NetworkError {
   return new NetworkError('ECONNRESET', 'read ECONNRESET');

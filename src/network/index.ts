@@ -9,7 +9,7 @@ export { startPolicyAgent } from './policy/agent.ts';
 export type { PacketRecord } from './recording.ts';
 export * from './proxy/index.ts';
 export { type Trouble, Troubles, Way } from './trouble.ts';
-export { connectError, notFoundError } from './errors.ts';
+export { connectError, NoEndpointsError, notFoundError } from './errors.ts';
 export { establish, NetNamespace } from './net-namespace.ts';
 export type { NetworkNode } from './network-node.ts';
 export type * from './packet.ts';

@@ -234,11 +234,10 @@ class ClusterNetwork implements Network, NetworkParts {
     const { topology } = this;
     const node = topology.nodeAt(sourceIp) ?? topology.nodeAt(ip);
     if (node === undefined) return undefined;
-    const sender = { node, namespace: topology.namespaces.get(sourceIp), owner: '' };
+    const sender = { node, namespace: topology.namespaces.get(sourceIp), owner: '', isQuestion: true };
     const packet = newPacket(topology, sender, protocol, ip, port);
     const hops: Hop[] = [];
     const fate = follow(topology, sender, packet, (hop) => hops.push(hop));
-    if (fate.translation?.kind === 'forward') fate.translation.onClose?.();
     return newRecord(topology, sender, packet, fate, hops);
   }
 

@@ -43,6 +43,8 @@ export interface Arrival {
   readonly client: 'pod' | 'node' | 'outside';
   /** True if the destination is an address of this node. Only then can a node port match. */
   readonly isToNode: boolean;
+  /** True if somebody only asks which way the packet would take. The rules then count and remember nothing. */
+  readonly isQuestion?: boolean;
 }
 
 /** What a Service rule does with a packet. A rule that rejects or drops tells the trace its last hop itself. */

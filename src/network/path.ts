@@ -11,6 +11,8 @@ export interface Sender {
   readonly namespace: NetNamespace | undefined;
   /** The sandbox, for namespaces that several share. */
   readonly owner: string;
+  /** See Arrival. */
+  readonly isQuestion?: boolean;
 }
 
 /** What became of a packet. */
@@ -88,13 +90,20 @@ class Walk {
   private unmasked: Packet | undefined;
   private readonly topology: Topology;
   private readonly client: Arrival['client'];
+  private readonly isQuestion: boolean;
   private readonly trace: Trace | undefined;
 
-  constructor(topology: Topology, { node, namespace }: Sender, packet: Packet, trace: Trace | undefined) {
+  constructor(
+    topology: Topology,
+    { node, namespace, isQuestion = false }: Sender,
+    packet: Packet,
+    trace: Trace | undefined,
+  ) {
     this.topology = topology;
     this.node = node;
     this.packet = packet;
     this.trace = trace;
+    this.isQuestion = isQuestion;
     this.client = namespace === undefined ? 'outside' : namespace.pod === undefined ? 'node' : 'pod';
   }
 
@@ -113,7 +122,7 @@ class Walk {
     const isToNode = isLoopback(destinationIp)
       ? !this.node.namespace.accepts(protocol, destinationPort, true)
       : this.topology.namespaces.get(destinationIp) === this.node.namespace;
-    const translation = this.translationOf({ client: this.client, isToNode });
+    const translation = this.translationOf({ client: this.client, isToNode, isQuestion: this.isQuestion });
     this.translation = translation;
     if (translation?.kind === 'forward') this.redirect(translation, translation.masquerade);
     else if (translation === undefined && isToNode) this.mapHostPort();

@@ -18,9 +18,10 @@ export interface PodNetwork {
   ): PodListener;
   /**
    * Connects to host (an IP, localhost, or a name that the cluster DNS or /etc/hosts knows) through the Service rules.
-   * Rejects with a NetworkError: ENOTFOUND, ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT.
+   * Rejects with a NetworkError: ENOTFOUND, ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT. onResolved is called when the
+   * host's address is known.
    */
-  connect(host: string, port: number): Promise<ByteDuplex>;
+  connect(host: string, port: number, onResolved?: () => void): Promise<ByteDuplex>;
   /** Looks up a name's addresses, with the pod's search domains (ndots:5). Rejects with a NetworkError ENOTFOUND. */
   lookup(name: string): Promise<readonly string[]>;
   /**

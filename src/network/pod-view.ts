@@ -88,8 +88,9 @@ export class PodView implements PodNetwork {
     return this.parts.wire.ping(this.sender, ip);
   }
 
-  async connect(host: string, port: number): Promise<ByteDuplex> {
+  async connect(host: string, port: number, onResolved?: () => void): Promise<ByteDuplex> {
     const ip = this.knownAddressOf(host) ?? (await this.lookup(host))[0] ?? host;
+    onResolved?.();
     return this.parts.wire.connect(this.sender, ip, port);
   }
 

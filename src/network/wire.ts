@@ -1,7 +1,7 @@
 import { type ByteDuplex, Emitter } from '../base/index.ts';
 import type { World } from '../world/index.ts';
 import { isLoopback } from './address.ts';
-import { connectError, synTimeoutMs } from './errors.ts';
+import { connectError, NoEndpointsError, synTimeoutMs } from './errors.ts';
 import { establish, type NetNamespace } from './net-namespace.ts';
 import type { Packet } from './packet.ts';
 import { type Fate, follow, newPacket, type Sender } from './path.ts';
@@ -169,6 +169,7 @@ export class Wire {
     if (fate.translation?.kind === 'forward') fate.translation.onClose?.();
     const delayMs = outcome === 'dropped' ? timeoutMs : fate.delayMs;
     if (delayMs > 0) await this.world.clock.sleep(delayMs);
+    if (fate.translation?.kind === 'reject') throw new NoEndpointsError(sent.destinationIp, sent.destinationPort);
     throw connectError(errorCodes[outcome], sent.destinationIp, sent.destinationPort);
   }
 

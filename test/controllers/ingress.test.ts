@@ -129,6 +129,15 @@ it('serves each host with its certificate, and sends plain HTTP there', async ()
   expect(await askIngress('-v https://broken.localhost | grep subject')).toContain('CN=broken');
 });
 
+it('answers 503 while a Service has no ready pods, and 502 if they do not listen', async () => {
+  await shell.run('kubectl scale deployment b --replicas=0');
+  await shell.run('kubectl expose deployment a --name=deaf --port=80 --target-port=81');
+  await apply(ingress('empty', {}, { service: 'b' }), ingress('deaf', {}, { service: 'deaf' }));
+  expect(await askIngress('empty.localhost\ndeaf.localhost')).toBe('empty.localhost → 503\ndeaf.localhost → 502\n');
+  await shell.run('kubectl scale deployment b --replicas=1');
+  expect(await askIngress('empty.localhost')).toContain('200');
+});
+
 it('uses node ports, also in redirects, if the computer does not give it 80 and 443', async () => {
   for (const port of [80, 443]) await cluster.world.sockets.listen(port, () => undefined);
   await apply(ingress('shop', {}, { tls: [{ hosts: ['shop.localhost'] }] }));

@@ -45,8 +45,11 @@ it('says what can be broken about a node, and offers to repair what is broken', 
     'Cut node-2 off from the control plane',
     'Cut the wire between node-2 and node-1',
     'Slow down the wire between node-2 and node-1',
+    'Lose packets between node-2 and node-1',
     'Use up the CPU of node-2 for 30 s',
     'Use up the memory of node-2',
+    'Fill the disk of node-2',
+    'Use up the process numbers (PIDs) of node-2',
     'Stop managing the containers of node-2 (kubelet)',
     'Stop kube-proxy on node-2',
     'Send no new pods to node-2 (cordon)',
@@ -64,6 +67,19 @@ it('says what can be broken about a node, and offers to repair what is broken', 
   await pick('Switch node-2 on again');
   await pick('Mend the wire between node-2 and node-1');
   expect(await labelsOf()).toEqual(all);
+});
+
+it('tells lost packets from a slow wire, and a full disk from a lack of processes', async () => {
+  await pick('Lose packets between node-2 and node-1');
+  await pick('Fill the disk of node-2');
+  expect((await labelsOf()).slice(0, 3)).toEqual([
+    'Lose no more packets between node-2 and node-1',
+    'Free the disk of node-2',
+    'Pull the plug of node-2',
+  ]);
+  await pick('Slow down the wire between node-2 and node-1');
+  await pick('Use up the process numbers (PIDs) of node-2');
+  expect((await client.resource(faults).list()).items).toHaveLength(4);
 });
 
 it('stops a part of the control plane and starts it again, from its line in the tree or from its pod', async () => {

@@ -1,4 +1,4 @@
-import { decodeText, encodeBase64, encodeText, StreamClosedError } from '../../base/index.ts';
+import { createDeferred, decodeText, encodeBase64, encodeText, StreamClosedError } from '../../base/index.ts';
 import { NetworkError } from '../../network/index.ts';
 import { TlsError } from '../../world/index.ts';
 import { FileError } from '../files/nodes.ts';
@@ -131,19 +131,29 @@ async function tryTransfer(
   index: number,
 ): Promise<{ readonly outcome: Outcome; readonly failure?: CurlError }> {
   const startMs = process.system.nowMs();
+  const progress: Progress = { startMs, stage: 'Resolving', sizeBytes: 0 };
   const seconds = options.value('m');
   const timeoutMs = seconds === undefined ? undefined : Number(seconds) * 1000;
   try {
-    const outcome = await withTimeout(process, transfer(process, options, url, index, startMs), timeoutMs);
+    const outcome = await withTimeout(process, transfer(process, options, url, index, progress), timeoutMs);
     if (outcome !== 'late') return { outcome };
-    throw new CurlError(
-      28,
-      `Operation timed out after ${Math.round(timeoutMs ?? 0)} milliseconds with 0 bytes received`,
-    );
+    throw timedOut(progress, timeoutMs ?? 0);
   } catch (error) {
     if (!(error instanceof CurlError)) throw error;
     return { outcome: { status: error.status, sizeBytes: 0, startMs, url, remoteIp: '' }, failure: error };
   }
+}
+
+/** How far a transfer has got. */
+interface Progress {
+  readonly startMs: number;
+  stage: 'Resolving' | 'Connection' | 'Operation';
+  sizeBytes: number;
+}
+
+function timedOut({ stage, sizeBytes }: Progress, afterMs: number): CurlError {
+  const received = stage === 'Operation' ? ` with ${sizeBytes} bytes received` : '';
+  return new CurlError(28, `${stage} timed out after ${Math.round(afterMs)} milliseconds${received}`);
 }
 
 const transientStatuses: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
@@ -160,7 +170,7 @@ async function transfer(
   options: Options,
   text: string,
   index: number,
-  startMs: number,
+  progress: Progress,
 ): Promise<Outcome> {
   let url = parseUrl(text);
   if (url === undefined) throw new CurlError(3, 'URL rejected: No host part in the URL');
@@ -172,7 +182,7 @@ async function transfer(
   let method = options.value('X') ?? (options.has('I') ? 'HEAD' : sendsBody ? 'POST' : 'GET');
   const showsHead = options.has('i') || options.has('I');
   for (let redirects = 0; ; redirects++) {
-    const response = await request(process, options, url, method, sendsBody ? body : undefined, startMs);
+    const response = await request(process, options, url, method, sendsBody ? body : undefined, progress);
     if (options.has('v'))
       await process.write(
         2,
@@ -203,11 +213,10 @@ async function transfer(
       throw new CurlError(22, `The requested URL returned error: ${response.status}`, response.status);
     }
     const output = new Output(process, options, index, url);
-    let sizeBytes = 0;
     try {
       if (showsHead) await output.write(encodeText(headText(response)));
       for await (const chunk of options.has('μ') ? decompressed(process, response) : response.body) {
-        sizeBytes += chunk.length;
+        progress.sizeBytes += chunk.length;
         await output.write(chunk);
       }
     } catch (error) {
@@ -225,8 +234,8 @@ async function transfer(
       throw new CurlError(22, `The requested URL returned error: ${response.status}`, response.status);
     return {
       status: response.status,
-      sizeBytes,
-      startMs,
+      sizeBytes: progress.sizeBytes,
+      startMs: progress.startMs,
       url: redirects === 0 ? text : `${url.scheme}://${hostOf(url)}${url.target}`,
       remoteIp: destination(options, url).host,
       redirect: response.status >= 300 && response.status < 400 ? (location ?? '') : '',
@@ -273,7 +282,7 @@ async function request(
   url: HttpUrl,
   method: string,
   body: { readonly bytes: Uint8Array; readonly type: string } | undefined,
-  startMs: number,
+  progress: Progress,
 ): Promise<ClientResponse> {
   if (url.scheme !== 'http' && url.scheme !== 'https') throw new CurlError(1, `Protocol "${url.scheme}" not supported`);
   const say = (line: string) => void (options.has('v') && process.post(2, `* ${line}\n`));
@@ -302,7 +311,9 @@ async function request(
     ...defaults.filter(([name]) => !names.has(name.toLowerCase())),
     ...given.filter(([, value]) => value !== ''),
   ];
-  const connectTimeout = options.value('δ');
+  const connectMs = Number(options.value('δ') ?? 0) * 1000;
+  const connected = createDeferred<void>();
+  progress.stage = 'Resolving';
   try {
     const work = sendRequest(
       process,
@@ -310,12 +321,17 @@ async function request(
         method,
         ...destination(options, url),
         tls,
+        onResolved: () => {
+          progress.stage = 'Connection';
+        },
         onConnected: () => say(`Connected to ${url.host} port ${url.port}`),
         target: url.target,
         headers,
         ...(body === undefined ? {} : { body: body.bytes }),
       },
       (head) => {
+        progress.stage = 'Operation';
+        connected.resolve();
         if (!options.has('v')) return;
         process.post(
           2,
@@ -327,18 +343,16 @@ async function request(
         );
       },
     );
-    const response =
-      connectTimeout === undefined ? await work : await withTimeout(process, work, Number(connectTimeout) * 1000);
-    if (response === 'late')
-      throw new CurlError(28, `Connection timed out after ${Math.round(Number(connectTimeout) * 1000)} milliseconds`);
-    return response;
+    if (connectMs > 0 && (await withTimeout(process, Promise.race([work, connected.promise]), connectMs)) === 'late')
+      throw timedOut(progress, connectMs);
+    return await work;
   } catch (error) {
     if (error instanceof EmptyReplyError) throw new CurlError(52, 'Empty reply from server');
     if (error instanceof HttpProtocolError) throw new CurlError(1, error.message);
     if (error instanceof TlsError) throw toCurlError(error, `${url.host}:${url.port}`);
     if (error instanceof StreamClosedError) throw new CurlError(56, 'Recv failure: Connection reset by peer');
     if (!(error instanceof NetworkError)) throw error;
-    const afterMs = Math.round(process.system.nowMs() - startMs);
+    const afterMs = Math.round(process.system.nowMs() - progress.startMs);
     switch (error.code) {
       case 'ENOTFOUND':
         throw new CurlError(6, `Could not resolve host: ${url.host}`);

@@ -39,6 +39,7 @@ const settings = [
   'proxy_http_version 1.1;',
   'proxy_connect_timeout 5s;',
   'proxy_redirect off;',
+  'lab_check_endpoints on;',
   'map $http_upgrade $connection_upgrade { default upgrade; "" close; }',
   'map $http_x_request_id $req_id { default $http_x_request_id; "" $request_id; }',
   ...usualHeaders.map(([name, value]) => `proxy_set_header ${name} ${value};`),

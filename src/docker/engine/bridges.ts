@@ -216,8 +216,9 @@ export class Bridges implements Cni {
             return socket ? { socket, sourceIp: other.ownIp, sourcePort } : 'refused';
           },
         }),
-      connect: async (host, port) => {
+      connect: async (host, port, onResolved) => {
         const [ip = ''] = await lookup(host === '::1' || host === '0.0.0.0' ? 'localhost' : host);
+        onResolved?.();
         const other = reach(ip);
         if (other === undefined) throw connectError('EHOSTUNREACH', ip, port);
         return this.connect(self, other.ownIp, other.member, ip, port);

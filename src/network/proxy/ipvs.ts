@@ -82,9 +82,9 @@ export class IpvsRuleset implements Ruleset {
       counters: new Map(),
     };
     this.memories.set(key, memory);
-    const endpoint = node.affinity.choose(port, sourceIp, endpoints, () => {
+    const endpoint = node.affinity.choose(port, packet, endpoints, () => {
       const loads = endpoints.map((each) => this.counterOf(memory, each));
-      return schedulers[scheduler](loads, { turn: memory.turn++, sourceIp, ip });
+      return schedulers[scheduler](loads, { turn: packet.isQuestion ? memory.turn : memory.turn++, sourceIp, ip });
     });
     const isFromOutside = !node.isLocal(sourceIp) && !rangeContains(node.clusterCidr, sourceIp);
     if (isFromOutside && !packet.isMarked && node.usable(port).local.length === 0) {
@@ -94,6 +94,7 @@ export class IpvsRuleset implements Ruleset {
     packet.ip = endpoint.ip;
     packet.port = endpoint.port;
     tell(`-> ${endpointText(endpoint)}`);
+    if (packet.isQuestion) return { verdict: 'accept' };
     return { verdict: 'accept', release: this.counterOf(memory, endpoint).open(protocol) };
   }
 

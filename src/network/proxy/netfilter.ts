@@ -11,6 +11,8 @@ export interface AddressRange extends Cidr {
 export interface Walk {
   readonly protocol: string;
   readonly sourceIp: string;
+  /** Nothing counts or remembers a question. */
+  readonly isQuestion: boolean;
   ip: string;
   port: number;
   isMarked: boolean;
@@ -133,9 +135,9 @@ export function walkChain(chain: Chain, packet: Walk, kernel: Kernel): Verdict |
     if (!matches(rule, packet, kernel)) continue;
     const entry = entryFor(rule, packet, kernel);
     if (entry === undefined) continue;
-    rule.packets = (rule.packets ?? 0) + 1;
+    if (!packet.isQuestion) rule.packets = (rule.packets ?? 0) + 1;
     packet.servicePortName = entry.servicePortName ?? packet.servicePortName;
-    if (rule.rememberIn !== undefined) kernel.affinity.remember(rule.rememberIn, packet.sourceIp);
+    if (rule.rememberIn !== undefined && !packet.isQuestion) kernel.affinity.remember(rule.rememberIn, packet.sourceIp);
     const { target } = entry;
     if (target === undefined) continue;
     if (target.kind === 'return') return undefined;

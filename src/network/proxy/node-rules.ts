@@ -85,7 +85,11 @@ export class NodeRules implements Translator, ShownRules {
       : undefined;
   }
 
-  translate(sent: Packet, { isToNode }: Arrival, trace: Trace | undefined): Translation | undefined {
+  translate(
+    sent: Packet,
+    { isToNode, isQuestion = false }: Arrival,
+    trace: Trace | undefined,
+  ): Translation | undefined {
     const { protocol, sourceIp, destinationIp: ip, destinationPort: port } = sent;
     if (!isToNode && isLoopback(ip)) return undefined;
     const { node, ruleset } = this.current();
@@ -94,6 +98,7 @@ export class NodeRules implements Translator, ShownRules {
       sourceIp,
       ip,
       port,
+      isQuestion,
       isMarked: false,
       isMasqueraded: false,
       servicePortName: undefined,

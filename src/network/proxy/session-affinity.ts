@@ -11,6 +11,7 @@ export interface AffinityList {
   readonly endpoint: RuleEndpoint;
 }
 
+type Client = { readonly sourceIp: string; readonly isQuestion: boolean };
 type ListKey = Omit<AffinityList, 'name'>;
 
 /**
@@ -40,11 +41,16 @@ export class AffinityTable {
   }
 
   /** Returns the client's endpoint if it is one of the choices. Otherwise pick() decides. */
-  choose(port: ProxiedPort, clientIp: string, choices: readonly RuleEndpoint[], pick: () => number): RuleEndpoint {
+  choose(
+    port: ProxiedPort,
+    { sourceIp, isQuestion }: Client,
+    choices: readonly RuleEndpoint[],
+    pick: () => number,
+  ): RuleEndpoint {
     if (port.affinitySeconds === 0) return choices[pick()] as RuleEndpoint;
     const endpoint =
-      choices.find((each) => this.has({ port, endpoint: each }, clientIp)) ?? (choices[pick()] as RuleEndpoint);
-    this.remember({ port, endpoint }, clientIp);
+      choices.find((each) => this.has({ port, endpoint: each }, sourceIp)) ?? (choices[pick()] as RuleEndpoint);
+    if (!isQuestion) this.remember({ port, endpoint }, sourceIp);
     return endpoint;
   }
 }

@@ -3,7 +3,7 @@
  * which opens a second connection to an endpoint. It knows no traffic policies, hints or source ranges.
  */
 import { baseChain } from './iptables.ts';
-import { jump, type Rule } from './netfilter.ts';
+import { jump, type Rule, type Walk } from './netfilter.ts';
 import { matchPort, nameHash, PortRules, type ProxyNode, type Ruleset } from './ruleset.ts';
 import { endpointText, type ProxiedPort } from './service-ports.ts';
 
@@ -37,7 +37,7 @@ export function userspaceRuleset(node: ProxyNode): Ruleset {
         tell(node.isProxyRunning() ? `${name} has no endpoints` : 'kube-proxy is stopped, so nothing listens here');
         return { verdict: 'reject' };
       }
-      const endpoint = node.affinity.choose(port, packet.sourceIp, portal.ready, portal.nextTurn);
+      const endpoint = node.affinity.choose(port, packet, portal.ready, () => portal.nextTurn(packet));
       Object.assign(packet, { ip: endpoint.ip, port: endpoint.port, isMasqueraded: true });
       tell(`the process accepts the connection, and chooses ${endpointText(endpoint)}`);
       tell('it opens a connection of its own', true);
@@ -61,5 +61,6 @@ function portalOf(port: ProxiedPort, node: ProxyNode) {
   };
   const ready = port.endpoints.filter(({ isReady }) => isReady);
   let turn = 0;
-  return { CONTAINER: rules('redirect'), HOST: rules('dnat'), ready, nextTurn: () => turn++ % ready.length };
+  const nextTurn = ({ isQuestion }: Walk) => (isQuestion ? turn : turn++) % ready.length;
+  return { CONTAINER: rules('redirect'), HOST: rules('dnat'), ready, nextTurn };
 }

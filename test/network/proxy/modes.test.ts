@@ -9,6 +9,7 @@ import {
   type ProxyConfig,
   updateRuleTable,
 } from '../../../src/network/index.ts';
+import { reachableChains } from '../../../src/network/proxy/netfilter.ts';
 import { NodeRules } from '../../../src/network/proxy/node-rules.ts';
 import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
 import { newService, newSlice, tableOf } from '../objects.ts';
@@ -63,6 +64,26 @@ function rulesOf(config: Partial<ProxyConfig>, spec: Partial<ServiceSpec>, endpo
 const distinct = (values: readonly string[]) => [...new Set(values)].sort();
 
 describe('All modes', () => {
+  it.each(allModes)('count and remember nothing of a question (%s)', (mode) => {
+    const { rules, outcome } = rulesOf({ mode }, { sessionAffinity: 'ClientIP' }, three);
+    const [destinationIp, destinationPort] = addresses.clusterIp;
+    const packet = { protocol: 'TCP', sourceIp: clients.pod, sourcePort: 1, destinationIp, destinationPort } as const;
+    const ask = () => {
+      const answer = rules.translate(packet, { client: 'pod', isToNode: false, isQuestion: true }, undefined);
+      return answer?.kind === 'forward' ? answer.ip : '';
+    };
+    const takesTurns = mode === 'ipvs' || mode === 'userspace';
+    expect(distinct(Array.from({ length: 31 }, ask))).toHaveLength(takesTurns ? 1 : 3);
+    const counts = [
+      ...reachableChains(rules.baseChains()).flatMap((chain) => chain.rules().map(({ packets = 0 }) => packets)),
+      ...rules.virtualServers().flatMap(({ servers }) => servers.map(({ connections }) => connections)),
+    ];
+    expect(Math.max(...counts)).toBe(0);
+    const chosen = outcome();
+    if (takesTurns) expect(chosen).toBe('10.244.0.2');
+    expect(distinct(Array.from({ length: 10 }, ask))).toEqual([chosen]);
+  });
+
   const policy = fc.constantFrom('Cluster', 'Local');
   const scene = fc.record({
     internalTrafficPolicy: policy,

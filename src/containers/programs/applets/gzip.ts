@@ -7,29 +7,53 @@ import { parseOptions, programName } from '../parse-options.ts';
 /** The bytes are not what gzip writes. */
 export class GzipError extends Error {}
 
+/**
+ * The machine's zlib. A simulated clock stands still while it works: while output is wanted, and input is not. At other
+ * times it waits for a program, which may wait for the clock.
+ */
+function openZlib({ system: { clock } }: Process, mode: 'compress' | 'decompress') {
+  const stream = mode === 'compress' ? new CompressionStream('gzip') : new DecompressionStream('gzip');
+  const writer = stream.writable.getWriter();
+  const reader = (stream.readable as ReadableStream<Uint8Array>).getReader();
+  const waits: Record<'read' | 'write', Promise<unknown>> = { read: Promise.resolve(), write: Promise.resolve() };
+  const hold = <T>(side: keyof typeof waits, work: Promise<T>): Promise<T> => {
+    waits[side] = work;
+    clock.holdFor?.(Promise.race([waits.read, waits.write]).catch(() => undefined));
+    return work;
+  };
+  return {
+    read: () => hold('read', reader.read()),
+    write: (bytes: Uint8Array) => hold('write', writer.write(new Uint8Array(bytes))),
+    close(): Promise<void> {
+      void hold('write', reader.closed);
+      return writer.close();
+    },
+    abort: (error: unknown) => writer.abort(error).catch(() => undefined),
+    cancel: () => reader.cancel().catch(() => undefined),
+  };
+}
+
 /** Compresses a stream of bytes, or decompresses it. Throws GzipError if it can't be decompressed. */
 export async function* recoded(
   process: Process,
   input: AsyncIterable<Uint8Array>,
   mode: 'compress' | 'decompress',
 ): AsyncGenerator<Uint8Array> {
-  const stream = mode === 'compress' ? new CompressionStream('gzip') : new DecompressionStream('gzip');
-  const writer = stream.writable.getWriter();
-  const reader = (stream.readable as ReadableStream<Uint8Array>).getReader();
+  const zlib = openZlib(process, mode);
   let inputError: unknown;
   const feeding = (async () => {
     try {
-      for await (const chunk of input) await writer.write(new Uint8Array(chunk));
-      await writer.close();
+      for await (const chunk of input) await zlib.write(chunk);
+      await zlib.close();
     } catch (error) {
       inputError = error;
-      await writer.abort(error).catch(() => undefined);
+      await zlib.abort(error);
     }
   })();
   try {
     while (true) {
       const { value } = await process.block(
-        reader.read().catch((error: unknown) => {
+        zlib.read().catch((error: unknown) => {
           throw inputError instanceof FileError ? inputError : new GzipError(String(error));
         }),
       );
@@ -38,7 +62,7 @@ export async function* recoded(
     }
     await feeding;
   } finally {
-    await reader.cancel().catch(() => undefined);
+    await zlib.cancel();
   }
 }
 
@@ -66,16 +90,19 @@ export async function collectBytes(input: AsyncIterable<Uint8Array>): Promise<Ui
 
 /** Compresses what is written to it. `emit` gets the compressed bytes. */
 export function compressor(process: Process, emit: (bytes: Uint8Array) => Promise<void>) {
-  const stream = new CompressionStream('gzip');
-  const writer = stream.writable.getWriter();
+  const zlib = openZlib(process, 'compress');
   const emitting = (async () => {
-    for await (const chunk of stream.readable as ReadableStream<Uint8Array>) await emit(chunk);
+    try {
+      for (let next = await zlib.read(); !next.done; next = await zlib.read()) await emit(next.value);
+    } finally {
+      await zlib.cancel();
+    }
   })();
   emitting.catch(() => undefined); // end() throws it
   return {
-    write: (bytes: Uint8Array): Promise<void> => process.block(writer.write(new Uint8Array(bytes))),
+    write: (bytes: Uint8Array): Promise<void> => process.block(zlib.write(bytes)),
     async end(): Promise<void> {
-      await process.block(writer.close());
+      await process.block(zlib.close());
       await process.block(emitting);
     },
   };

@@ -47,6 +47,8 @@ export interface ClientRequest {
   readonly body?: Uint8Array;
   /** For HTTPS. Nothing is sent if `check` throws. */
   readonly tls?: (TlsClientOptions & { check?(connection: TlsConnection): void }) | undefined;
+  /** Called when the host's address is known. */
+  readonly onResolved?: () => void;
   /** Called when the connection is there, with a function that closes it. */
   readonly onConnected?: (close: () => void) => void;
 }
@@ -73,7 +75,7 @@ export async function sendRequest(
   request: ClientRequest,
   onSent?: (head: Uint8Array) => void,
 ): Promise<ClientResponse> {
-  let connection = await process.block(process.system.network.connect(request.host, request.port));
+  let connection = await process.block(process.system.network.connect(request.host, request.port, request.onResolved));
   const closers = closersOf(process);
   const close = () => {
     if (!closers.delete(close)) return;

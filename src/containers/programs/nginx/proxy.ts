@@ -1,5 +1,5 @@
 import { createDeferred } from '../../../base/index.ts';
-import { NetworkError } from '../../../network/index.ts';
+import { NetworkError, NoEndpointsError } from '../../../network/index.ts';
 import { TlsError } from '../../../world/index.ts';
 import {
   type ClientRequest,
@@ -25,8 +25,10 @@ const notReturned = /^(?:connection|keep-alive|transfer-encoding|content-length|
 
 /** A server could not be asked. The message is nginx's. */
 class UpstreamError extends Error {
-  get status(): number {
-    return this.message.includes('timed out') ? 504 : 502;
+  readonly status: number;
+  constructor(message: string, status = message.includes('timed out') ? 504 : 502) {
+    super(message);
+    this.status = status;
   }
 }
 
@@ -162,6 +164,8 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
     return toResponse(exchange, answer, onClose);
   } catch (error) {
     hangUp();
+    if (error instanceof NoEndpointsError && setting(block, 'lab_check_endpoints') === 'on')
+      throw new UpstreamError(`the Service has no ready endpoints while ${doing}`, 503);
     throw process.exitCode === undefined ? new UpstreamError(`${describe(error)} while ${doing}`) : error;
   } finally {
     isOver = true;
