@@ -30,7 +30,8 @@ describe('whatever a client sends', () => {
         resource: definition.resource,
         ...(definition.namespaced ? { namespace: 'default' } : {}),
       };
-      if (definition.verbs.includes('patch'))
+      const isStored = definition.verbs.includes('patch') && definition.computed !== true;
+      if (isStored)
         await harness
           .request({
             ...target,
@@ -38,9 +39,7 @@ describe('whatever a client sends', () => {
             body: { metadata: { name: nameOf(definition) }, ...specs[definition.resource] },
           })
           .catch(isThere);
-      const live = definition.verbs.includes('patch')
-        ? (await harness.request({ ...target, verb: 'get', name: nameOf(definition) })).object
-        : {};
+      const live = isStored ? (await harness.request({ ...target, verb: 'get', name: nameOf(definition) })).object : {};
       for (let round = 0; round < rounds; round++) {
         for (const request of requests(definition, schema, live, random)) {
           const code = await codeOf(harness, { ...target, ...request });

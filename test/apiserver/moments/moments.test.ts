@@ -1,3 +1,4 @@
+import type { Pod } from '../../../src/api/index.ts';
 import { describe, expect, it } from 'vitest';
 import type { Moment } from '../../../src/api/index.ts';
 import { Journal } from '../../../src/apiserver/moments/index.ts';
@@ -26,7 +27,9 @@ describe('moments', () => {
       command: 'kubectl scale',
     });
     await world.clock.advance(60_000);
-    await cluster.stopNode('node-3');
+    const { items } = await send<{ items: Pod[] }>({ verb: 'list', group: '', version: 'v1', resource: 'pods' });
+    const node = items[0]?.spec.nodeName ?? '';
+    await cluster.stopNode(node);
     await world.clock.advance(60_000);
     expect((await moments()).map(show)).toEqual([
       'Start 0 ready',
@@ -34,7 +37,8 @@ describe('moments', () => {
       'Progress 2 ready',
       'Change kubectl scale web 2 ready',
       'Progress 1 ready',
-      'Trouble NodeLost node-3 1 ready',
+      `Trouble NodeLost ${node} 1 ready`,
+      'Progress 0 ready',
     ]);
   });
 
