@@ -20,6 +20,8 @@ export interface RuntimeService {
   /** Sends SIGTERM (or stopSignal), and SIGKILL after graceMs. Resolves when the process has ended. Idempotent. */
   stopContainer(containerId: string, graceMs: number): Promise<void>;
   removeContainer(containerId: string): Promise<void>;
+  /** Changes the limits of a container, if it still exists. */
+  updateContainerResources(containerId: string, limits: ContainerLimits): void;
   containerStatus(containerId: string): ContainerState | undefined;
   /** The bytes in each of the pod's shared folders, by name. */
   sharedFolderBytes(sandboxId: string): ReadonlyMap<string, number>;
@@ -117,7 +119,13 @@ export interface PodSandbox {
   readonly ip: string;
 }
 
-export interface ContainerConfig {
+export interface ContainerLimits {
+  readonly memoryLimitBytes?: number;
+  /** It slows down the lab's own programs, but not Node.js. */
+  readonly cpuLimitCores?: number;
+}
+
+export interface ContainerConfig extends ContainerLimits {
   readonly name: string;
   /** The restart count. Together with the name it identifies one run. */
   readonly attempt: number;
@@ -140,9 +148,6 @@ export interface ContainerConfig {
   readonly privileges?: Privileges;
   /** The id of a container whose processes this one sees. */
   readonly targetId?: string;
-  readonly memoryLimitBytes?: number;
-  /** It slows down the lab's own programs, but not Node.js. */
-  readonly cpuLimitCores?: number;
   /** Says if Node.js programs that are not part of the image may run. Default: they may. */
   readonly trust?: ContainerTrust;
   /** For Docker: the image's files with the changes of earlier runs. Default: a new layer. */

@@ -4,6 +4,7 @@ import type { World } from '../world/index.ts';
 import { Container, execIn } from './container.ts';
 import {
   type ContainerConfig,
+  type ContainerLimits,
   type ContainerEvent,
   type ContainerLogOptions,
   type ContainerState,
@@ -236,8 +237,7 @@ class Runtime implements RuntimeService {
       user: sharedUser(containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges)),
       privileges: config.privileges,
       sharedTable: this.sharedTable(sandbox, config),
-      memoryLimitBytes: config.memoryLimitBytes,
-      coresMax: Math.min(config.cpuLimitCores || Number.POSITIVE_INFINITY, this.spec.machine.cpus),
+      ...this.limitsOf(config),
       imageRoot: image.image.root,
       // Programs know the files of the lab's own images by heart. In other images, every file may differ.
       mountPaths:
@@ -260,6 +260,14 @@ class Runtime implements RuntimeService {
     sandbox.containers.add(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
     return id;
+  }
+
+  updateContainerResources(containerId: string, limits: ContainerLimits): void {
+    this.containers.get(containerId)?.system.setLimits(this.limitsOf(limits));
+  }
+
+  private limitsOf({ memoryLimitBytes, cpuLimitCores }: ContainerLimits) {
+    return { memoryLimitBytes, coresMax: Math.min(cpuLimitCores || Number.POSITIVE_INFINITY, this.spec.machine.cpus) };
   }
 
   async startContainer(containerId: string): Promise<void> {

@@ -34,6 +34,7 @@ import { createObjectCache } from './object-cache.ts';
 import { type DriverContext, PodDriver } from './pod/pod-driver.ts';
 import type { DnsSettings } from './pod/sandbox-config.ts';
 import { podRequests } from './pod/qos.ts';
+import { resizedContainers } from './pod/resize.ts';
 import { createStatusManager } from './pod/status-manager.ts';
 import { createServiceEnvironment } from './service-environment.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
@@ -99,6 +100,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const driversByName = new Map<string, PodDriver>();
   const byContainer = new Map<string, PodDriver>();
   const admitted = new Set<PodDriver>();
+  /** Pods that wait for room to grow. */
+  const deferred = new Set<PodDriver>();
   let usage = { pods: 0, milliCpu: 0, memoryBytes: 0 };
   const capacity = {
     pods: Number(allocatable['pods']),
@@ -152,12 +155,14 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     },
     serviceVariables: createServiceEnvironment(factory.informer(services)),
     onStatus: (driver) => statusManager.touch(driver),
+    onNewSpec: (driver) => resizeWaiting(driver),
     onContainer(containerId, driver) {
       if (driver === undefined) byContainer.delete(containerId);
       else byContainer.set(containerId, driver);
     },
     onFinished(driver) {
       account(driver, -1);
+      resizeWaiting();
       statusManager.touch(driver);
       if (drivers.get(driver.pod.metadata.uid) !== driver) void release(driver); // the pod's object was deleted first
     },
@@ -166,12 +171,26 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const account = (driver: PodDriver, sign: 1 | -1) => {
     if (sign === 1 ? admitted.has(driver) : !admitted.delete(driver)) return;
     if (sign === 1) admitted.add(driver);
-    const requests = podRequests(driver.pod.spec);
+    const requests = podRequests(driver.worker.allocated);
     usage = {
       pods: usage.pods + sign,
       milliCpu: usage.milliCpu + sign * requests.milliCpu,
       memoryBytes: usage.memoryBytes + sign * requests.memoryBytes,
     };
+  };
+  /** Gives pods the new sizes that fit. Kubernetes: kubelet/allocation, RetryPendingResizes. */
+  const resizeWaiting = (...changed: readonly PodDriver[]) => {
+    for (const driver of new Set([...changed, ...deferred])) {
+      const wasDeferred = deferred.delete(driver);
+      const { worker, pod } = driver;
+      if (worker.isTerminating || (!wasDeferred && resizedContainers(worker.allocated, pod.spec).length === 0))
+        continue;
+      account(driver, -1);
+      const deferral = admitPod(pod, usage, capacity)?.message;
+      if (deferral !== undefined) deferred.add(driver);
+      driver.input({ type: 'resize', deferral });
+      if (!worker.isFinished) account(driver, 1);
+    }
   };
   const secondLooks = new Set<Disposable>();
   const addAgainLater = ({ metadata }: Pod) => {

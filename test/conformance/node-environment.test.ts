@@ -251,3 +251,24 @@ it('[sig-node] Sysctls [LinuxOnly] [NodeConformance] should support sysctls [Env
     'kernel.shm_rmid_forced = 1\n',
   );
 });
+
+it('[sig-node] Downward API should provide hostIPs as an env var [NodeConformance] [Conformance]', async () => {
+  const { output } = await scene();
+  expect(await output({ command: sh('echo $IPS'), env: [field('IPS', 'status.hostIPs')] })).toBe('172.18.0.2\n');
+});
+
+const prefixes = ['', 'p-', '1', '-_-', '.', '!@#$%^&*()'];
+const withPrefixes = prefixes
+  .map((prefix) => `${prefix}data-1=value-1\n`)
+  .sort()
+  .join('');
+
+it('[sig-node] ConfigMap should be consumable as environment variable names with various prefixes [Conformance]', async () => {
+  const envFrom = prefixes.map((prefix) => ({ prefix, configMapRef: { name: 'o' } }));
+  expect(await withObject('configmaps', { envFrom }, 'env | grep data-1 | sort')).toBe(withPrefixes);
+});
+
+it('[sig-node] Secrets should be consumable as environment variable names variable names with various prefixes [Conformance]', async () => {
+  const envFrom = prefixes.map((prefix) => ({ prefix, secretRef: { name: 'o' } }));
+  expect(await withObject('secrets', { envFrom }, 'env | grep data-1 | sort')).toBe(withPrefixes);
+});

@@ -76,6 +76,8 @@ export class FakeRuntime implements RuntimeService, ImageService {
     });
     return id;
   }
+  updateContainerResources() {}
+
   async startContainer(id: string) {
     if (this.startError !== undefined) throw new RuntimeError('CannotRun', this.startError);
     const container = this.get(id);

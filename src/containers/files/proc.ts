@@ -65,6 +65,25 @@ export function procMount(system: System, machine: Machine): MountPoint {
   );
 }
 
+/** Mounts /sys/fs/cgroup with the container's limits and use. A limit of all processors or more shows as `max`. */
+export function cgroupMount(system: System, machine: Machine): MountPoint {
+  const get = (name: string) => {
+    const value = cgroupFiles.get(name);
+    return value && textFile(() => `${value(system, machine)}\n`);
+  };
+  return readOnlyFolder(
+    lazyFolder(() => [...cgroupFiles.keys()], get),
+    'cgroup2',
+  );
+}
+
+const cgroupFiles = new Map<string, (system: System, machine: Machine) => string | number>([
+  ['cpu.max', ({ spec }, { cpus }) => `${spec.coresMax < cpus ? Math.round(spec.coresMax * 1e5) : 'max'} 100000`],
+  ['cpu.stat', (system) => `usage_usec ${Math.round(system.stats().cpuMs * 1000)}`],
+  ['memory.current', (system) => system.stats().memoryBytes],
+  ['memory.max', ({ spec }) => spec.memoryLimitBytes ?? 'max'],
+]);
+
 function memoryInfo(machine: Machine): string {
   const total = Math.floor(machine.memoryBytes / 1024);
   return `MemTotal:       ${total} kB\nMemFree:        ${total} kB\nMemAvailable:   ${total} kB\n`;

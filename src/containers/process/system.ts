@@ -103,7 +103,7 @@ export type FindResult =
 /** What the processes of one container share: files, network and process table. Linux: the container's namespaces. */
 export class System {
   readonly host: SystemHost;
-  readonly spec: SystemSpec;
+  spec: SystemSpec;
   ranOutOfMemory = false;
   /** The container's first process. When it ends, the others end too. */
   main: Process | undefined;
@@ -175,6 +175,11 @@ export class System {
       network: spec.kernel.networkFor(user, spec.network),
     };
     return new Proxy(this, { get: (system, key) => Reflect.get(Object.hasOwn(own, key) ? own : system, key) });
+  }
+
+  setLimits(limits: Pick<SystemSpec, 'memoryLimitBytes' | 'coresMax'>): void {
+    this.spec = { ...this.spec, ...limits };
+    this.usageIfMade?.setCoresMax(limits.coresMax, this.nowMs());
   }
 
   /** It is made when the container first uses something. */

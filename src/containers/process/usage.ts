@@ -12,7 +12,7 @@ export interface SteadyUse {
 
 /** The processor time and memory that one container uses. Times are the lab's. Linux: the container's cgroup. */
 export class Usage {
-  private readonly coresMax: number;
+  private coresMax: number;
   private readonly window: RateWindow;
   private readonly steady = new Map<number, SteadyUse>();
   private steadyCores = 0;
@@ -25,6 +25,13 @@ export class Usage {
   constructor(startMs: number, coresMax: number) {
     this.coresMax = coresMax;
     this.window = new RateWindow(startMs, (timeMs) => this.cpuMsAt(timeMs));
+  }
+
+  /** Work that still waits is done at the new speed. */
+  setCoresMax(coresMax: number, nowMs: number): void {
+    this.window.advance(nowMs);
+    if (this.freeAtMs > nowMs) this.freeAtMs = nowMs + ((this.freeAtMs - nowMs) * this.coresMax) / coresMax;
+    this.coresMax = coresMax;
   }
 
   /** Adds a piece of work. Returns how long it takes until it is done: longer if the container is at its limit. */

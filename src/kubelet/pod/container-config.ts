@@ -1,10 +1,11 @@
-import { type Container, quantityMilliValue, quantityValue } from '../../api/index.ts';
+import type { Container } from '../../api/index.ts';
 import type { ContainerConfig } from '../../containers/index.ts';
 import { objectTexts } from '../volumes/object-data.ts';
 import { buildEnvironment, environmentRecord, expand } from './environment.ts';
 import type { DrivenPod } from './node-context.ts';
 import { ownPrograms } from './own-programs.ts';
 import type { PodVolumes } from './pod-volumes.ts';
+import { limitsIn } from './resize.ts';
 import { privilegesOf, runAs, verifyRunAsNonRoot } from './security-context.ts';
 
 /**
@@ -38,7 +39,6 @@ export async function containerConfig(
     },
   });
   const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
-  const { cpu, memory } = spec.resources?.limits ?? {};
   verifyRunAsNonRoot(pod, spec, imageUser);
   const user = runAs(pod, spec);
   const privileges = privilegesOf(spec);
@@ -62,7 +62,6 @@ export async function containerConfig(
     ...(privileges === undefined ? {} : { privileges }),
     ...(targetId === undefined ? {} : { targetId }),
     trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
-    ...(memory === undefined ? {} : { memoryLimitBytes: quantityValue(memory) }),
-    ...(cpu === undefined ? {} : { cpuLimitCores: quantityMilliValue(cpu) / 1000 }),
+    ...limitsIn(owner.worker.allocated, spec.name),
   };
 }

@@ -42,6 +42,8 @@ export type PodInput =
       readonly graceMs?: number;
       readonly isDisruption?: boolean;
     }
+  /** The node's answer to the pod's present requests. deferral: why it has no room for them now. */
+  | { readonly type: 'resize'; readonly deferral: string | undefined }
   /** The time that a wake effect requested has come. */
   | { readonly type: 'woken' };
 
@@ -54,6 +56,8 @@ export type PodEffect =
   | { readonly type: 'start'; readonly container: string; readonly attempt: number }
   /** Runs preStop, and stops the container within graceMs. */
   | { readonly type: 'stop'; readonly container: string; readonly graceMs: number; readonly message: string }
+  /** Gives a running container the limits that the node has allocated. */
+  | { readonly type: 'setLimits'; readonly container: string }
   | { readonly type: 'startProbes'; readonly container: string }
   | { readonly type: 'stopProbes'; readonly container: string }
   | { readonly type: 'stopSandbox' }

@@ -9,11 +9,14 @@ import { PodContainers } from './pod-containers.ts';
 import { containerFieldPath, containerSpec } from './pod-facts.ts';
 import { PodVolumes } from './pod-volumes.ts';
 import { PodWorker } from './pod-worker.ts';
+import { limitsIn } from './resize.ts';
 import { podSandboxConfig } from './sandbox-config.ts';
 
 /** What all pods of a node share, and how they tell the kubelet their news. */
 export interface DriverContext extends NodeContext {
   onStatus(driver: PodDriver): void;
+  /** Called when the pod's spec may ask for other resources. */
+  onNewSpec(driver: PodDriver): void;
   onContainer(containerId: string, driver: PodDriver | undefined): void;
   /** Called when nothing of the pod runs any more. */
   onFinished(driver: PodDriver): void;
@@ -48,12 +51,11 @@ export class PodDriver implements DrivenPod {
     if (Number(pod.metadata.resourceVersion) <= Number(this.pod.metadata.resourceVersion)) return;
     const metadataChanged =
       pod.metadata.labels !== this.pod.metadata.labels || pod.metadata.annotations !== this.pod.metadata.annotations;
-    const byOthers =
-      this.sentStatus === undefined ||
-      !jsonEqual(pod.status, this.sentStatus) ||
-      pod.metadata.generation !== this.pod.metadata.generation;
+    const hasNewSpec = pod.metadata.generation !== this.pod.metadata.generation;
+    const byOthers = this.sentStatus === undefined || !jsonEqual(pod.status, this.sentStatus) || hasNewSpec;
     this.pod = pod;
     this.input({ type: 'updated', pod, byOthers });
+    if (hasNewSpec) this.context.onNewSpec(this);
     if (metadataChanged && volumesShowMetadata(pod)) this.volumes.refresh();
     if (metadataChanged) this.volumes.trustChanged();
   }
@@ -104,6 +106,11 @@ export class PodDriver implements DrivenPod {
         return void this.containers.start(effect.container, effect.attempt);
       case 'stop':
         return void this.containers.stop(effect.container, effect.graceMs, effect.message);
+      case 'setLimits':
+        return this.context.runtime.updateContainerResources(
+          this.worker.container(effect.container)?.newestRun?.containerId ?? '',
+          limitsIn(this.worker.allocated, effect.container),
+        );
       case 'startProbes':
         return this.startProbes(effect.container);
       case 'stopProbes':

@@ -1,4 +1,4 @@
-import type { Container, ContainerStateTerminated, Pod } from '../../api/index.ts';
+import type { Container, ContainerStateTerminated, Pod, PodSpec } from '../../api/index.ts';
 import type { Backoff } from './backoff.ts';
 
 /**
@@ -47,7 +47,7 @@ export interface ContainerFacts {
   isHeldBack: boolean;
   /** The image of the newest start, as the pod named it. Undefined before this kubelet's first start. */
   image: string | undefined;
-  /** True if the container was stopped for a new image. It then starts again, whatever the restartPolicy says. */
+  /** True if the container was stopped for a new image or size. It then starts again, whatever the restartPolicy says. */
   isReplaced: boolean;
   /** The container must not start before this time. */
   retryAtMs: number | undefined;
@@ -58,6 +58,10 @@ export interface ContainerFacts {
 /** Everything that is known of one pod. Its status is made from this. */
 export interface PodFacts {
   readonly pod: Pod;
+  /** The spec whose requests and limits the node has granted. */
+  readonly allocated: PodSpec;
+  /** Why the node has no room for a resize now. */
+  readonly deferral: string | undefined;
   readonly containers: readonly ContainerFacts[];
   readonly startMs: number;
   readonly hostIp: string;

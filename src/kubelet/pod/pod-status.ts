@@ -10,12 +10,20 @@ import {
 } from '../../api/index.ts';
 import { type ContainerFacts, containerSpec, type PodFacts, terminatedState } from './pod-facts.ts';
 import { podQosClass } from './qos.ts';
+import { resourcesIn } from './resize.ts';
 
 /**
  * Conditions that the kubelet writes. It keeps all others as they are. Kubernetes: kubelet/types,
  * PodConditionByKubelet.
  */
-const ownConditions = new Set(['PodReadyToStartContainers', 'Initialized', 'Ready', 'ContainersReady', 'PodScheduled']);
+const ownConditions = new Set([
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodScheduled',
+  'PodResizePending',
+]);
 
 /** A condition without its times. */
 interface Verdict {
@@ -96,6 +104,8 @@ function buildConditions(
   const add = (type: string, verdict: Verdict) => conditions.push(withTimes(type, verdict, before, generation, nowMs));
   if (facts.failure?.isDisruption === true && !conditions.some(({ type }) => type === 'DisruptionTarget'))
     add('DisruptionTarget', { status: 'True', reason: 'TerminationByKubelet', message: facts.failure.message });
+  if (facts.deferral !== undefined && !facts.isTerminal)
+    add('PodResizePending', { status: 'True', reason: 'Deferred', message: facts.deferral });
   add('PodReadyToStartContainers', facts.sandboxReady ? yes : no);
   add('Initialized', initializedVerdict(facts, phase, statuses));
   add('Ready', readyVerdict(facts.pod, containersReady));
@@ -243,8 +253,9 @@ function containerStatus(facts: PodFacts, container: ContainerFacts): ContainerS
   };
   if (containerID !== undefined && containerID !== '') status.containerID = containerID;
   status.started = container.kind !== 'ephemeral' && isRunning && container.started;
-  if (spec?.resources?.requests !== undefined) status.allocatedResources = spec.resources.requests;
-  if (run !== undefined && spec?.resources !== undefined) status.resources = spec.resources;
+  const resources = resourcesIn(facts.allocated, container.name) ?? spec?.resources;
+  if (resources?.requests !== undefined) status.allocatedResources = resources.requests;
+  if (run !== undefined && resources !== undefined) status.resources = resources;
   if (spec?.volumeMounts !== undefined && spec.volumeMounts.length > 0) {
     status.volumeMounts = spec.volumeMounts.map(({ name, mountPath, readOnly }) =>
       readOnly === true ? { name, mountPath, readOnly: true, recursiveReadOnly: 'Disabled' } : { name, mountPath },

@@ -1,4 +1,11 @@
-import { type Container, formatTime, parseOptionalTime, type Pod, type PodStatus } from '../../api/index.ts';
+import {
+  type Container,
+  formatTime,
+  parseOptionalTime,
+  type Pod,
+  type PodSpec,
+  type PodStatus,
+} from '../../api/index.ts';
 import { backoffEndMs, formatSeconds, nextBackoff } from './backoff.ts';
 import type { PodEffect, PodInput, ProbeKind } from './effects.ts';
 import {
@@ -10,6 +17,7 @@ import {
   terminatedState,
 } from './pod-facts.ts';
 import { buildPodStatus } from './pod-status.ts';
+import { describeResize, needsRestart, resizedContainers } from './resize.ts';
 
 /**
  * How long a state such as Error is shown before the next state, such as CrashLoopBackOff, replaces it.
@@ -36,6 +44,10 @@ export interface PodWorkerOptions {
  * Kubernetes: pkg/kubelet, syncPod, computePodActions, SyncTerminatingPod.
  */
 export class PodWorker {
+  /** The spec whose requests and limits the node has granted. */
+  allocated: PodSpec;
+  private deferral: string | undefined;
+  private wasResized = false;
   private pod: Pod;
   private stage: Stage = 'syncing';
   private readonly hostIp: string;
@@ -55,6 +67,7 @@ export class PodWorker {
 
   constructor({ pod, hostIp, nowMs }: PodWorkerOptions) {
     this.pod = pod;
+    this.allocated = pod.spec;
     this.hostIp = hostIp;
     this.startMs = parseOptionalTime(pod.status?.startTime) ?? nowMs;
     this.addContainers();
@@ -80,6 +93,8 @@ export class PodWorker {
     return buildPodStatus(
       {
         pod: this.pod,
+        allocated: this.allocated,
+        deferral: this.deferral,
         containers: this.containers,
         startMs: this.startMs,
         hostIp: this.hostIp,
@@ -137,6 +152,8 @@ export class PodWorker {
         return;
       case 'evict':
         return this.fail(input, input.graceMs);
+      case 'resize':
+        return this.resize(input.deferral);
       case 'trustChanged':
         for (const container of this.containers) container.isHeldBack = false;
         return;
@@ -162,6 +179,8 @@ export class PodWorker {
         container.isReplaced = false;
         container.retryAtMs = undefined;
         this.resetProbes(container);
+        // A resize may have come during the start.
+        if (this.wasResized) this.effects.push({ type: 'setLimits', container: container.name });
         this.effects.push({ type: 'startProbes', container: container.name });
         return this.tellStatus();
       case 'startFailed':
@@ -343,13 +362,42 @@ export class PodWorker {
     container.backoff = undefined;
     container.retryAtMs = undefined;
     if (container.phase.type !== 'running' || (container.kind !== 'main' && container.kind !== 'sidecar')) return;
+    this.replace(container, 'definition changed, will be restarted');
+  }
+
+  private replace(container: ContainerFacts, why: string): void {
     container.isReplaced = true;
     this.effects.push({ type: 'stopProbes', container: container.name });
     this.stop(
       container,
       (this.pod.spec.terminationGracePeriodSeconds ?? 30) * 1_000,
-      `Container ${container.name} definition changed, will be restarted`,
+      `Container ${container.name} ${why}`,
     );
+  }
+
+  /** Changes the limits of running containers, or restarts them for it. Kubernetes: computePodResizeAction. */
+  private resize(deferral: string | undefined): void {
+    const { spec, metadata } = this.pod;
+    const summary = describeResize(spec, metadata.generation, deferral);
+    if (deferral !== undefined && deferral !== this.deferral)
+      this.tell('Warning', 'ResizeDeferred', `Pod resize Deferred: ${summary}`);
+    this.deferral = deferral;
+    this.tellStatus();
+    const before = this.allocated;
+    const changed = resizedContainers(before, spec);
+    if (deferral !== undefined || changed.length === 0) return;
+    this.allocated = spec;
+    this.wasResized = true;
+    this.tell('Normal', 'ResizeStarted', `Pod resize started: ${summary}`);
+    for (const wanted of changed) {
+      const container = this.container(wanted.name);
+      if (container?.phase.type !== 'running' || container.operation !== 'none') continue;
+      if (needsRestart(wanted, before)) {
+        container.backoff = undefined;
+        this.replace(container, 'resize requires restart');
+      } else this.effects.push({ type: 'setLimits', container: container.name });
+    }
+    this.tell('Normal', 'ResizeCompleted', `Pod resize completed: ${summary}`);
   }
 
   private start(container: ContainerFacts, nowMs: number): void {
