@@ -24,3 +24,12 @@ export function unknownKindHint(apiVersion: string): string {
     ? `\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system ${gatewayApiLabel}=on`
     : '';
 }
+
+/** A further line for the error that the workload of CoreDNS or kube-proxy is missing. Otherwise empty. */
+export function missingWorkloadHint(message: string): string {
+  const name =
+    /^(?:deployments\.apps "coredns"|daemonsets\.apps "kube-proxy") not found$/.test(message) && message.split('"')[1];
+  return name
+    ? `\nA Drydock lab runs ${name} by itself. It needs no restart: a change of the ConfigMap kube-system/${name} takes effect at once.`
+    : '';
+}

@@ -147,7 +147,7 @@ export async function startCluster({
     etcd: log('etcd'),
     scheduler: log('kube-scheduler'),
     controllers: log('kube-controller-manager'),
-    dns: createComponentLog('coredns', clock, () => undefined), // it may have a line for each question
+    dns: createComponentLog(undefined, clock, () => undefined), // its own format, and maybe a line for each question
     proxy: log('kube-proxy'),
   };
   const clusterCidr = podRangeFor(spec.nodes).cidr;

@@ -14,15 +14,21 @@ export interface ComponentLog {
 }
 
 /**
- * A log in memory, in klog's format. Every line also goes to `sink`. A reader who follows it too slowly misses lines.
+ * A log in memory, in klog's format; without a component, the lines stay as they are. Every line also goes to `sink`. A
+ * reader who follows it too slowly misses lines.
  */
-export function createComponentLog(component: string, clock: Clock, sink: (line: string) => void): ComponentLog {
+export function createComponentLog(
+  component: string | undefined,
+  clock: Clock,
+  sink: (line: string) => void,
+): ComponentLog {
   let lines: string[] = [];
   /** How many lines were dropped before the first one in `lines`. */
   let dropped = 0;
   let nextLine = createDeferred<void>();
   const write = (severity: 'I' | 'E', text: string) => {
-    const line = `${severity}${klogTime(clock.nowMs())}       1 ${component}] ${text}`.slice(0, lineLengthMax);
+    const head = component === undefined ? '' : `${severity}${klogTime(clock.nowMs())}       1 ${component}] `;
+    const line = `${head}${text}`.slice(0, lineLengthMax);
     if (lines.length >= 2 * linesMax) {
       dropped += lines.length - linesMax;
       lines = lines.slice(-linesMax);

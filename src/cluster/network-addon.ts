@@ -71,13 +71,14 @@ export function followNetworkSettings(options: NetworkAddonOptions): Disposable 
   const { client, clock, network, dnsLog } = options;
   const store = new DisposableStore();
   let corefile = defaultCorefile;
+  options.proxyLog.info(`Using ${options.catalog.table.config.mode} Proxier`);
   const recorder = store.add(createEventRecorder({ client, clock, component: 'network' }));
   const applyCorefile = (text = '') => {
     if (text === corefile) return undefined;
     corefile = text;
     const problem = network.configureDns(text);
-    if (problem === undefined) dnsLog.info('Reloading complete');
-    else dnsLog.error(`Restart failed: ${problem}`);
+    if (problem === undefined) dnsLog.info('[INFO] Reloading complete');
+    else dnsLog.error(`[ERROR] Restart failed: ${problem}`);
     return problem;
   };
   const appliers: Readonly<Record<string, (data: Readonly<Record<string, string>>) => string | undefined>> = {

@@ -171,6 +171,8 @@ class Runtime implements RuntimeService {
       sandboxId: id,
       namespace: config.namespace,
       name: config.name,
+      uid: config.uid,
+      labels: config.labels,
       hostname: config.hostname,
       fullName: config.fullName,
       hostNetwork: config.hostNetwork,

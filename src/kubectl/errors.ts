@@ -1,4 +1,4 @@
-import { messageOf } from '../base/index.ts';
+import { messageOf, missingWorkloadHint } from '../base/index.ts';
 import { StatusError } from '../api/index.ts';
 import type { ConnectionError } from './machine.ts';
 
@@ -86,7 +86,7 @@ function textOfError(error: unknown): string {
 function knownText(error: unknown): string | undefined {
   if (error instanceof StatusError) {
     if (error.reason === 'Unauthorized') return `error: You must be logged in to the server (${error.message})`;
-    return `Error from server${error.reason === '' ? '' : ` (${error.reason})`}: ${error.message}`;
+    return `Error from server${error.reason === '' ? '' : ` (${error.reason})`}: ${error.message}${missingWorkloadHint(error.message)}`;
   }
   if (error instanceof ServerUnreachable) {
     return error.message.includes('connection refused')

@@ -2,7 +2,8 @@ import { parseIpv4 } from './address.ts';
 import { isDnsName, ttlDefault } from './dns-message.ts';
 
 /** What the ConfigMap kube-system/coredns says at first. Kubernetes: kubeadm's Corefile. */
-export const defaultCorefile = `.:53 {
+export const defaultCorefile = `# In this lab, a change takes effect at once. CoreDNS needs no restart.
+.:53 {
     errors
     health {
        lameduck 5s
@@ -45,6 +46,10 @@ interface Directive {
 /** They make a real CoreDNS faster or easier to watch, but don't change what it answers. */
 const withoutEffect = new Set('errors health ready prometheus cache loop reload loadbalance bufsize debug'.split(' '));
 const blocksMax = 100;
+/** A look-up may have to go through all of them. */
+const wordsMax = 5_000;
+/** For one forward, as in CoreDNS. */
+const serversMax = 15;
 
 class CorefileError extends Error {
   constructor(line: number, message: string) {
@@ -75,6 +80,7 @@ function directivesOf(text: string): readonly Directive[] {
   const top: Directive[] = [];
   const open = [top];
   const lines = text.split('\n');
+  let wordCount = 0;
   for (const [index, content] of lines.entries()) {
     let words: string[] = [];
     const finish = () => {
@@ -84,6 +90,7 @@ function directivesOf(text: string): readonly Directive[] {
       return directive;
     };
     for (const word of content.split('#', 1).join('').match(/\S+/g) ?? []) {
+      if (++wordCount > wordsMax) throw new CorefileError(index + 1, `this lab takes ${wordsMax} words`);
       if (word === '{') open.push(finish().inner);
       else if (word !== '}') words.push(word);
       else if (open.length === 1)
@@ -128,6 +135,8 @@ function addPlugin(block: ServerBlock, { line, words: [plugin = '', ...args], in
       const [zone, ...servers] = args;
       if (zone === undefined || servers.length === 0)
         throw new CorefileError(line, `Wrong argument count or unexpected line ending after '${zone ?? plugin}'`);
+      if (servers.length > serversMax)
+        throw new CorefileError(line, `more than ${serversMax} TOs configured: ${servers.length}`);
       block.forwards.push({ zone: nameOf(line, zone), servers: servers.flatMap((server) => serverOf(line, server)) });
       return;
     }

@@ -31,7 +31,8 @@ export async function askDns(
     : reply;
 }
 
-function exchangeOnce(
+/** Like askDns, but a truncated answer stays so. */
+export function exchangeOnce(
   sockets: Sockets,
   clock: World['clock'],
   question: DnsMessage,

@@ -149,6 +149,12 @@ export function decodeDns(bytes: Uint8Array): DnsMessage | undefined {
   }
 }
 
+/** Reads a question. Like CoreDNS, it turns away by the header alone what has more records than a question needs. */
+export function decodeQuestion(bytes: Uint8Array): DnsMessage | undefined {
+  const short = (at: number) => (bytes[at] ?? 0) * 256 + (bytes[at + 1] ?? 0);
+  return short(2) >= 0x8000 || short(6) > 1 || short(8) > 1 || short(10) > 2 ? undefined : decodeDns(bytes);
+}
+
 /** Over TCP, each message has its length in front. */
 export function frameDns(message: Uint8Array): Uint8Array {
   return concatBytes([Uint8Array.of(message.length >> 8, message.length & 255), message]);

@@ -1,12 +1,12 @@
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import type { Clock } from '../world/index.ts';
 import type { ServerBlock } from './corefile.ts';
-import { askDns } from './dns-client.ts';
+import { exchangeOnce } from './dns-client.ts';
 import {
   type DnsAnswer,
   type DnsMessage,
   type DnsRecord,
-  decodeDns,
+  decodeQuestion,
   dnsTypeOf,
   encodeDns,
   frameDns,
@@ -20,6 +20,8 @@ const dnsPort = 53;
 const forwardTimeoutMs = 2_000;
 /** How many forwarded questions may wait. This also ends a loop, in which CoreDNS forwards to itself. */
 const forwardsMax = 100;
+/** No record is shorter. */
+const recordBytesMin = 12;
 const serverFailure: DnsAnswer = { rcode: 'SERVFAIL', answers: [] };
 /** The lab is offline, so no name outside exists. */
 const outside: DnsAnswer = { rcode: 'NXDOMAIN', answers: [] };
@@ -50,6 +52,8 @@ export class DnsServer implements Disposable {
     });
     this.store.add(socket);
     this.store.add(pod.listen(dnsPort, (connection) => void this.serveConnection(connection)));
+    for (const zone of source.blocks().flatMap(({ zones }) => zones)) source.log?.(`${zone}.:${dnsPort}`);
+    source.log?.('CoreDNS, as simulated by Drydock');
   }
 
   dispose(): void {
@@ -80,8 +84,8 @@ export class DnsServer implements Disposable {
     protocol: 'udp' | 'tcp',
     send: (answer: Uint8Array) => void,
   ): boolean {
-    const question = decodeDns(bytes);
-    if (question === undefined || question.isResponse) return false;
+    const question = decodeQuestion(bytes);
+    if (question === undefined) return false;
     const name = question.name.toLowerCase();
     const block = closest(this.source.blocks(), name, ({ zones }) => zones);
     const startMs = this.clock.elapsedMs();
@@ -91,22 +95,29 @@ export class DnsServer implements Disposable {
       if (block?.logs === true) {
         const asked = `${dnsTypeOf(question.type) ?? `TYPE${question.type}`} IN ${name}. ${protocol} ${bytes.length} false ${bytesMax}`;
         const flags = answer.isAuthoritative ? 'qr,aa,rd' : 'qr,rd';
-        const seconds = (this.clock.elapsedMs() - startMs).toFixed(3);
+        const seconds = Number(((this.clock.elapsedMs() - startMs) / 1000).toFixed(6));
         this.source.log?.(
-          `${client} - ${question.id} "${asked}" ${answer.rcode} ${flags} ${encoded.length} ${Number(seconds) / 1000}s`,
+          `[INFO] ${client} - ${question.id} "${asked}" ${answer.rcode} ${flags} ${encoded.length} ${seconds}s`,
         );
       }
       send(encoded);
     };
     const answer =
-      block === undefined ? { rcode: 'REFUSED' as const, answers: [] } : this.answer(block, question, name);
+      block === undefined
+        ? { rcode: 'REFUSED' as const, answers: [] }
+        : this.answer(block, question, name, protocol === 'tcp');
     if (answer instanceof Promise) void answer.then(reply);
     else reply(answer);
     return true;
   }
 
   /** Asks the plug-ins in CoreDNS's order: rewrite, hosts, kubernetes, forward. */
-  private answer(block: ServerBlock, question: DnsMessage, asked: string): DnsAnswer | Promise<DnsAnswer> {
+  private answer(
+    block: ServerBlock,
+    question: DnsMessage,
+    asked: string,
+    overTcp: boolean,
+  ): DnsAnswer | Promise<DnsAnswer> {
     const rule = block.rewrites.find(({ from, isSuffix }) => (isSuffix ? asked.endsWith(from) : asked === from));
     const name = rule === undefined ? asked : asked.slice(0, asked.length - rule.from.length) + rule.to;
     const type = dnsTypeOf(question.type);
@@ -125,23 +136,29 @@ export class DnsServer implements Disposable {
     if (own !== undefined) return asAsked(own);
     const servers = closest(block.forwards, name, ({ zone }) => [zone])?.servers;
     if (servers === undefined) return serverFailure;
-    return servers.length === 0 ? outside : this.forward(servers, { ...question, name }).then(asAsked);
+    return servers.length === 0 ? outside : this.forward(servers, { ...question, name }, overTcp).then(asAsked);
   }
 
-  private async forward(servers: readonly { ip: string; port: number }[], question: DnsMessage): Promise<DnsAnswer> {
+  /** It asks as it was asked. If it went from UDP to TCP by itself, each round of a loop would double the work. */
+  private async forward(
+    servers: readonly { ip: string; port: number }[],
+    question: DnsMessage,
+    overTcp: boolean,
+  ): Promise<DnsAnswer> {
     if (this.forwardCount >= forwardsMax) return { rcode: 'REFUSED', answers: [] };
     let answer = outside;
     this.forwardCount++;
     try {
       for (const { ip, port } of servers) {
         try {
-          return await askDns(this.pod, this.clock, question, { server: ip, port, timeoutMs: forwardTimeoutMs });
+          const exchange = { server: ip, port, timeoutMs: forwardTimeoutMs, overTcp };
+          return await exchangeOnce(this.pod, this.clock, question, exchange);
         } catch (error) {
           if (!(error instanceof NetworkError)) throw error;
           if (error.code === 'EHOSTUNREACH') continue;
           const reason = error.code === 'ETIMEDOUT' ? 'i/o timeout' : 'read: connection refused';
           this.source.log?.(
-            `plugin/errors: 2 ${question.name}. ${dnsTypeOf(question.type)}: read udp ${ip}:${port}: ${reason}`,
+            `[ERROR] plugin/errors: 2 ${question.name}. ${dnsTypeOf(question.type)}: read udp ${ip}:${port}: ${reason}`,
           );
           answer = serverFailure;
         }
@@ -169,8 +186,8 @@ function closest<T>(items: readonly T[], name: string, zonesOf: (item: T) => rea
 function encodeWithin({ id, name, type, udpBytes }: DnsMessage, answer: DnsAnswer, bytesMax: number): Uint8Array {
   let message: DnsMessage = { ...answer, id, name, type, udpBytes, isResponse: true };
   for (;;) {
-    const bytes = encodeDns(message);
-    if (bytes.length <= bytesMax) return bytes;
+    const bytes = message.answers.length * recordBytesMin > bytesMax ? undefined : encodeDns(message);
+    if (bytes !== undefined && bytes.length <= bytesMax) return bytes;
     const answers = message.answers.slice(0, message.answers.length >> 1);
     message = { ...message, answers, authorities: [], additionals: [], isTruncated: true };
   }

@@ -15,10 +15,13 @@ interface Listener {
   readonly onConnection: (connection: PodConnection) => void;
 }
 
-/** The name of a pod. */
+/** A pod, as the runtime has named it to the network. */
 export interface PodIdentity {
   readonly namespace: string;
   readonly name: string;
+  readonly uid?: string | undefined;
+  /** Those that it had when it got its address. */
+  readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
 /** One established connection. The namespaces of both ends keep it until it is closed. */

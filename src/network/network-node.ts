@@ -1,6 +1,6 @@
 import type { ClusterDialer } from '../client/index.ts';
 import { createIpam, type Ipam } from './ipam.ts';
-import { NetNamespace } from './net-namespace.ts';
+import { NetNamespace, type PodIdentity } from './net-namespace.ts';
 import type { Packet } from './packet.ts';
 import { type Cni, NetworkError, type PodNetwork, type PortMapping } from './pod-network.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
@@ -125,14 +125,15 @@ export class BridgedNode implements NetworkNode, Router {
     );
   }
 
-  private newNamespace(pod: { readonly namespace: string; readonly name: string }): NetNamespace {
+  private newNamespace(pod: PodIdentity): NetNamespace {
     const ip = this.ipam.allocate();
     if (ip === undefined)
       throw new NetworkError(
         'EADDRINUSE',
         `failed to allocate for range 0: no IP addresses available in range set: ${this.podCidr}`,
       );
-    const namespace = new NetNamespace(ip, this.name, { namespace: pod.namespace, name: pod.name });
+    const { name, uid, labels } = pod;
+    const namespace = new NetNamespace(ip, this.name, { namespace: pod.namespace, name, uid, labels });
     this.parts.topology.namespaces.set(ip, namespace);
     return namespace;
   }

@@ -125,6 +125,8 @@ export interface Cni {
     readonly sandboxId: string;
     readonly namespace: string;
     readonly name: string;
+    readonly uid?: string;
+    readonly labels?: Readonly<Record<string, string>>;
     readonly hostname: string;
     /** The hostname with its domain. The pod knows this name even if the DNS does not. */
     readonly fullName?: string | undefined;

@@ -30,6 +30,7 @@ beforeEach(() => {
   pod = addPod(network.addNode({ name: 'node-2', internalIp: '172.18.0.3', podCidr: '10.244.1.0/24' }), 'a');
   log = [];
   network.serveDns(view, (line) => log.push(line));
+  log = [];
 });
 
 /** The addresses or the error, and how many seconds that took. */
@@ -106,6 +107,19 @@ describe('The cluster DNS', () => {
     expect(await lookUp('web')).toBe('getaddrinfo EAI_AGAIN web after 5 s');
   });
 
+  it('does not read a question that is full of records', () => {
+    const record = { name: 'web', type: 'A' as const, address: '1.1.1.1' };
+    let answerCount = 0;
+    const socket = pod.bindUdp(0, { onDatagram: () => answerCount++ });
+    const counts = [1, 3].map((length) => {
+      const additionals = Array.from({ length }, () => record);
+      const question = { id: 1, isResponse: false, name: 'web', type: 1, answers: [], additionals };
+      socket.send(encodeDns({ ...question, rcode: 'NOERROR' }), '10.96.0.10', 53);
+      return answerCount;
+    });
+    expect(counts).toEqual([1, 1]);
+  });
+
   it('survives any bytes', () => {
     const question = encodeDns({
       id: 1,
@@ -149,7 +163,7 @@ describe('The Corefile', () => {
     socket.dispose();
     expect([await lookUp('db.consul.local'), ...log]).toEqual([
       'getaddrinfo EAI_AGAIN db.consul.local after 0 s',
-      'plugin/errors: 2 db.consul.local. A: read udp 10.244.1.2:5353: read: connection refused',
+      '[ERROR] plugin/errors: 2 db.consul.local. A: read udp 10.244.1.2:5353: read: connection refused',
     ]);
   });
 
@@ -177,12 +191,31 @@ describe('The Corefile', () => {
     expect(await lookUp('web')).toBe('getaddrinfo EAI_AGAIN web after 0 s');
   });
 
+  it('forwards a long answer through itself once for UDP and once for TCP', async () => {
+    const rewrites = Array.from({ length: 8 }, (_, index) => `rewrite name n${index} n${index + 1}`).join('\n');
+    const hosts = `hosts {\n 1.1.1.1${' end'.repeat(300)}\n fallthrough\n}`;
+    network.configureDns(`. {\n log\n${rewrites}\n rewrite name n8 end\n${hosts}\n forward . 10.96.0.10\n}`);
+    expect([(await pod.query('n0', 'A')).answers.length, log.length]).toEqual([300, 18]);
+  });
+
+  it('logs the time of an answer in plain digits', async () => {
+    const socket = pod.bindUdp(5353, {
+      onDatagram: ({ data, remoteIp, remotePort }) =>
+        world.clock.schedule(0.071, () => socket.send(data.with(2, 0x81), remoteIp, remotePort)),
+    });
+    network.configureDns(`. {\n log\n forward . ${pod.ip}:5353\n}`);
+    await lookUp('web.');
+    expect(log).toEqual([expect.stringMatching(/^\[INFO\] 10\.244\.1\.2:\d+ - .* 0\.000071s$/)]);
+  });
+
   it.each([
     [
       withPlugins('redy'),
-      "6 - Error during parsing: Unknown directive 'redy'. This lab has kubernetes, forward, hosts, rewrite and log",
+      "7 - Error during parsing: Unknown directive 'redy'. This lab has kubernetes, forward, hosts, rewrite and log",
     ],
     ['. {\n forward . nowhere\n}', '2 - Error during parsing: not an IP address or file: "nowhere"'],
+    [`. {\n forward .${' 1.1.1.1'.repeat(16)}\n}`, '2 - Error during parsing: more than 15 TOs configured: 16'],
+    [`. {\n hosts {\n 1.1.1.1${' a'.repeat(5_000)}\n}\n}`, '3 - Error during parsing: this lab takes 5000 words'],
     ['. {\n log', "2 - Error during parsing: Unexpected EOF, expecting '}'"],
   ])('is refused if it is wrong, and the old one stays: %#', async (corefile, problem) => {
     expect([network.configureDns(corefile), await lookUp('web')]).toEqual([

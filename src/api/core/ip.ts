@@ -79,8 +79,11 @@ function networkOf({ ip, prefixBits }: Cidr): IpAddress {
 /** True if the address lies in the CIDR. */
 export function cidrContains(cidr: Cidr, address: IpAddress): boolean {
   if (cidr.ip.family !== address.family) return false;
-  const network = networkOf(cidr).bytes;
-  return networkOf({ ip: address, prefixBits: cidr.prefixBits }).bytes.every((byte, index) => byte === network[index]);
+  for (let index = 0, bits = cidr.prefixBits; bits > 0; index++, bits -= 8) {
+    const difference = (cidr.ip.bytes[index] ?? 0) ^ (address.bytes[index] ?? 0);
+    if (difference >> Math.max(0, 8 - bits) !== 0) return false;
+  }
+  return true;
 }
 
 /** True for an IPv4 address in IPv6 notation, e.g. ::ffff:10.0.0.1. */

@@ -1,4 +1,4 @@
-import { cidrContains, parseCidr, parseIp } from '../core/ip.ts';
+import { type Cidr, cidrContains, type IpAddress, parseCidr, parseIp } from '../core/ip.ts';
 import { type Labels, selectorOf } from '../selectors/index.ts';
 import type { ContainerPort, IPBlock, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec, Pod } from '../types.ts';
 
@@ -56,10 +56,11 @@ export function judgeConnection(
   const [own, other] = direction === 'Egress' ? [connection.from, connection.to] : [connection.to, connection.from];
   const isolatedBy = own.pod === undefined ? [] : isolatingPolicies(policies, direction, own.pod);
   if (isolatedBy.length === 0) return notIsolated;
+  const address = parseIp(other.ip);
   for (const policy of isolatedBy) {
     const allows = (peers: readonly NetworkPolicyPeer[] = [], ports: readonly NetworkPolicyPort[] = []) =>
       (ports.length === 0 || ports.some((port) => isPort(port, connection))) &&
-      (peers.length === 0 || peers.some((peer) => isPeer(peer, policy, other)));
+      (peers.length === 0 || peers.some((peer) => isPeer(peer, policy, other.pod, address)));
     const { ingress = [], egress = [] } = policy.spec;
     const index =
       direction === 'Egress'
@@ -114,9 +115,10 @@ function isPort(
 function isPeer(
   { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
   policy: JudgedPolicy,
-  { ip, pod }: PolicyEnd,
+  pod: PolicyPod | undefined,
+  address: IpAddress | undefined,
 ): boolean {
-  if (ipBlock) return isInBlock(ipBlock, ip);
+  if (ipBlock) return address !== undefined && isInBlock(ipBlock, address);
   if (pod === undefined) return false;
   const isInNamespace = namespaceSelector
     ? selectorOf(namespaceSelector).matches(pod.namespaceLabels)
@@ -124,11 +126,14 @@ function isPeer(
   return isInNamespace && (!podSelector || selectorOf(podSelector).matches(pod.labels));
 }
 
-function isInBlock({ cidr, except = [] }: IPBlock, ip: string): boolean {
-  const address = parseIp(ip);
-  const contains = (text: string) => {
-    const range = parseCidr(text);
-    return range !== undefined && address !== undefined && cidrContains(range, address);
-  };
-  return contains(cidr) && !except.some(contains);
+/** Each block is read once: its range, and then its exceptions. */
+const blockRanges = new WeakMap<IPBlock, readonly (Cidr | undefined)[]>();
+
+function isInBlock(block: IPBlock, address: IpAddress): boolean {
+  let ranges = blockRanges.get(block);
+  if (ranges === undefined) {
+    ranges = [block.cidr, ...(block.except ?? [])].map(parseCidr);
+    blockRanges.set(block, ranges);
+  }
+  return ranges.findLastIndex((range) => range !== undefined && cidrContains(range, address)) === 0;
 }

@@ -283,5 +283,7 @@ export class TrafficFlows implements ComputedResource, Disposable {
 }
 
 function endOf({ pod, nodeName }: AddressOwner): TrafficEnd {
-  return pod === undefined ? { kind: 'Node', name: nodeName } : { kind: 'Pod', ...pod };
+  return pod === undefined
+    ? { kind: 'Node', name: nodeName }
+    : { kind: 'Pod', namespace: pod.namespace, name: pod.name };
 }

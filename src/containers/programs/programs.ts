@@ -236,6 +236,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['dig', lazyProgram(async () => (await import('./dns-commands.ts')).dig)],
   ['getent', lazyProgram(async () => (await import('./dns-commands.ts')).getent)],
   ['ss', withUsage(netTool('ss'))],
+  ['brctl', lazyProgram(async () => (await import('./network/brctl.ts')).brctl)],
   ['bridge', lazyProgram(async () => (await import('./network/ip.ts')).bridge)],
   ['host', lazyProgram(async () => (await import('./dns-commands.ts')).host)],
   ...['apt', 'apt-get', 'apk', 'yum', 'dnf'].map((name) => [name, packageManager] as const),

@@ -21,6 +21,7 @@ const working = {
   'dnsutils bind9-dnsutils bind-tools bind-utils': ['dig', 'host', 'nslookup'],
   'iputils-ping iputils': ['ping'],
   'iproute2 iproute': ['ip', 'ss', 'bridge'],
+  'bridge-utils': ['brctl'],
   'net-tools': ['ifconfig', 'route', 'arp', 'netstat'],
   'telnet busybox-extras': ['telnet'],
   'netcat-openbsd netcat netcat-traditional nmap-ncat nc': ['nc'],
@@ -51,9 +52,10 @@ const placeholders = {
   'python3-pip py3-pip python-pip': ['pip3', 'pip'],
   'openssh-client openssh openssh-clients': ['ssh'],
   'gnupg gnupg2 gnupg1': ['gpg'],
+  'conntrack conntrack-tools': ['conntrack'],
   'gcc-c++': ['g++'],
   ...Object.fromEntries(
-    'git gcc g++ make cmake nano jq zip unzip sudo htop tree lsof tcpdump traceroute rsync pkg-config'
+    'git gcc g++ make cmake nano jq zip unzip sudo htop tree lsof tcpdump traceroute ipset rsync pkg-config'
       .split(' ')
       .map((name) => [name, [name]]),
   ),

@@ -2,6 +2,7 @@ import { namespaces, networkPolicies, type Pod, type PolicyPod, policyPodOf, pod
 import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
 import { createClient, createInformerFactory, type Transport } from '../../client/index.ts';
 import type { World } from '../../world/index.ts';
+import type { PodIdentity } from '../net-namespace.ts';
 import type { Network } from '../network.ts';
 import { createPolicyFilter, type PolicyView } from './filter.ts';
 
@@ -9,7 +10,7 @@ export interface PolicyAgentOptions {
   /** With the identity system:network-policy. */
   readonly transport: Transport;
   readonly world: Pick<World, 'clock'>;
-  readonly network: Pick<Network, 'setFilter'>;
+  readonly network: Pick<Network, 'setFilter' | 'ownerOf'>;
   /** Called when verdicts may have changed. */
   readonly onChange?: () => void;
   /** Called when a list or watch failed. The agent tries again by itself. */
@@ -37,17 +38,31 @@ export function startPolicyAgent({ transport, world, network, onChange, onError 
     const podInformer = more.informer(pods);
     const namespaceInformer = more.informer(namespaces);
     const seen = new WeakMap<Pod, PolicyPod | undefined>();
+    // A pod that was deleted by force runs on until its kubelet hears of it. Its name may be another pod's by then.
+    const deleted = new WeakMap<PodIdentity, Pod>();
+    const keep = (pod: Pod) => {
+      const owner = network.ownerOf(pod.status?.podIP ?? '')?.pod;
+      if (owner !== undefined && isPodOf(owner, pod)) deleted.set(owner, pod);
+    };
     const view: PolicyView = {
       policies: (namespace) => policies.lister.listNamespace(namespace),
-      pod({ namespace, name }) {
+      pod(owner) {
+        const { namespace, name, labels } = owner;
         const namespaceLabels = namespaceInformer.lister.get(undefined, namespace)?.metadata.labels;
-        const pod = podInformer.lister.get(namespace, name);
+        const named = podInformer.lister.get(namespace, name);
+        const pod = named !== undefined && isPodOf(owner, named) ? named : deleted.get(owner);
         if (pod !== undefined && (!seen.has(pod) || seen.get(pod)?.namespaceLabels !== namespaceLabels))
           seen.set(pod, policyPodOf(pod, namespaceLabels));
-        // A pod that was deleted by force may still run for a moment.
-        return (pod && seen.get(pod)) ?? { namespace, labels: undefined, namespaceLabels, ports: [] };
+        // A pod that the watch has not brought counts with the labels of its start.
+        return (pod && seen.get(pod)) ?? { namespace, labels, namespaceLabels, ports: [] };
       },
     };
+    podInformer.addEventHandler({
+      onDelete: keep,
+      onUpdate: (old, pod) => {
+        if (old.metadata.uid !== pod.metadata.uid) keep(old);
+      },
+    });
     for (const informer of [podInformer, namespaceInformer])
       informer.addEventHandler({ onBatchEnd: () => onChange?.() });
     more.start();
@@ -75,4 +90,10 @@ export function startPolicyAgent({ transport, world, network, onChange, onError 
     informers.dispose();
     enforcing?.dispose();
   });
+}
+
+/** True if the object stands for the pod that has an address. CoreDNS has only its name. */
+function isPodOf({ namespace, name, uid }: PodIdentity, { metadata }: Pod): boolean {
+  if (metadata.namespace !== namespace || metadata.name !== name) return false;
+  return uid === undefined || uid === metadata.uid;
 }

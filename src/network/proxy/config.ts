@@ -16,7 +16,7 @@ export const defaultProxyConfig: ProxyConfig = { mode: 'iptables', scheduler: 'r
 /** The file config.conf of a new cluster. Kubernetes: kubeadm's add-on kube-proxy. */
 export const defaultProxyConfigText = `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
-# In this lab, only these two settings have an effect, and at once.
+# In this lab, only these two settings have an effect, and at once. kube-proxy needs no restart.
 # iptables (the default), ipvs, nftables, or userspace (which Kubernetes 1.26 removed)
 mode: ""
 ipvs:

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import type { KubernetesObject } from '../../../src/api/index.ts';
+import { judgeConnection, type KubernetesObject } from '../../../src/api/index.ts';
 import { createNetwork, type Network, type PodNetwork, startPolicyAgent } from '../../../src/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../../src/world/simulated/index.ts';
 import { FakeApi } from '../../client/fake-api.ts';
@@ -162,4 +162,54 @@ describe('behind a Service', () => {
     await apply('x {podSelector: {}, policyTypes: [Ingress], ingress: [{from: [{ipBlock: {cidr: 172.18.0.3/32}}]}]}');
     expect(through('172.18.0.1')).toEqual([false, true]);
   });
+});
+
+describe('a pod that the API does not show', () => {
+  const closed = 'x {podSelector: {matchLabels: {pod: closed}}, policyTypes: [Ingress, Egress]}';
+  const start = (labels: Record<string, string>) => {
+    const names = { sandboxId: 'new', namespace: 'x', name: 'new', uid: 'first', hostname: 'new', labels };
+    return network.node('node-1')?.cni.add({ ...names, hostNetwork: false, dnsSearches: [], hostAliases: [] }).ip ?? '';
+  };
+  const bothWays = (ip: string) => [passes(ip, pod('y/a').ip), passes(pod('y/a').ip, ip)];
+
+  it('is guarded before the agent has seen it', async () => {
+    await apply(closed);
+    expect(bothWays(start({ pod: 'closed' }))).toEqual([false, false]);
+  });
+
+  it('keeps its last labels after a deletion by force, also if another pod takes its name', async () => {
+    const podIP = start({});
+    const show = (uid: string, labels: object, status: object) => {
+      const metadata = { namespace: 'x', name: 'new', uid, labels };
+      api.put('pods', { metadata, spec: { containers: [] }, status } as unknown as KubernetesObject);
+    };
+    show('first', { pod: 'closed' }, { podIP });
+    await apply(closed);
+    api.remove('pods', 'new', 'x');
+    await apply();
+    expect(bothWays(podIP)).toEqual([false, false]);
+    show('second', {}, {});
+    await apply();
+    expect(bothWays(podIP)).toEqual([false, false]);
+  });
+});
+
+it('reads an ipBlock once, not for each connection', () => {
+  let readCount = 0;
+  const ipBlock = {
+    get cidr() {
+      readCount++;
+      return '10.0.0.0/9';
+    },
+  };
+  const spec = { podSelector: {}, policyTypes: ['Ingress' as const], ingress: [{ from: [{ ipBlock }] }] };
+  const to = { ip: '10.244.0.2', pod: { namespace: 'x', labels: {}, namespaceLabels: {}, ports: [] } };
+  const allows = (ip: string) =>
+    judgeConnection([{ metadata: { name: 'p', namespace: 'x' }, spec }], 'Ingress', {
+      from: { ip, pod: undefined },
+      to,
+      protocol: 'TCP',
+      port: 80,
+    }).isAllowed;
+  expect([allows('10.127.0.1'), allows('10.128.0.1'), readCount]).toEqual([true, false, 1]);
 });

@@ -176,7 +176,7 @@ export const courseImages: readonly ImageSpec[] = [
         '/usr/bin',
         'dig host nslookup ping nc telnet wget ip ss bridge ifconfig route arp netstat'.split(' '),
       ),
-      ...commandsIn('/usr/sbin', ['iptables', 'iptables-save', 'ipvsadm', 'nft']),
+      ...commandsIn('/usr/sbin', ['brctl', 'iptables', 'iptables-save', 'ipvsadm', 'nft']),
     },
   ),
 ];

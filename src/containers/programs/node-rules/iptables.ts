@@ -36,12 +36,19 @@ export const iptablesSave: Program = async (process) => {
 export const iptables: Program = async (process) => {
   const args = process.args.slice(1);
   const works = 'iptables -t nat -L [CHAIN] -n [-v], iptables -t nat -S [CHAIN], iptables-save';
-  if (args.some((arg) => /^(?:-[ADIRFXNPZE]|--(?:append|delete|insert|replace|flush|new|policy|zero).*)$/.test(arg)))
+  if (args.some((arg) => /^(?:-[ADIRFXNPE]|--(?:append|delete|insert|replace|flush|new|policy).*)$/.test(arg)))
     return refuseChange(process, works);
   const long = { table: 't', list: 'L', 'list-rules': 'S', numeric: 'n', verbose: 'v', exact: 'x', wait: 'w' };
-  const options = parseOptions(args, 't:LSnvxw#V', { ...long, 'line-numbers': '#', line: '#', version: 'V' });
+  const options = parseOptions(args, 't:LSZnvxw#V', {
+    ...long,
+    zero: 'Z',
+    'line-numbers': '#',
+    line: '#',
+    version: 'V',
+  });
   if (options.has('V')) return printLines(process, [`iptables ${version}`]).then(() => 0);
-  if (!options.has('L') && !options.has('S'))
+  const isListing = options.has('L') || options.has('S');
+  if (!isListing && !options.has('Z'))
     return process.complain(`iptables ${version}: no command specified\nTry: ${works}`, 2);
   const table = options.value('t') ?? 'filter';
   if (!builtIn.has(table)) return process.complain(`iptables ${version}: table '${table}' does not exist`, 3);
@@ -49,7 +56,8 @@ export const iptables: Program = async (process) => {
   const [name] = options.operands;
   const chains = name === undefined ? all : all.filter((chain) => chain.name === name);
   if (chains.length === 0) return process.complain('iptables: No chain/target/match by that name.');
-  await printLines(process, options.has('S') ? specifications(chains) : listing(chains, all, options));
+  if (isListing) await printLines(process, options.has('S') ? specifications(chains) : listing(chains, all, options));
+  if (options.has('Z')) for (const { rules } of chains) for (const rule of rules) rule.packets = 0;
   return 0;
 };
 
