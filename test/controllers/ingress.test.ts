@@ -217,6 +217,18 @@ it('follows the annotations of ingress-nginx, and says which it does not', async
   `);
 });
 
+it('serves the others beside patterns that nginx could not compile', async () => {
+  const backend = { service: { name: 'a', port: { number: 80 } } };
+  const withPaths = (name: string, paths: readonly string[]) => {
+    const http = { paths: paths.map((path) => ({ path, pathType: 'ImplementationSpecific', backend })) };
+    return ingress(name, { 'use-regex': 'true' }, { rules: [{ host: `${name}.localhost`, http }] });
+  };
+  const large = Array.from({ length: 100 }, (_, index) => `/${index}${'.{1000}'.repeat(3)}`);
+  await apply(ingress('good', {}), withPaths('open', ['/\\Qa']), withPaths('large', large));
+  expect(await askIngress('good.localhost')).toContain(' 200');
+  expect(await warnings()).toContain('open: The path /\\Qa is not a regular expression');
+});
+
 it('keeps a client with one pod by a cookie, for as long as the pod is there', async () => {
   await apply(ingress('shop', { affinity: 'cookie', 'session-cookie-name': 'route' }));
   const podsOf = async (options: string) =>
@@ -313,4 +325,13 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
     spec,
   });
   expect(await ask('door-nginx', 'https://shop.localhost/far | cut -c 1')).toContain('→ c');
+  const encoded = '/a%0d%0aSet-Cookie:x=1/a%3fb%20c%2F%ed%95%9c?q';
+  expect(await ask('door-nginx', `https://shop.localhost/old${encoded}`)).toContain(
+    `https://shop.localhost/new${encoded}\n`,
+  );
+  // A folder that is not trusted changes the Gateway, whose Service is there already.
+  await shell.run('kubectl annotate gateway door lab.drydock.dev/folders=shop\nsleep 10s');
+  expect(await shell.run('kubectl get gateway door -o jsonpath={.status.conditions[1].message}')).toMatch(
+    /the port 443 is localhost:3\d+\. The port itself opens once you trust the folder/,
+  );
 });

@@ -14,7 +14,7 @@ export interface Folder extends KubernetesObject {
 }
 
 /** The folders from which an object came, separated by commas. Absent if it came from a trusted source. */
-const foldersAnnotation = 'lab.drydock.dev/folders';
+export const foldersAnnotation = 'lab.drydock.dev/folders';
 const groupPrefix = 'lab.drydock.dev:folder:';
 /** Used if the folder is unknown. It is never trusted. */
 export const unknownFolder = 'unknown';

@@ -1,16 +1,17 @@
 import type { Packages } from '../../world/index.ts';
 import type { Program } from '../process/process.ts';
+import { loaded } from '../programs/lazy-program.ts';
 
 /** The programs of the node image besides `node`, by their names. */
 export function createNpmPrograms(packages: Packages | undefined): readonly (readonly [string, Program])[] {
   const managers = (['npm', 'npx', 'yarn', 'pnpm'] as const).map((name): [string, Program] => [
     name,
-    async (process) => (await import('./npm-commands.ts')).runManager(name, process, packages),
+    async (process) => (await loaded(process, import('./npm-commands.ts'))).runManager(name, process, packages),
   ]);
   return [
     ...managers,
     ['node-entrypoint', nodeEntrypoint],
-    ['corepack', async (process) => (await import('./place-packages.ts')).addPnpm(process)],
+    ['corepack', async (process) => (await loaded(process, import('./place-packages.ts'))).addPnpm(process)],
   ];
 }
 

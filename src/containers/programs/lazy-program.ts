@@ -1,11 +1,15 @@
-import type { Program } from '../process/process.ts';
+import type { Process, Program } from '../process/process.ts';
 
 /** A program whose code is loaded when it first runs. Loading takes no simulated time. */
 export function lazyProgram(load: () => Promise<Program>): Program {
   return async (process) => {
-    const loading = load();
-    process.system.clock.holdFor?.(loading);
-    const result = (await process.block(loading))(process);
+    const result = (await loaded(process, load()))(process);
     return result === 'resident' ? process.exited : result;
   };
+}
+
+/** Waits for code that a process needs. A simulated clock stands still meanwhile. */
+export function loaded<T>(process: Process, loading: Promise<T>): Promise<T> {
+  process.system.clock.holdFor?.(loading);
+  return process.block(loading);
 }

@@ -326,6 +326,7 @@ async function replacePattern(
   if (pattern === '') return value;
   const source = await doWork(shell.process, toExpressionSource(pattern));
   const expression = await compileExpression(
+    shell.process,
     `(?s:${where === 'start' ? '^' : ''}${source}${where === 'end' ? '$' : ''})`,
     { syntax: 'perl' },
   );

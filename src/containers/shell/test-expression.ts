@@ -179,7 +179,10 @@ export async function evaluateTest(shell: Shell, words: readonly Word[]): Promis
         : binary(shell.process, left, operator, right);
     }
     try {
-      const match = await doWork(shell.process, (await compileExpression(right, { syntax: 'extended' })).find(left));
+      const match = await doWork(
+        shell.process,
+        (await compileExpression(shell.process, right, { syntax: 'extended' })).find(left),
+      );
       const groups = Array.from({ length: (match?.length ?? 0) / 2 }, (_, group) =>
         left.slice(match?.[2 * group], match?.[2 * group + 1]),
       );

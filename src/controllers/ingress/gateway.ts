@@ -4,7 +4,6 @@ import { RateLimitedQueue, reconciled, type ReconcileResult } from '../../client
 import type { Tls } from '../../world/index.ts';
 import { type NewCondition, withTransitionTimes } from '../shared/conditions.ts';
 import type { ControllerContext, StartController } from '../shared/context.ts';
-import { newControllerReference } from '../shared/owners.ts';
 import { unlessGone } from '../shared/retry.ts';
 import type { ServedResources } from '../shared/served-resources.ts';
 import {
@@ -115,8 +114,7 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
     let waits: Refusal = ['Pending', `Waiting for the Deployment and the Service ${name.name}.`];
     try {
       if (usable.length === 0) await deleteNginx(context, name);
-      else
-        served = await applyNginx(context, name, siteOf(usable, attached), [newControllerReference(gateways, gateway)]);
+      else served = await applyNginx(context, name, siteOf(usable, attached), gateway);
     } catch (error) {
       waits = ['Invalid', messageOf(error)];
       queue.addAfter('', retryMs);
@@ -129,6 +127,7 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
       );
       const moved = served?.ports.filter(({ port, isOpen }) => !isOpen && ports.includes(port)) ?? [];
       const message = moved.map(({ port, nodePort }) => `On this computer, the port ${port} is localhost:${nodePort}.`);
+      if (served?.waitsForTrust) message.push('The port itself opens once you trust the folder.');
       return condition.status === 'True' ? { ...condition, message: message.join(' ') } : condition;
     };
     const statusOf = ({ listener, refusal, unresolved }: CheckedListener) => ({

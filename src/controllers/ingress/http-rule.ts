@@ -1,7 +1,6 @@
 import type { GatewayListener, HeaderChanges, HttpFilter, HttpMatch, PathChange } from './gateway-api.ts';
 import { portVariable } from './nginx-config.ts';
-import { isPattern } from './references.ts';
-import { headerVariable, literally, quoted, type Route, type Test } from './route.ts';
+import { headerVariable, isPattern, literally, quoted, type Route, type Test } from './route.ts';
 
 /** A rule asks for something that the lab's nginx can't do. */
 export class UnsupportedRule extends Error {}
@@ -32,8 +31,8 @@ export function readRule(
       if (rewrite.hostname !== undefined) headers.push(['Host', plain(rewrite.hostname)]);
       if (rewrite.path !== undefined) last.push(`${rewriting(path, rewrite.path)} break;`);
     } else if (filter.type === 'RequestRedirect') {
-      if (redirect.path !== undefined) last.push(`${rewriting(path, redirect.path)};`);
-      last.push(redirecting(redirect, place));
+      const { lines: before, target } = redirectTarget(path, redirect.path);
+      last.push(...before, redirecting(redirect, target, place));
     } else throw new UnsupportedRule(`The lab has no filter ${filter.type}.`);
   }
   return {
@@ -76,25 +75,48 @@ function responseLines({ set = [], add = [], remove = [] }: HeaderChanges): read
   ];
 }
 
-/** A `rewrite` without its end. */
-function rewriting(prefix: string, { type, replaceFullPath = '/', replacePrefixMatch = '/' }: PathChange): string {
+function newPath({ type, replaceFullPath = '/', replacePrefixMatch = '/' }: PathChange): string {
   const wanted = plain(type === 'ReplaceFullPath' ? replaceFullPath : replacePrefixMatch);
   if (!/^(?:\/[^?]*)?$/.test(wanted)) throw new UnsupportedRule(`${wanted} is not a path.`);
-  if (type === 'ReplaceFullPath') return `rewrite ^ ${quoted(wanted || '/')}`;
+  return wanted;
+}
+
+/** A `rewrite` without its end. */
+function rewriting(prefix: string, change: PathChange): string {
+  const wanted = newPath(change);
+  if (change.type === 'ReplaceFullPath') return `rewrite ^ ${quoted(wanted || '/')}`;
   const [from, to] = [literally(prefix.replace(/\/$/, '')), wanted.replace(/\/$/, '')];
   return to === ''
-    ? `rewrite ${quoted(`^${from}/?(.*)`)} "/$1"`
-    : `rewrite ${quoted(`^${from}(.*)`)} ${quoted(`${to}$1`)}`;
+    ? `rewrite ${quoted(`(?s)^${from}/?(.*)`)} "/$1"`
+    : `rewrite ${quoted(`(?s)^${from}(.*)`)} ${quoted(`${to}$1`)}`;
+}
+
+/** The path and query of a redirect. They come from the request as it was sent, because `$uri` is decoded. */
+function redirectTarget(prefix: string, change: PathChange | undefined): { lines: readonly string[]; target: string } {
+  if (change === undefined) return { lines: [], target: '$request_uri' };
+  const wanted = newPath(change);
+  if (change.type === 'ReplaceFullPath') return { lines: [], target: `${wanted || '/'}$is_args$args` };
+  const to = wanted.replace(/\/$/, '');
+  const segments = prefix.split('/').filter((segment) => segment !== '').length;
+  const rest = to === '' ? '(?:/([^?]*))?' : '(/[^?]*)?';
+  const pattern = `^(?:https?://[^/]*)?(?:/+[^/?]+){${segments}}${rest}(?:[?]|$)`;
+  return {
+    lines: [`if ($request_uri ~ ${quoted(pattern)}) { set $rest $1; }`],
+    target: `${to || '/'}$rest$is_args$args`,
+  };
 }
 
 /** Without a port, the scheme decides it. Without both, the listener does. */
-function redirecting(redirect: NonNullable<HttpFilter['requestRedirect']>, { listener, ports }: Place): string {
-  const { scheme = listener.protocol.toLowerCase(), hostname, statusCode = 302, path } = redirect;
+function redirecting(
+  redirect: NonNullable<HttpFilter['requestRedirect']>,
+  target: string,
+  { listener, ports }: Place,
+): string {
+  const { scheme = listener.protocol.toLowerCase(), hostname, statusCode = 302 } = redirect;
   const usual = scheme === 'https' ? 443 : 80;
   const port = redirect.port ?? (redirect.scheme === undefined ? listener.port : usual);
   const portText =
     ports.includes(port) && hostname === undefined ? portVariable(port) : port === usual ? '' : `:${port}`;
-  const target = path === undefined ? '$request_uri' : '$uri$is_args$args';
   if (![301, 302, 303, 307, 308].includes(statusCode)) throw new UnsupportedRule(`${statusCode} is not a redirect.`);
   return `return ${statusCode} ${quoted(`${plain(scheme)}://${hostname === undefined ? '$host' : plain(hostname)}${portText}${target}`)};`;
 }

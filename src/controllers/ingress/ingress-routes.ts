@@ -1,7 +1,7 @@
 import type { Ingress, IngressBackend } from '../../api/index.ts';
 import { type Annotations, commonLines, type Needs, readAnnotations, stickyLine } from './annotations.ts';
-import { isPattern, type References } from './references.ts';
-import { type Backend, covers, pathsMax, quoted, type Route } from './route.ts';
+import type { References } from './references.ts';
+import { type Backend, covers, isPattern, pathsMax, quoted, type Route } from './route.ts';
 
 /** What one Ingress asks for. */
 export interface IngressPlan extends Needs {

@@ -1,8 +1,17 @@
 import type { Ingress } from '../../api/index.ts';
 import { hasTls, type IngressPlan, planIngress, refusedPlan } from './ingress-routes.ts';
 import { portVariable } from './nginx-config.ts';
-import { isPattern, type References } from './references.ts';
-import { bytesOfRoutes, configBytesMax, headerVariable, literally, type Route, type Site, type Test } from './route.ts';
+import type { References } from './references.ts';
+import {
+  bytesOfRoutes,
+  configBytesMax,
+  headerVariable,
+  isPattern,
+  literally,
+  type Route,
+  type Site,
+  type Test,
+} from './route.ts';
 
 /** The name of the files of the certificate for hosts that have none. */
 export const defaultCertificate = 'default';

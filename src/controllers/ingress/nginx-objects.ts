@@ -1,8 +1,9 @@
 import {
   configMaps,
   deployments,
+  foldersAnnotation,
+  foldersOf,
   type KubernetesObject,
-  type OwnerReference,
   type ResourceRef,
   secrets,
   type Service,
@@ -10,7 +11,9 @@ import {
 } from '../../api/index.ts';
 import { crc32, type DisposableStore, encodeText } from '../../base/index.ts';
 import { type Client, type InformerFactory, onEveryChange, type RateLimitedQueue } from '../../client/index.ts';
+import { newControllerReference } from '../shared/owners.ts';
 import { unlessGone } from '../shared/retry.ts';
+import { type Gateway, gatewayResources } from './gateway-api.ts';
 import { nginxConfig, type OutsidePort } from './nginx-config.ts';
 import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.ts';
 
@@ -31,6 +34,8 @@ export interface NginxName {
 export interface Served {
   readonly ip: string;
   readonly ports: readonly OutsidePort[];
+  /** True if only the node ports are open, because a folder is not trusted. */
+  readonly waitsForTrust: boolean;
 }
 
 /** True if one of these controllers has made the object. */
@@ -46,12 +51,12 @@ export async function applyNginx(
   { client, informers }: { readonly client: Client; readonly informers: InformerFactory },
   { namespace, name }: NginxName,
   { listeners, files }: Site,
-  ownerReferences: readonly OwnerReference[] = [],
+  gateway?: Gateway,
 ): Promise<Served | undefined> {
   if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
     throw new Error('the routes are too many for one nginx of the lab');
   const labels = { 'app.kubernetes.io/name': name, ...managedBy };
-  const metadata = { namespace, name, labels, ...(ownerReferences.length === 0 ? {} : { ownerReferences }) };
+  const metadata = { namespace, name, labels, ...(gateway && belongingTo(gateway)) };
   const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
     const existing = informers.informer(ref).lister.get(namespace, name);
     if (existing !== undefined && !isOfNginx(existing))
@@ -80,11 +85,21 @@ export async function applyNginx(
   return isServed ? served : undefined;
 }
 
+/** Objects inherit folders only when they are made, but a folder may add a listener to a Gateway later. */
+function belongingTo(gateway: Gateway) {
+  const folders = foldersOf(gateway).join(',');
+  return {
+    ownerReferences: [newControllerReference(gatewayResources.gateways, gateway)],
+    ...(folders === '' ? {} : { annotations: { [foldersAnnotation]: folders } }),
+  };
+}
+
 function servedAt({ spec, status }: Service): Served | undefined {
   const { ip, ports = [] } = status?.loadBalancer?.ingress?.[0] ?? {};
   const isOpen = (port: number) => ports.every((each) => each.port !== port || each.error === undefined);
   const outside = (spec.ports ?? []).map(({ port, nodePort = port }) => ({ port, nodePort, isOpen: isOpen(port) }));
-  return ip === undefined ? undefined : { ip, ports: outside };
+  const waitsForTrust = ports.some(({ error }) => error?.endsWith('/WaitingForTrust'));
+  return ip === undefined ? undefined : { ip, ports: outside, waitsForTrust };
 }
 
 /** Deletes what applyNginx has made. */

@@ -1,5 +1,5 @@
 import { endpointSlices, type Secret, secrets, services } from '../../api/index.ts';
-import { compileRegex, decodeBase64, decodeText } from '../../base/index.ts';
+import { decodeBase64, decodeText } from '../../base/index.ts';
 import type { InformerFactory } from '../../client/index.ts';
 import type { Certificate, Tls } from '../../world/index.ts';
 
@@ -13,7 +13,6 @@ export interface FoundCertificate {
   readonly certificate: Certificate;
 }
 
-const patternLengthMax = 1024;
 /** Sticky sessions choose among at most so many pods of a Service. */
 const podsMax = 100;
 
@@ -106,13 +105,4 @@ export function fileName({ namespace, name }: { readonly namespace?: string; rea
 /** A value of a Secret as text. */
 export function textOf(base64: string): string {
   return decodeText(decodeBase64(base64) ?? new Uint8Array(0));
-}
-
-/** One wrong pattern would keep nginx from starting, for all routes. */
-export function isPattern(text: string): boolean {
-  try {
-    return text.length <= patternLengthMax && compileRegex(text) !== undefined;
-  } catch {
-    return false;
-  }
 }

@@ -1,7 +1,12 @@
+import { compileRegex } from '../../base/index.ts';
+
 /** A configuration has to fit in a ConfigMap, and its files in a Secret. This is enough for about 1,400 routes. */
 export const configBytesMax = 1_000_000;
 /** In one Ingress or HTTPRoute. */
 export const pathsMax = 200;
+const patternLengthMax = 1024;
+/** In instructions. A short pattern can be large: `.{1000}`. */
+const patternSizeMax = 4096;
 
 /** Where requests go. Without an address, the Service or its port does not exist. */
 export interface Backend {
@@ -58,7 +63,32 @@ export function bytesOfRoutes(routes: readonly Route[]): number {
     6 * (host.length + path.length + [...tests, ...headers].join().length) +
     3 * lines.join('       ').length +
     350 * (backends.length + 2 * tests.length + (headers.length > 0 ? 4 : 0));
-  return routes.reduce((sum, route) => sum + bytesOf(route), 0);
+  return routes.reduce((sum, route) => sum + Math.max(bytesOf(route), shareOfPatterns(route)), 0);
+}
+
+/** nginx has 32 MiB for its patterns. This is a route's share of them, where `configBytesMax` stands for all. */
+function shareOfPatterns({ match, path, tests = [], lines = [] }: Route): number {
+  const patterns = tests.map(([, pattern]) => pattern);
+  if (match === 'pattern') patterns.push(path, ...(lines.at(-1)?.startsWith('rewrite ') ? [path] : []));
+  return patterns.reduce((sum, text) => sum + 220 + 4 * (text.includes('{') ? sizeOf(text) : 2 * text.length), 0);
+}
+
+/** One wrong pattern would keep nginx from starting, for all routes. nginx compiles it inside a group. */
+export function isPattern(text: string): boolean {
+  return text.length <= patternLengthMax && [text, `(?i:${text})`].every((each) => sizeOf(each) <= patternSizeMax);
+}
+
+/** The instructions of a pattern as `quoted` writes it. Infinity if it is none. */
+function sizeOf(pattern: string): number {
+  try {
+    return compileRegex(withoutControls(pattern)).size;
+  } catch {
+    return Infinity;
+  }
+}
+
+function withoutControls(text: string): string {
+  return text.replaceAll(/\p{Control}/gu, ' ');
 }
 
 /** True if a host, which may be '' or begin with `*.`, stands also for the other one. */
@@ -68,7 +98,7 @@ export function covers(wide: string, host: string): boolean {
 
 /** Users write paths, hosts and values. In quotes, they can't become directives. */
 export function quoted(text: string): string {
-  return `"${text.replaceAll(/["\\]/g, '\\$&').replaceAll(/\p{Control}/gu, ' ')}"`;
+  return `"${withoutControls(text).replaceAll(/["\\]/g, '\\$&')}"`;
 }
 
 /** A regular expression that matches these letters. */

@@ -44,6 +44,8 @@ describe('what comes from a folder that is not trusted', () => {
     const anybody = as({ name: 'system:anonymous', groups: ['system:unauthenticated', 'system:masters'] });
     expect(foldersIn(await anybody.create('pods', simplePod('whose')))).toBe('unknown');
     expect(foldersIn(await stranger.create('configmaps', { metadata: { name: 'files' } }))).toBe('shop');
+    const balancer = { metadata: { name: 'db' }, spec: { type: 'LoadBalancer', ports: [{ port: 5432 }] } };
+    expect(foldersIn(await stranger.create('services', balancer))).toBe('shop');
     const deployment = await stranger.create('deployments', workload('web'));
     expect([foldersIn(deployment), deployment['spec'].template.metadata.annotations]).toEqual(['shop', undefined]);
     const set = await controller.create('replicasets', {

@@ -632,7 +632,7 @@ class AwkRun {
   private async expression(source: string): Promise<Pattern> {
     let expression = this.expressions.get(source);
     if (expression === undefined) {
-      expression = await compileExpression(source, { syntax: 'extended', escapesInSets: true });
+      expression = await compileExpression(this.process, source, { syntax: 'extended', escapesInSets: true });
       this.expressions.set(source, expression);
       if (this.expressions.size > expressionsMax) this.expressions.delete([...this.expressions.keys()][0] as string);
     }

@@ -160,7 +160,7 @@ class Search {
         ? 'emacs'
         : 'basic';
     try {
-      const expression = await compileExpression(pattern, { syntax, ignoresCase, whole: 'line' });
+      const expression = await compileExpression(this.process, pattern, { syntax, ignoresCase, whole: 'line' });
       return ({ path }) => doWork(this.process, expression.test(path));
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;

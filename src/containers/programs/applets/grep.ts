@@ -59,7 +59,7 @@ export const grep: Program = async (process) => {
       if (patterns.length > 10 && !options.has('i') && isWord(pattern, isFixed)) words.add(pattern);
       else
         expressions.push(
-          await compileExpression(pattern, {
+          await compileExpression(process, pattern, {
             syntax: isFixed ? 'fixed' : syntax,
             ignoresCase: options.has('i'),
             whole,

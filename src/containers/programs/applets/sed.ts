@@ -430,7 +430,7 @@ class ScriptReader {
   private async expression(pattern: string, ignoresCase: boolean): Promise<Expression | undefined> {
     if (pattern === '') return undefined;
     const syntax = this.extended ? 'extended' : 'basic';
-    return compileExpression(pattern, { syntax, ignoresCase, memory: this.memory });
+    return compileExpression(this.process, pattern, { syntax, ignoresCase, memory: this.memory });
   }
 
   private async address(): Promise<Address | undefined> {

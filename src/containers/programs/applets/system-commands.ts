@@ -386,7 +386,7 @@ export const expr: Program = async (process) => {
   if (args[1] === ':' || args[0] === 'match') {
     const [text = '', pattern = ''] = args[1] === ':' ? [args[0], args[2]] : [args[1], args[2]];
     try {
-      const match = await doWork(process, (await compileExpression(pattern, { syntax: 'basic' })).find(text));
+      const match = await doWork(process, (await compileExpression(process, pattern, { syntax: 'basic' })).find(text));
       const [start = -1, end = 0, groupStart, groupEnd] = match ?? [];
       if (groupStart !== undefined && start === 0) return await answer(text.slice(groupStart, groupEnd));
       return await answer(start === 0 ? String(end) : pattern.includes('\\(') ? '' : '0');

@@ -29,6 +29,9 @@ export class HttpReader {
   private readonly reader: ByteReader;
   private buffer = new Uint8Array(0);
   private isEnded = false;
+  /** A read that `watchEnd` has begun. There may be only one read at a time. */
+  private ahead: Promise<boolean> | undefined;
+  private onEnd: (() => void) | undefined;
 
   constructor(reader: ByteReader) {
     this.reader = reader;
@@ -96,7 +99,22 @@ export class HttpReader {
 
   /** The rest of the connection, for upgrades. */
   rest(): ByteReader {
-    return startingWith(this.buffer, this.reader);
+    this.stopWatching();
+    return { read: () => this.take(Number.POSITIVE_INFINITY), cancel: () => this.reader.cancel() };
+  }
+
+  /** Reads ahead between two messages, and calls `onEnd` if the connection ends. Never rejects. */
+  async watchEnd(onEnd: () => void): Promise<void> {
+    this.onEnd = onEnd;
+    while (this.onEnd === onEnd && this.buffer.length <= headBytesMax) {
+      if (this.isEnded) return onEnd();
+      this.ahead = this.fill();
+      if (!(await this.ahead.catch(() => false)) && this.onEnd === onEnd) return onEnd();
+    }
+  }
+
+  stopWatching(): void {
+    this.onEnd = undefined;
   }
 
   private async *readChunked(): AsyncGenerator<Uint8Array> {
@@ -136,7 +154,9 @@ export class HttpReader {
 
   private async fill(): Promise<boolean> {
     if (this.isEnded) return false;
+    if (this.ahead !== undefined) return this.ahead;
     const chunk = await this.reader.read();
+    this.ahead = undefined;
     if (chunk === undefined) {
       this.isEnded = true;
       return false;
@@ -167,10 +187,11 @@ export function rawHeaders({ rawLines }: HttpHead): readonly (readonly [string, 
   return rawLines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]);
 }
 
-/** Encodes a head: the start line, and then the header lines in order. */
+/** Encodes a head: the start line, and then the header lines in order. No text can begin a line of its own. */
 export function encodeHead(startLine: string, headers: Iterable<readonly [string, string]>): Uint8Array {
-  let text = `${startLine}\r\n`;
-  for (const [name, value] of headers) text += `${name}: ${value}\r\n`;
+  const line = (text: string) => `${text.replace(/[\r\n]/g, encodeURIComponent)}\r\n`;
+  let text = line(startLine);
+  for (const [name, value] of headers) text += line(`${name}: ${value}`);
   return encodeText(`${text}\r\n`);
 }
 

@@ -11,6 +11,7 @@ import {
   statusTexts,
   writeChunk,
 } from './http-message.ts';
+import { RequestLife } from './request-life.ts';
 
 /** The maximum length of a request's path, in bytes. */
 const targetBytesMax = 8 * 1024;
@@ -22,6 +23,8 @@ const keepAliveMs = 65_000;
 const handshakeByte = 22;
 /** The processor time that one request is reckoned with. */
 const requestCpuMs = 0.5;
+/** nginx's status for a client that has left before the answer. It is only logged. */
+export const clientLeftStatus = 499;
 
 export interface HttpRequest {
   readonly method: string;
@@ -36,6 +39,7 @@ export interface HttpRequest {
   readonly remotePort: number;
   /** Undefined: the request came as plain HTTP. */
   readonly tls: TlsConnection | undefined;
+  readonly life: Pick<RequestLife, 'whenOver' | 'hasClientLeft'>;
   header(name: string): string | undefined;
 }
 
@@ -115,6 +119,7 @@ async function acceptTls(process: Process, plain: PodConnection, choose: (name: 
 
 async function serveConnection(process: Process, plain: PodConnection, options: HttpServerOptions): Promise<void> {
   let connection: Client = plain;
+  let life: RequestLife | undefined;
   try {
     const choose = options.tls?.();
     if (choose !== undefined) connection = await unlessIdle(process, plain, acceptTls(process, plain, choose));
@@ -123,8 +128,9 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
       let request: HttpRequest | undefined;
       let response: HttpResponse;
       let keepAlive = false;
+      life = new RequestLife(process.system, reader);
       try {
-        request = await readRequest(process, reader, connection, options.bodyBytesMax?.() ?? requestBodyBytesMax);
+        request = await readRequest(process, reader, connection, life, options.bodyBytesMax?.() ?? requestBodyBytesMax);
         if (request === undefined) break;
         keepAlive = wantsKeepAlive(request);
         response = await handle(process, request, options);
@@ -132,6 +138,11 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
         if (!(error instanceof HttpProtocolError)) throw error;
         response = options.errorResponse(error.status);
         keepAlive = false;
+      }
+      if (life.hasClientLeft) {
+        response.close?.();
+        options.onServed?.(request, { status: clientLeftStatus }, 0, connection.remoteIp);
+        break;
       }
       // HTTP/1.0 has no chunks: the end of the connection is the end of the body.
       if (response.stream !== undefined && request?.version === '1.0') keepAlive = false;
@@ -145,6 +156,7 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
         response.close?.();
       }
       options.onServed?.(request, response, bodyBytes, connection.remoteIp);
+      life.end();
       again = keepAlive;
     }
     connection.writer.end();
@@ -152,6 +164,7 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
     // The client has disconnected, or the server has ended. Other errors are the server's own: a client never sees them.
     connection.writer.abort(error instanceof NetworkError ? error : new NetworkError('ECONNRESET', 'read ECONNRESET'));
   }
+  life?.end();
   connection.reader.cancel();
 }
 
@@ -171,6 +184,7 @@ async function readRequest(
   process: Process,
   reader: HttpReader,
   connection: Client,
+  life: RequestLife,
   bodyBytesMax: number,
 ): Promise<HttpRequest | undefined> {
   const head = await unlessIdle(process, connection, reader.readHead());
@@ -188,9 +202,10 @@ async function readRequest(
   for await (const chunk of reader.readBody(head, false)) {
     size += chunk.length;
     if (size > bodyBytesMax) throw new HttpProtocolError(413, 'Request Entity Too Large');
+    life.hold(chunk.length);
     chunks.push(chunk);
   }
-  const body = concatBytes(chunks);
+  const body = concatBytes(chunks.splice(0));
   const local = target.replace(/^https?:\/\/[^/]*/, '') || '/';
   const question = local.indexOf('?');
   const { headers } = head;
@@ -205,6 +220,7 @@ async function readRequest(
     remoteIp: connection.remoteIp,
     remotePort: connection.remotePort,
     tls: connection.tls,
+    life,
     header: (name) => headers.get(name),
   };
 }

@@ -21,6 +21,8 @@ export interface Config {
   readonly accessLogs: readonly string[];
   /** The largest body that any location takes. */
   readonly bodyBytesMax: number;
+  /** `worker_connections`. */
+  readonly connectionsMax: number;
 }
 
 /** One `map SOURCE $variable { }` block. */
@@ -43,6 +45,8 @@ export const standardLogs = { access: '/var/log/nginx/access.log', error: '/var/
 
 /** The lab's nginx keeps a request's body in memory. */
 const bodyBytesMax = 32 * 1024 * 1024;
+/** Connections cost the cluster's memory, whatever `worker_connections` says. */
+const connectionsMax = 2048;
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 
@@ -65,6 +69,7 @@ export const defaultConfig: Config = {
   errorLog: standardLogs.error,
   accessLogs: [standardLogs.access],
   bodyBytesMax: readBytes('1m'),
+  connectionsMax: 1024,
 };
 
 /** True if the container may have another configuration than nginx's image: from a mount, a program or its image. */
@@ -107,7 +112,15 @@ export function* loadConfig(process: Process, path: string): Work<Config> {
       bodyBytesMax,
       sizes.reduce((a, b) => Math.max(a, b), defaultConfig.bodyBytesMax),
     ),
+    connectionsMax: readConnections(everywhere(top, 'worker_connections')[0]),
   };
+}
+
+function readConnections(directive: Directive | undefined): number {
+  if (directive === undefined) return defaultConfig.connectionsMax;
+  const [text = ''] = directive.args;
+  if (!/^\d+$/.test(text)) throw configError(`invalid number "${text}"`, directive);
+  return Math.min(Number(text), connectionsMax);
 }
 
 function everywhere(directives: readonly Directive[], name: string): readonly Directive[] {

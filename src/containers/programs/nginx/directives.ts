@@ -10,7 +10,7 @@ const argumentCounts: ReadonlyMap<string, readonly [number, number]> = new Map(
       [1, 1, 'auth_basic auth_basic_user_file gzip gzip_min_length gzip_vary absolute_redirect'],
       [1, 1, 'proxy_pass proxy_hide_header proxy_connect_timeout proxy_read_timeout proxy_intercept_errors'],
       [1, 1, 'ssl_certificate ssl_certificate_key ssl_client_certificate ssl_verify_client'],
-      [1, 1, 'lab_check_endpoints'],
+      [1, 1, 'lab_check_endpoints worker_connections'],
       [1, 2, 'location return hash error_log proxy_redirect'],
       [1, 999, 'listen server_name index if access_log gzip_types resolver proxy_next_upstream'],
       [2, 2, 'set map proxy_set_header'],

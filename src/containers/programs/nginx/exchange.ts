@@ -51,7 +51,7 @@ export function newExchange(arrival: Arrival): Exchange {
 
 /** True if a pattern matches a text. Its groups become $1, $2, … */
 export async function matches(exchange: Exchange, pattern: Pattern, text: string): Promise<boolean> {
-  const match = await doWork(exchange.process, (await pattern()).find(text));
+  const match = await doWork(exchange.process, (await pattern(exchange.process)).find(text));
   if (match === undefined) return false;
   exchange.groups = match
     .filter((_, index) => index % 2 === 0)

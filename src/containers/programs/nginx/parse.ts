@@ -16,7 +16,7 @@ export interface Directive {
 }
 
 /** A regular expression, which is compiled when it is first needed. */
-export type Pattern = () => Promise<Expression>;
+export type Pattern = (process: Process) => Promise<Expression>;
 
 /** The configuration is wrong. The message is nginx's own text. */
 export class NginxConfigError extends Error {
@@ -43,22 +43,38 @@ export function readPattern(text: string, ignoresCase: boolean, directive: Direc
 
 /** Blocks whose lines are data, not directives. */
 const tables: ReadonlySet<string> = new Set(['types', 'map']);
-const includesMax = 50;
+const includeDepthMax = 50;
+/** For all included files together, each time that they are included. Files can double each other's size. */
+const includedLengthMax = 4 * 1024 * 1024;
+/** What a file counts besides its text. */
+const lengthPerFile = 400;
 const blockDepthMax = 50;
 
 /** Reads a file and the files that it includes. Throws NginxConfigError. */
-export function* parseFile(process: Process, path: string, depth = 0): Work<readonly Directive[]> {
-  if (depth > includesMax) throw new NginxConfigError(`too many includes in ${path}`);
+export function parseFile(process: Process, path: string): Work<readonly Directive[]> {
+  return parseOne({ process, includedLength: 0 }, path, 0);
+}
+
+/** What all files of a configuration share. */
+interface Reading {
+  readonly process: Process;
+  includedLength: number;
+}
+
+function* parseOne(reading: Reading, path: string, depth: number): Work<readonly Directive[]> {
   let text: string;
   try {
-    text = decodeText(process.system.files.readFile(path));
+    text = decodeText(reading.process.system.files.readFile(path));
   } catch (error) {
     const reason = error instanceof FileError ? error.message : 'error';
     throw new NginxConfigError(`open() "${path}" failed (2: ${reason})`);
   }
+  if (depth > 0) reading.includedLength += lengthPerFile + text.length;
+  if (depth > includeDepthMax || reading.includedLength > includedLengthMax)
+    throw new NginxConfigError(`too many includes in ${path}`);
   const tokens = yield* tokenize(text, path);
   const position = { index: 0, blockDepth: 0 };
-  const directives = yield* parseBlock(process, tokens, position, path, depth);
+  const directives = yield* parseBlock(reading, tokens, position, path, depth);
   if (position.index < tokens.length)
     throw new NginxConfigError(`unexpected "}" in ${path}:${tokens[position.index]?.line ?? 0}`);
   return directives;
@@ -122,7 +138,7 @@ function* tokenize(text: string, path: string): Work<readonly Token[]> {
 }
 
 function* parseBlock(
-  process: Process,
+  reading: Reading,
   tokens: readonly Token[],
   position: Position,
   file: string,
@@ -148,7 +164,7 @@ function* parseBlock(
       if (!token.isQuoted && token.text === ';') break;
       if (!token.isQuoted && token.text === '{') {
         position.blockDepth++;
-        block = yield* parseBlock(process, tokens, position, file, depth, tables.has(first.text));
+        block = yield* parseBlock(reading, tokens, position, file, depth, tables.has(first.text));
         position.blockDepth--;
         if (tokens[position.index]?.text !== '}')
           throw new NginxConfigError(
@@ -161,7 +177,7 @@ function* parseBlock(
       args.push(token.text);
     }
     if (first.text === 'include')
-      for (const directive of yield* include(process, args[0] ?? '', depth)) directives.push(directive);
+      for (const directive of yield* include(reading, args[0] ?? '', depth)) directives.push(directive);
     else {
       const directive = { name: first.text, args, block, file, line: first.line };
       const problem = isTable ? undefined : directiveProblem(first.text, args);
@@ -172,20 +188,20 @@ function* parseBlock(
   return directives;
 }
 
-function* include(process: Process, pattern: string, depth: number): Work<readonly Directive[]> {
+function* include(reading: Reading, pattern: string, depth: number): Work<readonly Directive[]> {
   const path = pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`;
   if (path.endsWith('mime.types')) return [];
-  if (!path.includes('*')) return yield* parseFile(process, path, depth + 1);
+  if (!path.includes('*')) return yield* parseOne(reading, path, depth + 1);
   const folder = path.slice(0, path.lastIndexOf('/'));
   let names: readonly string[];
   try {
-    names = process.system.files.list(folder);
+    names = reading.process.system.files.list(folder);
   } catch {
     return []; // as in glob(3), it is not an error if nothing matches
   }
   const directives: Directive[] = [];
   for (const name of names)
     if (!name.startsWith('.') && (yield* matchesPattern(path.slice(folder.length + 1), name)))
-      for (const directive of yield* parseFile(process, `${folder}/${name}`, depth + 1)) directives.push(directive);
+      for (const directive of yield* parseOne(reading, `${folder}/${name}`, depth + 1)) directives.push(directive);
   return directives;
 }

@@ -10,9 +10,10 @@ import {
   sendRequest,
 } from '../http/http-client.ts';
 import { HttpProtocolError, rawHeaders } from '../http/http-message.ts';
-import type { HttpResponse } from '../http/http-server.ts';
+import { clientLeftStatus, type HttpResponse } from '../http/http-server.ts';
 import { giveWay } from '../work.ts';
 import { inherited, setting } from './block.ts';
+import { takeConnections } from './connections.ts';
 import { readMs } from './directives.ts';
 import { encodePath, type Exchange } from './exchange.ts';
 import { logRequestError } from './logs.ts';
@@ -40,6 +41,7 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
     logRequestError(exchange, `invalid URL prefix in "${text}"`);
     return { status: 500 };
   }
+  if (!takeConnections(exchange)) return { status: 500 };
   const hasPath = /^https?:\/\/[^/]+\//i.test(text);
   const hasVariables = text !== pass;
   exchange.variables.set('proxy_host', hostOf(url));
@@ -62,6 +64,7 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
     };
   } catch (error) {
     if (!(error instanceof UpstreamError)) throw error;
+    if (exchange.request.life.hasClientLeft) return { status: clientLeftStatus };
     logRequestError(exchange, error.message, `${url.scheme}://${hostOf(url)}${request.target}`);
     exchange.variables.set('upstream_status', String(error.status));
     return { status: error.status };
@@ -126,7 +129,7 @@ async function askUpstream(exchange: Exchange, upstream: Upstream, request: Clie
       return withHeaders(response, [['Set-Cookie', `${sticky.name}=${peer.id}${sticky.attributes}; HttpOnly`]]);
     } catch (error) {
       peer.active--;
-      if (!(error instanceof UpstreamError)) throw error;
+      if (!(error instanceof UpstreamError) || exchange.request.life.hasClientLeft) throw error;
       peer.restsUntilMs = system.nowMs() + peer.restMs;
       failure = error;
       await giveWay(exchange.process);
@@ -157,6 +160,10 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
     doing = 'reading response header from upstream';
     hangUp = close;
   };
+  exchange.request.life.whenOver(() => {
+    if (!isOver) late.reject(new NetworkError('ECONNRESET', 'the client has left'));
+    hangUp();
+  });
   variables.set('upstream_addr', `${request.host}:${request.port}`);
   try {
     const answer = await Promise.race([sendRequest(process, { ...request, onConnected }), late.promise]);

@@ -70,7 +70,7 @@ export async function pickServer(
   if (named !== undefined) return named;
   for (const server of config.servers)
     for (const { pattern } of server.ports.includes(port) ? server.names : [])
-      if (pattern !== undefined && (await doWork(process, (await pattern()).test(host)))) return server;
+      if (pattern !== undefined && (await doWork(process, (await pattern(process)).test(host)))) return server;
   return defaultOf(config.servers, port);
 }
 

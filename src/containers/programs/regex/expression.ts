@@ -1,6 +1,7 @@
 import type { RE2JS } from 're2js';
 import { type Regex, RegexError, compileRegex } from '../../../base/index.ts';
-import { MemoryLimitError } from '../../process/process.ts';
+import { MemoryLimitError, type Process } from '../../process/process.ts';
+import { loaded } from '../lazy-program.ts';
 import { TextBuilder } from '../long-text.ts';
 import type { Work } from '../work.ts';
 import { BackReferenceSearch } from './back-reference.ts';
@@ -76,8 +77,12 @@ interface QuickSearch {
 let quickEngine: typeof RE2JS | undefined;
 
 /** Compiles a pattern. Throws PatternError. */
-export async function compileExpression(pattern: string, options: ExpressionOptions): Promise<Expression> {
-  return prepareExpression(pattern, options)();
+export async function compileExpression(
+  process: Process,
+  pattern: string,
+  options: ExpressionOptions,
+): Promise<Expression> {
+  return prepareExpression(pattern, options)(process);
 }
 
 /**
@@ -85,7 +90,10 @@ export async function compileExpression(pattern: string, options: ExpressionOpti
  * texts, because it is quick, and JavaScript itself finds plain words. The engine of `base` matches long texts, because
  * it can pause. Patterns with back-references have their own search.
  */
-export function prepareExpression(pattern: string, options: ExpressionOptions): () => Promise<Expression> {
+export function prepareExpression(
+  pattern: string,
+  options: ExpressionOptions,
+): (process: Process) => Promise<Expression> {
   if (pattern.length > patternLengthMax) throw new PatternError('Regular expression too big');
   const { syntax, whole } = options;
   const ignoresCase = options.ignoresCase === true;
@@ -113,11 +121,11 @@ export function prepareExpression(pattern: string, options: ExpressionOptions): 
   options.memory?.add(patient.size);
   const matchGroup = whole === 'word' ? 1 : 0;
   let compiled: Expression | undefined;
-  return async () => {
+  return async (process) => {
     if (compiled !== undefined) return compiled;
     let quick: QuickSearch | undefined;
     if (!wordEdges && patient.size <= quickSizeMax) {
-      quickEngine ??= (await import('re2js')).RE2JS;
+      quickEngine ??= (await loaded(process, import('re2js'))).RE2JS;
       try {
         quick = searchPattern(quickEngine.compile(source, quickEngine.LONGEST_MATCH), matchGroup);
       } catch {

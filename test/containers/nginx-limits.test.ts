@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { createSimulatedLab, filesMount } from './lab.ts';
+
+async function start(files: Record<string, string>) {
+  const lab = createSimulatedLab();
+  const finished = async <T>(work: Promise<T>): Promise<T> => {
+    let isDone = false;
+    void work.finally(() => (isDone = true));
+    await lab.clock.advanceUntil(() => isDone, 30_000);
+    return work;
+  };
+  const mounts = [filesMount('/conf', files)];
+  const { id } = await finished(
+    lab.run({ image: 'nginx:alpine', command: ['nginx', '-c', '/conf/nginx.conf'], mounts }),
+  );
+  await lab.clock.advance(1_000);
+  const sh = async (script: string) => (await finished(lab.exec(id, ['sh', '-c', script]))).stdout;
+  return { sh, log: () => finished(lab.log(id)) };
+}
+
+const loop = (connections: number) => ({
+  'nginx.conf': `events { worker_connections ${connections}; }
+    http { server { listen 82; client_max_body_size 0; location / { proxy_pass http://127.0.0.1:82; } } }`,
+});
+const status = "curl -s -m 20 -o /dev/null -w '%{http_code} '";
+
+it.each([
+  [10, 10],
+  [1_000_000, 2048],
+])('ends a proxy loop with worker_connections %d, and gives the connections back', async (given, used) => {
+  const { sh, log } = await start(loop(given));
+  expect(await sh(`${status} localhost:82`)).toBe('500 ');
+  expect(await log()).toContain(`${used} worker_connections are not enough`);
+  if (given !== used) return;
+  await sh(`${status} localhost:82`);
+  expect((await log()).match(/" 500 /g)).toHaveLength(12);
+});
+
+it('holds only so many bytes of bodies, and gives them back', async () => {
+  const { sh, log } = await start(loop(100));
+  const post = `${status} --data-binary @/tmp/body localhost:82`;
+  expect(await sh(`head -c 4000000 /dev/zero > /tmp/body; ${post}; ${post}`)).toBe('503 503 ');
+  expect((await log()).match(/" 503 /g)).toHaveLength(2 * 17);
+});
+
+it('hangs up on the server when the client leaves', async () => {
+  const { sh, log } = await start({
+    'nginx.conf': `http {
+      server { listen 80; location / { proxy_pass http://127.0.0.1:81; } }
+      server { listen 81; location / { proxy_pass http://127.0.0.1:9000; } }
+    }`,
+  });
+  await sh('(sleep 100 | nc -l -p 9000) > /dev/null 2>&1 & sleep 1; curl -s -m 1 localhost; sleep 1');
+  expect((await log()).match(/" 499 0 /g)).toHaveLength(2);
+});
+
+it('lets no variable begin a header', async () => {
+  const { sh } = await start({ 'nginx.conf': 'http { server { listen 80; return 301 http://a$uri; } }' });
+  expect(await sh('curl -si localhost/%0d%0aSet-Cookie:x=1')).toContain('Location: http://a/%0D%0ASet-Cookie:x=1\r\n');
+});
+
+it('refuses includes that double each other', async () => {
+  const files: Record<string, string> = {
+    'nginx.conf': 'http { server { listen 80; } }',
+    f0: `#${'x'.repeat(100_000)}`,
+  };
+  for (let index = 1; index <= 7; index++) files[`f${index}`] = `include /conf/f${index - 1};`.repeat(2);
+  const { sh } = await start(files);
+  expect(await sh('nginx -t -c /conf/f7 2>&1')).toContain('[emerg] too many includes in /conf/f');
+});
