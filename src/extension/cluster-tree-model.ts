@@ -326,10 +326,12 @@ function folder(resource: ServedResource, namespace: string | undefined, source:
     if (namespace === undefined || object.metadata.namespace === namespace) count++;
   const label = pluralOf(resource.kind);
   // Otherwise a closed folder would hide what is wrong in it.
-  const trouble = source.reasons.find(({ object, writtenAs }) =>
-    [object, writtenAs].some(
-      (ref) => ref?.kind === resource.kind && (namespace === undefined || ref.namespace === namespace),
-    ),
+  const trouble = source.reasons.find(
+    ({ health, object, writtenAs }) =>
+      health !== 'none' &&
+      [object, writtenAs].some(
+        (ref) => ref?.kind === resource.kind && (namespace === undefined || ref.namespace === namespace),
+      ),
   );
   return {
     id: `folder/${namespace ?? ''}/${resource.group}/${resource.resource}`,

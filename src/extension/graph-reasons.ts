@@ -1,4 +1,4 @@
-import { type Fix, inManifest, type Proof, type Reason } from '../health/index.ts';
+import { type Fix, inManifest, isProblem, type Proof, type Reason } from '../health/index.ts';
 import type { Explanation } from '../lessons/index.ts';
 import { type GraphFix, type GraphReason, type GraphReasons, graphReasonsMax } from '../protocol/index.ts';
 import type { ManifestPlace } from './manifest-places.ts';
@@ -7,6 +7,8 @@ import { say, type Translate } from './say.ts';
 
 /** The panel never needs more of the objects that share a reason. */
 const alikeMax = 100;
+
+type Fault = Reason & Pick<GraphReason, 'health'>;
 
 export interface GraphReasonOptions {
   readonly t: Translate;
@@ -18,10 +20,11 @@ export interface GraphReasonOptions {
   readonly lessons: ReadonlyMap<string, Explanation>;
 }
 
-/** Translates reasons for the panel. Problems come first. */
+/** Translates reasons for the panel. Problems come first. What is no fault is left out: the rows say it. */
 export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonOptions): GraphReasons {
-  const problems = reasons.filter(({ cause }) => cause === undefined);
-  const others = reasons.filter(({ cause }) => cause !== undefined);
+  const faults = reasons.filter((reason): reason is Fault => reason.health !== 'none');
+  const problems = faults.filter(isProblem);
+  const others = faults.filter((reason) => !isProblem(reason));
   return {
     type: 'reasons',
     reasons: [...problems, ...others].slice(0, graphReasonsMax).map((reason) => toGraphReason(reason, options)),
@@ -29,7 +32,7 @@ export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonO
   };
 }
 
-function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
+function toGraphReason(reason: Fault, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
   const { id, health, object, alike = [], sentence, more, short, proof, fixes, cause, isRefused } = reason;
   const place = placeOf(reason);
   const lesson = lessons.get(id);

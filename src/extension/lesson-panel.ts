@@ -335,7 +335,7 @@ class LessonHost implements Disposable {
     const { lesson, progress } = this.state();
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
-    this.options.point({ ...pointAt(step, lesson.namespace, this.pointed, refOf), hidesFaults });
+    this.options.point({ ...pointAt(step, lesson.namespace, this.pointed, refOf), hidesFaults, lesson: lesson.id });
   }
 
   private begin(): void {

@@ -51,11 +51,11 @@ async function pickSender(
     if (!newest.has(key) && newest.set(key, item).size === recentMax) break;
   }
   const all: Item<Pod | PacketTrace>[] = [
+    ...section(t('Recent connections'), [...newest.values()]),
     ...section(
       t('From a pod'),
       pods.map((pod) => podItem(pod, pod)),
     ),
-    ...section(t('Recent connections'), [...newest.values()]),
   ];
   if (all.length === 0) return void tell(t('No pod runs that could send a packet.'));
   return (await vscode.window.showQuickPick(all, { placeHolder: t('Who sends the packet?'), matchOnDescription: true }))

@@ -1,6 +1,6 @@
 import { type Event, type ObjectRef, refKey } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
-import { type Fix, type Reason, viewedResources } from '../health/index.ts';
+import { type Fix, isProblem, type Reason, viewedResources } from '../health/index.ts';
 import type { Cluster } from './cluster.ts';
 import { realClock } from '../world/real/index.ts';
 import { podPath } from './pod-logs.ts';
@@ -93,7 +93,7 @@ export function createReasons(
       return current();
     },
     get problems() {
-      return this.current.filter(({ cause }) => cause === undefined);
+      return this.current.filter(isProblem);
     },
     onDidChange(listener) {
       want();

@@ -41,7 +41,7 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
     riddle.namespaces.includes(object.namespace ?? 'default') ||
     ((object.namespace ?? 'default') === 'default' &&
       [object.name, writtenAs.name].some((name) => riddle.names.includes(name)));
-  if (!isAsked || reason.id === 'trust') return reason;
+  if (!isAsked || reason.id === 'trust' || reason.health === 'none') return reason;
   const { proof: _, ...rest } = reason;
   return {
     ...rest,

@@ -117,6 +117,8 @@ export interface ServiceItem extends ItemBase {
   readonly kind: 'Service';
   /** The ports, as `80` or `80, 443`. */
   readonly ports: string;
+  /** Missing if no port has a name. */
+  readonly portNames?: readonly string[];
   /** Missing if it has no selector, e.g. because it leads out of the cluster. */
   readonly selector?: Labels;
 }
@@ -130,8 +132,8 @@ export interface SliceItem extends ItemBase {
 
 export interface IngressItem extends ItemBase {
   readonly kind: 'Ingress';
-  /** Which host, perhaps with a path, leads to which Service. '' stands for all hosts. */
-  readonly routes: readonly (readonly [host: string, service: string])[];
+  /** Which host, perhaps with a path, leads to which Service and port. '' stands for all hosts. */
+  readonly routes: readonly (readonly [host: string, service: string, port?: number | string])[];
 }
 
 /** Whom a NetworkPolicy isolates. What it lets through, the flows say. */

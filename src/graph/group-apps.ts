@@ -44,9 +44,9 @@ export function groupApps(parts: Parts): readonly App[] {
   for (const service of parts.services) draftOf(service.uid).services.push(service);
   for (const set of parts.sets) draftOf(set.workload.uid).sets.push(set);
   for (const { namespace, routes } of parts.ingresses) {
-    for (const [host, name] of routes) {
+    for (const [host, name, port] of routes) {
       const service = servicesByName.get(`${namespace}/${name}`);
-      const hosts = service === undefined ? undefined : draftOf(service.uid).hosts;
+      const hosts = service === undefined || !hasPort(service, port) ? undefined : draftOf(service.uid).hosts;
       if (hosts?.includes(host) === false) hosts.push(host);
     }
   }
@@ -59,6 +59,10 @@ interface Draft {
   readonly sets: AppSet[];
   readonly hosts: string[];
 }
+
+/** A Service without ports leads out of the cluster, with any port. */
+const hasPort = ({ ports, portNames = [] }: ServiceItem, port: number | string | undefined): boolean =>
+  port === undefined || ports === '' || [...ports.split(', '), ...portNames].includes(String(port));
 
 const labelKey = (namespace: string, key: string, value: string) => `${namespace}\n${key}=${value}`;
 

@@ -8,6 +8,7 @@ import {
   hasJobCondition,
   type HorizontalPodAutoscaler,
   type Ingress,
+  type IngressServiceBackend,
   type Job,
   type KubernetesObject,
   labelServiceName,
@@ -27,6 +28,7 @@ import {
 import {
   type FaultItem,
   type GraphItem,
+  type IngressItem,
   type Labels,
   type NodeItem,
   type PodItem,
@@ -90,11 +92,13 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       return { ...base, kind, ...nodeParts(object as Node) };
     case 'Service': {
       const { ports = [], selector } = (object as Service).spec;
+      const portNames = ports.flatMap(({ name }) => (name ? [name] : []));
       const hasSelector = selector !== undefined && Object.keys(selector).length > 0;
       return {
         ...base,
         kind,
         ports: ports.map(({ port }) => port).join(', '),
+        ...(portNames.length > 0 ? { portNames } : {}),
         ...(hasSelector ? { selector } : {}),
       };
     }
@@ -247,16 +251,16 @@ function setParts(object: KubernetesObject, kind: string): Pick<WorkloadItem, 'w
   return updateRevision === undefined ? {} : { updateRevision };
 }
 
-function routesOf({ spec }: Ingress): readonly (readonly [string, string])[] {
-  const routes: (readonly [string, string])[] = [];
-  const add = (host: string, service: string | undefined) => {
-    if (service !== undefined && !routes.some((known) => known[0] === host && known[1] === service))
-      routes.push([host, service]);
+function routesOf({ spec }: Ingress): IngressItem['routes'] {
+  const routes: IngressItem['routes'][number][] = [];
+  const add = (host: string, service: IngressServiceBackend | undefined) => {
+    if (service === undefined || routes.some((known) => known[0] === host && known[1] === service.name)) return;
+    const port = service.port?.number ?? service.port?.name;
+    routes.push(port === undefined ? [host, service.name] : [host, service.name, port]);
   };
   for (const { host = '', http } of spec.rules ?? [])
-    for (const { path = '/', backend } of http?.paths ?? [])
-      add(path === '/' ? host : host + path, backend.service?.name);
-  add('', spec.defaultBackend?.service?.name);
+    for (const { path = '/', backend } of http?.paths ?? []) add(path === '/' ? host : host + path, backend.service);
+  add('', spec.defaultBackend?.service);
   return routes;
 }
 

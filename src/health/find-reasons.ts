@@ -135,7 +135,7 @@ export class ReasonList {
   result(): readonly Reason[] {
     return [...this.groups.values()]
       .map(({ first, alike }) => (alike.length === 0 ? first : { ...first, alike }))
-      .toSorted((a, b) => Number(a.health === 'warning') - Number(b.health === 'warning') || byName(a, b));
+      .toSorted((a, b) => Number(a.health !== 'error') - Number(b.health !== 'error') || byName(a, b));
   }
 
   /** Two lists with the same fingerprint tell the same. */

@@ -74,7 +74,8 @@ export type Fix =
 export interface Reason {
   /** Names the rule that found it, e.g. `image-name`. The README lists them all. */
   readonly id: string;
-  readonly health: 'warning' | 'error';
+  /** none: nothing is wrong, and this only tells what the object does. */
+  readonly health: 'warning' | 'error' | 'none';
   /** The object that is broken. For a Service that leads nowhere: the Service. */
   readonly object: ObjectRef;
   /** Other pods of the same controller that are broken in the same way. */
@@ -98,3 +99,6 @@ export interface Reason {
   /** At most three; the first is the main one, and the third is shown as a link. */
   readonly fixes: readonly Fix[];
 }
+
+/** True if a reason counts as a problem. */
+export const isProblem = ({ health, cause }: Reason): boolean => health !== 'none' && cause === undefined;

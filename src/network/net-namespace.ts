@@ -81,6 +81,11 @@ export class NetNamespace {
     return listener === undefined || (listener.loopbackOnly && !viaLoopback) ? undefined : listener;
   }
 
+  /** The TCP ports that others can connect to. */
+  get openPorts(): readonly number[] {
+    return [...this.listeners.keys()].filter((port) => this.accepts('TCP', port, false));
+  }
+
   /** True if something takes a packet for this port. */
   accepts(protocol: Packet['protocol'], port: number, viaLoopback: boolean): boolean {
     if (protocol === 'ICMP') return true;

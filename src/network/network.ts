@@ -75,6 +75,8 @@ export interface Network extends ClusterDialer, Disposable {
   tracePacket(sourceIp: string, protocol: Packet['protocol'], ip: string, port: number): PacketRecord | undefined;
   /** Says whose address this is now. Returns undefined if nobody has it. */
   ownerOf(ip: string): AddressOwner | undefined;
+  /** The TCP ports on which programs listen at this address. */
+  openPortsOf(ip: string): readonly number[];
   /** Reports every connection attempt, as soon as its outcome is known. */
   readonly onFlow: Listen<Flow>;
   /** Reports each node port that could not be opened on the real machine. */
@@ -243,6 +245,10 @@ class ClusterNetwork implements Network, NetworkParts {
 
   ownerOf(ip: string): AddressOwner | undefined {
     return this.topology.namespaces.get(ip);
+  }
+
+  openPortsOf(ip: string): readonly number[] {
+    return this.topology.namespaces.get(ip)?.openPorts ?? [];
   }
 
   dispose(): void {

@@ -41,13 +41,25 @@ export function newRecord(
   return {
     packet,
     sender: plainOwner(sender.namespace),
-    servicePortName: fate.translation?.servicePortName,
+    servicePortName: fate.translation?.servicePortName ?? missedPortOf(topology, fate),
     destinationIp,
     receiver: plainOwner(fate.receiver ?? topology.namespaces.get(destinationIp)),
     hops:
       last === undefined ? way : [...way.slice(0, cut), { ...last, rule: `the link to ${way[cut + 1]?.node} is cut` }],
     verdict: last === undefined ? fate.verdict : 'dropped',
   };
+}
+
+/** The port of a Service that a lost packet was for, if other nodes have the rule that its own node lacks. */
+function missedPortOf(topology: Topology, { verdict, packet }: Fate): string | undefined {
+  if (verdict !== 'dropped') return undefined;
+  for (const { rules } of topology.routers) {
+    const found = rules.byIp
+      .get(packet.destinationIp)
+      ?.find(({ port, protocol }) => port === packet.destinationPort && protocol === packet.protocol);
+    if (found !== undefined) return found.name;
+  }
+  return undefined;
 }
 
 /** A copy, so that a record does not keep the sockets of a pod in memory. */

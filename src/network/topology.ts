@@ -2,6 +2,7 @@ import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './add
 import type { NetNamespace } from './net-namespace.ts';
 import type { Packet, PacketFilter, Translator } from './packet.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
+import type { RuleTable } from './proxy/rule-table.ts';
 import type { PacketRecorder } from './recording.ts';
 import type { Trouble } from './trouble.ts';
 
@@ -16,6 +17,7 @@ export interface Router {
   /** The address of the bridge cni0. */
   readonly bridgeIp: string;
   readonly namespace: NetNamespace;
+  readonly rules: RuleTable;
   readonly translator: Translator & ShownRules;
   /** The pod and its port behind a host port. */
   hostPortFor(packet: Packet): { readonly ip: string; readonly port: number } | undefined;

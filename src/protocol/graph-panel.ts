@@ -129,6 +129,8 @@ export interface GraphPoint {
   readonly lit?: number;
   /** True while the learner has to find out which component is stopped. */
   readonly hidesFaults?: boolean;
+  /** The id of the lesson. */
+  readonly lesson?: string;
   /** The lesson's own namespace. Apps in others are folded to a line. */
   readonly namespace?: string;
 }

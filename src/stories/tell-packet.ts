@@ -33,6 +33,7 @@ interface Told {
   readonly from: string;
   readonly to: string;
   readonly destination: string;
+  readonly service: string | undefined;
   readonly verdict: string | undefined;
 }
 
@@ -48,6 +49,7 @@ export function tellPacket({ spec, status }: PacketTrace): PacketStory {
   });
   const names = {
     from: nameOf(spec.from),
+    service: status?.service,
     to: status?.service ?? nameOf(spec.to),
     destination: nameOf(status?.destination ?? {}),
   };
@@ -167,18 +169,26 @@ const words: Readonly<Record<Step, (told: Told) => Words>> = {
     message('The bridge of {0} passes it on', first.node),
     message('All pods of a node hang on its bridge, and {0} is one of them.', destination),
   ],
-  arrive: ({ destination, verdict }) => [
-    message('It arrives at {0}', destination),
+  arrive: ({ last, destination, verdict }) =>
     verdict === 'Delivered'
-      ? message('A program listens on this port, and gets it.')
-      : message('But no program listens on this port.'),
-  ],
-  lose: ({ last, verdict }) => [
+      ? [message('It arrives at {0}', destination), message('A program listens on this port, and gets it.')]
+      : [
+          message('{0} refuses it', destination),
+          message('No program listens on its port {0}.', last.after.destination.split(':').at(-1) ?? ''),
+        ],
+  lose: ({ last, verdict, service }) => [
     message('Its way ends at {0}', last.node),
     verdict === 'Unreachable'
       ? message('Nobody has this address. The lab has no way to the internet, either.')
       : last.rule?.endsWith(' is cut')
         ? message('The link to the next node is cut.')
-        : message('No Service has this address together with this port.'),
+        : service === undefined
+          ? message(
+              'This node has no rule for this address and port: no Service has them, or its kube-proxy is stopped.',
+            )
+          : message(
+              'The Service {0} exists, but this node has no rule for it: its kube-proxy is stopped or late.',
+              service,
+            ),
   ],
 };

@@ -46,20 +46,30 @@ const korean = JSON.parse(readFileSync(path.join(root, 'media/l10n/bundle.l10n.k
 >;
 const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
 try {
-  for (const width of [520, 1040])
+  for (const [width, height] of [
+    [540, 475],
+    [520, 760],
+    [1040, 760],
+  ] as const) // the first: beside a lesson, above a terminal
     for (const theme of ['dark', 'light', 'high-contrast'] as const) {
       const language = theme === 'light' ? 'ko' : 'en';
       const t = (text: string, ...values: readonly unknown[]) =>
         ((language === 'ko' && korean[text]) || text).replace(/\{(\d)\}/g, (_, at: string) =>
           String(values[Number(at)]),
         );
-      const panel = await openGraphPage(browser, { width, height: 760, theme, language });
+      const panel = await openGraphPage(browser, { width, height, theme, language });
       const { page } = panel;
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const picture = (name: string) => page.screenshot({ path: path.join(folder, `${name}-${width}-${theme}.png`) });
       await panel.show({ items });
       await page.locator('.calls .cross').waitFor({ state: 'attached' });
       await picture('policies');
+      const pod = page.locator('.pod', { hasText: 'web' }); // in the last row
+      await pod.click();
+      await picture('box');
+      const [box, grid] = [await page.locator('.box').boundingBox(), await page.locator('.grid').boundingBox()];
+      assert.ok(box && grid && box.y + box.height <= grid.y + grid.height, 'the box of a pod is in view');
+      await pod.click();
       for (const [name, trace] of Object.entries(traces)) {
         const packet = toGraphPacket(trace, (text, ...values) => withParticles(t(text, ...values)));
         await panel.post(packet);
@@ -67,9 +77,20 @@ try {
         for (const key of ['Home', 'ArrowDown']) await page.keyboard.press(key);
         assert.equal(await page.locator('.hop[aria-current=step] b').textContent(), packet.stops[1]?.title);
         await picture(name);
+        assert.ok(((await page.locator('.packet ol').boundingBox())?.height ?? 0) >= 170, 'the stops have room');
       }
-      await page.keyboard.press('Escape');
-      await page.locator('.packet-line').waitFor({ state: 'hidden' });
+      const sender = items.find(({ kind, name }) => kind === 'Pod' && name === 'stranger')?.uid ?? '';
+      for (const close of [
+        () => page.keyboard.press('Escape'),
+        () => panel.post({ type: 'point', marks: [], apps: [], lesson: 'next' }),
+        () => panel.post({ type: 'objects', reset: false, upserted: [], deleted: [sender], more: false }),
+      ]) {
+        await panel.post(toGraphPacket(traces.dropped, t));
+        await page.locator('.packet').waitFor();
+        await close();
+        await page.locator('.packet').waitFor({ state: 'hidden' });
+        await page.locator('.packet-line').waitFor({ state: 'hidden' });
+      }
       assert.deepEqual(panel.problems, []);
       await page.context().close();
     }

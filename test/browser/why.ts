@@ -175,7 +175,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'shop:80' }).click();
     await graph.locator('.hop[aria-current=step]', { hasText: 'It arrives at shop-' }).waitFor();
     await picture('41-packet');
-    await graph.locator('.packet .action', { hasText: 'Close' }).click();
+    await graph.locator('.packet .link', { hasText: 'Close' }).click();
     await graph.locator('.packet').waitFor({ state: 'hidden' });
   });
 }

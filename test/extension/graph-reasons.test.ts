@@ -109,3 +109,8 @@ describe('a refused manifest', () => {
     ]);
   });
 });
+
+it('what only informs is no problem of the graph', () => {
+  const shown = toGraphReasons([reason('policy-drops', 'guard', { health: 'none' })], options);
+  expect(shown).toMatchObject({ reasons: [], problemCount: 0 });
+});

@@ -148,6 +148,15 @@ describe('the counts', () => {
     census.update([flow('one', 'default/client', 0)], ['two'], 0);
     expect(census.rateOf(app as never)).toBe(0);
   });
+  it('have the hosts of an Ingress only if it names a port of their Service', () => {
+    const base = (name: string) => ({ uid: name, name, namespace: 'default', apiVersion: 'v1', createdAt: '' });
+    const routes = [80, 'http', 5678, 'admin'].map((port) => [`to-${port}`, 'api', port] as const);
+    const census = censusOf(
+      { ...base('api'), kind: 'Service', ports: '443, 80', portNames: ['https', 'http'] },
+      { ...base('door'), kind: 'Ingress', routes },
+    );
+    expect(census.apps.flatMap(({ hosts }) => hosts)).toEqual(['to-80', 'to-http']);
+  });
   it('know which pods a policy selects, and which calls it bars', () => {
     const base = (name: string) => ({ uid: name, name, apiVersion: 'v1', createdAt: '' });
     const spec = { podSelector: { matchLabels: { role: 'db' } }, policyTypes: ['Ingress'] };

@@ -74,7 +74,7 @@ it('a policy that has dropped a call, for a minute or until it allows it', async
   await call();
   const reason = await clinic.reason('policy-drops');
   expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning NetworkPolicy guard (drops calls)
+    "none NetworkPolicy guard (drops calls)
     The NetworkPolicy “guard” drops calls from client to web. The caller gets no answer, and waits. If you want this, nothing is wrong.
     No ingress rule allows: default/client → default/web:80
     (Open manifest) manifest of NetworkPolicy"

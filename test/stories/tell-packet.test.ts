@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { PacketTrace } from '../../src/api/index.ts';
+import { type PacketTrace, resourceRefs } from '../../src/api/index.ts';
 import { tellPacket } from '../../src/stories/index.ts';
 import { say } from '../health/clinic.ts';
 import { type PacketScene, startPacketScene } from './packet-scene.ts';
@@ -68,9 +68,39 @@ it('packets that get nowhere', async () => {
   expect(ends).toMatchInlineSnapshot(`
     [
       "It is refused. The sender hears that at once. The Service empty has no pod that may get it.",
-      "It is lost. The sender waits in vain. No Service has this address together with this port.",
-      "It is refused. The sender hears that at once. But no program listens on this port.",
+      "It is lost. The sender waits in vain. This node has no rule for this address and port: no Service has them, or its kube-proxy is stopped.",
+      "It is refused. The sender hears that at once. No program listens on its port 81.",
       "Nobody has this address. Nobody has this address. The lab has no way to the internet, either.",
     ]
   `);
+});
+
+it('a pod that declares no port is asked on one that it listens on', async () => {
+  const metadata = { name: 'store', namespace: 'default' };
+  const spec = { nodeName: 'node-1', containers: [{ name: 'main', image: 'hashicorp/http-echo', args: ['-text=hi'] }] };
+  await scene.client.resource(resourceRefs.Pod).create({ apiVersion: 'v1', kind: 'Pod', metadata, spec });
+  await scene.world.clock.advance(20_000);
+  const question = { from: { pod: 'customer' }, to: { pod: 'store' } };
+  expect(await scene.ask(question)).toMatchObject({ spec: { port: 5678 }, status: { verdict: 'Delivered' } });
+  expect(await told({ ...question, port: 80 })).toContain('receiver: store refuses it');
+});
+
+it('a Service that is newer than the rules of a node', async () => {
+  await scene.client.resource(resourceRefs.Fault).create({
+    apiVersion: 'lab.drydock.dev/v1alpha1',
+    kind: 'Fault',
+    metadata: { name: 'stop' },
+    spec: { type: 'ComponentStopped', component: 'kube-proxy', node: 'node-3' },
+  });
+  await scene.world.clock.advance(2000);
+  await scene.client.resource(resourceRefs.Service).create({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'late', namespace: 'default' },
+    spec: { selector: { app: 'cache' }, ports: [{ port: 80 }] },
+  });
+  await scene.world.clock.advance(2000);
+  expect(await told({ from: { pod: 'stranger' }, to: { service: 'late' } })).toContain(
+    'The Service late exists, but this node has no rule for it',
+  );
 });

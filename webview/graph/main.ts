@@ -38,7 +38,13 @@ function build(): void {
   stage.build();
   delete docker.dataset['shown'];
   showFirstSteps(stage.empty, isGuided, post);
-  const context: PanelContext = { post, show: showView, showPast, showPacket: (packet) => stage.showPacket(packet) };
+  const context: PanelContext = {
+    post,
+    show: showView,
+    showPast,
+    showPacket: (packet) => stage.showPacket(packet),
+    uidOfPod: (pod) => live.uidOf(pod),
+  };
   stage.showPacket(undefined);
   request = createRequest(context);
   parts = [request, createPacket(context), createTimeLine(context)];

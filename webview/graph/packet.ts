@@ -12,13 +12,16 @@ const styles = `
 .has-packet .grid { flex: 0 1 auto; max-height: 48%; }
 .has-packet .rows { margin-top: 40px; min-height: 0; }
 .has-packet .columns { top: -40px; }
-.has-packet .calls, .request:not([hidden]) ~ .packet { display: none; }
-.packet header { display: flex; flex-wrap: wrap; gap: 4px 12px; align-items: center; padding: 8px 12px; border-bottom: 1px solid var(--line); }
-.packet header > div:first-child { flex: 1 1 260px; }
+.has-packet .uses > :not(.shield) { background: var(--page); }
+.has-packet:has(.request[hidden]) .docker, .has-packet .calls, .request:not([hidden]) ~ .packet { display: none; }
+.packet header { padding: 4px 12px; border-bottom: 1px solid var(--line); }
+.packet header > div { display: flex; gap: 12px; align-items: baseline; justify-content: space-between; }
+.packet header span:has(> button) { display: flex; flex: none; gap: 10px; align-items: center; font-size: 12px; }
+.packet .turn { width: 24px; height: 22px; border: 1px solid var(--line); border-radius: 3px; text-align: center; }
 .packet h2 { margin: 0; font-size: 13px; font-weight: 600; }
 .packet h2 .k { margin-left: 8px; font-weight: 400; }
 .packet header p { margin: 0; }
-.packet ol { margin: 0; padding: 4px 0 12px; overflow: auto; list-style: none; }
+.packet ol { flex: 1; margin: 0; padding: 2px 0; overflow: auto; scrollbar-color: var(--muted) transparent; scrollbar-width: thin; list-style: none; }
 .hop { display: grid; grid-template-columns: 18px minmax(0, 2fr) minmax(0, 3fr); gap: 2px 12px; padding: 5px 12px; cursor: pointer; }
 .hop:hover { background: var(--vscode-list-hoverBackground); }
 .hop:focus-visible { outline-offset: -1px; }
@@ -34,21 +37,38 @@ const styles = `
 .narrow .hop > :last-child { grid-column: 2; }
 .hop-mark { display: block; width: 18px; height: 18px; border: 1.5px solid var(--vscode-focusBorder); border-radius: 50%; background: var(--page); font-size: 11px; font-weight: 600; line-height: 15px; text-align: center; }
 .hop-mark.stopped { border-color: var(--red); background: var(--red); color: var(--page); }
-.packet-line, .packet-line > svg { position: absolute; z-index: 3; inset: 0; width: 100%; height: 100%; overflow: visible; pointer-events: none; }
+.packet-line > svg { z-index: -1; }
+.packet-line, .packet-line > svg { position: absolute; inset: 0; width: 100%; height: 100%; overflow: visible; pointer-events: none; }
 .packet-line path { fill: none; stroke: var(--vscode-focusBorder); stroke-width: 2; stroke-linejoin: round; }
 .packet-line .lane { position: absolute; top: -29px; }
 .packet-line .hop-mark { position: absolute; z-index: 5; left: -9px; top: -9px; }
 .parcel { position: absolute; z-index: 4; left: 0; top: 0; width: 26px; height: 26px; border-radius: 50%; background: var(--vscode-focusBorder); transition: offset-distance .5s ease-in-out; }
+@media (max-height: 640px) {
+.has-packet:has(.request[hidden]) :is(.tools, .time) { display: none; }
+.has-packet .grid { max-height: 45%; }
+.packet h2 { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
+.hop { padding-block: 1px; }
+.hop:not([aria-current=step]) :is(p, .rule, details) { display: none; }
+}
 `;
 
-/** “Follow a packet”: the stops of one packet, below the graph that shows its way. */
+/**
+ * “Follow a packet”: the stops of one packet, below the graph that shows its way. In a low panel, the tools and the
+ * time line make room, and only the chosen stop shows more than its title.
+ */
 export function createPacket(context: PanelContext): PanelPart {
   addStyles(styles);
   const root = element('section', { class: 'packet', 'aria-label': translate('The way of a packet'), hidden: true });
   let way: GraphPacket | undefined;
   let items: readonly HTMLElement[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The uids of the pods at its ends. */
+  let ends: readonly (string | undefined)[] = [];
+  let lesson: string | undefined;
+  const stepper = createStepper((stop) => goTo(stop));
 
+  const reveal = () => root.querySelector('[aria-current=step]')?.scrollIntoView({ block: 'nearest' });
+  new ResizeObserver(reveal).observe(root);
   const goTo = (stop: number) => {
     clearTimeout(timer);
     if (way === undefined || items[stop] === undefined) return;
@@ -56,8 +76,9 @@ export function createPacket(context: PanelContext): PanelPart {
       item.setAttribute('aria-current', index === stop ? 'step' : 'false');
       item.tabIndex = index === stop ? 0 : -1;
     });
-    items[stop].scrollIntoView({ block: 'nearest' });
+    stepper.show(stop, items.length);
     context.showPacket({ way, stop });
+    reveal();
   };
   const play = (stop: number) => {
     goTo(stop);
@@ -71,12 +92,13 @@ export function createPacket(context: PanelContext): PanelPart {
   };
   const show = (next: GraphPacket) => {
     way = next;
+    ends = [next.from, next.to].map(({ pod = '', namespace = '' }) => context.uidOfPod({ name: pod, namespace }));
     items = next.stops.map((stop, index) => {
       const item = stopItem(stop, index, next);
       item.addEventListener('focusin', () => goTo(index));
       return item;
     });
-    const head = headOf(next, context, close);
+    const head = headOf(next, stepper.root, context, close);
     root.replaceChildren(head, element('ol', { 'aria-label': translate('Stops of the packet') }, ...items));
     root.hidden = false;
     context.show('cluster');
@@ -96,6 +118,12 @@ export function createPacket(context: PanelContext): PanelPart {
     receive(message) {
       if (message.type === 'packet') show(message);
       else if (message.type === 'cluster' && message.state !== 'running') close();
+      else if (message.type === 'objects' && way !== undefined && message.deleted.some((uid) => ends.includes(uid)))
+        close();
+      else if (message.type === 'point' && message.lesson !== lesson) {
+        ({ lesson } = message);
+        close();
+      }
     },
     key(key) {
       if (key !== 'Escape' || way === undefined) return false;
@@ -105,20 +133,54 @@ export function createPacket(context: PanelContext): PanelPart {
   };
 }
 
-function headOf({ title, summary, isSent }: GraphPacket, { post }: PanelContext, close: () => void): HTMLElement {
-  const button = (text: string, onclick: () => void) => element('button', { class: 'action secondary', onclick }, text);
+/** `↑ 2/7 ↓`. It tells that there are more stops than the list has room for. */
+function createStepper(goTo: (stop: number) => void): {
+  readonly root: HTMLElement;
+  show(stop: number, count: number): void;
+} {
+  let at = 0;
+  const button = (sign: string, label: string, by: number) =>
+    element('button', { class: 'turn', 'aria-label': label, title: label, onclick: () => goTo(at + by) }, sign);
+  const place = element('span', {});
+  return {
+    root: element(
+      'span',
+      {},
+      button('↑', translate('Previous stop'), -1),
+      place,
+      button('↓', translate('Next stop'), 1),
+    ),
+    show(stop, count) {
+      at = stop;
+      place.textContent = `${stop + 1}/${count}`;
+    },
+  };
+}
+
+function headOf(
+  { title, summary, isSent }: GraphPacket,
+  stepper: HTMLElement,
+  { post }: PanelContext,
+  close: () => void,
+): HTMLElement {
+  const button = (text: string, onclick: () => void) => element('button', { class: 'link', onclick }, text);
   const origin = isSent ? translate('a real connection') : translate('only traced, nothing was sent');
   return element(
     'header',
     { tabindex: '-1', role: 'group', 'aria-label': `${title}: ${summary}` },
-    element('div', {}, element('h2', {}, title, element('span', { class: 'k' }, origin)), element('p', {}, summary)),
     element(
       'div',
-      { class: 'actions' },
-      button(translate('Trace again'), () => post({ type: 'askPacketAgain' })),
-      button(translate('Another packet…'), () => post({ type: 'askPacket' })),
-      button(translate('Close'), close),
+      {},
+      element('h2', {}, title, element('span', { class: 'k' }, origin)),
+      element(
+        'span',
+        {},
+        button(translate('Trace again'), () => post({ type: 'askPacketAgain' })),
+        button(translate('Another packet…'), () => post({ type: 'askPacket' })),
+        button(translate('Close'), close),
+      ),
     ),
+    element('div', {}, element('p', {}, summary), stepper),
   );
 }
 

@@ -15,6 +15,8 @@ export interface PanelContext {
   showPast(past: ShownPast | undefined): void;
   /** Draws the way of a packet, and hides the rows that it does not touch. undefined shows all again. */
   showPacket(packet: ShownPacket | undefined): void;
+  /** Finds a pod of the cluster as it is now. */
+  uidOfPod(pod: { readonly namespace: string; readonly name: string }): string | undefined;
 }
 
 /** Objects from the past. */

@@ -100,7 +100,13 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
     task === undefined ? count.broken > 0 && count.ready < (app.wanted ?? count.pods) : task.state === 'failed';
   const refused = reasons.ofMissingPods(app);
   const hasKind = grid.isWide && !isTight && refused === undefined && hasRoomForKind(app, grid);
-  const words = [reasons.ofOwnRow(app)?.short ?? countText(app, count, hasKind), refused?.short ?? ''];
+  const own = reasons.ofOwnRow(app);
+  // An Ingress or a claim often has the name of an app, so its own row says what it is.
+  const words = [
+    own === undefined || own.isRefused ? '' : app.kind,
+    own?.short ?? countText(app, count, hasKind),
+    refused?.short ?? '',
+  ];
   const isUpdating = shape.bands.some(({ isOld }) => isOld);
   const [newest] = shape.bands;
   if (!grid.isWide && isUpdating && newest !== undefined)

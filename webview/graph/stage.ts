@@ -294,6 +294,16 @@ export class Stage {
       grid.scrollTop = Math.max(0, row.top - height / 4);
   }
 
+  /** Scrolls down until the box of an app is whole, if it is open. */
+  private scrollToBox({ id }: App): void {
+    if (!this.boxes.abouts.has(id) || this.packet !== undefined) return;
+    this.draw();
+    const { grid } = this;
+    const row = this.plan?.rows.find(({ app }) => app.id === id);
+    if (row !== undefined)
+      grid.scrollTop = Math.max(grid.scrollTop, row.top + row.height + headsHeight - grid.clientHeight);
+  }
+
   /** Opens an object's box, or gives its head the focus. */
   private showObject(ref: ObjectRef): void {
     if (ref.kind === 'Node') {
@@ -396,11 +406,12 @@ export class Stage {
     const app = plan.rows[row]?.app;
     if (app === undefined) return;
     const pod = target.closest<HTMLElement>('.pod')?.dataset['pod'];
-    if (pod !== undefined) return this.change(() => this.boxes.toggle(app, pod));
-    if (target.closest('[role=rowheader], .missing, .service') !== null) this.openCell({ row, column: -1 });
+    if (pod !== undefined) this.change(() => this.boxes.toggle(app, pod));
+    else if (target.closest('[role=rowheader], .missing, .service') !== null) this.openCell({ row, column: -1 });
     // A row of cells unfolds in place. A click on a free place folds it again.
     else if (target instanceof HTMLCanvasElement) this.change(() => this.unfolded.add(app.id));
     else if (plan.level === 'cell') this.fold(app.id);
+    if (pod !== undefined) this.scrollToBox(app);
   }
 }
 

@@ -20,7 +20,7 @@ export interface PacketTrace extends KubernetesObject {
     /** False: somebody has only asked what would happen. */
     readonly sent: boolean;
     readonly verdict: 'Delivered' | 'Refused' | 'Dropped' | 'Unreachable';
-    /** The name of the Service whose rules matched, also through a node port. */
+    /** The name of the Service whose rules matched, also through a node port, or whose rules only other nodes have. */
     readonly service?: string;
     /** Whom the packet was for at the end, after a Service has chosen. */
     readonly destination: PacketEnd;
@@ -84,7 +84,8 @@ const schema = addSchema(
             port: {
               type: 'integer',
               format: 'int32',
-              description: 'Default: the first port of the Service or the pod, or else 80.',
+              description:
+                'Default: the first port of the Service or the pod, or one that the pod listens on, or else 80.',
             },
             protocol: text('TCP, UDP or ICMP. Default: that of the port, or else TCP.'),
           },
@@ -97,7 +98,7 @@ const schema = addSchema(
             verdict: text(
               'Delivered, Refused (the sender hears it at once), Dropped (it hears nothing) or Unreachable.',
             ),
-            service: text('Name of the Service whose rules matched.'),
+            service: text('Name of the Service whose rules matched, or whose rules only other nodes have.'),
             destination: { type: 'object', description: 'Whom the packet was for at the end.', properties: end },
             hops: { type: 'array', description: 'Its way.', items: { type: 'object', properties: hop } },
           },

@@ -39,7 +39,9 @@ export async function askAbout(
       if (owner === undefined || (owner.pod !== undefined && owner.pod.name !== pod))
         refuse(`${path}.pod`, pod, 'it does not run, so it has no address');
       const ports = found.spec.containers.flatMap((container) => container.ports ?? []);
-      return { end: { pod, namespace, address: ip }, ports: ports.map((one) => ({ ...one, port: one.containerPort })) };
+      const declared = ports.map((one) => ({ ...one, port: one.containerPort }));
+      const open = network.openPortsOf(ip).map((port) => ({ port, protocol: 'TCP' }));
+      return { end: { pod, namespace, address: ip }, ports: [...declared, ...open] };
     }
     if (!node) return { end: { address }, ports: [] };
     const ip = network.node(node)?.internalIp ?? refuse(`${path}.node`, node, 'no such node runs');

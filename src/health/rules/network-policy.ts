@@ -20,7 +20,7 @@ import { isWanted } from '../wanted-pods.ts';
 
 /** So long after it was made, a policy may be without pods: they are often applied after it. */
 const quietMs = 5_000;
-/** To drop calls is a policy's job. So it is told only for this long after somebody has tried. */
+/** To drop calls is a policy's job. So it is no problem, and is told only for this long after somebody has tried. */
 const droppedMs = 60_000;
 const dnsPort = 53;
 const dnsRule = {
@@ -119,7 +119,7 @@ function dropsCalls(policy: NetworkPolicy, view: HealthView): Reason | undefined
   const isEgress = flow.status.deniedBy?.direction === 'Egress';
   return {
     id: 'policy-drops',
-    health: 'warning',
+    health: 'none',
     object,
     sentence: message('The NetworkPolicy “{0}” drops calls from {1} to {2}.', name, from, to),
     more: message('The caller gets no answer, and waits. If you want this, nothing is wrong.'),
