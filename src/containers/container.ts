@@ -60,6 +60,7 @@ export class Container {
       attempt: spec.config.attempt,
       image: spec.config.image,
       imageId: spec.image.state.id,
+      user: spec.system.spec.user,
       state: 'created',
       createdAtMs: spec.system.nowMs(),
     });

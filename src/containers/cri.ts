@@ -213,6 +213,8 @@ export interface ContainerState {
   readonly attempt: number;
   readonly image: string;
   readonly imageId: string;
+  /** Whom the first process starts as. */
+  readonly user?: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] };
   readonly state: 'created' | 'running' | 'exited';
   readonly createdAtMs: number;
   readonly startedAtMs?: number;

@@ -32,6 +32,7 @@ import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
 import { type DriverContext, PodDriver } from './pod/pod-driver.ts';
+import { rejectedPrefix } from './pod/pod-status.ts';
 import type { DnsSettings } from './pod/sandbox-config.ts';
 import { podRequests } from './pod/qos.ts';
 import { resizedContainers } from './pod/resize.ts';
@@ -231,7 +232,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       return driver.input({
         type: 'evict',
         reason: rejection.reason,
-        message: `Pod was rejected: ${rejection.message}`,
+        message: rejectedPrefix + rejection.message,
       });
     }
     account(driver, 1);

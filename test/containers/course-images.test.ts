@@ -32,6 +32,25 @@ describe('the images of courses', () => {
       'curl -s localhost:8080/version; curl -s localhost:8080/status500; curl -sf localhost:8080/health; echo $?',
       'Version : v2\nHostname : pod-x\n22\n',
     ],
+    ['ahmet/app-on-two-ports', 'curl -s localhost:8000 localhost:5000/metrics', 'Hello from pod-x\nlab_up 1\n'],
+    ['registry.k8s.io/goproxy:0.1', 'nc -z localhost 8080; echo $?', '0\n'],
+    ['wbitt/network-multitool', 'curl -s localhost; which dig', 'Network MultiTool - pod-x - HTTP: 80\n/usr/bin/dig\n'],
+    ['subicura/echo:v2', 'curl -s localhost:3000', '{"version":"v2","hostname":"pod-x"}\n'],
+    ['mendhak/http-https-echo:31', 'curl -sd x localhost:8080/a | cut -d, -f1,2', '{"path":"/a","method":"POST"\n'],
+    ['ealen/echo-server', 'curl -s localhost/a?b | cut -d, -f4', '"originalUrl":"/a?b"}\n'],
+    ['nicolaka/netshoot', `zsh -c 'printf "a bb c\\n\\nddd e\\n" | column -t'`, 'a    bb  c\nddd  e\n'],
+    ['infoblox/dnstools', 'printf "a b:c\\nd:e\\n" | column -t -s:', 'a b  c\nd    e\n'],
+    [
+      'nginx',
+      'pgrep -l ngin; pgrep -af "^nginx: m"; pgrep -x ngin; echo $?',
+      '1 nginx\n1 nginx: master process nginx -g daemon off;\n1\n',
+    ],
+    ['busybox', 'sleep 99 & until pkill -9 -f "^sleep 9"; do :; done; wait $! 2>&-; echo $?', '137\n'],
+    [
+      'busybox',
+      'sleep 99 & until killall -q sleep; do :; done; wait $! 2>&-; echo $?; killall sleep',
+      '143\nkillall: sleep: no process killed\n',
+    ],
     ['sysnet4admin/echo-hname', 'curl -s localhost', 'pod-x\n'],
     ['alicek106/rr-test:echo-hostname', 'curl -s localhost | grep Hello', '\t<p>Hello,  pod-x</p>\t</blockquote>\n'],
     ['kodekloud/webapp-color', 'curl -s localhost:8080 | grep h1', '<h1>Hello from pod-x!</h1>\n'],
@@ -98,6 +117,20 @@ describe('the images of courses', () => {
     await soon(() => sh('curl -s localhost:9090')).toBe(
       `${head}Quote: ${head}Quiz: not available (connect ECONNREFUSED 127.0.0.1:1)\n`,
     );
+  });
+
+  it('pass requests from the frontend to the Service hello', async () => {
+    const backend = await start('gcr.io/google-samples/hello-go-gke:1.0');
+    const { sh } = await start('gcr.io/google-samples/hello-frontend:1.0', {}, { hello: backend.ip });
+    await soon(() => sh('curl -s localhost')).toBe('{"message":"Hello"}\n');
+  });
+
+  it('serve HTTPS with a mounted certificate', async () => {
+    const maker = await start('nginx');
+    await maker.sh('openssl req -x509 -nodes -newkey rsa:2048 -keyout /key -out /crt -subj /CN=localhost');
+    const files = { 'nginx.key': await maker.sh('cat /key'), 'nginx.crt': await maker.sh('cat /crt') };
+    const { sh } = await start('bprashanth/nginxhttps:1.0', { mounts: [filesMount('/etc/nginx/ssl', files)] });
+    await soon(() => sh('curl -sk https://localhost | grep h1')).toBe('<h1>Welcome to nginx!</h1>\n');
   });
 
   it('compute pi in a server, or once', async () => {

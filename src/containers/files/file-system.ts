@@ -40,6 +40,8 @@ interface Step {
   readonly volume: Volume;
   readonly readOnly: boolean;
   readonly isMountPoint: boolean;
+  /** The mounts of the container that the node belongs to, by their paths as seen from here. */
+  readonly mounts: ReadonlyMap<string, MountPoint>;
 }
 
 /** An open file. The caller keeps track of the position. */
@@ -107,11 +109,11 @@ export class FileSystem {
 
   /** The names in a folder, sorted by their bytes. */
   list(path: string): readonly string[] {
-    const { node, path: realPath } = this.get(path);
+    const { node, path: realPath, mounts } = this.reach(path);
     if (node.kind !== 'folder') throw new FileError('ENOTDIR');
     const names = new Set(node.entries.keys());
     const below = realPath === '/' ? '/' : `${realPath}/`;
-    for (const path of this.mounts.keys()) {
+    for (const path of mounts.keys()) {
       if (path.startsWith(below) && !path.includes('/', below.length)) names.add(path.slice(below.length));
     }
     return [...names].sort();
@@ -119,9 +121,9 @@ export class FileSystem {
 
   /** The names in a folder with their nodes, sorted. Links among them are not followed. */
   *children(path: string): Iterable<readonly [string, FileSystemNode]> {
-    const { node, path: realPath } = this.get(path);
+    const { node, path: realPath, mounts } = this.reach(path);
     for (const name of this.list(path)) {
-      const child = this.mounts.get(joinPath(realPath, name))?.node ?? (node as FolderNode).entries.get(name);
+      const child = mounts.get(joinPath(realPath, name))?.node ?? (node as FolderNode).entries.get(name);
       if (child !== undefined) yield [name, child];
     }
   }
@@ -339,19 +341,24 @@ export class FileSystem {
     return node;
   }
 
+  /** The last step to a path. Throws ENOENT if the path does not exist. */
+  private reach(path: string): Step {
+    const steps = this.walk(path, true);
+    if (steps === undefined) throw new FileError('ENOENT');
+    return lastStep(steps);
+  }
+
+  /** The step into the root, for somebody who finds it at `path`. */
+  private rootStep(name: string, path: string): Step {
+    const { root } = this;
+    const mounts = path === '/' ? this.mounts : new Map([...this.mounts].map(([at, mount]) => [path + at, mount]));
+    return { node: root.root, name, path, volume: root, readOnly: root.readOnly, isMountPoint: true, mounts };
+  }
+
   /** All steps from the root to a path. Returns undefined if a part of the path does not exist. */
   private walk(path: string, follow: boolean): Step[] | undefined {
     if (path.length > pathLengthMax) throw new FileError('ENAMETOOLONG');
-    let steps: Step[] = [
-      {
-        node: this.root.root,
-        name: '',
-        path: '/',
-        volume: this.root,
-        readOnly: this.root.readOnly,
-        isMountPoint: true,
-      },
-    ];
+    let steps = [this.rootStep('', '/')];
     const todo = path.split('/').reverse();
     if (todo.length > depthMax) throw new FileError('ENAMETOOLONG');
     let partsLeft = 2 * depthMax;
@@ -370,16 +377,11 @@ export class FileSystem {
       const parent = lastStep(steps);
       if (parent.node.kind !== 'folder') throw new FileError('ENOTDIR');
       const childPath = joinPath(parent.path, name);
-      const mounted = this.mounts.get(childPath);
+      const { mounts } = parent;
+      const mounted = mounts.get(childPath);
       if (mounted !== undefined) {
-        steps.push({
-          node: mounted.node,
-          name,
-          path: childPath,
-          volume: mounted.volume,
-          readOnly: mounted.readOnly,
-          isMountPoint: true,
-        });
+        const { node, volume, readOnly } = mounted;
+        steps.push({ node, name, path: childPath, volume, readOnly, isMountPoint: true, mounts });
         continue;
       }
       const child = parent.node.entries.get(name);
@@ -387,18 +389,16 @@ export class FileSystem {
       if (child.kind === 'link' && (follow || todo.length > 0)) {
         linksFollowed++;
         if (linksFollowed > linksFollowedMax) throw new FileError('ELOOP');
+        if (child.enter !== undefined) {
+          steps.push(child.enter(this.user).rootStep(name, childPath));
+          continue;
+        }
         if (child.target.startsWith('/')) steps = steps.slice(0, 1);
         todo.push(...child.target.split('/').reverse());
         continue;
       }
-      steps.push({
-        node: child,
-        name,
-        path: childPath,
-        volume: parent.volume,
-        readOnly: parent.readOnly,
-        isMountPoint: false,
-      });
+      const { volume, readOnly } = parent;
+      steps.push({ node: child, name, path: childPath, volume, readOnly, isMountPoint: false, mounts });
     }
     return steps;
   }
@@ -428,17 +428,7 @@ export class FileSystem {
     folder.entries.set(name, node);
     parent.volume.watcher?.nodeChanged(folder, name);
     folder.modifiedAtMs = this.nowMs();
-    return [
-      ...steps,
-      {
-        node,
-        name,
-        path: joinPath(parent.path, name),
-        volume: parent.volume,
-        readOnly: parent.readOnly,
-        isMountPoint: false,
-      },
-    ];
+    return [...steps, { ...parent, node, name, path: joinPath(parent.path, name), isMountPoint: false }];
   }
 
   private ownFolderAt(steps: Step[]): FolderNode {

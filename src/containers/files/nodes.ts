@@ -1,3 +1,5 @@
+import type { User } from '../process/user.ts';
+import type { FileSystem } from './file-system.ts';
 import { encodeText } from '../../base/index.ts';
 
 /** An entry of a folder. If a node belongs to an image or another volume, a writer must copy it first. */
@@ -44,6 +46,8 @@ export interface FolderEntries {
 export interface LinkNode {
   readonly kind: 'link';
   readonly target: string;
+  /** Set if the link leads to the root of another container, and not to `target`. Throws FileError. */
+  readonly enter?: (user: User) => FileSystem;
   readonly modifiedAtMs: number;
   uid?: number;
   gid?: number;

@@ -2,6 +2,7 @@ import { encodeText } from '../../base/index.ts';
 import type { Process } from '../process/process.ts';
 import type { System } from '../process/system.ts';
 import { capabilityMask } from '../process/capabilities.ts';
+import { may, type User } from '../process/user.ts';
 import { type FileSystemNode, type FolderEntries, FileError, createGeneratedFile } from './nodes.ts';
 import type { MountPoint } from './file-system.ts';
 import { readOnlyFolder } from './mounts.ts';
@@ -55,9 +56,9 @@ export function procMount(system: System, machine: Machine): MountPoint {
           case 'sys':
             return sysctlNode(system, '');
           case 'self':
-            return processFolder(system.main);
+            return processFolder(system, system.main);
           default:
-            return /^\d+$/.test(name) ? processFolder(system.process(Number(name))) : undefined;
+            return /^\d+$/.test(name) ? processFolder(system, system.process(Number(name))) : undefined;
         }
       },
     ),
@@ -109,10 +110,10 @@ export function uptimeSeconds(system: System): number {
   return first === undefined ? 0 : (system.nowMs() - first.startedAtMs) / 1000;
 }
 
-function processFolder(process: Process | undefined): FileSystemNode | undefined {
+function processFolder(viewer: System, process: Process | undefined): FileSystemNode | undefined {
   if (process === undefined) return undefined;
   const files: Readonly<Record<string, () => string>> = {
-    cmdline: () => process.args.map((arg) => `${arg}\0`).join(''),
+    cmdline: () => process.shownArgs.map((arg) => `${arg}\0`).join(''),
     comm: () => `${(process.args[0] ?? '').split('/').pop()?.slice(0, 15) ?? ''}\n`,
     environ: () => [...process.environment].map(([name, value]) => `${name}=${value}\0`).join(''),
     status: () =>
@@ -124,10 +125,33 @@ function processFolder(process: Process | undefined): FileSystemNode | undefined
     modifiedAtMs: process.startedAtMs,
     owner: undefined,
     entries: lazyFolder(
-      () => Object.keys(files),
-      (name) => (Object.hasOwn(files, name) ? textFile(files[name] as () => string) : undefined),
+      () => [...Object.keys(files), 'root'],
+      (name) => {
+        if (name === 'root') return rootLink(viewer, process);
+        return Object.hasOwn(files, name) ? textFile(files[name] as () => string) : undefined;
+      },
     ),
   };
+}
+
+/** /proc/PID/root. It leads to the files of the process's container. */
+function rootLink(viewer: System, { system, startedAtMs }: Process): FileSystemNode {
+  const link = { kind: 'link', target: '/', modifiedAtMs: startedAtMs } as const;
+  if (system.spec.containerId === viewer.spec.containerId) return link;
+  return {
+    ...link,
+    enter(user) {
+      if (!mayInspect(user, system.spec.user)) throw new FileError('EACCES');
+      return system.files;
+    },
+  };
+}
+
+/** Without SYS_PTRACE, only the same user may look, and it needs all the other's capabilities. Linux: ptrace_may_access. */
+function mayInspect(user: User, other: User): boolean {
+  if (may(user, 'SYS_PTRACE')) return true;
+  if (user.uid !== other.uid || user.gid !== other.gid) return false;
+  return other.uid !== 0 || other.capabilities.every((name) => user.capabilities.includes(name));
 }
 
 function rightsLines({ spec: { user, privileges } }: System): string {

@@ -14,7 +14,7 @@ const otherLanguages =
 export const otherLanguageText =
   'this image exists, but the lab runs only Node.js programs and shell scripts. Write the app for the image node, or use a real Docker for it';
 
-const commonNames = /^(?:app|counter|echo|etcd|hello|init|result|vote|worker)$/;
+const commonNames = /^(?:app|counter|echo|etcd|goproxy|hello|init|result|vote|worker)$/;
 
 /**
  * containerd's error text for an image that the registry does not have, with a suggestion and a list of what exists.

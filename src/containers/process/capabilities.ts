@@ -25,7 +25,8 @@ export type Capability =
   | 'NET_BIND_SERVICE'
   | 'NET_RAW'
   | 'SYS_ADMIN'
-  | 'SYS_TIME';
+  | 'SYS_TIME'
+  | 'SYS_PTRACE';
 
 /** The capabilities of a container. ALL counts first, and unknown names have no effect. containerd: WithCapabilities. */
 export function capabilitiesOf({ isPrivileged, add, drop }: Privileges): readonly string[] {

@@ -75,6 +75,8 @@ export class Process {
   readonly trust: ProcessTrust | undefined;
   readonly startedAtMs: number;
   args: readonly string[];
+  /** What the program has put before its arguments, for `ps`. Linux: setproctitle. */
+  title: string | undefined;
   workingFolder: string;
   /** Set when the process has ended: 0 to 255, or 128 + n after signal n. */
   exitCode: number | undefined;
@@ -99,6 +101,11 @@ export class Process {
     this.workingFolder = spec.workingFolder;
     this.files = [...spec.files];
     this.startedAtMs = system.nowMs();
+  }
+
+  /** The command line that other processes see. */
+  get shownArgs(): readonly string[] {
+    return this.title === undefined ? this.args : [[this.title, ...this.args].join(' ')];
   }
 
   get environment(): ReadonlyMap<string, string> {

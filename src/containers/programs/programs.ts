@@ -14,6 +14,7 @@ import { kill } from './applets/kill.ts';
 import * as network from './applets/network-commands.ts';
 import { wget } from './applets/wget.ts';
 import { printf } from './applets/printf.ts';
+import { killall, pgrep } from './applets/pgrep.ts';
 import { sed } from './applets/sed.ts';
 import { sort } from './applets/sort.ts';
 import * as system from './applets/system-commands.ts';
@@ -60,6 +61,9 @@ const applets: Readonly<Record<string, Program>> = {
   awk,
   printf,
   kill,
+  pgrep,
+  pkill: pgrep,
+  killall,
   tar,
   gzip,
   gunzip: gzip,
@@ -244,6 +248,8 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['ash', shellProgram('ash')],
   ['dash', shellProgram('dash')],
   ['bash', shellProgram('bash')],
+  ['zsh', shellProgram('bash')],
+  ['column', withUsage(lazyProgram(async () => (await import('./applets/column.ts')).column))],
   ['vim', vi],
   ['busybox', busybox],
   ...Object.entries(applets).map(([name, program]) => [name, withUsage(program)] as const),

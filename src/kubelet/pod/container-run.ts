@@ -1,11 +1,13 @@
-import { decodeText } from '../../base/index.ts';
-import type { Container } from '../../api/index.ts';
+import { createSharing, decodeText } from '../../base/index.ts';
+import type { Container, ContainerUser } from '../../api/index.ts';
 import type { ContainerState, RuntimeService } from '../../containers/index.ts';
 import type { ContainerRun } from './pod-facts.ts';
 
 /** Kubernetes: kubecontainer.MaxContainerTerminationMessageLogLength and LogLines. */
 const fallbackLogBytes = 2_048;
 const fallbackLogLines = 80;
+
+const sharedUser = createSharing<ContainerUser>();
 
 /** One run of a container, from the runtime's state. The other arguments stand in where the runtime knows nothing. */
 export function runOf(
@@ -15,10 +17,12 @@ export function runOf(
   imageId: string,
   nowMs: number,
 ): ContainerRun {
+  const user = state?.user;
   return {
     containerId,
     image: state?.image ?? spec?.image ?? '',
     imageId: state?.imageId ?? imageId,
+    user: user && sharedUser({ linux: { uid: user.uid, gid: user.gid, supplementalGroups: [...user.groups] } }),
     startedAtMs: state?.startedAtMs ?? nowMs,
     ...(state?.state !== 'exited'
       ? {}

@@ -1,4 +1,4 @@
-import type { Container, ContainerStateTerminated, Pod, PodSpec } from '../../api/index.ts';
+import type { Container, ContainerStateTerminated, ContainerUser, Pod, PodSpec } from '../../api/index.ts';
 import type { Backoff } from './backoff.ts';
 
 /**
@@ -12,6 +12,7 @@ export interface ContainerRun {
   readonly containerId: string;
   readonly image: string;
   readonly imageId: string;
+  readonly user?: ContainerUser | undefined;
   readonly startedAtMs: number;
   readonly finishedAtMs?: number;
   readonly exitCode?: number;

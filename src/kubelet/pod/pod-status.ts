@@ -25,6 +25,9 @@ const ownConditions = new Set([
   'PodResizePending',
 ]);
 
+/** How the message of a pod begins that its node did not admit. */
+export const rejectedPrefix = 'Pod was rejected: ';
+
 /** A condition without its times. */
 interface Verdict {
   readonly status: 'True' | 'False';
@@ -71,10 +74,12 @@ export function buildPodStatus(facts: PodFacts, nowMs: number): PodStatus {
     status.podIPs = [{ ip: facts.podIp }];
   }
   status.startTime = before.startTime ?? formatTime(facts.startMs);
+  status.qosClass = before.qosClass ?? podQosClass(spec);
+  // Its containers never existed. So kubectl shows the pod's reason. Kubernetes: rejectPod.
+  if (failure?.message.startsWith(rejectedPrefix) === true) return status;
   if (spec.initContainers !== undefined && spec.initContainers.length > 0)
     status.initContainerStatuses = statusesOf(spec.initContainers, statuses);
   status.containerStatuses = statusesOf(spec.containers, statuses);
-  status.qosClass = before.qosClass ?? podQosClass(spec);
   if (spec.ephemeralContainers !== undefined && spec.ephemeralContainers.length > 0)
     status.ephemeralContainerStatuses = statusesOf(spec.ephemeralContainers, statuses);
   if (before.resourceClaimStatuses !== undefined) status.resourceClaimStatuses = before.resourceClaimStatuses;
@@ -261,6 +266,7 @@ function containerStatus(facts: PodFacts, container: ContainerFacts): ContainerS
       readOnly === true ? { name, mountPath, readOnly: true, recursiveReadOnly: 'Disabled' } : { name, mountPath },
     );
   }
+  if (run?.user !== undefined) status.user = run.user;
   return status;
 }
 

@@ -574,6 +574,7 @@ export class PodWorker {
         containerId,
         image: old.image,
         imageId: old.imageID,
+        user: old.user,
         startedAtMs: parseOptionalTime(terminated?.startedAt ?? running?.startedAt) ?? nowMs,
         finishedAtMs: parseOptionalTime(terminated?.finishedAt) ?? nowMs,
         // A container runtime reports this for containers that it finds dead after the node has restarted.

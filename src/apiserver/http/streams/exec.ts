@@ -54,10 +54,11 @@ export async function serveRemoteCommand(
 
   const streams = createLateStreams(options);
   const process = { ...streams.process, folders: foldersOfGroups(groups) };
+  // Only exec carries an exit code. An attach succeeds, however the container ends. Kubernetes: ServeAttach.
   const running = (
     verb === 'exec'
       ? kubelet.exec(podNameOf(pod), container, command, process)
-      : kubelet.attach(podNameOf(pod), container, process)
+      : kubelet.attach(podNameOf(pod), container, process).then(() => ({ exitCode: 0 }))
   ).then(exitStatus);
   // If the kubelet refuses, it does so before the protocol is switched. Then kubectl says "unable to upgrade
   // connection: …".

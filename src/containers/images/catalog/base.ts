@@ -35,6 +35,9 @@ const coreCommands = [
   'sysctl',
   'ps',
   'kill',
+  'pgrep',
+  'pkill',
+  'killall',
   'true',
   'false',
   'test',
@@ -141,7 +144,7 @@ export const busyboxLayer: Layer = {
 /** What Debian's and CentOS' images have in common. */
 export const gnuLayer: Layer = {
   ...accounts,
-  ...commandsIn('/usr/bin', [...coreCommands, 'getent']),
+  ...commandsIn('/usr/bin', [...coreCommands, 'getent', 'column']),
   '/bin': { link: 'usr/bin' },
   '/sbin/': '',
   ...commandsIn('/usr/sbin', ['adduser', 'addgroup', 'useradd', 'groupadd']),

@@ -5,15 +5,36 @@ import { app, image, loop, page, placeholder } from './course-parts.ts';
 import { redisFamily } from './databases.ts';
 import { nginxFamily } from './nginx.ts';
 
-function nginxAnswering(names: string, text: string): ImageSpec {
+/** nginx with another configuration. */
+function nginxWith(names: string, servers: string): ImageSpec {
   const { config, layers } = nginxFamily.image({ version: '1.26.0', variant: '' });
-  const server = `server {\n    listen 80;\n    location / {\n        default_type text/plain;\n        return 200 '${text}\\n';\n    }\n}\n`;
   return {
     names: names.split(' '),
     config,
-    layers: [...layers, { '/etc/nginx/conf.d/default.conf': '', '/etc/nginx/conf.d/app.conf': server }],
+    layers: [...layers, { '/etc/nginx/conf.d/default.conf': '', '/etc/nginx/conf.d/app.conf': servers }],
   };
 }
+
+const server = (port: number, ...lines: string[]) =>
+  `server {\n    listen ${port};\n    location / {\n${lines.map((line) => `        ${line};\n`).join('')}    }\n}\n`;
+
+const answering = (port: number, text: string) => server(port, 'default_type text/plain', `return 200 '${text}\\n'`);
+
+const nginxAnswering = (names: string, text: string, port = 80) => nginxWith(names, answering(port, text));
+
+const httpsServer = `server {
+    listen 80;
+    listen 443 ssl;
+    ssl_certificate /etc/nginx/ssl/nginx.crt;
+    ssl_certificate_key /etc/nginx/ssl/nginx.key;
+    root /usr/share/nginx/html;
+}
+`;
+
+const networkTools = {
+  ...commandsIn('/usr/bin', 'dig host nslookup ping nc telnet wget ip ss bridge ifconfig route arp netstat'.split(' ')),
+  ...commandsIn('/usr/sbin', ['brctl', 'iptables', 'iptables-save', 'ipvsadm', 'nft']),
+};
 
 function redis(names: string, ...options: string[]): ImageSpec {
   const { config, layers } = redisFamily.image({ version: '6.0.5', variant: '' });
@@ -66,6 +87,12 @@ export const courseImages: readonly ImageSpec[] = [
   redis('redislabs/redismod'), // without its modules, which Docker's sample does not use
   page('gcr.io/google-samples/node-hello:1.0', 8080, 'Hello Kubernetes!'),
   page('gcr.io/google-samples/hello-go-gke:1.0', 80, '{"message":"Hello"}\n'),
+  nginxWith(
+    'gcr.io/google-samples/hello-frontend:1.0',
+    `upstream Backend {\n    server hello;\n}\n${server(80, 'proxy_pass http://Backend')}`,
+  ),
+  nginxWith('bprashanth/nginxhttps:1.0', httpsServer),
+  placeholder('registry.k8s.io/goproxy:0.1 k8s.gcr.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080),
   page('registry.k8s.io/serve_hostname k8s.gcr.io/serve_hostname', 9376, '{hostname}'),
   app('registry.k8s.io/hpa-example k8s.gcr.io/hpa-example', 'hpa-example', 80),
   image(
@@ -132,7 +159,11 @@ export const courseImages: readonly ImageSpec[] = [
 
   // Korean courses
   ...['v1', 'v2'].flatMap((tag) => [
-    page(`ghcr.io/subicura/echo:${tag}`, 3000, `{"version":"${tag}","hostname":"{hostname}"}\n`),
+    page(
+      `ghcr.io/subicura/echo:${tag} subicura/echo:${tag}${tag === 'v1' ? ' subicura/echo' : ''}`,
+      3000,
+      `{"version":"${tag}","hostname":"{hostname}"}\n`,
+    ),
     app(`kubetm/app:${tag}${tag === 'v1' ? ' kubetm/app' : ''}`, 'kubetm', 8080, {
       '/pages/index': 'Hostname : {hostname}\n',
       '/pages/version': `Version : ${tag}\n`,
@@ -168,15 +199,31 @@ export const courseImages: readonly ImageSpec[] = [
   image(
     [
       'nicolaka/netshoot sysnet4admin/net-tools tutum/dnsutils gcr.io/kubernetes-e2e-test-images/dnsutils:1.3',
+      'infoblox/dnstools',
       'registry.k8s.io/e2e-test-images/jessie-dnsutils:1.3 registry.k8s.io/e2e-test-images/jessie-dnsutils:1.7',
     ].join(' '),
     { command: ['/bin/bash'] },
+    { ...networkTools, ...commandsIn('/usr/bin', ['zsh']) },
+  ),
+  image(
+    ['praqma', 'wbitt']
+      .flatMap((owner) => ['latest', 'alpine-extra', 'extra'].map((tag) => `${owner}/network-multitool:${tag}`))
+      .join(' '),
+    { command: ['/bin/sh', '-c', 'exec /course-app page "$HTTP_PORT"'], environment: { HTTP_PORT: '80' } },
     {
-      ...commandsIn(
-        '/usr/bin',
-        'dig host nslookup ping nc telnet wget ip ss bridge ifconfig route arp netstat'.split(' '),
-      ),
-      ...commandsIn('/usr/sbin', ['brctl', 'iptables', 'iptables-save', 'ipvsadm', 'nft']),
+      ...networkTools,
+      '/course-app': { program: 'course-app' },
+      '/pages/index': 'Network MultiTool - {hostname} - HTTP: {$HTTP_PORT}\n',
     },
+  ),
+  nginxWith('ahmet/app-on-two-ports', answering(8000, 'Hello from $hostname') + answering(5000, 'lab_up 1')),
+  nginxAnswering(
+    ['latest', 31, 32, 33, 34, 35, 36, 37].map((tag) => `mendhak/http-https-echo:${tag}`).join(' '),
+    '{"path":"$uri","method":"$request_method","hostname":"$host","ip":"$remote_addr","os":{"hostname":"$hostname"}}',
+    8080,
+  ),
+  nginxAnswering(
+    'ealen/echo-server ealen/echo-server:0.9.2',
+    '{"host":{"hostname":"$host","ip":"$remote_addr"},"http":{"method":"$request_method","originalUrl":"$request_uri"},"environment":{"HOSTNAME":"$hostname"}}',
   ),
 ];

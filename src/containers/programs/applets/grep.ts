@@ -176,5 +176,12 @@ function* allMatches(expressions: readonly Expression[], line: string): Work<rea
 function filesBelow(process: Process, path: string): readonly string[] {
   const node = process.system.files.find(process.path(path))?.node;
   if (node?.kind !== 'folder') return [path];
-  return process.system.files.list(process.path(path)).flatMap((name) => filesBelow(process, joinPath(path, name)));
+  return [...process.system.files.children(process.path(path))].flatMap(([name, child]) => {
+    const below = joinPath(path, name);
+    if (child.kind !== 'link') return filesBelow(process, below);
+    // Links to folders are left out. Those in /proc lead in circles.
+    return child.target === '/' || process.system.files.find(process.path(below))?.node.kind === 'folder'
+      ? []
+      : [below];
+  });
 }

@@ -229,7 +229,7 @@ export const ps: Program = async (process) => {
   if (hasBusybox(process)) {
     await printText(process, 'PID   USER     TIME  COMMAND\n');
     for (const row of rows)
-      await printText(process, `${String(row.pid).padStart(5)} ${user(row)} ${' 0:00'} ${row.args.join(' ')}\n`);
+      await printText(process, `${String(row.pid).padStart(5)} ${user(row)} ${' 0:00'} ${row.shownArgs.join(' ')}\n`);
     return 0;
   }
   const isFull = process.args.slice(1).join('').includes('f');
@@ -240,14 +240,14 @@ export const ps: Program = async (process) => {
     for (const row of rows)
       await printText(
         process,
-        `${user(row)} ${String(row.pid).padStart(7)}  0.0  0.0      0     0 ?        S    ${start(row)}   0:00 ${row.args.join(' ')}\n`,
+        `${user(row)} ${String(row.pid).padStart(7)}  0.0  0.0      0     0 ?        S    ${start(row)}   0:00 ${row.shownArgs.join(' ')}\n`,
       );
   } else if (isFull) {
     await printText(process, 'UID          PID    PPID  C STIME TTY          TIME CMD\n');
     for (const row of rows)
       await printText(
         process,
-        `${user(row)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${start(row)} ?        00:00:00 ${row.args.join(' ')}\n`,
+        `${user(row)} ${String(row.pid).padStart(7)} ${String(row.parent?.pid ?? 0).padStart(7)}  0 ${start(row)} ?        00:00:00 ${row.shownArgs.join(' ')}\n`,
       );
   } else {
     await printText(process, '    PID TTY          TIME CMD\n');

@@ -90,6 +90,7 @@ function runMaster(process: Process, configured: Config): 'resident' {
   }
   notice(`nginx/${version(process)} (the lab's own HTTP server; it reads nginx's configuration)`);
   notice('start worker processes');
+  process.title = 'nginx: master process';
   masters.set(process.system, process);
   const reload = async () => {
     try {

@@ -75,7 +75,7 @@ function topLines(process: Process, before: WeakMap<Process, Sample>): readonly 
     '  PID  PPID USER     STAT      RES  %CPU COMMAND',
     ...rows
       .sort((a, b) => b.cores - a.cores)
-      .map(({ other: { pid, parent, system, args }, cores, kibibytes }) =>
+      .map(({ other: { pid, parent, system, shownArgs }, cores, kibibytes }) =>
         [
           String(pid).padStart(5),
           String(parent?.pid ?? 0).padStart(5),
@@ -83,7 +83,7 @@ function topLines(process: Process, before: WeakMap<Process, Sample>): readonly 
           cores >= 0.005 ? 'R   ' : 'S   ',
           `${kibibytes}K`.padStart(8),
           percent(cores).padStart(5),
-          args.join(' ').slice(0, 200).replace(/\s/g, ' '),
+          shownArgs.join(' ').slice(0, 200).replace(/\s/g, ' '),
         ].join(' '),
       ),
   ];

@@ -1,0 +1,33 @@
+import type { Program } from '../../process/process.ts';
+import { forEachLine, printText } from '../input.ts';
+import { parseOptions } from '../parse-options.ts';
+import { giveWay } from '../work.ts';
+
+/** The most characters of a table. */
+const lengthMax = 256 * 1024;
+
+/** `column -t`: lines up the words of its input as a table. `-s` names the character between them. */
+export const column: Program = async (process) => {
+  const options = parseOptions(process.args.slice(1), 'ts:o:', { table: 't', separator: 's' });
+  if (!options.has('t')) return process.complain('column: this lab only has column -t');
+  const separator = options.value('s');
+  const rows: string[][] = [];
+  const widths: number[] = [];
+  let length = 0;
+  const status = await forEachLine(process, options.operands, async (line) => {
+    length += line.length + 1;
+    if (length > lengthMax || line.trim() === '') return length <= lengthMax;
+    const cells = separator === undefined ? line.trim().split(/\s+/) : line.split(separator);
+    for (const [at, cell] of cells.entries()) widths[at] = Math.max(widths[at] ?? 0, cell.length);
+    rows.push(cells);
+    return true;
+  });
+  if (length > lengthMax) return process.complain(`column: this lab lines up at most ${lengthMax} characters`);
+  const gap = (options.value('o') ?? '  ').slice(0, 16);
+  for (const cells of rows) {
+    const padded = cells.map((cell, at) => (at === cells.length - 1 ? cell : cell.padEnd(widths[at] ?? 0)));
+    await printText(process, `${padded.join(gap)}\n`);
+    await giveWay(process);
+  }
+  return status;
+};

@@ -1,0 +1,66 @@
+// Commands that find processes by their names.
+import type { Process, Program } from '../../process/process.ts';
+import { parseSignal } from '../../process/signals.ts';
+import { printLines } from '../input.ts';
+import { parseOptions, programName } from '../parse-options.ts';
+import { compileExpression } from '../regex/expression.ts';
+import { PatternError } from '../regex/posix.ts';
+import { doWork } from '../work.ts';
+import { runKill } from './kill.ts';
+
+const othersOf = (process: Process) => process.system.processes.filter((other) => other !== process);
+
+/** Takes a signal such as -9, -HUP or -0 out of the arguments. */
+function splitSignal({ args: [, ...args] }: Process): { readonly signal: string; readonly rest: readonly string[] } {
+  const signal = args.find((arg) => arg === '-0' || (arg.startsWith('-') && parseSignal(arg.slice(1)) !== undefined));
+  return { signal: signal ?? '-TERM', rest: args.filter((arg) => arg !== signal) };
+}
+
+function send(process: Process, signal: string, targets: readonly Process[]): Promise<number> {
+  return runKill(process, [signal, ...targets.map(({ pid }) => String(pid))], async (message) => {
+    await process.complain(`${programName(process)}: ${message}`);
+  });
+}
+
+/** pgrep(1) prints the processes that match a pattern. Under the name pkill, it signals them. */
+export const pgrep: Program = async (process) => {
+  const name = programName(process);
+  const { signal, rest } = splitSignal(process);
+  const options = parseOptions(rest, 'flaxonc');
+  const [pattern] = options.operands;
+  if (pattern === undefined) return process.complain(`Usage: ${name} [-flaxonc] PATTERN`, 2);
+  const commandLine = (other: Process) => other.shownArgs.join(' ');
+  let found: Process[] = [];
+  try {
+    const whole = options.has('x') ? 'line' : undefined;
+    const expression = await compileExpression(process, pattern, { syntax: 'extended', whole });
+    for (const other of othersOf(process))
+      if (await doWork(process, expression.test(options.has('f') ? commandLine(other) : programName(other))))
+        found.push(other);
+  } catch (error) {
+    if (!(error instanceof PatternError)) throw error;
+    return process.complain(`${name}: bad regex '${pattern}': ${error.message}`, 2);
+  }
+  if (options.has('o')) found = found.slice(0, 1);
+  if (options.has('n')) found = found.slice(-1);
+  const label = options.has('a') ? commandLine : options.has('l') ? programName : undefined;
+  const lines = found.map((other) => (label === undefined ? `${other.pid}` : `${other.pid} ${label(other)}`));
+  if (options.has('c')) await printLines(process, [`${found.length}`]);
+  else if (name !== 'pkill') await printLines(process, lines);
+  if (found.length === 0) return 1;
+  return name === 'pkill' ? send(process, signal, found) : 0;
+};
+
+/** killall(1) signals the processes with exactly these names. */
+export const killall: Program = async (process) => {
+  const { signal, rest } = splitSignal(process);
+  const options = parseOptions(rest, 'qs:');
+  if (options.operands.length === 0) return process.complain('killall: you need to specify whom to kill');
+  let status = 0;
+  for (const name of options.operands) {
+    const found = othersOf(process).filter((other) => programName(other) === name);
+    if (found.length > 0) status |= await send(process, options.has('s') ? `-${options.value('s')}` : signal, found);
+    else status = options.has('q') ? 1 : await process.complain(`killall: ${name}: no process killed`);
+  }
+  return status;
+};
