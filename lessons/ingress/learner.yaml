@@ -21,10 +21,11 @@ tls:
   wrong:
     - { do: [kubectl create secret generic shop], meets: secret, undo: [kubectl delete secret shop] }
   instead:
-    - docker run --rm -v .:/out alpine/openssl req -x509 -nodes -keyout /out/tls.key -out /out/tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
-    - kubectl create secret tls shop --cert=tls.crt --key=tls.key
+    - docker run --name cert -w /keys alpine/openssl req -x509 -nodes -keyout tls.key -out tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
+    - docker cp cert:/keys .
+    - kubectl create secret tls shop --cert=keys/tls.crt --key=keys/tls.key
     - { file: files/door.yaml, replace: "# tls:\n  #   - hosts: [shop.localhost]\n  #     secretName", with: "tls:\n    - hosts: [shop.localhost]\n      secretName" }
     - kubectl apply -f files/door.yaml
     - { passed: named }
     # The certificate is trusted only when the controller serves it.
-    - { run: "curl --cacert tls.crt https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }
+    - { run: "curl --cacert keys/tls.crt https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }

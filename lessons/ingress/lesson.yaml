@@ -2,7 +2,7 @@ id: ingress
 minutes: 15
 namespace: ingress
 start: [start/apps.yaml]
-resources: [ingressclasses.networking.k8s.io/front]
+resources: [ingressclasses.networking.k8s.io/front, dockercontainers.lab.drydock.dev/cert]
 steps:
   - id: guess
     type: predict
@@ -62,9 +62,11 @@ steps:
     type: do
     files: [files/door.yaml]
     commands:
-      - run: docker run --rm -v .:/out alpine/openssl req -x509 -nodes -keyout /out/tls.key -out /out/tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
+      # Without -v, which needs a trusted folder.
+      - run: docker run --name cert -w /keys alpine/openssl req -x509 -nodes -keyout tls.key -out tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
         hasButton: true
-      - kubectl create secret tls shop --cert=tls.crt --key=tls.key
+      - docker cp cert:/keys .
+      - kubectl create secret tls shop --cert=keys/tls.crt --key=keys/tls.key
       - { run: kubectl apply -f files/door.yaml, shown: "" }
       - { run: "curl -k https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", hasButton: true }
     checks:

@@ -38,7 +38,8 @@ steps:
     files: [files/packet.yaml]
     commands:
       - { run: kubectl create -f files/packet.yaml, shown: "" }
-      - { run: kubectl describe packettrace to-shop, shown: "" }
+      # An installed kubectl needs 140 lines to describe a trace.
+      - kubectl get packettrace to-shop -o jsonpath-file=files/hops.txt
     objects:
       - { id: packet, object: packettraces.lab.drydock.dev/to-shop }
     checks:

@@ -23,7 +23,9 @@ steps:
     commands:
       - { run: kubectl apply -f files/closed.yaml, hasButton: true }
       - { run: "kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
-      - { run: 'kubectl describe packettraces -l "from=stranger,verdict=Dropped"', hasButton: true }
+      # An installed kubectl needs 140 lines to describe a trace.
+      - run: kubectl get packettraces -l "from=stranger,sent=true,verdict=Dropped" -o jsonpath-file=files/hops.txt
+        hasButton: true
     options: [sender, service, pod]
     right: pod
     checks:

@@ -437,10 +437,21 @@ class LessonHost implements Disposable {
     const command = this.state().step.commands.find(({ run }) => run === text);
     if (command === undefined) throw new ProtocolError('the step has no such command');
     const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
+    await this.saveFiles();
     // The step's file may cover the graph. Now that it is applied, the graph has more to show.
     if (/^kubectl (?:apply|create|replace) .*-f\b/.test(text) && !hasUnsavedFile())
       this.options.uncoverGraph(this.panel.viewColumn);
     await this.options.terminal.type(text, true, await this.place(name));
+  }
+
+  /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */
+  private async saveFiles(): Promise<void> {
+    const folder = await this.options.library.folderOf(this.lesson);
+    const own = this.lesson.steps
+      .flatMap(({ files }) => files)
+      .map((file) => vscode.Uri.file(path.join(folder, file)).toString());
+    for (const document of vscode.workspace.textDocuments)
+      if (document.isDirty && own.includes(document.uri.toString())) await document.save();
   }
 
   async place(name: string): Promise<TerminalPlace> {

@@ -87,6 +87,9 @@ function toStepView(state: LessonState, { allButtons, glossary }: LessonViewOpti
   /** The hidden command of a repair is its answer, so it never gets a button. */
   const isTyped = ({ hasButton, shown }: LessonCommand) =>
     !hasButton && (!allButtons || (step.type === 'repair' && shown === ''));
+  const commands = step.commands.map((command) =>
+    isTyped(command) ? { run: command.shown, hasButton: false } : { run: command.run, hasButton: true },
+  );
   const { body, question } = splitQuestion(step);
   return {
     id: step.id,
@@ -100,11 +103,7 @@ function toStepView(state: LessonState, { allButtons, glossary }: LessonViewOpti
       const value = progress.values[id];
       return { id, text, pattern, ...(value === undefined ? {} : { value }) };
     }),
-    commands: step.commands
-      .map((command) =>
-        isTyped(command) ? { run: command.shown, hasButton: false } : { run: command.run, hasButton: true },
-      )
-      .filter(({ run }) => run !== ''),
+    commands: commands.some(({ run }) => run !== '') ? commands : [],
     needsTerminal: step.commands.some(isTyped),
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
     files: step.files.filter((file) => !step.body.includes(`](${file}`)),

@@ -133,7 +133,7 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
     case 'packet':
       return packetsOf(view, check.namespace, check.labelSelector).some((uid) => !seen.includes(uid))
         ? passed
-        : missing('The network has seen no such packet yet: {0}', check.labelSelector);
+        : missing('The network has seen no such packet yet.');
     case 'http': {
       const page = view.answer(check.id);
       if (page === undefined) return missing('{0} does not answer yet.', check.url);
@@ -168,12 +168,16 @@ function evaluateObject(check: Of<'object'>, view: ClusterView): CheckResult {
     if (path.startsWith('status.') && isStatusOld) return { passed: false };
     if (String(value ?? false) === String(wanted)) continue; // Kubernetes leaves out what is false
     if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted));
+    if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
     return value === undefined
       ? missing('{0} has no {1} yet. It should be {2}.', object.metadata.name, path, String(wanted))
       : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, path, String(value), String(wanted));
   }
   for (const path of [...check.has, ...check.atMost.keys()])
-    if (valueAt(object, path) === undefined) return missing('{0} has no {1} yet.', object.metadata.name, path);
+    if (valueAt(object, path) === undefined)
+      return path.startsWith('status.') // the learner does not write it, so its path is no help
+        ? missing('The status of {0} does not show this yet.', object.metadata.name)
+        : missing('{0} has no {1} yet.', object.metadata.name, path);
   for (const [path, limit] of check.atMost) {
     const value = String(valueAt(object, path));
     if (!isQuantity(value) || compareQuantities(parseQuantity(value), parseQuantity(String(limit))) > 0)
@@ -181,6 +185,9 @@ function evaluateObject(check: Of<'object'>, view: ClusterView): CheckResult {
   }
   return passed;
 }
+
+/** Several lines, or JSON: too much to quote in a sentence. */
+const isWholeFile = (value: string) => /^\{|\n/.test(value);
 
 /** A container of Docker can't be changed, so the way out is always a new one. */
 function otherContainer(object: KubernetesObject, path: string, wanted: string): CheckResult {

@@ -59,7 +59,10 @@ export interface LessonStepView {
   readonly guess?: { readonly text: string; readonly isRight: boolean; readonly reply: string };
   readonly questions: readonly LessonQuestionView[];
   readonly asks: readonly LessonAskView[];
-  /** Shell commands. The panel offers to run those with a button. The extension refuses to run others. */
+  /**
+   * Shell commands. The panel offers to run those with a button. The extension refuses to run others. An empty one marks
+   * the place of a hidden command.
+   */
   readonly commands: readonly { readonly run: string; readonly hasButton: boolean }[];
   /** The learner has something to type, perhaps without seeing a command. */
   readonly needsTerminal: boolean;

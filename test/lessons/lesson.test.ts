@@ -214,6 +214,15 @@ describe('checks', () => {
     expect([passes(1), passes(2)]).toEqual([false, true]);
   });
 
+  it('quote neither a path of the status nor a whole file', () => {
+    const resource = { group: '', resource: 'pods', name: 'a' };
+    const saidOf = (has: readonly string[], equals = new Map<string, string>()) =>
+      said(check({ kind: 'object', resource, equals, has, atMost: new Map() }), viewOf([pod('a')]));
+    expect(saidOf(['status.hostIPs.0.ip'])).toBe('The status of a does not show this yet.');
+    expect(saidOf(['spec.tolerations'])).toBe('a has no spec.tolerations yet.');
+    expect(saidOf([], new Map([['data.conf', 'mode: ipvs\n']]))).toBe('a does not have the new content yet.');
+  });
+
   it('take only new lines of a log for an answer', () => {
     const asked = check({ kind: 'logs', labelSelector: 'app=kubia', contains: 'Received', grows: true, inEach: false });
     const before = viewOf([pod('a')], { 'uid-a': ['starting', 'Received request'] });

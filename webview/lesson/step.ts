@@ -200,7 +200,9 @@ function renderCommands({ commands, needsTerminal, needsSecondTerminal }: Lesson
       element(
         'div',
         { class: 'command' },
-        renderCommand(run),
+        run === ''
+          ? element('span', { class: 'own' }, translate('Here you type a command of your own.'))
+          : renderCommand(run),
         ...(hasButton
           ? [
               element(

@@ -41,6 +41,7 @@ input[type=text]:invalid { border-color: var(--vscode-errorForeground); }
 textarea { height: 76px; resize: vertical; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .command code { flex: 1; background: none; padding: 0; font-size: 13px; line-height: 1.5; }
+.command:has(.own) { border-style: dashed; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .command .button { min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
 .command + .row { margin-top: 8px; }
 code span { display: inline-block; max-width: 100%; }

@@ -23,6 +23,8 @@ spec:
   containers:
     - name: server
       image: luksa/kubia
+      ports:
+        - containerPort: 8080
     - name: helper
       image: curlimages/curl
       command: [sleep, infinity]

@@ -125,14 +125,14 @@ export const packetTraces = defineResource<PacketTrace>({
     column('Port', 'string', 'Port and protocol.', ({ spec }) =>
       spec.protocol === 'ICMP' ? 'ICMP' : `${spec.port}/${spec.protocol}`,
     ),
-    column('Destination', 'string', 'Whom the packet was for at the end.', ({ status }) =>
-      packetEndText(status?.destination ?? {}),
-    ),
     column('Verdict', 'string', 'What became of it.', ({ status }) => {
       const policy = status?.hops.at(-1)?.policy;
       return `${status?.verdict}${policy === undefined ? '' : ` by ${policy.policies.join()}`}`;
     }),
     ageColumn,
+    wideColumn('Destination', 'string', 'Whom the packet was for at the end.', ({ status }) =>
+      packetEndText(status?.destination ?? {}),
+    ),
     wideColumn('Sent', 'string', 'True for a real connection.', ({ status }) => String(status?.sent)),
     wideColumn('Way', 'string', 'The places that it passed.', ({ status }) =>
       (status?.hops ?? [])
