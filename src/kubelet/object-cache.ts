@@ -9,8 +9,8 @@ import type { Clock } from '../world/index.ts';
  */
 export interface ObjectCache<T extends KubernetesObject> {
   /**
-   * Starts to watch an object. onChange is called for each change after the first read, and must be the holder's own
-   * function. Dispose to stop.
+   * Starts to watch an object. onChange is called for each change after the first read. Two holds of one object
+   * need different functions. Dispose to stop.
    */
   hold(namespace: string, name: string, onChange: () => void): Disposable;
   /**

@@ -89,6 +89,7 @@ export class UdpSocket implements DatagramSocket {
   }
 
   private remember(key: string, { socket, sourceIp, sourcePort }: UdpPeer): void {
+    this.peers.delete(key); // so that the one that was used least lately comes first
     this.peers.set(key, { socket, sourceIp, sourcePort, usedMs: this.carrier.clock.elapsedMs() });
     if (this.peers.size > peersMax) this.peers.delete(this.peers.keys().next().value ?? '');
   }

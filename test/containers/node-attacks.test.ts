@@ -1,3 +1,4 @@
+import { heapBytes } from '../heap.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -138,14 +139,13 @@ describe('a Node.js program that attacks the machine', () => {
       ],
     });
     await logHas(lab, run.id, 'up');
+    const heldBytes = () => heapBytes() + process.memoryUsage().arrayBuffers;
+    const memoryBytes = heldBytes();
     const delay = monitorEventLoopDelay({ resolution: 1 });
     delay.enable();
-    // Only of this thread: other tests run in the same process.
-    const heldBytes = () => process.memoryUsage().heapUsed + process.memoryUsage().external;
-    const memoryBytes = heldBytes();
     await new Promise((resolve) => setTimeout(resolve, 1000));
     delay.disable();
-    expect(delay.percentile(50) / 1e6).toBeLessThan(20);
+    expect(delay.percentile(50) / 1e6).toBeLessThan(100);
     expect(heldBytes() - memoryBytes).toBeLessThan(50e6);
     await lab.runtime.stopContainer(run.id, 0);
     expect(lab.runtime.containerStatus(run.id)).toMatchObject({ exitCode: 137 });

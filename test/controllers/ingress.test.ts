@@ -229,6 +229,18 @@ it('serves the others beside patterns that nginx could not compile', async () =>
   expect(await warnings()).toContain('open: The path /\\Qa is not a regular expression');
 });
 
+it('lets the longest path of a host win, also against the pattern of another Ingress', async () => {
+  const backend = { service: { name: 'a', port: { number: 80 } } };
+  const rules = [{ host: 'shop.localhost', http: { paths: [{ path: '/admin', pathType: 'Prefix', backend }] } }];
+  await apply(
+    ingress('shop', { 'rewrite-target': '/' }),
+    ingress('admin', { 'auth-type': 'basic', 'auth-secret': 'gone' }, { rules }),
+  );
+  expect(
+    (await askIngress('shop.localhost/x\nshop.localhost/admin\nshop.localhost/admin/x')).match(/\d{3}$/gm),
+  ).toEqual(['200', '503', '503']);
+});
+
 it('keeps a client with one pod by a cookie, for as long as the pod is there', async () => {
   await apply(ingress('shop', { affinity: 'cookie', 'session-cookie-name': 'route' }));
   const podsOf = async (options: string) =>

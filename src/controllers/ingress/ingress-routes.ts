@@ -27,7 +27,7 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
   const { rules = [], tls = [], defaultBackend } = ingress.spec ?? {};
   const pathCount = rules.reduce((sum, { http }) => sum + (http?.paths.length ?? 1), 0);
   if (Math.max(pathCount, tls.flatMap(({ hosts = [''] }) => hosts).length) > pathsMax)
-    return refusedPlan(ingress, `The lab serves no Ingress with more than ${pathsMax} paths.`);
+    return refusedPlan(ingress, `The lab serves no Ingress with more than ${pathsMax} paths or hosts with TLS.`);
   const needs: Needs = { problems: new Set(), files: new Map() };
   const annotations = readAnnotations(ingress, needs);
   const {

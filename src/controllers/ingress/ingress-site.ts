@@ -46,9 +46,11 @@ export function planSite(
       return redirects ? { ...route, lines: [toHttps, ...(route.lines ?? [])] } : route;
     });
   const routes = [
-    ...withCanaries(
-      main.flatMap((plan) => secured(plan, plan.routes)),
-      plans.filter(isCanary),
+    ...withPatternsByHost(
+      withCanaries(
+        main.flatMap((plan) => secured(plan, plan.routes)),
+        plans.filter(isCanary),
+      ),
     ),
     ...main.flatMap((plan) => secured(plan, plan.fallbacks)),
   ];
@@ -60,6 +62,16 @@ export function planSite(
 
 function isCanary({ annotations }: IngressPlan): boolean {
   return annotations.canary === 'true';
+}
+
+/** In nginx a pattern beats every prefix. So, as in ingress-nginx, a host with one pattern has only patterns. */
+function withPatternsByHost(routes: readonly Route[]): readonly Route[] {
+  const hosts = new Set(routes.filter(({ match }) => match === 'pattern').map(({ host }) => host));
+  return routes.map((route) => {
+    if (!hosts.has(route.host) || route.match === 'pattern' || route.match === 'exact') return route;
+    const path = literally(route.path);
+    return isPattern(path) ? { ...route, match: 'pattern', path } : route;
+  });
 }
 
 /** A canary takes a share of the requests for the same host and path of another Ingress. */

@@ -60,7 +60,7 @@ export const filesFolder = '/etc/nginx/secrets';
 export function bytesOfRoutes(routes: readonly Route[]): number {
   const bytesOf = ({ host, path, backends, tests = [], lines = [], headers = [] }: Route) =>
     200 +
-    6 * (host.length + path.length + [...tests, ...headers].join().length) +
+    8 * (host.length + path.length + [...tests, ...headers].join().length) +
     3 * lines.join('       ').length +
     350 * (backends.length + 2 * tests.length + (headers.length > 0 ? 4 : 0));
   return routes.reduce((sum, route) => sum + Math.max(bytesOf(route), shareOfPatterns(route)), 0);
