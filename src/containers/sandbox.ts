@@ -4,7 +4,7 @@ import type { ContainerConfig, PodSandboxConfig } from './cri.ts';
 import { FileSystem, type MountPoint } from './files/file-system.ts';
 import { deviceMount, fileMount, toMountPoint } from './files/mounts.ts';
 import { createFolderNode, FileError } from './files/nodes.ts';
-import { cgroupMount, type Machine, procMount } from './files/proc.ts';
+import { sysMount, type Machine, procMount } from './files/proc.ts';
 import { Volume } from './files/volume.ts';
 import type { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
@@ -37,7 +37,7 @@ export function containerFiles(
   const mounts = new Map<string, MountPoint>([
     ['/dev', deviceMount],
     ['/proc', procMount(system, node.machine)],
-    ['/sys/fs/cgroup', cgroupMount(system, node.machine)],
+    ['/sys', sysMount(system, node.machine)],
     ['/etc/hosts', sandbox.hostsFile],
     ['/etc/hostname', fileMount(`${sandbox.config.hostname}\n`, { readOnly: false, source: 'hostname' })],
     ['/etc/resolv.conf', fileMount(sandbox.network.resolvConf, { readOnly: false, source: 'resolv.conf' })],

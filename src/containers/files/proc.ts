@@ -66,15 +66,22 @@ export function procMount(system: System, machine: Machine): MountPoint {
   );
 }
 
-/** Mounts /sys/fs/cgroup with the container's limits and use. A limit of all processors or more shows as `max`. */
-export function cgroupMount(system: System, machine: Machine): MountPoint {
+/** Mounts /sys with the container's limits and use. A limit of all processors or more shows as `max`. */
+export function sysMount(system: System, machine: Machine): MountPoint {
   const get = (name: string) => {
     const value = cgroupFiles.get(name);
     return value && textFile(() => `${value(system, machine)}\n`);
   };
-  return readOnlyFolder(
-    lazyFolder(() => [...cgroupFiles.keys()], get),
-    'cgroup2',
+  const cgroup = lazyFolder(() => [...cgroupFiles.keys()], get);
+  return readOnlyFolder(around('fs', around('cgroup', cgroup)), 'sysfs');
+}
+
+/** The entries of a folder that has only one other folder. */
+function around(name: string, entries: FolderEntries): FolderEntries {
+  const folder = { kind: 'folder', mode: 0o555, modifiedAtMs: 0, owner: undefined, entries } as const;
+  return lazyFolder(
+    () => [name],
+    (wanted) => (wanted === name ? folder : undefined),
   );
 }
 
