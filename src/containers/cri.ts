@@ -189,6 +189,8 @@ export interface Mount {
   readonly sharedBytesMax?: number;
   /** Or a folder that outlives the pod. */
   readonly volume?: Volume;
+  /** Or the files of an image that is on the node. They can only be read. */
+  readonly image?: string;
   /** Or the logs of the node's containers, in the folders `pods` and `containers`. */
   readonly isNodeLogs?: true;
   /** The device that `df` shows for that folder. */

@@ -223,9 +223,10 @@ class Runtime implements RuntimeService {
     const sandbox = this.sandboxes.get(sandboxId);
     if (sandbox === undefined || sandbox.isStopped)
       throw new RuntimeError('NotFound', `failed to find sandbox id "${sandboxId}": not found`);
-    const image = findStoredImage(this.store, config.image);
-    if (image === undefined)
-      throw new RuntimeError('NotFound', `failed to get image from containerd "${config.image}": image not found`);
+    const image = this.storedImage(config.image);
+    const mounted = config.mounts.flatMap((mount) => mount.image ?? []);
+    const imageRoots =
+      mounted.length === 0 ? undefined : new Map(mounted.map((name) => [name, this.storedImage(name).image.root]));
     if (commandLine(image, config).length === 0)
       throw new RuntimeError(
         'CannotRun',
@@ -247,7 +248,11 @@ class Runtime implements RuntimeService {
           ? ['']
           : config.mounts.map((mount) => mount.containerPath),
       makeFiles: (self) =>
-        containerFiles(self, sandbox, config, { machine: this.spec.machine, openLogs: () => this.openLogFiles() }),
+        containerFiles(self, sandbox, config, {
+          machine: this.spec.machine,
+          openLogs: () => this.openLogFiles(),
+          imageRoots,
+        }),
     });
     const container = new Container({
       id,
@@ -262,6 +267,13 @@ class Runtime implements RuntimeService {
     sandbox.containers.add(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
     return id;
+  }
+
+  private storedImage(name: string) {
+    const image = findStoredImage(this.store, name);
+    if (image === undefined)
+      throw new RuntimeError('NotFound', `failed to get image from containerd "${name}": image not found`);
+    return image;
   }
 
   updateContainerResources(containerId: string, limits: ContainerLimits): void {

@@ -2,8 +2,8 @@ import type { PodNetwork } from '../network/index.ts';
 import type { Container } from './container.ts';
 import type { ContainerConfig, PodSandboxConfig } from './cri.ts';
 import { FileSystem, type MountPoint } from './files/file-system.ts';
-import { deviceMount, fileMount, toMountPoint } from './files/mounts.ts';
-import { createFolderNode, FileError } from './files/nodes.ts';
+import { deviceMount, fileMount, readOnlyPart, toMountPoint } from './files/mounts.ts';
+import { createFolderNode, FileError, type FolderNode } from './files/nodes.ts';
 import { sysMount, type Machine, procMount } from './files/proc.ts';
 import { Volume } from './files/volume.ts';
 import type { PodKernel } from './process/pod-kernel.ts';
@@ -30,7 +30,11 @@ export function containerFiles(
   system: System,
   sandbox: Sandbox,
   config: ContainerConfig,
-  node: { readonly machine: Machine; readonly openLogs: () => Volume },
+  node: {
+    readonly machine: Machine;
+    readonly openLogs: () => Volume;
+    readonly imageRoots: ReadonlyMap<string, FolderNode> | undefined;
+  },
 ): FileSystem {
   const nowMs = system.nowMs();
   sandbox.hostsFile ??= fileMount(hostsText(sandbox), { readOnly: false, source: 'hosts' });
@@ -45,13 +49,16 @@ export function containerFiles(
   ]);
   for (const mount of config.mounts) {
     const path = mount.containerPath.replace(/\/+$/, '') || '/';
+    const imageRoot = node.imageRoots?.get(mount.image ?? '');
     mounts.set(
       path,
-      toMountPoint(
-        mount.isNodeLogs ? { ...mount, volume: node.openLogs() } : mount,
-        (name) => watched(sharedFolder(sandbox, name), system),
-        nowMs,
-      ),
+      imageRoot
+        ? readOnlyPart(imageRoot, mount.subPath, 'overlay')
+        : toMountPoint(
+            mount.isNodeLogs ? { ...mount, volume: node.openLogs() } : mount,
+            (name) => watched(sharedFolder(sandbox, name), system),
+            nowMs,
+          ),
     );
   }
   const root = config.layer ?? watched(new Volume(system.spec.imageRoot), system);

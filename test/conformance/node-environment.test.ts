@@ -272,3 +272,27 @@ it('[sig-node] Secrets should be consumable as environment variable names variab
   const envFrom = prefixes.map((prefix) => ({ prefix, secretRef: { name: 'o' } }));
   expect(await withObject('secrets', { envFrom }, 'env | grep data-1 | sort')).toBe(withPrefixes);
 });
+
+it('[sig-node] ImageVolume should succeed with pod and pull policy of Always [LinuxOnly] [Conformance]', async () => {
+  const { output } = await scene();
+  const volumeMounts = [
+    { name: 'v', mountPath: '/volume' },
+    { name: 'v', mountPath: '/pages', subPath: 'usr/share/nginx/html' },
+  ];
+  const script = 'grep title /pages/index.html; ls /volume/etc/nginx/nginx.conf; touch /volume/a; rm /pages/index.html';
+  const volumes = [{ name: 'v', image: { reference: 'nginx:1.27', pullPolicy: 'Always' } }];
+  expect(await output({ command: sh(script), volumeMounts }, { volumes })).toMatchInlineSnapshot(`
+    "<title>Welcome to nginx!</title>
+    /volume/etc/nginx/nginx.conf
+    touch: /volume/a: Read-only file system
+    rm: can't remove '/pages/index.html': Read-only file system
+    "
+  `);
+});
+
+it('lets a container wait for the image of its volume', async () => {
+  const { create, until } = await scene();
+  const volumes = [{ name: 'v', image: { reference: 'nginx:nope' } }];
+  await create({ volumeMounts: [{ name: 'v', mountPath: '/volume' }] }, { volumes });
+  await until(({ containerStatuses }) => containerStatuses?.[0].state.waiting?.reason === 'ImagePullBackOff');
+});

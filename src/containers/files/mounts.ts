@@ -101,14 +101,17 @@ export function toMountPoint(mount: Mount, sharedFolder: (name: string) => Volum
     const node = mount.subPath === undefined ? volume.root : ownedSubFolder(volume, mount.subPath, nowMs);
     return { node, volume, readOnly: mount.readOnly, source: mount.source ?? 'tmpfs' };
   }
-  const root = valueFolder(mount, '', nowMs);
   // upstream: configMap, secret, downwardAPI and projected volumes are always read-only
-  if (mount.subPath === undefined) return { node: root, volume: readOnlyVolume, readOnly: true, source: 'tmpfs' };
+  return readOnlyPart(valueFolder(mount, '', nowMs), mount.subPath, 'tmpfs');
+}
+
+/** Mounts a tree, or a part of it, for reading. Throws FileError ENOENT. */
+export function readOnlyPart(root: FolderNode, subPath: string | undefined, source: string): MountPoint {
   let node: FileSystemNode | undefined = root;
-  for (const part of mount.subPath.split('/'))
+  for (const part of subPath?.split('/') ?? [])
     if (part !== '') node = node?.kind === 'folder' ? node.entries.get(part) : undefined;
   if (node === undefined) throw new FileError('ENOENT');
-  return { node, volume: readOnlyVolume, readOnly: true, source: 'tmpfs' };
+  return { node, volume: readOnlyVolume, readOnly: true, source };
 }
 
 /** Finds a folder of a volume. A missing one is made like the folder above it, as the kubelet does for subPath. */

@@ -56,10 +56,19 @@ export class PodContainers {
     const tell = (type: 'Normal' | 'Warning', reason: string, message: string) =>
       this.owner.tell(type, reason, message, name);
 
-    const pull = images.ensure(this.owner.pod, spec, (type, reason, message) => {
-      if (!this.owner.worker.isTerminating) tell(type, reason, message);
-    });
-    const outcome = await this.unlessTerminating(pull);
+    const pull = (container: Container) =>
+      this.unlessTerminating(
+        images.ensure(this.owner.pod, container, (type, reason, message) => {
+          if (!this.owner.worker.isTerminating) tell(type, reason, message);
+        }),
+      );
+    let outcome = await pull(spec);
+    for (const { name: volume, image } of this.owner.pod.spec.volumes ?? []) {
+      if (image === undefined || outcome?.type !== 'present') continue;
+      if (!spec.volumeMounts?.some((mount) => mount.name === volume)) continue;
+      const pulled = await pull({ name, image: image.reference ?? '', imagePullPolicy: image.pullPolicy ?? 'Always' });
+      if (pulled?.type !== 'present') outcome = pulled;
+    }
     if (outcome === undefined) return fail('ContainerCreating', 'the pod is terminating', undefined);
     if (outcome.type === 'failed') return fail(outcome.reason, outcome.message, outcome.retryAtMs);
 

@@ -58,6 +58,7 @@ export class PodVolumes {
     }
     const failed: string[] = [];
     for (const volume of this.owner.pod.spec.volumes ?? []) {
+      if (volume.image !== undefined) continue; // it is pulled with the container that mounts it
       try {
         if (isStored(volume)) {
           await this.mountStored(volume);
@@ -129,12 +130,15 @@ export class PodVolumes {
         resolveSubPath(mount, environment) ?? '',
         stored.readOnly || (mount.readOnly ?? false),
       );
-    if (!this.volumes.has(mount.name))
+    const volume = this.owner.pod.spec.volumes?.find(({ name }) => name === mount.name);
+    const image = volume?.image?.reference;
+    if (!this.volumes.has(mount.name) && image === undefined)
       throw new ContainerConfigError(`cannot find volume "${mount.name}" to mount into container`);
     const files = this.volumes.get(mount.name);
     const subPath = resolveSubPath(mount, environment);
+    if (image !== undefined)
+      return { containerPath: mount.mountPath, readOnly: true, image, ...(subPath === undefined ? {} : { subPath }) };
     const group = this.owner.pod.spec.securityContext?.fsGroup;
-    const volume = this.owner.pod.spec.volumes?.find(({ name }) => name === mount.name);
     const size = volume?.emptyDir?.medium === 'Memory' ? volume.emptyDir.sizeLimit : undefined;
     return {
       containerPath: mount.mountPath,
