@@ -59,7 +59,7 @@ it('Ingresses that are too large are told so, and the others are served', async 
       .map((event) => event['message'])
       .sort(),
   ).toEqual([
-    'The lab serves no Ingress with more than 200 paths.',
+    'The lab serves no Ingress with more than 200 paths or hosts with TLS.',
     "The lab's nginx has no room for these rules. Delete other Ingresses.",
   ]);
   expect((await ingresses.get('small'))['status'].loadBalancer.ingress[0].ip).toBe('127.0.0.1');
