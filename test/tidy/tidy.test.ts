@@ -62,6 +62,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
   'src/world/real/',
+  'src/etcd/wire/',
   'src/apiserver/http/',
   'src/containers/process/',
   'src/docker/cli/node/',

@@ -1,0 +1,48 @@
+import { type CallOptions, createClient } from '@connectrpc/connect';
+import { createGrpcTransport, Http2SessionManager } from '@connectrpc/connect-node';
+import { describeMethod } from './descriptors.ts';
+import {
+  type MethodName,
+  methods,
+  type Received,
+  type RequestName,
+  type ResponseName,
+  type Sent,
+  type Streaming,
+} from './messages.ts';
+
+/** Where an etcd is, and how to get in. Certificates and the key are PEM texts. */
+export interface EtcdAddress {
+  /** https://127.0.0.1:2379, or http://… for an etcd without TLS. */
+  readonly endpoint: string;
+  readonly ca?: string | undefined;
+  readonly cert?: string | undefined;
+  readonly key?: string | undefined;
+}
+
+/**
+ * One function for each of etcd's methods. A failure is a ConnectError, with gRPC's `code` and etcd's text in
+ * `rawMessage`.
+ */
+export type EtcdClient = { readonly [Method in MethodName]: Call<Method> } & {
+  /** Ends the connection, and all calls that are open. */
+  close(): void;
+};
+
+type Call<Method extends MethodName> = (
+  request: Streaming<Method> extends 'both' ? AsyncIterable<Sent<RequestName<Method>>> : Sent<RequestName<Method>>,
+  options?: CallOptions,
+) => Streaming<Method> extends 'nobody'
+  ? Promise<Received<ResponseName<Method>>>
+  : AsyncIterable<Received<ResponseName<Method>>>;
+
+/** A client of one member of etcd. It connects with the first call, and again after the connection was lost. */
+export function connectEtcd({ endpoint, ca, cert, key }: EtcdAddress): EtcdClient {
+  const sessionManager = new Http2SessionManager(endpoint, {}, { ca, cert, key });
+  const transport = createGrpcTransport({ baseUrl: endpoint, sessionManager, acceptCompression: [] });
+  const services = new Set((Object.keys(methods) as MethodName[]).map((name) => describeMethod(name).parent));
+  return Object.assign(
+    { close: () => sessionManager.abort() },
+    ...[...services].map((service) => createClient(service, transport)),
+  );
+}
