@@ -1,4 +1,4 @@
-import type { KeyValue, StoredValue } from './store.ts';
+import type { Change, KeyValue, StoredValue } from './store.ts';
 
 /*
  * What etcd can be asked, as plain data. A Raft entry holds one command. Kubernetes' own writes use only a small part
@@ -8,7 +8,7 @@ import type { KeyValue, StoredValue } from './store.ts';
 /** The name of a lease, a signed number of 64 bits. */
 export type LeaseId = bigint;
 
-/** One key, or the keys in [key, rangeEnd). */
+/** One key, or the keys in [key, rangeEnd). See afterAllKeys. */
 export interface KeyRange {
   readonly key: string;
   readonly rangeEnd?: string;
@@ -74,7 +74,8 @@ export type Command =
 /** What each type of command answers. */
 interface Answers {
   read: { readonly items: readonly KeyValue[]; readonly count: number; readonly more: boolean };
-  put: { readonly previous: KeyValue | undefined };
+  /** A store in another process does not tell what was `written`. */
+  put: { readonly previous: KeyValue | undefined; readonly written?: KeyValue };
   delete: { readonly previous: readonly KeyValue[] };
   transaction: { readonly succeeded: boolean; readonly answers: readonly Answer<Step>[] };
   compact: unknown;
@@ -102,6 +103,18 @@ export interface Contents {
   /** In the order of their keys. */
   readonly items: readonly KeyValue[];
   readonly leases: readonly { readonly id: LeaseId; readonly ttlSeconds: number }[];
+  /** True if a command has raised the alarm. */
+  readonly isAlarmRaised?: boolean;
+  /** The revision of the last compaction, which all members agree on. Default: `revision`. */
+  readonly compactRevision?: number;
+}
+
+/** A part of the changes in a range. */
+export interface History {
+  /** Each has all events of its revision that are in the range. */
+  readonly changes: readonly Change[];
+  /** Where to go on. If the store has not reached it yet, nothing is left, and a watch can start there. */
+  readonly nextRevision: number;
 }
 
 /** Makes a value from bytes that were read or received. modRevision is the revision at which they were written. */

@@ -1,15 +1,15 @@
 import { createDeferred, type Deferred, messageOf } from '../base/index.ts';
 import type { Disk } from '../world/index.ts';
-import { refusal, success } from './memory-store.ts';
-import type { Change } from './mvcc/mvcc.ts';
+import type { ReviveValue } from './commands.ts';
+import { Machine } from './machine/machine.ts';
 import { openPast, type PastOptions } from './past/past.ts';
 import { firstRevision } from './past/segment.ts';
-import { Quota, quotaBytes } from './quota.ts';
-import { type Store, StoreError, type TxnResult } from './store.ts';
+import { quotaBytes } from './quota.ts';
+import { type Change, type Store, StoreError, type TxnResult } from './store.ts';
 import { openLastRevision } from './wal/last-revision.ts';
 import { openLog } from './wal/log.ts';
 import { RecordWriter } from './wal/record.ts';
-import { recover, type Revive } from './wal/recovery.ts';
+import { recover } from './wal/recovery.ts';
 import { describeDamages, salvage } from './wal/salvage.ts';
 import { WatchHub } from './watch.ts';
 
@@ -19,7 +19,7 @@ const logBytesMin = 4 * 1024 * 1024;
 export interface DiskStoreOptions {
   readonly disk: Disk;
   /** Turns bytes read at recovery into values again. */
-  readonly revive: Revive;
+  readonly revive: ReviveValue;
   /** A snapshot is made when the log is longer than the last snapshot and longer than this. */
   readonly logBytesMin?: number;
   /** Beyond so many bytes of keys and values, writes that grow the store are refused. */
@@ -39,6 +39,7 @@ export interface DiskStoreOptions {
 /** A write that waits for its fdatasync. */
 interface Pending {
   readonly change: Change;
+  readonly result: TxnResult;
   readonly answer: Deferred<TxnResult>;
 }
 
@@ -59,7 +60,7 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
   }
   const past = options.past && openPast(options.past, disk, options.revive);
   const bytesMax = options.quotaBytes ?? quotaBytes;
-  const quota = new Quota(mvcc, bytesMax);
+  const machine = new Machine({ revive: options.revive, quotaBytes: bytesMax }, mvcc);
   const log = await openLog(disk, recovered, options.logBytesMin ?? logBytesMin, bytesMax, past?.takeReplaced);
   if (recovered.obsolete.length > 0) past?.takeReplaced();
   const lastRevision = await openLastRevision(disk);
@@ -98,10 +99,10 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
       }
       writer.clear();
       writer.reserveDurable();
-      for (const { change, answer } of group) {
+      for (const { change, result, answer } of group) {
         durableRevision = change.revision;
         hub.publish(change);
-        answer.resolve(success(change.revision, change));
+        answer.resolve(result);
       }
       lastRevision.note(durableRevision);
       await log.shorten(durableRevision);
@@ -130,25 +131,21 @@ export async function openDiskStore(options: DiskStoreOptions): Promise<Store> {
     txn(request) {
       if (failure !== undefined) return Promise.reject(failure);
       if (closing) return Promise.reject(closedError());
-      const refused = refusal(mvcc, request);
-      if (refused !== undefined)
-        return flushing === undefined ? Promise.resolve(refused) : flushing.then(() => refuseDurably(refused));
-      const operations = quota.admit(request.operations);
-      if (operations instanceof StoreError) {
+      const { answer: result, change } = machine.txn(request);
+      if (result instanceof StoreError) {
         options.onFull?.();
-        return Promise.reject(operations);
+        return Promise.reject(result);
       }
-      const change = mvcc.apply(operations);
-      if (change === undefined) return Promise.resolve(success(mvcc.revision, undefined));
+      if (change === undefined)
+        return flushing === undefined ? Promise.resolve(result) : flushing.then(() => refuseDurably(result));
       const answer = createDeferred<TxnResult>();
       try {
         writers[0].change(change);
       } catch (error) {
-        fail(error, [{ change, answer }]); // the change is in the head but can't be written to the log
+        fail(error, [{ change, result, answer }]); // the change is in the head but can't be written to the log
         return answer.promise;
       }
-      quota.count(change);
-      pending.push({ change, answer });
+      pending.push({ change, result, answer });
       flushing ??= flush();
       return answer.promise;
     },

@@ -1,5 +1,6 @@
 export { type DiskStoreOptions, openDiskStore } from './disk-store.ts';
-export { openMemoryStore } from './memory-store.ts';
+export { reviveAsBytes } from './machine/machine.ts';
+export { type MemoryStoreOptions, openMemoryStore } from './memory-store.ts';
 export * from './store.ts';
 export type * from './commands.ts';
 export type * from './members.ts';

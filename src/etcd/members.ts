@@ -1,5 +1,5 @@
 import type { Disposable } from '../base/index.ts';
-import type { Answer, Command, Contents, LeaseId, LeaseStatus } from './commands.ts';
+import type { Answer, Command, Contents, History, KeyRange, LeaseId, LeaseStatus } from './commands.ts';
 import type { Store } from './store.ts';
 
 /** All that one member of etcd can do. The API server needs only the Store; etcd's own protocol needs the rest. */
@@ -9,6 +9,11 @@ export interface Etcd extends Store {
    * answered from what this member has, also without a quorum. etcd: serializable.
    */
   execute<C extends Command>(command: C, options?: { readonly isLocal?: boolean }): Promise<Answer<C>>;
+  /**
+   * The next changes in a range from a revision on: about 1,000 events or 1 MiB at most, and perhaps none. A watcher
+   * that is far behind pulls them at its own speed. Throws StoreError compacted.
+   */
+  history(range: KeyRange, startRevision: number): History;
   /** Lets the lease's time begin again. Returns its time to live in seconds, or undefined if there is no such lease. */
   keepAlive(id: LeaseId): Promise<number | undefined>;
   lease(id: LeaseId): Promise<LeaseStatus | undefined>;

@@ -1,37 +1,54 @@
-import { type Change, Mvcc } from './mvcc/mvcc.ts';
-import { type Store, StoreError, type TxnRequest, type TxnResult } from './store.ts';
+import type { Clock } from '../world/index.ts';
+import type { Answer, Command, Contents } from './commands.ts';
+import { LeaseTimer } from './lease-timer.ts';
+import { checkCommand } from './machine/check.ts';
+import { Machine, type MachineOptions } from './machine/machine.ts';
+import type { Etcd } from './members.ts';
+import { StoreError } from './store.ts';
 import { WatchHub } from './watch.ts';
 
+export interface MemoryStoreOptions extends MachineOptions {
+  /** Leases end by this clock. Default: they never end. */
+  readonly clock?: Clock;
+  /** What it starts with. Default: nothing. */
+  readonly contents?: Contents;
+}
+
 /** A store in memory only, for tests, benchmarks and labs whose state may end with the process. */
-export function openMemoryStore(): Store {
-  const mvcc = new Mvcc();
+export function openMemoryStore(options: MemoryStoreOptions = {}): Etcd {
+  const machine = options.contents === undefined ? new Machine(options) : Machine.from(options.contents, options);
+  const { mvcc } = machine;
   const hub = new WatchHub(mvcc);
-  let closed = false;
+  let isClosed = false;
+  const execute = async <C extends Command>(command: C): Promise<Answer<C>> => {
+    if (isClosed) throw new StoreError('closed');
+    checkCommand(command);
+    const { answer, change } = machine.apply(command);
+    if (change !== undefined) hub.publish(change);
+    if (answer instanceof StoreError) throw answer;
+    timer.follow(command, answer as Answer);
+    return answer;
+  };
+  const timer = new LeaseTimer(options.clock, machine.leases.list(), (lease) => execute({ type: 'revoke', lease }));
   return {
-    range(request) {
-      try {
-        return Promise.resolve(mvcc.range(request, mvcc.revision));
-      } catch (error) {
-        return Promise.reject(error);
-      }
-    },
+    range: async (request) => mvcc.range(request, mvcc.revision),
     txn(request) {
-      if (closed) return Promise.reject(new StoreError('closed', 'the store is closed'));
-      const failure = refusal(mvcc, request);
-      if (failure !== undefined) return Promise.resolve(failure);
-      const change = mvcc.apply(request.operations);
+      if (isClosed) return Promise.reject(new StoreError('closed'));
+      const { answer, change } = machine.txn(request);
       if (change !== undefined) hub.publish(change);
-      return Promise.resolve(success(mvcc.revision, change));
+      return answer instanceof StoreError ? Promise.reject(answer) : Promise.resolve(answer);
     },
+    execute,
     watch: (request) => hub.watch(request, mvcc.revision),
-    compact(revision) {
-      try {
-        mvcc.compact(revision);
-        return Promise.resolve();
-      } catch (error) {
-        return Promise.reject(error);
-      }
+    history: (range, startRevision) => hub.history(range, startRevision, mvcc.revision),
+    async compact(revision) {
+      await execute({ type: 'compact', revision });
     },
+    keepAlive: async (id) => timer.keepAlive(id),
+    lease: async (id) => timer.status(id, machine.leases.keysOf(id)),
+    leases: async () => timer.ids(),
+    isFull: () => machine.isFull,
+    contents: () => machine.contents(),
     status: () => ({
       revision: mvcc.revision,
       compactRevision: mvcc.compactRevision,
@@ -39,24 +56,10 @@ export function openMemoryStore(): Store {
       keyCount: mvcc.keyCount,
       diskBytes: 0,
     }),
-    close() {
-      closed = true;
-      hub.close(new StoreError('closed', 'the store is closed'));
-      return Promise.resolve();
+    async close() {
+      isClosed = true;
+      timer.dispose();
+      hub.close(new StoreError('closed'));
     },
   };
-}
-
-/** The answer if a comparison fails. Returns undefined if all are true. */
-export function refusal(mvcc: Mvcc, request: TxnRequest): TxnResult | undefined {
-  if (mvcc.compare(request.compare)) return undefined;
-  return { succeeded: false, revision: mvcc.revision, current: request.compare.map(({ key }) => mvcc.head(key)) };
-}
-
-/** The answer of a transaction that was applied as `change`. Undefined: nothing changed. */
-export function success(revision: number, change: Change | undefined): TxnResult {
-  if (change === undefined) return { succeeded: true, revision, puts: [] };
-  const puts = [];
-  for (const event of change.events) if (event.type === 'put') puts.push(event.keyValue);
-  return { succeeded: true, revision: change.revision, puts };
 }

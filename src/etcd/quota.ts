@@ -1,5 +1,5 @@
-import type { Change, Mvcc } from './mvcc/mvcc.ts';
-import { type KeyValue, type Operation, StoreError } from './store.ts';
+import type { Mvcc } from './mvcc/mvcc.ts';
+import { type Change, type KeyValue, StoreError } from './store.ts';
 
 /**
  * How many bytes of keys and values the store on disk takes. etcd: --quota-backend-bytes. A snapshot holds the quota
@@ -33,22 +33,15 @@ export class Quota {
       this.bytes += (type === 'put' ? sizeOf(keyValue) : 0) - (previous === undefined ? 0 : sizeOf(previous));
   }
 
-  /** Returns the operations to apply as the next revision, or the refusal if there is no room for them. */
-  admit(operations: readonly Operation[]): readonly Operation[] | StoreError {
-    if (this.bytes < this.bytesMax) return operations;
-    const admitted: Operation[] = [];
-    for (const operation of operations) {
-      if (operation.type === 'delete') {
-        admitted.push(operation);
-        continue;
-      }
-      const previous = this.mvcc.head(operation.key);
-      if (previous === undefined) return this.refusal();
-      const value = operation.value(this.mvcc.revision + 1);
-      if (!this.hasRoomFor(value.bytes().length - previous.value.bytes().length)) return this.refusal();
-      admitted.push({ ...operation, value: () => value });
-    }
-    return admitted;
+  get isReached(): boolean {
+    return this.bytes >= this.bytesMax;
+  }
+
+  /** Throws StoreError no-space if there is no room for a key's new value. */
+  admit(key: string, valueBytes: number): void {
+    if (!this.isReached) return;
+    const previous = this.mvcc.head(key);
+    if (previous === undefined || !this.hasRoomFor(valueBytes - previous.value.bytes().length)) throw this.refusal();
   }
 
   private hasRoomFor(growth: number): boolean {
@@ -58,7 +51,7 @@ export class Quota {
     );
   }
 
-  private refusal(): StoreError {
+  refusal(): StoreError {
     return new StoreError(
       'no-space',
       `etcdserver: mvcc: database space exceeded: the lab stores at most ${Math.ceil(this.bytesMax / 2 ** 20)} MiB of objects. Delete what you don't need, first the workload that makes so many or so large objects`,

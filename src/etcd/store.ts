@@ -19,6 +19,11 @@ export interface Store {
   watch(request: WatchRequest): Disposable;
   /** Forgets the history before a revision. */
   compact(revision: number): Promise<void>;
+  /**
+   * Only where other writers exist: the revision that a consistent read must wait for. It has every write that was
+   * answered to anybody before this call.
+   */
+  confirm?(): Promise<number>;
   status(): StoreStatus;
   /** Waits for current writes, stops a snapshot that is being written, and closes the files. */
   close(): Promise<void>;
@@ -42,6 +47,8 @@ export interface KeyValue {
   readonly modRevision: number;
   /** 1 when the key is created, and one more with every put. */
   readonly version: number;
+  /** The key is deleted when this lease ends. */
+  readonly lease?: bigint;
 }
 
 export interface RangeRequest {
@@ -72,6 +79,7 @@ export interface Compare {
 export type Operation =
   /**
    * `value` is called once, when the write gets its revision, so that the object can contain it as its resourceVersion.
+   * A store that can't know the revision yet gives 0.
    */
   | { readonly type: 'put'; readonly key: string; readonly value: (revision: number) => StoredValue }
   /** `previous` replaces the last state that watchers get. It may contain the revision of the deletion. */
@@ -99,6 +107,12 @@ export interface StoreEvent {
   readonly previous?: KeyValue;
 }
 
+/** The result of one transaction. */
+export interface Change {
+  readonly revision: number;
+  readonly events: readonly StoreEvent[];
+}
+
 export interface WatchRequest {
   readonly key: string;
   readonly rangeEnd?: string;
@@ -118,18 +132,42 @@ export interface StoreStatus {
   readonly diskBytes: number;
 }
 
+/** etcd's own words for each way in which it refuses a request. etcd: api/v3rpc/rpctypes/error.go. */
+const etcdMessages = {
+  compacted: 'etcdserver: mvcc: required revision has been compacted',
+  'future-revision': 'etcdserver: mvcc: required revision is a future revision',
+  'no-space': 'etcdserver: mvcc: database space exceeded',
+  'too-large': 'etcdserver: request is too large',
+  'empty-key': 'etcdserver: key is not provided',
+  'key-not-found': 'etcdserver: key not found',
+  'too-many-operations': 'etcdserver: too many operations in txn request',
+  'duplicate-key': 'etcdserver: duplicate key given in txn request',
+  'lease-not-found': 'etcdserver: requested lease not found',
+  'lease-exists': 'etcdserver: lease already exists',
+  'ttl-too-large': 'etcdserver: too large lease TTL',
+  'no-leader': 'etcdserver: no leader',
+  'timed-out': 'etcdserver: request timed out',
+  'leader-changed': 'etcdserver: leader changed',
+  unavailable: 'etcdserver: server stopped',
+  closed: 'the store is closed',
+  corrupt: 'etcdserver: corrupt cluster',
+} as const;
+
 /**
- * The store refused a request. compacted and future-revision: the store does not have the requested revision.
- * no-space: it is full. Other codes: the store does not work.
+ * The store refused a request. Without a message, it has etcd's own. After timed-out, leader-changed and unavailable, a
+ * write may have happened or not. After the other codes, nothing has changed.
  */
 export class StoreError extends Error {
-  readonly code: 'compacted' | 'future-revision' | 'unavailable' | 'closed' | 'corrupt' | 'too-large' | 'no-space';
-  constructor(code: StoreError['code'], message: string) {
+  readonly code: keyof typeof etcdMessages;
+  constructor(code: StoreError['code'], message: string = etcdMessages[code]) {
     super(message);
     this.name = 'StoreError';
     this.code = code;
   }
 }
+
+/** As the end of a range, it takes in all keys from the start on. etcd: a range_end of one zero byte. */
+export const afterAllKeys = '\uffff';
 
 /** The end of the range of all keys that start with a prefix. Kubernetes and etcd: clientv3.GetPrefixRangeEnd. */
 export function prefixRangeEnd(prefix: string): string {
@@ -137,5 +175,10 @@ export function prefixRangeEnd(prefix: string): string {
     const unit = prefix.charCodeAt(index);
     if (unit < 0xffff) return prefix.slice(0, index) + String.fromCharCode(unit + 1);
   }
-  return '\uffff';
+  return afterAllKeys;
+}
+
+/** True if a key is the one key of a range, or in [key, rangeEnd). */
+export function isInRange(range: Pick<RangeRequest, 'key' | 'rangeEnd'>, key: string): boolean {
+  return range.rangeEnd === undefined ? key === range.key : key >= range.key && key < range.rangeEnd;
 }

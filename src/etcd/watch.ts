@@ -1,6 +1,10 @@
 import { type Disposable, toDisposable } from '../base/index.ts';
-import type { Change, Mvcc } from './mvcc/mvcc.ts';
-import { StoreError, type StoreEvent, type WatchRequest } from './store.ts';
+import type { History, KeyRange } from './commands.ts';
+import type { Mvcc } from './mvcc/mvcc.ts';
+import { type Change, isInRange, StoreError, type StoreEvent, type WatchRequest } from './store.ts';
+
+/** A part of the history ends with the revision that reaches one of these. */
+const batch = { revisionsMax: 10_000, eventsMax: 1000, bytesMax: 1024 * 1024 };
 
 interface Watcher {
   readonly request: WatchRequest;
@@ -25,19 +29,31 @@ export class WatchHub {
       request,
       nextRevision: request.startRevision === 0 ? current + 1 : request.startRevision,
     };
-    if (watcher.nextRevision <= current) {
-      let missed: readonly Change[];
-      try {
-        missed = this.mvcc.changesSince(watcher.nextRevision, current);
-      } catch (error) {
-        if (!(error instanceof StoreError)) throw error;
-        request.onClose(error);
-        return toDisposable(() => undefined);
-      }
-      for (const change of missed) deliver(watcher, change);
+    if (watcher.nextRevision < this.mvcc.firstWatchable) {
+      request.onClose(new StoreError('compacted'));
+      return toDisposable(() => undefined);
+    }
+    for (let revision = watcher.nextRevision; revision <= current; revision++) {
+      const change = this.mvcc.changeAt(revision);
+      if (change !== undefined) deliver(watcher, change);
     }
     this.watchers.add(watcher);
     return toDisposable(() => this.watchers.delete(watcher));
+  }
+
+  /** See Etcd.history. current: the newest revision that has been published. */
+  history(range: KeyRange, startRevision: number, current: number): History {
+    if (startRevision < this.mvcc.firstWatchable) throw new StoreError('compacted');
+    const changes: Change[] = [];
+    const last = Math.min(current, startRevision + batch.revisionsMax - 1);
+    let [revision, eventCount, bytes] = [startRevision, 0, 0];
+    for (; revision <= last && eventCount < batch.eventsMax && bytes < batch.bytesMax; revision++) {
+      const events = this.mvcc.changeAt(revision)?.events.filter(({ key }) => isInRange(range, key)) ?? [];
+      if (events.length > 0) changes.push({ revision, events });
+      eventCount += events.length;
+      for (const { keyValue } of events) bytes += keyValue.value.bytes().length;
+    }
+    return { changes, nextRevision: revision };
   }
 
   publish(change: Change): void {
@@ -66,15 +82,11 @@ function deliver(watcher: Watcher, change: Change): void {
   const { request } = watcher;
   let events: readonly StoreEvent[];
   if (change.events.length === 1) {
-    if (!inRange(request, (change.events[0] as StoreEvent).key)) return;
+    if (!isInRange(request, (change.events[0] as StoreEvent).key)) return;
     events = change.events;
   } else {
-    events = change.events.filter((event) => inRange(request, event.key));
+    events = change.events.filter((event) => isInRange(request, event.key));
     if (events.length === 0) return;
   }
   request.onEvents(events, change.revision);
-}
-
-function inRange(request: WatchRequest, key: string): boolean {
-  return request.rangeEnd === undefined ? key === request.key : key >= request.key && key < request.rangeEnd;
 }

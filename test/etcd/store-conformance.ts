@@ -179,7 +179,7 @@ export function describeStore(name: string, open: () => Promise<Store>): void {
       let error: StoreError | undefined;
       store.watch({
         ...all,
-        startRevision: 4,
+        startRevision: 3,
         onEvents: () => undefined,
         onClose: (reason) => {
           error = reason;
@@ -189,11 +189,11 @@ export function describeStore(name: string, open: () => Promise<Store>): void {
       const revisions: number[] = [];
       store.watch({
         ...all,
-        startRevision: 5,
+        startRevision: 4,
         onEvents: (_, revision) => revisions.push(revision),
         onClose: () => undefined,
       });
-      expect(revisions).toEqual([5, 6]);
+      expect(revisions).toEqual([4, 5, 6]);
       await store.close();
     });
 

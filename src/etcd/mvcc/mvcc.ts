@@ -1,5 +1,6 @@
 import { assert, SortedMap } from '../../base/index.ts';
 import {
+  type Change,
   type Compare,
   type KeyValue,
   type Operation,
@@ -17,12 +18,6 @@ interface Version {
   /** Undefined: the key was deleted at this revision. */
   readonly state: KeyValue | undefined;
   older: Version | undefined;
-}
-
-/** The result of one transaction. */
-export interface Change {
-  readonly revision: number;
-  readonly events: readonly StoreEvent[];
 }
 
 /**
@@ -77,31 +72,23 @@ export class Mvcc {
     const events: StoreEvent[] = [];
     for (const operation of operations) {
       const previous = this.head(operation.key);
-      if (operation.type === 'put')
-        events.push(this.putEvent(operation.key, operation.value(revision), revision, previous));
-      else if (previous !== undefined) {
-        const value = operation.previous === undefined ? previous.value : operation.previous(revision);
-        events.push({
-          type: 'delete',
-          key: operation.key,
-          keyValue: { ...previous, value, modRevision: revision },
-          previous,
-        });
-      }
+      if (operation.type === 'put') events.push(putEvent(operation.key, operation.value(revision), revision, previous));
+      else if (previous !== undefined) events.push(deleteEvent(previous, revision, operation.previous?.(revision)));
     }
-    if (events.length === 0) return undefined;
-    const change = { revision, events: events.slice() }; // push has reserved room for 16 more
-    this.install(change);
-    return change;
+    for (const event of events) this.stage(event); // only now, because a value's function may throw
+    return events.length === 0 ? undefined : this.commit(events);
   }
 
-  /** Installs a change from the log during recovery. Each revision must be one more than the last. */
-  install(change: Change): void {
-    assert(change.revision === this.headRevision + 1, `revision ${change.revision} follows ${this.headRevision}`);
-    this.headRevision = change.revision;
-    for (const event of change.events)
-      this.record(event.key, change.revision, event.type === 'put' ? event.keyValue : undefined);
+  /** Makes an event of the next revision part of the newest state. `commit` must follow in the same turn. */
+  stage({ type, key, keyValue }: StoreEvent): void {
+    this.record(key, keyValue.modRevision, type === 'put' ? keyValue : undefined);
+  }
+
+  /** Ends the next revision. All its events must be staged. */
+  commit(events: readonly StoreEvent[]): Change {
+    const change = { revision: ++this.headRevision, events: events.slice() }; // push has reserved room for 16 more
     this.changes.push(change);
+    return change;
   }
 
   /** Jumps to a later revision because the changes before it are lost. The history starts again there. */
@@ -117,23 +104,11 @@ export class Mvcc {
     this.record(keyValue.key, keyValue.modRevision, keyValue);
   }
 
-  /** Makes the event of a put. */
-  putEvent(key: string, value: StoredValue, revision: number, previous: KeyValue | undefined): StoreEvent {
-    const keyValue = {
-      key,
-      value,
-      createRevision: previous?.createRevision ?? revision,
-      modRevision: revision,
-      version: (previous?.version ?? 0) + 1,
-    };
-    return previous === undefined ? { type: 'put', key, keyValue } : { type: 'put', key, keyValue, previous };
-  }
-
   /** Reads at request.revision, or at `current` if the request names none. */
   range(request: RangeRequest, current: number): RangeResult {
     const revision = request.revision === undefined || request.revision === 0 ? current : request.revision;
-    if (revision > current) throw new StoreError('future-revision', 'required revision is a future revision');
-    if (revision < this.compactedRevision) throw new StoreError('compacted', 'required revision has been compacted');
+    if (revision > current) throw new StoreError('future-revision');
+    if (revision < this.compactedRevision) throw new StoreError('compacted');
     if (request.rangeEnd === undefined) {
       const found = stateAt(this.keys.get(request.key), revision);
       return {
@@ -163,21 +138,25 @@ export class Mvcc {
     }
   }
 
-  /** Changes with from ≤ revision ≤ to, in order. Throws StoreError compacted if `from` is too old. */
-  changesSince(from: number, to: number): readonly Change[] {
-    if (from <= this.compactedRevision) throw new StoreError('compacted', 'required revision has been compacted');
-    const first = this.changes[0];
-    if (first === undefined) return [];
-    // Each revision has one change, so the index can be computed.
-    return this.changes.slice(Math.max(0, from - first.revision), Math.max(0, to - first.revision + 1));
+  /** The oldest revision that a watch can start at. The change that a snapshot ends with is not known. */
+  get firstWatchable(): number {
+    return this.changes[0]?.revision === this.compactedRevision ? this.compactedRevision : this.compactedRevision + 1;
+  }
+
+  /** The change of a revision, if it is kept. */
+  changeAt(revision: number): Change | undefined {
+    return this.changes[revision - (this.changes[0]?.revision ?? 0)]; // each revision has one change
   }
 
   compact(revision: number): void {
-    if (revision <= this.compactedRevision) throw new StoreError('compacted', 'required revision has been compacted');
-    if (revision > this.headRevision) throw new StoreError('future-revision', 'required revision is a future revision');
+    if (revision <= this.compactedRevision) throw new StoreError('compacted');
+    if (revision > this.headRevision) throw new StoreError('future-revision');
     this.compactedRevision = revision;
     const first = this.changes[0]?.revision ?? revision + 1;
-    this.changes = this.changes.slice(Math.max(0, revision - first + 1));
+    this.changes = this.changes.slice(Math.max(0, revision - first));
+    // A watch can still start at this revision, but the states before it are gone.
+    if (this.changes[0]?.revision === revision)
+      this.changes[0] = { revision, events: this.changes[0].events.map(({ previous: _, ...event }) => event) };
     let count = 0;
     for (const version of this.replacing) {
       if (version.revision > revision) break;
@@ -195,6 +174,28 @@ export class Mvcc {
     if (older !== undefined || state === undefined) this.replacing.push(version);
     this.liveKeyCount += (state === undefined ? 0 : 1) - (older?.state === undefined ? 0 : 1);
   }
+}
+
+/** The event of a put. */
+export function putEvent(
+  key: string,
+  value: StoredValue,
+  revision: number,
+  previous: KeyValue | undefined,
+  lease?: bigint,
+): StoreEvent {
+  const createRevision = previous?.createRevision ?? revision;
+  const version = (previous?.version ?? 0) + 1;
+  const keyValue =
+    lease === undefined
+      ? { key, value, createRevision, modRevision: revision, version }
+      : { key, value, createRevision, modRevision: revision, version, lease };
+  return previous === undefined ? { type: 'put', key, keyValue } : { type: 'put', key, keyValue, previous };
+}
+
+/** The event of a deletion. */
+export function deleteEvent(previous: KeyValue, revision: number, value = previous.value): StoreEvent {
+  return { type: 'delete', key: previous.key, keyValue: { ...previous, value, modRevision: revision }, previous };
 }
 
 function stateAt(newest: Version | undefined, revision: number): KeyValue | undefined {

@@ -1,9 +1,9 @@
 import { type Disposable, messageOf } from '../../base/index.ts';
 import type { Clock, Disk } from '../../world/index.ts';
+import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { type RangeRequest, type RangeResult, StoreError } from '../store.ts';
 import { storeFiles } from '../wal/file-names.ts';
-import type { Revive } from '../wal/recovery.ts';
 import { countToRemove, firstRevision, type PlacedFile, readSegment, segmentOf } from './segment.ts';
 import { thinned } from './thinned.ts';
 
@@ -49,7 +49,7 @@ export interface Past {
  * Keeps the old logs and snapshots of a store, which has them in `live`. So the past costs nothing while the store
  * writes. The store never reads these files itself.
  */
-export function openPast(options: PastOptions, live: Disk, revive: Revive): Past {
+export function openPast(options: PastOptions, live: Disk, revive: ReviveValue): Past {
   const { disk, clock, onProblem, leaveOut, bytesMax = pastBytesMax } = options;
   const isKept = (key: string) => !leaveOut.some((prefix) => key.startsWith(prefix));
   let earliestRevision = Number.POSITIVE_INFINITY;
@@ -140,12 +140,12 @@ export function openPast(options: PastOptions, live: Disk, revive: Revive): Past
     loaded = undefined;
     const files = await allFiles();
     const segment = segmentOf(files, revision);
-    if (segment === undefined) throw newCompacted();
+    if (segment === undefined) throw new StoreError('compacted');
     const start = segment.snapshot?.revision ?? firstRevision;
     const end = files.find((file) => file.kind === 'snapshot' && file.revision > start)?.revision;
     const read = await readSegment(segment, end, isKept, revive, clock);
     if (read instanceof Mvcc) {
-      if (read.revision < revision) throw newCompacted();
+      if (read.revision < revision) throw new StoreError('compacted');
       loaded = { start, mvcc: read };
       return read;
     }
@@ -156,7 +156,7 @@ export function openPast(options: PastOptions, live: Disk, revive: Revive): Past
       await forget((end ?? revision) - 1);
       await findEarliest();
     }
-    throw newCompacted();
+    throw new StoreError('compacted');
   };
 
   inTurn(findEarliest).catch(fail);
@@ -165,11 +165,11 @@ export function openPast(options: PastOptions, live: Disk, revive: Revive): Past
       return earliestRevision;
     },
     range(request) {
-      if (!isKept(request.key)) return Promise.reject(newCompacted());
+      if (!isKept(request.key)) return Promise.reject(new StoreError('compacted'));
       return inTurn(async () => {
         const mvcc = await load(request.revision ?? 0);
         idle?.dispose();
-        if (isClosing) throw newCompacted();
+        if (isClosing) throw new StoreError('compacted');
         idle = clock.schedule(idleMs, () => {
           loaded = undefined;
         });
@@ -198,8 +198,4 @@ async function lengthOf({ disk, name }: PlacedFile): Promise<number> {
 /** Lets other work run while the disk writes a slice. */
 async function* inSlices(slices: Iterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   yield* slices;
-}
-
-function newCompacted(): StoreError {
-  return new StoreError('compacted', 'required revision has been compacted');
 }

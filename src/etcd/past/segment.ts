@@ -1,8 +1,9 @@
 import type { Clock, Disk } from '../../world/index.ts';
+import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import type { StoreFile } from '../wal/file-names.ts';
 import { readFile } from '../wal/read-file.ts';
-import { type Revive, toEvents } from '../wal/recovery.ts';
+import { replay, restore } from '../wal/recovery.ts';
 
 /** Reading goes on for so long before other work may run. */
 const turnMs = 4;
@@ -63,7 +64,7 @@ export async function readSegment(
   { snapshot, logs }: Segment,
   endRevision: number | undefined,
   isKept: (key: string) => boolean,
-  revive: Revive,
+  revive: ReviveValue,
   clock: Clock,
 ): Promise<Mvcc | Broken> {
   let turnStartMs = clock.elapsedMs();
@@ -82,7 +83,7 @@ export async function readSegment(
       const { record } = entry;
       if (record.type === 'end') wantedCount = record.keyCount;
       else if (record.type === 'key-value') {
-        if (isKept(record.key)) mvcc.restore({ ...record, value: revive(record.value) });
+        if (isKept(record.key)) restore(record, mvcc, revive);
         keyCount++;
       }
       if (clock.elapsedMs() - turnStartMs > turnMs) await pause();
@@ -99,7 +100,7 @@ export async function readSegment(
       if (record.revision !== mvcc.revision + 1) continue; // an interrupted write, or one that was read already
       if (untilRevision !== undefined && record.revision > untilRevision) break;
       const operations = record.operations.filter(({ key }) => isKept(key));
-      mvcc.install({ revision: record.revision, events: toEvents({ ...record, operations }, mvcc, revive) });
+      replay({ ...record, operations }, mvcc, revive);
       if (clock.elapsedMs() - turnStartMs > turnMs) await pause();
     }
     if (untilRevision !== undefined && mvcc.revision < untilRevision) return { file: log, bytes };

@@ -1,6 +1,5 @@
 import { type Checksum, crc32, decodeText, encodeText } from '../../base/index.ts';
-import type { Change } from '../mvcc/mvcc.ts';
-import type { KeyValue } from '../store.ts';
+import type { Change, KeyValue } from '../store.ts';
 
 /*
  * Logs and snapshots are sequences of records. Numbers are big-endian:

@@ -1,10 +1,12 @@
+import { assert } from '../../base/index.ts';
 import type { Disk } from '../../world/index.ts';
-import { Mvcc } from '../mvcc/mvcc.ts';
-import type { StoredValue, StoreEvent } from '../store.ts';
+import type { ReviveValue } from '../commands.ts';
+import { deleteEvent, Mvcc, putEvent } from '../mvcc/mvcc.ts';
+import type { StoreEvent } from '../store.ts';
 import { isUnfinished, logName, snapshotName, type StoreFile, storeFiles } from './file-names.ts';
 import { readLastRevision } from './last-revision.ts';
 import { type FileEntry, readFile } from './read-file.ts';
-import type { ChangeRecord } from './record.ts';
+import type { ChangeRecord, KeyValueRecord } from './record.ts';
 
 /** Acknowledged data that can't be read any more. */
 export interface Damage {
@@ -39,15 +41,12 @@ interface ReadFile extends StoreFile {
   readonly bytes: number;
 }
 
-/** How the bytes of a value become a stored value again. */
-export type Revive = (bytes: Uint8Array) => StoredValue;
-
 /**
  * Reads the newest snapshot and the logs after it. Drops a write that a crash interrupted, because it was never
  * acknowledged. Reports everything else that can't be read in `damages`, and still reads what comes after it. If
  * hadData is true, an empty store is damaged too.
  */
-export async function recover(disk: Disk, revive: Revive, hadData = false): Promise<Recovered> {
+export async function recover(disk: Disk, revive: ReviveValue, hadData = false): Promise<Recovered> {
   const lastRevision = await readLastRevision(disk);
   const names = await disk.list('');
   const snapshots = storeFiles(names, 'snapshot');
@@ -110,7 +109,7 @@ export async function recover(disk: Disk, revive: Revive, hadData = false): Prom
   };
 }
 
-function loadSnapshot(file: ReadFile, mvcc: Mvcc, revive: Revive): Damage | undefined {
+function loadSnapshot(file: ReadFile, mvcc: Mvcc, revive: ReviveValue): Damage | undefined {
   let keyCount = 0;
   let wantedCount: number | undefined;
   let damagedAt: number | undefined;
@@ -121,7 +120,7 @@ function loadSnapshot(file: ReadFile, mvcc: Mvcc, revive: Revive): Damage | unde
       keys.push(...entry.keys);
     } else if (entry.record.type === 'end') wantedCount = entry.record.keyCount;
     else if (entry.record.type === 'key-value') {
-      mvcc.restore({ ...entry.record, value: revive(entry.record.value) });
+      restore(entry.record, mvcc, revive);
       keyCount++;
     }
   }
@@ -140,16 +139,14 @@ function replayLog(
   untilRevision: number | undefined,
   lastRevision: number,
   mvcc: Mvcc,
-  revive: Revive,
+  revive: ReviveValue,
 ): { readonly damages: readonly Damage[]; readonly isWhole: boolean } {
   const damages: Damage[] = [];
   const waiting: ChangeRecord[] = [];
   let damagedAt: number | undefined;
   let keys: string[] = [];
-  const install = (record: ChangeRecord) =>
-    mvcc.install({ revision: record.revision, events: toEvents(record, mvcc, revive) });
   const installWaiting = () => {
-    while (waiting[0]?.revision === mvcc.revision + 1) install(waiting.shift() as ChangeRecord);
+    while (waiting[0]?.revision === mvcc.revision + 1) replay(waiting.shift() as ChangeRecord, mvcc, revive);
   };
   /** All changes up to a revision were acknowledged, so that missing ones are lost. */
   const acknowledged = (revision: number, offset: number) => {
@@ -187,14 +184,25 @@ function replayLog(
   return { damages, isWhole: damagedAt === undefined && waiting.length === 0 };
 }
 
-/** The events of a change, as its transaction made them. `mvcc` must be at the revision before. */
-export function toEvents(record: ChangeRecord, mvcc: Mvcc, revive: Revive): StoreEvent[] {
+/** Repeats a change from the log. `mvcc` must be at the revision before. */
+export function replay({ revision, operations }: ChangeRecord, mvcc: Mvcc, revive: ReviveValue): void {
+  assert(revision === mvcc.revision + 1, 'a change follows the revision before it');
   const events: StoreEvent[] = [];
-  for (const { key, value } of record.operations) {
+  for (const { key, value } of operations) {
     const previous = mvcc.head(key);
-    if (value !== undefined) events.push(mvcc.putEvent(key, revive(value), record.revision, previous));
-    else if (previous !== undefined)
-      events.push({ type: 'delete', key, keyValue: { ...previous, modRevision: record.revision }, previous });
+    const event =
+      value === undefined
+        ? previous && deleteEvent(previous, revision)
+        : putEvent(key, revive(value, revision), revision, previous);
+    if (event === undefined) continue;
+    mvcc.stage(event);
+    events.push(event);
   }
-  return events;
+  mvcc.commit(events);
+}
+
+/** Puts a key from a snapshot into `mvcc`. */
+export function restore(record: KeyValueRecord, mvcc: Mvcc, revive: ReviveValue): void {
+  const { key, value, createRevision, modRevision, version } = record;
+  mvcc.restore({ key, value: revive(value, modRevision), createRevision, modRevision, version });
 }
