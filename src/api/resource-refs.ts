@@ -1,10 +1,13 @@
 import { splitApiVersion } from './api-version.ts';
+import type { ControlPlane } from './lab/control-plane.ts';
 import type { Fault } from './lab/fault.ts';
 import type { Folder } from './lab/folder.ts';
 import type { LabClock } from './lab/clock.ts';
 import type { Machine } from './lab/machine.ts';
 import type { Moment } from './lab/moment.ts';
 import type { PacketTrace } from './lab/packet-trace.ts';
+import type { RaftEntry } from './lab/raft-entry.ts';
+import type { RaftMember } from './lab/raft-member.ts';
 import type { RequestTrace } from './lab/request-trace.ts';
 import type { SchedulingDecision } from './lab/scheduling-decision.ts';
 import type { TrafficFlow } from './lab/traffic-flow.ts';
@@ -44,6 +47,7 @@ const lab = 'lab.drydock.dev/v1alpha1';
 export const resourceRefs = {
   Clock: ref<LabClock>(lab, 'Clock', 'clocks', false),
   ConfigMap: ref<ConfigMap>('v1', 'ConfigMap', 'configmaps'),
+  ControlPlane: ref<ControlPlane>(lab, 'ControlPlane', 'controlplanes', false),
   CronJob: ref<CronJob>('batch/v1', 'CronJob', 'cronjobs'),
   DaemonSet: ref<DaemonSet>('apps/v1', 'DaemonSet', 'daemonsets'),
   Deployment: ref<Deployment>('apps/v1', 'Deployment', 'deployments'),
@@ -68,6 +72,8 @@ export const resourceRefs = {
   PersistentVolume: ref<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes', false),
   PersistentVolumeClaim: ref<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),
   Pod: ref<Pod>('v1', 'Pod', 'pods'),
+  RaftEntry: ref<RaftEntry>(lab, 'RaftEntry', 'raftentries', false),
+  RaftMember: ref<RaftMember>(lab, 'RaftMember', 'raftmembers', false),
   ReplicaSet: ref<ReplicaSet>('apps/v1', 'ReplicaSet', 'replicasets'),
   ReplicationController: ref<ReplicationController>('v1', 'ReplicationController', 'replicationcontrollers'),
   RequestTrace: ref<RequestTrace>(lab, 'RequestTrace', 'requesttraces', false),

@@ -58,6 +58,9 @@ import {
   dockerImages,
   packetTraces,
   trafficFlows,
+  controlPlanes,
+  raftEntries,
+  raftMembers,
 } from './lab/index.ts';
 import type { KubernetesObject } from './meta.ts';
 import { nodeMetrics, podMetrics } from './metrics/index.ts';
@@ -167,4 +170,7 @@ export const builtinResources: readonly ResourceDefinition[] = [
   untyped(dockerContainers),
   untyped(dockerEngines),
   untyped(dockerImages),
+  untyped(controlPlanes),
+  untyped(raftMembers),
+  untyped(raftEntries),
 ];

@@ -211,7 +211,8 @@ function validateSpec(spec: Fault['spec']): readonly FieldError[] {
   return errors;
 }
 
-function validateTime(field: string, value: string, msMax: number, errors: FieldError[]): void {
+/** Checks a duration like 200ms. A limit, if there is one, is a minute. */
+export function validateTime(field: string, value: string, msMax: number, errors: FieldError[]): void {
   const ms = parseDuration(value);
   if (Number.isNaN(ms)) errors.push(invalid(field, value, durationProblem(value)));
   else if (ms <= 0) errors.push(invalid(field, value, 'must be greater than 0'));

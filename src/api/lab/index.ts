@@ -1,13 +1,16 @@
 export * from './access-explanation.ts';
 export * from './clock.ts';
 export * from './cluster-autoscaler.ts';
+export * from './control-plane.ts';
 export * from './fault.ts';
 export * from './folder.ts';
 export * from './machine.ts';
 export * from './moment.ts';
-export { clockName, nodeCountMax, nodeNumber } from './node-names.ts';
+export { clockName, controlPlaneCounts, controlPlaneName, nodeCountMax, nodeNumber } from './node-names.ts';
 export * from './packet-parts.ts';
 export * from './packet-trace.ts';
+export * from './raft-entry.ts';
+export * from './raft-member.ts';
 export * from './request-trace.ts';
 export * from './scheduling-decision.ts';
 export * from './traffic-flow.ts';

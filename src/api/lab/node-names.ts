@@ -9,3 +9,9 @@ export function nodeNumber(name: string): number | undefined {
   const number = Number(/^node-([1-9]\d{0,3})$/.exec(name)?.[1]);
   return number <= nodeCountMax ? number : undefined;
 }
+
+/** The name of the only ControlPlane. */
+export const controlPlaneName = 'lab';
+
+/** How many control planes a lab can have. */
+export const controlPlaneCounts: readonly number[] = [1, 3, 5];

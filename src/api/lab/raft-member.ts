@@ -1,0 +1,174 @@
+import { defineResource } from '../core/define.ts';
+import { duplicate, type FieldError, invalid, notSupported, tooMany } from '../field-error.ts';
+import type { KubernetesObject } from '../meta.ts';
+import { column, nameColumn, wideColumn } from '../printers/columns.ts';
+import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
+import { validateTime } from './fault.ts';
+import { labStrategy } from './strategy.ts';
+
+const states = ['Running', 'Stopped', 'Paused'] as const;
+const delayMsMax = 60_000;
+const linksMax = 5;
+
+/** A message that a member has sent to another one. */
+export interface RaftMessage {
+  /** Counts the messages of all members. A viewer has seen those up to the highest number that it knows. */
+  readonly sequence: number;
+  readonly to: string;
+  readonly type: string;
+  readonly term: number;
+  readonly delayMilliseconds?: number;
+  readonly lost?: true;
+}
+
+/** What is wrong with the way to another member, in both directions. */
+export interface RaftLink {
+  /** Absent: all other members. */
+  readonly peer?: string;
+  readonly delay?: string;
+  readonly lossPercent?: number;
+}
+
+/** A member of etcd, and with it one control plane. Its spec says what is wrong with it, on purpose. */
+export interface RaftMember extends KubernetesObject {
+  readonly spec: {
+    readonly state?: (typeof states)[number];
+    readonly diskDelay?: string;
+    readonly links?: readonly RaftLink[];
+  };
+  readonly status: {
+    /** Absent while the member is stopped. */
+    readonly role?: 'Leader' | 'Follower' | 'PreCandidate' | 'Candidate' | 'Learner';
+    readonly term: number;
+    readonly leader?: string;
+    readonly votedFor?: string;
+    readonly votes?: readonly string[];
+    readonly lastIndex: number;
+    readonly commit: number;
+    readonly applied: number;
+    readonly lag: number;
+    readonly reachable: boolean;
+    /** Whether the load balancer sends requests to the API server of this control plane. */
+    readonly serving: boolean;
+    /** The components of this control plane that hold their Lease. */
+    readonly leases?: readonly ('kube-scheduler' | 'kube-controller-manager')[];
+    /** Only in watches: what it has sent since the last event. */
+    readonly messages?: readonly RaftMessage[];
+  };
+}
+
+const text = { type: 'string' } as const;
+const texts = { type: 'array', items: text } as const;
+const count = { type: 'integer', format: 'int64' } as const;
+const flag = { type: 'boolean' } as const;
+const link = {
+  type: 'object',
+  properties: {
+    peer: { ...text, description: 'The other member, like etcd-2. Default: all others.' },
+    delay: { ...text, description: 'How long each message travels, like 200ms. At most 1m.' },
+    lossPercent: { ...count, description: 'How many of 100 messages are lost. 100 cuts the link.' },
+  },
+} as const;
+const message = {
+  type: 'object',
+  properties: {
+    sequence: { ...count, description: 'Counts the messages of all members.' },
+    to: { ...text, description: 'The member that it is for.' },
+    type: { ...text, description: 'Like append, heartbeat or vote, or the answer to one.' },
+    term: { ...count, description: 'The term in the message.' },
+    delayMilliseconds: { ...count, description: 'How long it travels on a slow link.' },
+    lost: { ...flag, description: 'True if it never arrives.' },
+  },
+} as const;
+const schema = addSchema(
+  schemaFromOpenApi(
+    'dev.drydock.lab.v1alpha1.RaftMember',
+    { group: 'lab.drydock.dev', version: 'v1alpha1', kind: 'RaftMember' },
+    {
+      description:
+        'RaftMember is a member of etcd. It also stands for its control plane: the API server, scheduler and controller manager next to it. Change the spec to break it. It is not stored in etcd, so you can read and change it without a quorum.',
+      type: 'object',
+      properties: {
+        spec: {
+          description: 'What is wrong with the member, on purpose. A restart of the cluster repairs everything.',
+          type: 'object',
+          properties: {
+            state: {
+              ...text,
+              enum: states,
+              description:
+                'Stopped: the whole control plane has lost its power, and keeps only what is on its disk. Paused: it stands still, and keeps its memory. Default: Running.',
+            },
+            diskDelay: { ...text, description: 'How long each write to its disk takes, like 500ms. At most 1m.' },
+            links: { type: 'array', items: link, description: 'Bad links to other members, in both directions.' },
+          },
+        },
+        status: {
+          description: 'What the member knows now.',
+          type: 'object',
+          properties: {
+            role: {
+              ...text,
+              description:
+                'Leader, Follower, Candidate, PreCandidate (it asks if it could win an election) or Learner (it does not vote yet). A stopped member has none.',
+            },
+            term: { ...count, description: 'The number of the last election that it knows of.' },
+            leader: { ...text, description: 'The member that it takes for the leader.' },
+            votedFor: { ...text, description: 'The member that got its vote in this term.' },
+            votes: { ...texts, description: 'Who has voted for it, while it is a candidate.' },
+            lastIndex: { ...count, description: 'The last entry of the log on its disk.' },
+            commit: { ...count, description: 'The last entry that it knows to be safe on a quorum.' },
+            applied: { ...count, description: 'The last entry that it has carried out.' },
+            lag: { ...count, description: 'How many committed entries it has not carried out yet.' },
+            reachable: { ...flag, description: 'True if it runs and is in touch with a leader that has a quorum.' },
+            serving: { ...flag, description: 'True if the load balancer sends requests to its API server.' },
+            leases: { ...texts, description: 'Its components that hold their Lease, and so do the work.' },
+            messages: { type: 'array', items: message, description: 'Only in watches: what it has just sent.' },
+          },
+        },
+      },
+    },
+  ),
+);
+
+/** The members of etcd. */
+export const raftMembers = defineResource<RaftMember>({
+  group: 'lab.drydock.dev',
+  version: 'v1alpha1',
+  resource: 'raftmembers',
+  kind: 'RaftMember',
+  namespaced: false,
+  schema: schema.name,
+  verbs: ['get', 'list', 'patch', 'update', 'watch'],
+  computed: true,
+  columns: [
+    nameColumn,
+    column('State', 'string', 'Running, Stopped or Paused.', ({ spec }) => spec.state ?? 'Running'),
+    column('Role', 'string', 'Its role in Raft.', ({ status }) => status.role ?? '<none>'),
+    column('Term', 'integer', 'The last election that it knows of.', ({ status }) => status.term),
+    column('Commit', 'integer', 'The last entry that is safe on a quorum.', ({ status }) => status.commit),
+    column('Applied', 'integer', 'The last entry that it has carried out.', ({ status }) => status.applied),
+    column('Lag', 'integer', 'Committed entries that it has not carried out.', ({ status }) => status.lag),
+    column('Reachable', 'boolean', 'Whether it is in touch with a quorum.', ({ status }) => status.reachable),
+    wideColumn('Serving', 'boolean', 'Whether its API server gets requests.', ({ status }) => status.serving),
+    wideColumn('Leases', 'string', 'Its components that lead.', ({ status }) => status.leases?.join(',') ?? '<none>'),
+  ],
+  strategy: labStrategy<RaftMember>({ name: () => [], validateSpec, canChange: true }),
+});
+
+/** The lab checks that a peer exists. */
+function validateSpec({ metadata, spec: { state, diskDelay, links = [] } }: RaftMember): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  if (state !== undefined && !states.includes(state)) errors.push(notSupported('spec.state', state, states));
+  if (diskDelay !== undefined) validateTime('spec.diskDelay', diskDelay, delayMsMax, errors);
+  if (links.length > linksMax) return [...errors, tooMany('spec.links', links.length, linksMax)];
+  links.forEach(({ peer, delay, lossPercent = 0 }, index) => {
+    const path = `spec.links[${index}]`;
+    if (peer === metadata.name) errors.push(invalid(`${path}.peer`, peer, 'must be another member'));
+    if (links.findIndex((other) => other.peer === peer) < index) errors.push(duplicate(`${path}.peer`, peer ?? ''));
+    if (delay !== undefined) validateTime(`${path}.delay`, delay, delayMsMax, errors);
+    if (lossPercent < 0 || lossPercent > 100)
+      errors.push(invalid(`${path}.lossPercent`, lossPercent, 'must be between 0 and 100, inclusive'));
+  });
+  return errors;
+}
