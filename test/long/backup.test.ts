@@ -1,0 +1,100 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { readBackup, statusOfBackup } from '../../src/etcd/backup/index.ts';
+import { fileOf, noPause, plain, sampleContents } from '../etcd/backup-samples.ts';
+
+const isMissing = ['etcd', 'etcdctl'].some((program) => spawnSync(program, ['--help']).error !== undefined);
+
+const etcdctl = (args: string[], input = '') =>
+  execFileSync('etcdctl', args, { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 28 });
+const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
+
+function newFolder(): string {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-backup-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+async function freeUrl(): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return `http://127.0.0.1:${port}`;
+}
+
+/** Starts a real etcd, and returns its etcdctl. */
+async function startEtcd(data: string) {
+  const url = await freeUrl();
+  const urls = [
+    `--listen-client-urls=${url}`,
+    `--advertise-client-urls=${url}`,
+    `--listen-peer-urls=${await freeUrl()}`,
+  ];
+  const etcd = spawn('etcd', [`--data-dir=${data}`, ...urls], { stdio: 'ignore' });
+  onTestFinished(async () => void (etcd.kill('SIGKILL') && (await once(etcd, 'exit'))));
+  const run = (words: string, input?: string) => etcdctl([`--endpoints=${url}`, ...words.split(' ')], input);
+  await vi.waitFor(() => run('endpoint health'), 60_000);
+  return run;
+}
+
+function served(run: (words: string) => string) {
+  const { header, kvs } = JSON.parse(run('get  --prefix -w json'));
+  const items = kvs.map((item: Record<string, string>) => ({
+    key: atob(item.key as string),
+    value: atob(item.value ?? ''),
+    createRevision: item.create_revision,
+    modRevision: item.mod_revision,
+    version: item.version,
+  }));
+  return { revision: header.revision, items };
+}
+
+describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etcdctl)', () => {
+  it('etcdctl restores ours, and etcd serves it', async () => {
+    const folder = newFolder();
+    const [file, data] = [path.join(folder, 'ours.db'), path.join(folder, 'data')];
+    const contents = sampleContents(30_000);
+    writeFileSync(file, await fileOf(contents));
+    expect(statusOfBackup(readFileSync(file))).toEqual(statusOf(file));
+    etcdctl(['snapshot', 'restore', file, `--data-dir=${data}`]);
+    expect(plain(await readBackup(readFileSync(path.join(data, 'member/snap/db')), noPause))).toEqual(plain(contents));
+
+    const run = await startEtcd(data);
+    const items = plain(contents).items.map(({ lease, ...item }) => item);
+    expect(served(run)).toEqual({ revision: contents.revision, items });
+    run('lease revoke 7000000000000001');
+    expect(run('get /k/000003')).toBe('');
+    expect(run('del /k/0 --prefix')).toBe('29999\n');
+    run('defrag');
+  });
+
+  it('we read a real one. UPDATE=1 records it for the short tests', async () => {
+    const folder = newFolder();
+    const run = await startEtcd(path.join(folder, 'data'));
+    const puts = (round: number) => Array.from({ length: 100 }, (_, index) => `put k${index} v${round}\n`).join('');
+    for (const round of [1, 2, 3]) run('txn', `\n${puts(round)}\n\n`);
+    run('compaction 3 --physical');
+    run('put long', 'long '.repeat(4000));
+    run(`put leased yes --lease=${run('lease grant 600').split(' ')[1]}`);
+    run('del k1 --prefix');
+    run('put k10 again');
+    run('del k2');
+    const file = path.join(folder, 'real.db');
+    run(`snapshot save ${file}`);
+
+    const bytes = readFileSync(file);
+    const said = { status: statusOf(file), ...served(run) };
+    const { revision, items } = plain(await readBackup(bytes, noPause));
+    expect({ status: statusOfBackup(bytes), revision, items: items.map(({ lease, ...item }) => item) }).toEqual(said);
+    if (process.env.UPDATE !== '1') return;
+    writeFileSync('test/etcd/testdata/real-snapshot.db.gz', gzipSync(bytes));
+    writeFileSync('test/etcd/testdata/real-snapshot.json.gz', gzipSync(JSON.stringify(said)));
+  });
+});
