@@ -4,3 +4,4 @@ export { type MemoryStoreOptions, openMemoryStore } from './memory-store.ts';
 export * from './store.ts';
 export type * from './commands.ts';
 export type * from './members.ts';
+export { onlyMember } from './only-member.ts';

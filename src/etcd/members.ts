@@ -85,7 +85,14 @@ export interface Members {
   list(): readonly Member[];
   /** Replaces the member's trouble. Resolves when it has stopped or started. */
   setTrouble(name: string, trouble: MemberTrouble): Promise<void>;
+  /** Resolves when the member leads. This and the next three throw StoreError: refused, no-leader or timed-out. */
   moveLeader(name: string): Promise<void>;
+  /** Starts a new member as a learner, with the first free name. */
+  add(): Promise<Member>;
+  /** Waits until a learner has caught up, and makes it a voter. */
+  promote(name: string): Promise<void>;
+  /** Takes a member out of the group and deletes its files. A leader hands over first. */
+  remove(name: string): Promise<void>;
   /** The latest entries, oldest first. Entries that members disagree about have the same index. */
   entries(countMax: number): readonly EntryView[];
   /** Calls back when a status or an entry has changed, and with each message. It costs nothing without a listener. */

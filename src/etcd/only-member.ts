@@ -1,9 +1,9 @@
 import type { Command, Step } from './commands.ts';
 import type { EntryView, Etcd, Member, Members } from './members.ts';
-import { StoreError, type StoreEvent } from './store.ts';
+import { afterAllKeys, StoreError, type StoreEvent } from './store.ts';
 
 const name = 'etcd-1';
-const allKeys = { key: '', rangeEnd: '\uffff' };
+const allKeys = { key: '', rangeEnd: afterAllKeys };
 
 /**
  * Shows a store without Raft as an etcd of one member. That member always leads, in term 1. It needs no Raft log, so its
@@ -59,7 +59,8 @@ function commandOf(events: readonly StoreEvent[]): Command {
       operand: previous?.modRevision ?? 0,
     })),
     success: events.map(
-      ({ type, key, keyValue }): Step => (type === 'put' ? { type, key, value: keyValue.value.bytes() } : { type, key }),
+      ({ type, key, keyValue }): Step =>
+        type === 'put' ? { type, key, value: keyValue.value.bytes() } : { type, key },
     ),
     failure: [],
   };

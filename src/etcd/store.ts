@@ -148,6 +148,9 @@ const etcdMessages = {
   'no-leader': 'etcdserver: no leader',
   'timed-out': 'etcdserver: request timed out',
   'leader-changed': 'etcdserver: leader changed',
+  'too-many-requests': 'etcdserver: too many requests',
+  /** A wish about members. Its message says why. */
+  refused: 'etcdserver: unhealthy cluster',
   unavailable: 'etcdserver: server stopped',
   closed: 'the store is closed',
   corrupt: 'etcdserver: corrupt cluster',

@@ -121,7 +121,9 @@ describe('replication', () => {
     group.split('ab');
     group.sent.length = 0;
     for (const data of 'xyz') propose(group, 'a', data);
-    const toC = group.sent.flatMap((message) => (message.type === 'append' && message.to === 'c' ? message.entries : []));
+    const toC = group.sent.flatMap((message) =>
+      message.type === 'append' && message.to === 'c' ? message.entries : [],
+    );
     expect(toC.map(({ data }) => data)).toEqual(['x', 'y', 'z']);
     group.split('abc');
     group.tick(1);
@@ -213,7 +215,12 @@ describe('membership', () => {
 
   it('shrinks to one member, which commits alone', () => {
     const group = led('abc');
-    expect([...'bcad'].map((id) => change(group, 'remove', id))).toEqual([undefined, undefined, 'is-leader', 'not-found']);
+    expect([...'bcad'].map((id) => change(group, 'remove', id))).toEqual([
+      undefined,
+      undefined,
+      'is-leader',
+      'not-found',
+    ]);
     group.tick(30);
     propose(group, 'a', 'x');
     expect(applied(group, 'abc')).toEqual(['x', '', '']);

@@ -20,7 +20,8 @@ export function startPreVote(state: State): void {
   const { voters } = state.log.membership;
   if (!voters.includes(state.id)) return;
   state.role = 'pre-candidate';
-  for (const to of voters) if (to !== state.id) send(state, to, { type: 'pre-vote', last: state.log.last }, state.term + 1);
+  for (const to of voters)
+    if (to !== state.id) send(state, to, { type: 'pre-vote', last: state.log.last }, state.term + 1);
   countVote(state, state.id, true);
 }
 

@@ -60,7 +60,9 @@ export function tickLeader(state: State, leadership: Leadership): void {
 /** True if this member leads, and has heard from the other one within the election timeout. */
 export function isHeard({ id: own, leadership, settings }: State, id: string): boolean {
   if (leadership === undefined) return false;
-  return id === own || (leadership.followers.get(id)?.silentTicks ?? Number.POSITIVE_INFINITY) <= settings.electionTicks;
+  return (
+    id === own || (leadership.followers.get(id)?.silentTicks ?? Number.POSITIVE_INFINITY) <= settings.electionTicks
+  );
 }
 
 /** Tells the followers that the leader is alive, and which of the entries that they have are committed. */

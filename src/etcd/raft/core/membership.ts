@@ -34,13 +34,18 @@ export function changeMembership(
   return undefined;
 }
 
-function changed(state: State, { followers }: Leadership, { type, id }: MembershipChange): Membership | MembershipRefusal {
+function changed(
+  state: State,
+  { followers }: Leadership,
+  { type, id }: MembershipChange,
+): Membership | MembershipRefusal {
   const { voters, learners } = state.log.membership;
   const without = (ids: readonly string[]) => ids.filter((other) => other !== id);
   const isMember = voters.includes(id) || learners.includes(id);
   if (type === 'add-learner') return isMember ? 'exists' : { voters, learners: [...learners, id] };
   if (!isMember) return 'not-found';
-  if (type === 'remove') return id === state.id ? 'is-leader' : { voters: without(voters), learners: without(learners) };
+  if (type === 'remove')
+    return id === state.id ? 'is-leader' : { voters: without(voters), learners: without(learners) };
   if (!learners.includes(id)) return 'not-learner';
   if ((followers.get(id)?.matchIndex ?? 0) < state.log.membershipIndex) return 'behind';
   return { voters: [...voters, id], learners: without(learners) };

@@ -111,7 +111,8 @@ export class Raft {
   propose(data: unknown): boolean {
     const { leader, leadership } = this.own;
     if (leadership !== undefined) return takeProposal(this.own, leadership, data);
-    if (leader !== undefined) send(this.own, leader, { type: 'propose', data, run: this.run, number: ++this.proposalCount });
+    if (leader !== undefined)
+      send(this.own, leader, { type: 'propose', data, run: this.run, number: ++this.proposalCount });
     return leader !== undefined;
   }
 
