@@ -55,6 +55,7 @@ export type StatusReason =
   | 'UnsupportedMediaType'
   | 'InternalError'
   | 'Expired'
+  | 'StorageReadError'
   | 'ServiceUnavailable'
   | '';
 

@@ -45,7 +45,7 @@ export interface ApiServerOptions {
   readonly signatures?: JsonWebSignatures;
   /** The metrics of the other components, which /metrics shows too. */
   readonly componentMetrics?: MetricsRegistry;
-  /** The health of the other components, for componentstatuses. Default: no component is known. */
+  /** The health of the other components, for componentstatuses. It may list etcd's members too. Default: none. */
   readonly components?: () => ReadonlyMap<string, ComponentHealth>;
   /** The lab's resources whose objects other parts make: traffic flows, and what Docker has. Default: none. */
   readonly labResources?: ComputedResources;
@@ -55,7 +55,7 @@ export interface ApiServerOptions {
   readonly metricsServers?: ReadonlyMap<string, BuiltInServer>;
   /** The folder where the moments of the cluster's past are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk;
-  /** Called with one line if a part of what is on the disk is lost. Default: nobody is told. */
+  /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */
   readonly onProblem?: (line: string) => void;
   /** The scheduler's latest decisions, for schedulingdecisions. Default: there are none. */
   readonly schedulingDecisions?: () => SchedulingDecisions | undefined;

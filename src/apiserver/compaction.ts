@@ -40,7 +40,9 @@ export function startCompaction({ store, watchCache, clock }: CompactionOptions)
       for (;;) {
         const { compactRevision } = store.status();
         if (wantedRevision <= compactRevision || disposal.signal.aborted) break;
-        await store.compact(Math.min(wantedRevision, compactRevision + revisionsPerStep));
+        // Others may have compacted a shared store without our knowledge. Small steps would all be refused.
+        const step = store.confirm === undefined ? revisionsPerStep : Number.POSITIVE_INFINITY;
+        await store.compact(Math.min(wantedRevision, compactRevision + step));
         await clock.sleep(0, disposal.signal);
       }
     } catch {

@@ -1,5 +1,5 @@
 import { DisposableStore } from '../base/index.ts';
-import { builtinResources, type ComponentHealth, useExpressionCompiler } from '../api/index.ts';
+import { builtinResources, useExpressionCompiler } from '../api/index.ts';
 import type { Clock, Random } from '../world/index.ts';
 import type { Transport } from '../client/index.ts';
 import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler } from './admission/index.ts';
@@ -12,12 +12,14 @@ import { bootstrap, keepKubernetesService } from './bootstrap/index.ts';
 import { startCompaction } from './compaction.ts';
 import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
+import { Freshness } from './freshness.ts';
 import { metricsServer } from './metricsserver/index.ts';
 import { Journal, Moments } from './moments/index.ts';
 import { noOutbound } from './outbound.ts';
 import { admitConnection } from './registry/admit-connection.ts';
 import type { RegistryDeps } from './registry/call.ts';
 import { forgetWriteFailure, writeFailureOf } from './registry/commit.ts';
+import { withEtcd } from './registry/component-statuses.ts';
 import { defaultWriteHooks } from './registry/default-write-hooks.ts';
 import { PastReads } from './registry/past-reads.ts';
 import { AddressKeeper } from './registry/services/address-keeper.ts';
@@ -27,6 +29,7 @@ import { attributesOf } from './request-attributes.ts';
 import { createEntrance } from './entrance.ts';
 import { type CacheOf, Endpoints } from './resource-table.ts';
 import type { ApiServer, UserInfo } from './server.ts';
+import { aggregationHooks, bootstrapHooks, flowControlHooks } from './start-hooks.ts';
 import { createTokenChain } from './token-authenticators.ts';
 import { RequestTraces } from './tracing/index.ts';
 import { WatchCache } from './watchcache/index.ts';
@@ -35,22 +38,6 @@ import { createWebhookClient } from './webhook-client.ts';
 /** The default of clusters that kubeadm creates. */
 const defaultServiceRange = '10.96.0.0/12';
 const flowcontrol = 'flowcontrol.apiserver.k8s.io';
-/** The parts of bootstrap(), with the names in upstream's health checks. */
-const bootstrapHooks = [
-  'poststarthook/start-system-namespaces-controller',
-  'poststarthook/start-cluster-authentication-info-controller',
-  'poststarthook/rbac/bootstrap-roles',
-  'poststarthook/scheduling/bootstrap-system-priority-classes',
-  'poststarthook/bootstrap-controller',
-  'poststarthook/start-kubernetes-service-cidr-controller',
-];
-const aggregationHooks = [
-  'poststarthook/apiservice-registration-controller',
-  'poststarthook/apiservice-status-remote-available-controller',
-  'poststarthook/apiservice-discovery-controller',
-  'poststarthook/kube-apiserver-autoregistration',
-  'autoregister-completion',
-];
 const defaultAudience = 'https://kubernetes.default.svc.cluster.local';
 /** The API server's own identity. Kubernetes: system:apiserver. */
 const loopbackUser: UserInfo = { name: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
@@ -61,8 +48,10 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const { world, store } = options;
   const { clock, random } = world;
   const { machineClock = clock } = options;
-  const watchCache = new WatchCache(store, clock);
-  const endpoints = new Endpoints(watchCache);
+  const { onProblem = () => undefined } = options;
+  const watchCache = new WatchCache(store, clock, onProblem);
+  const freshness = new Freshness(store, watchCache, machineClock);
+  const endpoints = new Endpoints(watchCache, (_key, bytes) => bytes);
   for (const definition of options.resources ?? builtinResources) endpoints.add(withRuleChecks(definition));
   const cacheOf: CacheOf = (group, resource) => endpoints.cacheOf(group, resource);
   const pods = cacheOf('', 'pods');
@@ -102,6 +91,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     resources: endpoints,
     cacheOf,
     transport,
+    catchUp: () => path.catchUp?.(),
     builtIn: options.metricsServers ?? new Map(),
   });
   const registry: RegistryDeps = {
@@ -109,6 +99,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     clock,
     random,
     watchCache,
+    freshness,
     admission: new AdmissionChain(
       defaultPlugins({
         configuration: options.admission ?? {},
@@ -142,7 +133,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     status: () => store.status(),
     pods,
     nodes: cacheOf('', 'nodes'),
-    journal: options.momentsDisk && new Journal(options.momentsDisk, clock, options.onProblem ?? (() => undefined)),
+    journal: options.momentsDisk && new Journal(options.momentsDisk, clock, onProblem),
   });
   const special = specialHandlers({
     traces,
@@ -155,7 +146,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     }),
     moments,
     decisions: options.schedulingDecisions ?? (() => undefined),
-    askComponents: () => new Map([['etcd-0', healthOf(writeFailureOf(store))], ...(options.components?.() ?? [])]),
+    askComponents: () => withEtcd(options.components?.() ?? new Map(), writeFailureOf(store)),
     authorize,
     authenticate: (token, wanted) => tokenChain.authenticate(token, wanted),
     audiences,
@@ -168,7 +159,16 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
         ? undefined
         : { signer: tokenSigner, pods, secrets: cacheOf('', 'secrets'), nodes: cacheOf('', 'nodes'), audiences },
   });
-  const path = createEntrance({ registry, endpoints, special, aggregator, checkAllowed, traces, moments });
+  const path = createEntrance({
+    registry,
+    endpoints,
+    special,
+    aggregator,
+    checkAllowed,
+    traces,
+    moments,
+    whenServed: () => customResources?.whenServed(),
+  });
 
   const definitions = endpoints.find('apiextensions.k8s.io', 'v1', 'customresourcedefinitions');
   const customResources =
@@ -190,7 +190,10 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const hooks: string[] = [];
   return {
     async start() {
-      await watchCache.start();
+      await freshness.persistently(async () => {
+        await freshness.confirm();
+        await watchCache.start();
+      });
       const keeper = new AddressKeeper({
         store,
         clock,
@@ -215,8 +218,11 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
         serviceRange: serviceRange.cidr,
         clientCa: options.clientCa ?? '',
         requestHeaderCa: options.frontProxyCa ?? '',
+        isEmpty: () => watchCache.isEmpty(),
+        catchUp: () => (freshness.isShared ? freshness.catchUp() : undefined),
+        onProblem,
       };
-      await bootstrap(bootstrapOptions);
+      await freshness.persistently(() => bootstrap(bootstrapOptions));
       running.add(keepKubernetesService(services, bootstrapOptions));
       moments.start();
       const expiry = new EventExpiry({ events: cacheOf('', 'events'), pods, store, clock });
@@ -227,11 +233,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       hooks.push(...bootstrapHooks, ...aggregationHooks);
       if (flowControl !== undefined) {
         running.add(flowControl.start());
-        hooks.push(
-          'poststarthook/priority-and-fairness-config-consumer',
-          'poststarthook/priority-and-fairness-filter',
-          'poststarthook/priority-and-fairness-config-producer',
-        );
+        hooks.push(...flowControlHooks);
       }
     },
     stop() {
@@ -239,6 +241,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       customResources?.stop();
       running.dispose();
       watchCache.stop();
+      freshness.stop();
       forgetWriteFailure(store);
     },
     ...path,
@@ -278,9 +281,4 @@ function createFlowControl({
     return cache === undefined ? undefined : statistics.of(cache);
   };
   return new FlowControl({ clock, random, flowSchemas, priorityLevels, transport, stats });
-}
-
-/** The health of etcd, with the text of upstream's probe. */
-function healthOf(failure: string | undefined): ComponentHealth {
-  return failure === undefined ? { healthy: true, message: 'ok' } : { healthy: false, message: failure };
 }

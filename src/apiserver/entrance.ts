@@ -4,11 +4,13 @@ import type { ApiRequest, Transport, WatchSink } from '../client/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
 import type { Authorizers } from './authorizers.ts';
 import { newBadRequest, newInternalError, newUnknownResource } from './errors.ts';
+import { newStopped } from './freshness.ts';
 import type { Moments } from './moments/index.ts';
 import { type Call, noQuery, type RegistryDeps } from './registry/call.ts';
 import { watchComputed } from './registry/computed.ts';
 import { watchObjects } from './registry/read.ts';
 import { computedOf, handle, type SpecialHandlers } from './registry/registry.ts';
+import { sharedEntrance } from './shared-entrance.ts';
 import { attributesOf } from './request-attributes.ts';
 import type { Endpoints } from './resource-table.ts';
 import type { ApiResponse, ApiServer, RequestContext, UserInfo } from './server.ts';
@@ -22,6 +24,8 @@ interface EntranceDeps {
   readonly checkAllowed: Authorizers['checkAllowed'];
   readonly traces: RequestTraces;
   readonly moments: Moments;
+  /** Resolves when the kinds of all CustomResourceDefinitions in the cache are served. */
+  readonly whenServed: () => Promise<void> | undefined;
 }
 
 /** All ways into the API server. Each request is authorized, goes to the registry, and leaves a trace. */
@@ -33,8 +37,10 @@ export function createEntrance({
   checkAllowed,
   traces,
   moments,
-}: EntranceDeps): Pick<ApiServer, 'request' | 'watch' | 'transportFor'> {
-  const { clock, watchCache } = registry;
+  whenServed,
+}: EntranceDeps): Pick<ApiServer, 'request' | 'watch' | 'transportFor' | 'catchUp'> {
+  const { clock, watchCache, freshness } = registry;
+  const shared = sharedEntrance({ freshness, watchCache, endpoints, whenServed });
 
   /** Checks that a request is allowed, and prepares it. Throws a StatusError. */
   const newCall = (
@@ -44,6 +50,7 @@ export function createEntrance({
     note: RequestNote,
     context?: RequestContext,
   ): Call => {
+    if (watchCache.isStopped) throw newStopped();
     // While the caches are filled again, they would wrongly say that nothing exists and that nobody has any rights.
     if (!watchCache.isLoaded)
       throw newStatusError(429, 'TooManyRequests', 'storage is (re)initializing', { retryAfterSeconds: 1 });
@@ -80,11 +87,14 @@ export function createEntrance({
     };
   };
 
+  const run = (call: Call) => handle(registry, special, call);
+
   const request = async (user: UserInfo, apiRequest: ApiRequest, context?: RequestContext): Promise<ApiResponse> => {
     const note = traces.begin(user, apiRequest);
     try {
-      const call = newCall(user, apiRequest, true, note, context);
-      const object = await handle(registry, special, call);
+      let call!: Call;
+      const prepare = () => (call = newCall(user, apiRequest, true, note, context));
+      const object = await (shared.mustWait(apiRequest) ? shared.request(apiRequest, prepare, run) : run(prepare()));
       traces.end(note, call.code);
       moments.noteRequest(note);
       return { code: call.code, object, warnings: call.warnings ?? [] };
@@ -97,9 +107,16 @@ export function createEntrance({
 
   const watch = (user: UserInfo, apiRequest: Omit<ApiRequest, 'verb'>, sink: WatchSink): Disposable => {
     const watchRequest: ApiRequest = { ...apiRequest, verb: 'watch' };
+    return shared.mustWait(watchRequest)
+      ? shared.watch(watchRequest, (failure) => watchNow(user, watchRequest, sink, failure))
+      : watchNow(user, watchRequest, sink);
+  };
+
+  const watchNow = (user: UserInfo, watchRequest: ApiRequest, sink: WatchSink, failure?: unknown): Disposable => {
     const note = traces.begin(user, watchRequest);
     try {
       const call = newCall(user, watchRequest, false, note);
+      if (failure !== undefined) throw failure;
       const started =
         call.endpoint.definition.computed === true
           ? watchComputed(registry, computedOf(special.computed, call), call, sink)
@@ -124,8 +141,9 @@ export function createEntrance({
   const requestInProcess = (user: UserInfo, apiRequest: ApiRequest): Promise<unknown> => {
     const note = isRead(apiRequest) ? traces.beginRead(user, apiRequest) : traces.begin(user, apiRequest);
     try {
-      const call = newCall(user, apiRequest, false, note);
-      const result = handle(registry, special, call);
+      let call!: Call;
+      const prepare = () => (call = newCall(user, apiRequest, false, note));
+      const result = shared.mustWait(apiRequest) ? shared.request(apiRequest, prepare, run) : run(prepare());
       if (result instanceof Promise) {
         result.then(
           () => traces.end(note, call.code),
@@ -151,7 +169,7 @@ export function createEntrance({
     },
     watch: (apiRequest, sink) => watch(user, apiRequest, sink),
   });
-  return { request, watch, transportFor };
+  return { request, watch, transportFor, catchUp: () => shared.catchUpIfPossible() };
 }
 
 const isRead = ({ verb }: ApiRequest) => verb === 'get' || verb === 'list';

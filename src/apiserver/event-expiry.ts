@@ -113,11 +113,13 @@ export class EventExpiry {
     const entry = this.cache.objects.get(namespace, name);
     if (entry === undefined) return;
     const { key, modRevision, object } = entry;
-    // If the store can't be reached, the Event stays until the next start. If somebody has just written it, it stays
-    // too.
-    this.store
-      .txn({ compare: [{ key, modRevision }], operations: [deleteOperation(key, object)] })
-      .catch(() => undefined);
+    // If somebody has just written it, it stays.
+    this.store.txn({ compare: [{ key, modRevision }], operations: [deleteOperation(key, object)] }).catch(() => {
+      if (this.cache.objects.get(namespace, name)?.object !== object) return;
+      // The store can't be reached. It costs nothing in the meantime, or a full cache would try again at once.
+      this.waiting.set(object.metadata.uid, { object, dueMs: this.clock.nowMs() + eventTtlMs, bytes: 0 });
+      this.schedule();
+    });
   }
 }
 

@@ -2,10 +2,15 @@ import { assertDefined, type Disposable, toDisposable } from '../base/index.ts';
 import { apiVersionOf, type KubernetesObject, type ResourceDefinition, schemaOf } from '../api/index.ts';
 import { type Conversion, type Endpoint, rememberingConversion } from './registry/endpoint.ts';
 import type { ObjectCount, ResourceTable } from './server.ts';
-import type { IndexedField, ResourceCache, WatchCache } from './watchcache/index.ts';
-
-/** The default prefix of a resource's keys in the store. */
-const registryPrefix = '/registry/';
+import {
+  type CacheShape,
+  type Decrypt,
+  type IndexedField,
+  registryPrefix,
+  type ResourceCache,
+  valueReader,
+  type WatchCache,
+} from './watchcache/index.ts';
 
 /** A version of a custom resource. */
 export interface CustomEndpoint {
@@ -23,8 +28,10 @@ export class Endpoints implements ResourceTable {
   private definitions: readonly ResourceDefinition[] = [];
   private listeners: readonly (() => void)[] = [];
   private readonly watchCache: WatchCache;
+  private readonly decrypt: Decrypt;
 
-  constructor(watchCache: WatchCache) {
+  constructor(watchCache: WatchCache, decrypt: Decrypt) {
+    this.decrypt = decrypt;
     this.watchCache = watchCache;
   }
 
@@ -47,7 +54,7 @@ export class Endpoints implements ResourceTable {
   ): Promise<readonly Endpoint[]> {
     const first = resources[0]?.definition;
     // The cache must be filled before the first request.
-    if (first !== undefined) await this.watchCache.add(prefixOf(first), first.namespaced, indexedFieldsOf(first));
+    if (first !== undefined) await this.watchCache.add(shapeOf(first), valueReader(first, this.decrypt));
     for (const endpoint of old) this.drop(endpoint);
     const endpoints = resources.map(({ definition, conversion }) => this.newEndpoint(definition, conversion));
     for (const endpoint of endpoints) this.insert(endpoint);
@@ -61,7 +68,7 @@ export class Endpoints implements ResourceTable {
 
   private newEndpoint(definition: ResourceDefinition, ownConversion?: Conversion): Endpoint {
     const apiVersion = apiVersionOf(definition);
-    const cache = this.watchCache.resource(prefixOf(definition), definition.namespaced, indexedFieldsOf(definition));
+    const cache = this.watchCache.resource(shapeOf(definition), valueReader(definition, this.decrypt));
     const conversion =
       ownConversion ?? (definition.conversion === undefined ? undefined : rememberingConversion(definition.conversion));
     let schema: Endpoint['schema'];
@@ -188,8 +195,9 @@ async function convertRemotely(
   return target === undefined ? stored : target.fromStored(stored);
 }
 
-function prefixOf(definition: ResourceDefinition): string {
-  return withSlash(definition.storagePrefix ?? `${registryPrefix}${definition.resource}`);
+function shapeOf(definition: ResourceDefinition): CacheShape {
+  const prefix = withSlash(definition.storagePrefix ?? `${registryPrefix}${definition.resource}`);
+  return { prefix, namespaced: definition.namespaced, indexedFields: indexedFieldsOf(definition) };
 }
 
 function withSlash(prefix: string): string {

@@ -68,9 +68,15 @@ export interface RequestContext {
 
 /** The API server without HTTP. This is the only way to the store. */
 export interface ApiServer {
-  /** Resolves when the bootstrap objects are in the store. */
+  /** Resolves when the bootstrap objects are in the store. It waits for a quorum, and rejects if stop() comes first. */
   start(): Promise<void>;
+  /** Ends all watches. Requests that wait for a shared store, and all later ones, get 503. */
   stop(): void;
+  /**
+   * Waits until this server knows what others have written to its store. Without a quorum it gives up, but never
+   * rejects. Returns undefined if nobody shares the store.
+   */
+  catchUp?(): Promise<void> | undefined;
   /** A transport in this process that acts as this user. Authorization and admission are the same as for others. */
   transportFor(user: UserInfo): Transport;
   /** Authorizes, admits, validates and stores. Rejects with a StatusError. */

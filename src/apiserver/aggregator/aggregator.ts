@@ -36,6 +36,8 @@ export interface AggregatorOptions {
   /** By group/version. */
   readonly builtIn: ReadonlyMap<string, BuiltInServer>;
   cacheOf(group: string, resource: string): ResourceCache;
+  /** Waits until this server serves all that other servers on its store do. */
+  readonly catchUp: () => Promise<void> | undefined;
 }
 
 /** An aggregator that starts to watch its APIServices with start(). Kubernetes: kube-aggregator, APIAggregator. */
@@ -47,6 +49,7 @@ export interface RunningAggregator extends Aggregator {
 export function createAggregator({
   clock,
   outbound,
+  catchUp,
   resources,
   transport,
   builtIn,
@@ -81,7 +84,7 @@ export function createAggregator({
     onChange: remotes.onChange,
     start() {
       const running = new DisposableStore();
-      running.add(startAutoRegistration(resources, apiServices, transport()));
+      running.add(startAutoRegistration(resources, apiServices, transport(), catchUp));
       running.add(
         startAvailability({
           clock,

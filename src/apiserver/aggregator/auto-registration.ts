@@ -18,6 +18,7 @@ export function startAutoRegistration(
   resources: ResourceTable,
   apiServices: ResourceCache,
   transport: Transport,
+  catchUp: () => Promise<void> | undefined,
 ): Disposable {
   let running = false;
   let wantedAgain = false;
@@ -30,6 +31,9 @@ export function startAutoRegistration(
     running = true;
     do {
       wantedAgain = false;
+      // Another server may already serve a kind that this one is still loading.
+      const waiting = planned(resources, apiServices).length > 0 ? catchUp() : undefined;
+      if (waiting !== undefined) await waiting;
       for (const write of planned(resources, apiServices)) {
         if (disposed) return;
         await write(transport).catch((error: unknown) => {

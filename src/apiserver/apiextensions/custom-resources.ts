@@ -65,6 +65,9 @@ export class CustomResources {
     await this.running;
   }
 
+  /** Resolves when the definitions that are in the cache now are served. */
+  whenServed = (): Promise<void> | undefined => this.running;
+
   stop(): void {
     this.stopped = true;
     for (const watch of this.waiting.values()) watch.dispose();

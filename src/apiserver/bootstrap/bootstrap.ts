@@ -1,5 +1,12 @@
-import { type Disposable, jsonEqual, toDisposable } from '../../base/index.ts';
-import { type FlowSchema, formatTime, hasReason, type KubernetesObject, type NewObject } from '../../api/index.ts';
+import { type Disposable, jsonEqual, messageOf, toDisposable } from '../../base/index.ts';
+import {
+  type FlowSchema,
+  formatTime,
+  hasReason,
+  type KubernetesObject,
+  type NewObject,
+  StatusError,
+} from '../../api/index.ts';
 import type { Transport } from '../../client/index.ts';
 import { automanaged, localApiServices } from '../aggregator/index.ts';
 import {
@@ -41,13 +48,45 @@ export interface BootstrapOptions extends SeedOptions {
   readonly clientCa: string;
   /** The authority (PEM) of the front proxy's certificate, or '' if there is none. */
   readonly requestHeaderCa: string;
+  /** True if the store has no object. */
+  isEmpty(): boolean;
+  /** Resolves when the caches have the writes of all servers. */
+  catchUp(): Promise<void> | undefined;
+  onProblem(line: string): void;
 }
 
-/** Writes the objects that every cluster needs, if they are missing. It may run at every start. */
+/** Another server may write the same object at the same time. Then it is looked at again. */
+const attemptsMax = 3;
+
+/**
+ * Writes the objects that every cluster needs, if they are missing. It may run at every start, and on several servers
+ * at once. Rejects if the store fails.
+ */
 export async function bootstrap(options: BootstrapOptions): Promise<void> {
   const wanted = bootstrapObjects(options);
-  if (options.store.status().keyCount === 0) return seed(options, wanted);
-  for (const each of wanted) await ensure(options, each);
+  const isSeeded = options.isEmpty() && (await seed(options, wanted));
+  await options.catchUp();
+  if (isSeeded) return;
+  for (const each of wanted) {
+    for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+      try {
+        await ensure(options, each);
+        break;
+      } catch (error) {
+        if (!isAboutObject(error)) throw error;
+        const { kind, metadata } = each.object;
+        if (attempt === attemptsMax)
+          options.onProblem(`${kind} ${metadata.name} is missing or wrong: ${messageOf(error)}`);
+      }
+    }
+  }
+}
+
+/** True if only this object can't be written. The cluster starts without it, so that the user can repair it. */
+function isAboutObject(error: unknown): boolean {
+  return (
+    error instanceof StatusError && error.code !== 429 && (error.code < 500 || error.reason === 'StorageReadError')
+  );
 }
 
 /** If the Service kubernetes was deleted, it is created again after this time. */
@@ -55,9 +94,11 @@ const missingMsMax = 1000;
 
 /**
  * Pods find the API through the Service kubernetes. If somebody deletes it, as `kubectl delete all --all` does, this
- * creates it and its related objects again. Kubernetes: controlplane/controller/kubernetesservice.
+ * creates it and its related objects again. Kubernetes: controlplane/controller/kubernetesservice. Only etcdctl can
+ * delete the namespace default. Then everything that is missing is created again.
  */
 export function keepKubernetesService(services: ResourceCache, options: BootstrapOptions): Disposable {
+  const namespaces = options.endpoints.cacheOf('', 'namespaces');
   let timer: Disposable | undefined;
   let isStopped = false;
   const restore = async () => {
@@ -66,7 +107,10 @@ export function keepKubernetesService(services: ResourceCache, options: Bootstra
       kind === 'IPAddress' ? metadata.name === options.kubernetesIp : metadata.name === 'kubernetes',
     );
     try {
+      if (namespaces.objects.get('', 'default') === undefined)
+        await bootstrap({ ...options, onProblem: () => undefined });
       for (const each of belonging) await ensure(options, each);
+      if (namespaces.objects.get('', 'default') === undefined) schedule();
     } catch {
       schedule(); // its IP address may not be free yet
     }
@@ -79,6 +123,10 @@ export function keepKubernetesService(services: ResourceCache, options: Bootstra
     const { name, namespace } = previous.metadata;
     if (name === 'kubernetes' && namespace === 'default') schedule();
   });
+  namespaces.onChange((object, previous) => {
+    if (object === undefined && previous?.metadata.name === 'default') schedule();
+  });
+  if (namespaces.objects.get('', 'default') === undefined) schedule();
   return toDisposable(() => {
     isStopped = true;
     timer?.dispose();
@@ -155,7 +203,12 @@ async function ensure(
   const { name = '', namespace } = wanted.metadata;
   const target = { group, version: 'v1', resource, ...(namespace === undefined ? {} : { namespace }) };
   try {
-    const current = (await transport.request({ ...target, verb: 'get', name })) as KubernetesObject;
+    const current = (await transport.request({
+      ...target,
+      verb: 'get',
+      name,
+      query: { resourceVersion: '0' },
+    })) as KubernetesObject;
     const next = reconcile(current, wanted);
     if (next === 'recreate') {
       await transport.request({ ...target, verb: 'delete', name });

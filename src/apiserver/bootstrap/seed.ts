@@ -24,20 +24,23 @@ export interface SeedOptions {
 const operationsMax = 128;
 
 /**
- * Writes the objects of a new cluster with few transactions. This happens before the first request, so nothing can
- * interfere. The objects are not admitted or validated. A test checks that normal requests would create the same
+ * Writes the objects of a new cluster with few transactions. Resolves with false if some of them exist already,
+ * because another server was faster. The objects are not admitted or validated. A test checks that normal requests would create the same
  * objects.
  */
-export async function seed(options: SeedOptions, seeds: readonly Seed[]): Promise<void> {
+export async function seed(options: SeedOptions, seeds: readonly Seed[]): Promise<boolean> {
   const operations: Operation[] = [];
   for (const each of seeds) {
     const operation = seedOperation(options, each);
     if (operation !== undefined) operations.push(operation);
   }
+  let isWhole = true;
   for (let from = 0; from < operations.length; from += operationsMax) {
     const some = operations.slice(from, from + operationsMax);
-    await options.store.txn({ compare: some.map(({ key }) => ({ key, modRevision: 0 })), operations: some });
+    const compare = some.map(({ key }) => ({ key, modRevision: 0 }));
+    if (!(await options.store.txn({ compare, operations: some })).succeeded) isWhole = false;
   }
+  return isWhole;
 }
 
 function seedOperation(

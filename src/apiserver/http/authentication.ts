@@ -89,7 +89,11 @@ export function authenticate(
 
 async function byToken(apiServer: ApiServer, tokens: readonly string[]): Promise<RequestIdentity> {
   for (const token of tokens) {
-    const found = await apiServer.authenticateToken(token);
+    const first = await apiServer.authenticateToken(token);
+    // Another server may just have created the token's ServiceAccount or pod.
+    const found = first.done
+      ? first
+      : ((await apiServer.catchUp?.()?.then(() => apiServer.authenticateToken(token))) ?? first);
     if (found.done)
       return {
         user: found.user,

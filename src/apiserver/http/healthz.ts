@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { createDeferred, messageOf } from '../../base/index.ts';
 import type { HttpDeps } from './deps.ts';
 import type { Exchange } from './exchange.ts';
 import { self } from './pod-target.ts';
@@ -13,17 +13,23 @@ interface Check {
 
 const ping: Check = { name: 'ping', run: async () => {} };
 
+/** Kubernetes: --etcd-healthcheck-timeout and --etcd-readycheck-timeout. */
+const etcdTimeoutMs = 2000;
+
 /** Reads from the store. Kubernetes: the etcd health check. */
 const etcd: Check = {
   name: 'etcd',
   async run(deps) {
-    await deps.apiServer.request(self, {
+    const { promise: late, reject } = createDeferred<never>();
+    const timer = deps.world.clock.schedule(etcdTimeoutMs, () => reject(new Error('context deadline exceeded')));
+    const read = deps.apiServer.request(self, {
       verb: 'list',
       group: '',
       version: 'v1',
       resource: 'namespaces',
       query: { limit: 1 },
     });
+    await Promise.race([read, late]).finally(() => timer.dispose());
   },
 };
 

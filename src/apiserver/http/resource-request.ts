@@ -74,7 +74,9 @@ export async function serveResource(
   verb: Verb | undefined,
 ): Promise<void> {
   const { apiServer } = deps;
-  const definition = apiServer.resources.get(path.group, path.version, path.resource);
+  const find = () => apiServer.resources.get(path.group, path.version, path.resource);
+  // Another server may just have got its CustomResourceDefinition.
+  const definition = find() ?? (await apiServer.catchUp?.()?.then(find));
   if (definition === undefined || !isWellPlaced(definition, path, verb))
     return refuseUnknown(deps, exchange, user, path, verb);
   if (isConnectSubresource(definition, path.subresource)) return serveConnect(deps, exchange, user, path, parameters);

@@ -2,6 +2,7 @@ import type { Clock, Random } from '../../world/index.ts';
 import type { Store } from '../../etcd/index.ts';
 import type { ApiRequest, RequestQuery } from '../../client/index.ts';
 import type { AdmissionChain, FolderNotes } from '../admission/index.ts';
+import type { Freshness } from '../freshness.ts';
 import type { Deadline, UserInfo } from '../server.ts';
 import type { RequestNote } from '../tracing/index.ts';
 import type { WatchCache } from '../watchcache/index.ts';
@@ -15,6 +16,7 @@ export interface RegistryDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly watchCache: WatchCache;
+  readonly freshness: Freshness;
   readonly admission: AdmissionChain;
   readonly folderNotes: FolderNotes;
   readonly hooks: WriteHooks;

@@ -1,9 +1,15 @@
 import { deepFreeze } from '../../base/index.ts';
 import type { KubernetesObject } from '../../api/index.ts';
 import { newStatusError, type StatusError } from '../../api/index.ts';
-import { type KeyValue, type Operation, type Store, StoreError } from '../../etcd/index.ts';
-import { toStoredValue, withRevision } from '../watchcache/index.ts';
-import type { Deadline } from '../server.ts';
+import {
+  type KeyValue,
+  type Operation,
+  type Store,
+  StoreError,
+  type TxnRequest,
+  type TxnResult,
+} from '../../etcd/index.ts';
+import { type ResourceCache, toStoredValue, Unreadable, withRevision } from '../watchcache/index.ts';
 import type { Call, RegistryDeps } from './call.ts';
 import { newTooLarge } from './size.ts';
 
@@ -14,10 +20,16 @@ export function putOperation(key: string, object: KubernetesObject): Operation {
 
 /** The operation that removes an object. Watchers get last, with the revision of the deletion. */
 export function deleteOperation(key: string, last: KubernetesObject): Operation {
-  return { type: 'delete', key, previous: (revision) => toStoredValue(deepFreeze(withRevision(last, revision))) };
+  return {
+    type: 'delete',
+    key,
+    previous: (revision) =>
+      toStoredValue(revision === 0 ? withoutRevision(last) : deepFreeze(withRevision(last, revision))),
+  };
 }
 
 function seal(object: KubernetesObject, revision: number): KubernetesObject {
+  if (revision === 0) return withoutRevision(object);
   if (Object.isFrozen(object) || Object.isFrozen(object.metadata)) {
     return deepFreeze({ ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } });
   }
@@ -25,37 +37,84 @@ function seal(object: KubernetesObject, revision: number): KubernetesObject {
   return deepFreeze(object);
 }
 
+/** For a store that does not know the revision yet. Upstream stores all objects so. */
+function withoutRevision(object: KubernetesObject): KubernetesObject {
+  const { resourceVersion: _resourceVersion, ...metadata } = object.metadata;
+  return deepFreeze({ ...object, metadata }) as KubernetesObject;
+}
+
+/** A state of an object in the store. */
+export interface Existing {
+  readonly key: string;
+  readonly object: KubernetesObject;
+  readonly modRevision: number;
+}
+
+/** A change of a key that must still have modRevision (0: it must not exist). */
+export interface Write {
+  readonly type: 'put' | 'delete';
+  readonly key: string;
+  readonly modRevision: number;
+  /** The new state, or the last one that watchers get. */
+  readonly object: KubernetesObject;
+}
+
 export type CommitResult =
+  /** object is undefined after a deletion. */
   | { readonly done: true; readonly object: KubernetesObject | undefined; readonly revision: number }
   /** Somebody else has written first. current is the new state of the key. */
-  | { readonly done: false; readonly current: KeyValue | undefined };
+  | { readonly done: false; readonly current: Existing | undefined };
 
-/** Writes a key if it still has modRevision (0: it must not exist). Rejects with a StatusError. */
-export function commit(
-  store: Store,
-  key: string,
-  modRevision: number,
-  operation: Operation,
-  deadline?: Deadline,
-): Promise<CommitResult> {
-  if (deadline?.expired === true)
-    return Promise.reject(newStatusError(504, 'Timeout', 'request did not complete within the allotted timeout'));
-  return store.txn({ compare: [{ key, modRevision }], operations: [operation] }).then(
-    (result) => {
+/** Writes to the store. When it resolves, this server's caches have the write. Rejects with a StatusError. */
+export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<CommitResult> {
+  const { type, key, modRevision, object } = write;
+  const request = {
+    compare: [{ key, modRevision }],
+    operations: [type === 'put' ? putOperation(key, object) : deleteOperation(key, object)],
+  };
+  const { store, freshness } = deps;
+  const { cache } = call.endpoint;
+  if (call.deadline?.expired === true) return Promise.reject(newExpired());
+  const { isShared } = freshness;
+  return (isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
+    (result): CommitResult => {
       if (writeFailures.size > 0) writeFailures.delete(store);
-      return result.succeeded
-        ? {
-            done: true,
-            object: result.puts[0]?.value.object as KubernetesObject | undefined,
-            revision: result.revision,
-          }
-        : { done: false, current: result.current[0] };
+      if (!result.succeeded) return { done: false, current: existingOf(cache, result.current[0]) };
+      const { revision, puts } = result;
+      if (type === 'delete') return { done: true, object: undefined, revision };
+      const stored = isShared
+        ? deepFreeze(withRevision(object, revision))
+        : (puts[0]?.value.object as KubernetesObject);
+      return { done: true, object: stored, revision };
     },
     (error: unknown) => {
       if (error instanceof StoreError && error.code === 'unavailable') writeFailures.set(store, error.message);
       throw storeFailure(error);
     },
   );
+}
+
+function sendShared(deps: RegistryDeps, call: Call, write: Write, request: TxnRequest): Promise<TxnResult> {
+  const { store, freshness, watchCache, hooks } = deps;
+  const send = async (whole: TxnRequest) => {
+    if (call.deadline?.expired === true || watchCache.isStopped) throw newExpired();
+    const result = await freshness.untilStopped(store.txn(whole));
+    await freshness.reach(result.revision);
+    return result;
+  };
+  const hook = write.type === 'put' ? hooks.get(call.endpoint.cache.prefix) : undefined;
+  return hook?.sendShared?.(write.object, request, send) ?? send(request);
+}
+
+function existingOf(cache: ResourceCache, keyValue: KeyValue | undefined): Existing | undefined {
+  if (keyValue === undefined) return undefined;
+  const object = cache.keys.read(keyValue);
+  if (object instanceof Unreadable) throw object.refusal();
+  return { key: keyValue.key, object, modRevision: keyValue.modRevision };
+}
+
+function newExpired(): StatusError {
+  return newStatusError(504, 'Timeout', 'request did not complete within the allotted timeout');
 }
 
 /** Notes in the request's trace that the store has the write. */

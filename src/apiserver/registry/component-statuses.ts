@@ -15,3 +15,12 @@ export function componentStatusesOf(ask: AskComponents): ComputedResource {
     list: () => [...ask()].map(([name, health]) => componentStatusOf(name, health)),
   };
 }
+
+/** Adds the health of a store with one member, with the text of upstream's probe, unless the members are listed. */
+export function withEtcd(
+  others: ReadonlyMap<string, ComponentHealth>,
+  failure: string | undefined,
+): ReadonlyMap<string, ComponentHealth> {
+  if ([...others.keys()].some((name) => name.startsWith('etcd-'))) return others;
+  return new Map([['etcd-0', { healthy: failure === undefined, message: failure ?? 'ok' }], ...others]);
+}

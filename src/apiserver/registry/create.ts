@@ -13,7 +13,7 @@ import { checkNamespace, objectFromBody, withNamespace } from './body.ts';
 import { type Call, type RegistryDeps, warn } from './call.ts';
 import { admitted, validated } from './admit.ts';
 import { defaultsStep } from '../tracing/index.ts';
-import { commit, noteStored, putOperation } from './commit.ts';
+import { commit, noteStored } from './commit.ts';
 import { present } from './endpoint.ts';
 import { isApply, noteCreate } from './field-management.ts';
 import { deepFreeze } from '../../base/index.ts';
@@ -212,7 +212,7 @@ function commitCreated(
     return Promise.resolve(present(call.endpoint, deepFreeze(object)));
   }
   const key = cache.keyOf(call.namespace, name);
-  return commit(deps.store, key, 0, putOperation(key, object), call.deadline).then(
+  return commit(deps, call, { type: 'put', key, modRevision: 0, object }).then(
     (result) => {
       if (!result.done) return retryOrRefuse(deps, call, prepared, attempts, settled);
       noteStored(deps, call, name, result.revision);

@@ -21,14 +21,12 @@ import {
   type StatusError,
 } from '../../api/index.ts';
 import { newBadRequest, newConflict, newNotFound } from '../errors.ts';
-import { objectOf } from '../watchcache/index.ts';
 import { admitted, validated } from './admit.ts';
 import { type Call, type RegistryDeps, warn } from './call.ts';
-import { commit, deleteOperation, noteStored, putOperation } from './commit.ts';
+import { commit, type Existing, noteStored } from './commit.ts';
 import { present } from './endpoint.ts';
 import { listNow } from './list.ts';
 import { compileSelection } from './selectors.ts';
-import type { Existing } from './update.ts';
 
 /** Kubernetes: corev1.DefaultTerminationGracePeriodSeconds. */
 const defaultGraceSeconds = 30;
@@ -123,9 +121,8 @@ export async function deleteExisting(
   const { endpoint } = call;
   let current = existing;
   for (;;) {
-    const { object } = current;
+    const { key, object, modRevision } = current;
     const { name } = object.metadata;
-    const key = endpoint.cache.keyOf(call.namespace, name);
     checkPreconditions(call, object, options);
     const waiting = asksAdmission ? admitDeletion(deps, call, object) : undefined;
     if (waiting !== undefined) await waiting;
@@ -134,8 +131,8 @@ export async function deleteExisting(
     const next = deletion.type === 'mark' ? deletion.next : deletion.last;
     if (call.dryRun) return deletion.type === 'mark' ? present(endpoint, deepFreeze(next)) : answer(call, object);
     call.note.validatedMs = deps.clock.elapsedMs();
-    const operation = deletion.type === 'mark' ? putOperation(key, next) : deleteOperation(key, next);
-    const result = await commit(deps.store, key, current.modRevision, operation, call.deadline);
+    const type = deletion.type === 'mark' ? 'put' : 'delete';
+    const result = await commit(deps, call, { type, key, modRevision, object: next });
     if (result.done) {
       noteStored(deps, call, name, result.revision);
       if (deletion.type === 'mark') return present(endpoint, result.object as KubernetesObject);
@@ -145,7 +142,7 @@ export async function deleteExisting(
       );
     }
     if (result.current === undefined) throw newNotFound(endpoint.definition, name);
-    current = { key: result.current.key, object: objectOf(result.current), modRevision: result.current.modRevision };
+    current = result.current;
   }
 }
 

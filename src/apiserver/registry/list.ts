@@ -1,7 +1,7 @@
 import { forbidden, type KubernetesList, type KubernetesObject, newInvalidError } from '../../api/index.ts';
 import { prefixRangeEnd, StoreError } from '../../etcd/index.ts';
 import { newBadRequest } from '../errors.ts';
-import { objectOf, type Selection } from '../watchcache/index.ts';
+import { type Selection, Unreadable } from '../watchcache/index.ts';
 import type { Call, RegistryDeps } from './call.ts';
 import { storeFailure } from './commit.ts';
 import { type ContinueToken, decodeContinue, encodeContinue, newExpiredList } from './continue-token.ts';
@@ -103,8 +103,9 @@ async function listFromStore(
       },
     );
     for (const [index, item] of result.items.entries()) {
-      const object = objectOf(item);
+      const object = endpoint.cache.keys.read(item);
       if (
+        object instanceof Unreadable ||
         (selection.name !== undefined && object.metadata.name !== selection.name) ||
         (selection.matches !== undefined && !selection.matches(object))
       )

@@ -38,7 +38,8 @@ export function getNow(call: Call, name: string): KubernetesObject {
  */
 export function whenReadable(deps: RegistryDeps, call: Call): Promise<void> | undefined {
   const wanted = parseRevision(call.query.resourceVersion);
-  if (wanted === undefined) return deps.watchCache.whenFresh();
+  // On a shared store, the entrance has waited already.
+  if (wanted === undefined) return deps.freshness.isShared ? undefined : deps.watchCache.whenFresh();
   return wanted === 0 ? undefined : whenReached(deps, wanted);
 }
 
@@ -70,7 +71,7 @@ export function parseRevision(text: string | undefined): number | undefined {
 }
 
 /** Kubernetes: storage.NewTooLargeResourceVersionError. */
-function newTooLargeRevision(wanted: number, current: number): StatusError {
+export function newTooLargeRevision(wanted: number, current: number): StatusError {
   return newStatusError(504, 'Timeout', `Timeout: Too large resource version: ${wanted}, current: ${current}`, {
     causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
     retryAfterSeconds: 1,

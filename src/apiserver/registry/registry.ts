@@ -3,7 +3,7 @@ import { customScale } from '../apiextensions/scale.ts';
 import { newMethodNotAllowed, newNotFound, newUnknownResource } from '../errors.ts';
 import { admitted, validated } from './admit.ts';
 import { checkNamespace, objectFromBody, withNamespace } from './body.ts';
-import type { Call, RegistryDeps } from './call.ts';
+import { type Call, type RegistryDeps, warn } from './call.ts';
 import { type ComputedResource, type ComputedResources, getComputed, listComputed } from './computed.ts';
 import { handleConverted } from './converted.ts';
 import { createObject } from './create.ts';
@@ -51,6 +51,7 @@ export function handle(deps: RegistryDeps, special: SpecialHandlers, call: Call)
 function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Promise<object> | object {
   const { verb, name = '', subresource } = call.request;
   const { definition } = call.endpoint;
+  if (call.endpoint.cache.keys.unreadable.size > 0) reportUnreadable(call);
   if (subresource !== undefined) return handleSubresource(deps, special.subresources, call, subresource);
   if (definition.computed === true) return handleComputed(deps, special.computed, call, name);
   switch (verb) {
@@ -73,6 +74,17 @@ function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Pr
     default:
       throw newMethodNotAllowed(definition, verb);
   }
+}
+
+/** Refuses a request for an object whose value can't be read. A list leaves such objects out, with a warning. */
+function reportUnreadable(call: Call): void {
+  const { keys } = call.endpoint.cache;
+  const { verb, name } = call.request;
+  const own = name === undefined ? undefined : keys.unreadable.get(keys.of(call.namespace, name));
+  if (own !== undefined) throw own.refusal();
+  if (verb !== 'list') return;
+  for (const [key, { message }] of keys.unreadable)
+    if (call.namespace === '' || keys.split(key)[0] === call.namespace) return warn(call, message);
 }
 
 /** The computed resource of a call. Throws NotFound if this server does not have it. */

@@ -13,8 +13,7 @@ import { newConflict, newNotFound, newPreconditionFailed, optimisticLockText } f
 import { checkName, checkNamespace, objectFromBody } from './body.ts';
 import { admitted, validated } from './admit.ts';
 import { type Call, type RegistryDeps, warn } from './call.ts';
-import { commit, deleteOperation, noteStored, putOperation } from './commit.ts';
-import { objectOf } from '../watchcache/index.ts';
+import { commit, type Existing, noteStored } from './commit.ts';
 import { createNamed } from './create.ts';
 import { present } from './endpoint.ts';
 import { noteUpdate } from './field-management.ts';
@@ -37,12 +36,6 @@ export interface UpdateRules {
   readonly admissionDone?: true;
   /** The change leaves nothing open that has a default. */
   readonly needsNoDefaults?: true;
-}
-
-export interface Existing {
-  readonly key: string;
-  readonly object: KubernetesObject;
-  readonly modRevision: number;
 }
 
 /** PUT. Kubernetes: Store.Update. */
@@ -230,18 +223,17 @@ function commitUpdated(
 ): Promise<KubernetesObject> {
   const { name, existing, transform, rules, attempts } = update;
   const { endpoint } = call;
-  const { key } = existing;
+  const { key, modRevision } = existing;
   // For a removal, watchers get the stored object, which still has its last finalizer.
-  const operation = removes ? deleteOperation(key, existing.object) : putOperation(key, next);
-  return commit(deps.store, key, existing.modRevision, operation, call.deadline).then(
+  const object = removes ? existing.object : next;
+  return commit(deps, call, { type: removes ? 'delete' : 'put', key, modRevision, object }).then(
     (result) => {
       settled?.();
       if (result.done) noteStored(deps, call, name, result.revision);
       if (result.done) return present(endpoint, result.object ?? deepFreeze(next));
       if (result.current === undefined) throw newNotFound(endpoint.definition, name);
       if (attempts <= 1) throw newConflict(endpoint.definition, name, optimisticLockText);
-      const current = { key, object: objectOf(result.current), modRevision: result.current.modRevision };
-      return guaranteedUpdate(deps, call, name, current, transform, rules, attempts - 1);
+      return guaranteedUpdate(deps, call, name, result.current, transform, rules, attempts - 1);
     },
     (error: unknown) => {
       settled?.();

@@ -1,6 +1,9 @@
 export type { Entry } from './object-table.ts';
-export type { ChangeListener, ResourceCache, RunningWatch, WatchOptions } from './resource-cache.ts';
+export type { CacheShape, ChangeListener, RunningWatch, WatchOptions } from './cache-types.ts';
+export type { ResourceCache } from './resource-cache.ts';
 export type { IndexedField, Selection } from './selection.ts';
-export { keysWithoutPast, objectOf, reviveStoredValue, toStoredValue } from './stored-object.ts';
+export { keysWithoutPast, reviveStoredValue, toStoredValue } from './stored-object.ts';
 export { withRevision } from './cache-event.ts';
+export { registryPrefix } from './keys.ts';
+export { type Decrypt, Unreadable, valueReader } from './read-value.ts';
 export { WatchCache } from './watch-cache.ts';

@@ -1,54 +1,24 @@
-import type { Disposable } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import { annotationInitialEventsEnd, type KubernetesObject, newStatusError } from '../../api/index.ts';
 import type { WatchEvent, WatchSink } from '../../client/index.ts';
 import type { KeyValue, StoreEvent } from '../../etcd/index.ts';
-import { CacheEvent } from './cache-event.ts';
+import type { CacheHost, CacheShape, ChangeListener, RunningWatch, WatchOptions } from './cache-types.ts';
+import { CacheEvent, withRevision } from './cache-event.ts';
 import { EventRing } from './event-ring.ts';
-import { type Entry, ObjectTable } from './object-table.ts';
-import type { IndexedField, Selection } from './selection.ts';
+import { ObjectTable } from './object-table.ts';
+import type { Selection } from './selection.ts';
 import { keptBytes } from './kept-bytes.ts';
-import { objectOf } from './stored-object.ts';
+import { StoredKeys } from './stored-keys.ts';
+import type { ReadValue } from './read-value.ts';
+import { isWrittenHere } from './stored-object.ts';
 import { closeWatcher, flushWatcher, presented, seenBy, type Watcher, Watchers } from './watchers.ts';
-
-/** Called for every change, during the cache's own update. So allocators and indexes are never late. */
-export type ChangeListener = (object: KubernetesObject | undefined, previous: KubernetesObject | undefined) => void;
-
-export interface WatchOptions {
-  /** The user that watches. */
-  readonly user: string;
-  /** If undefined, the watch starts now, and first gets an ADDED event for every existing object. */
-  readonly afterRevision: number | undefined;
-  /** After the ADDED events for existing objects, sends a bookmark that marks their end. */
-  readonly initialEventsEnd: boolean;
-  readonly bookmarks: boolean;
-  readonly present?: (object: KubernetesObject) => KubernetesObject;
-  /** The apiVersion and kind in bookmarks, as this watcher sees the objects. */
-  readonly typeMeta: { readonly apiVersion: string; readonly kind: string };
-  readonly onClosed?: () => void;
-}
-
-/** A watch that has started. */
-export interface RunningWatch extends Disposable {
-  /** Ends the watch after all waiting events, with a bookmark if the client wants bookmarks. */
-  end(): void;
-}
-
-/** What the caches of a server share. */
-export interface CacheHost {
-  /** The revision of the store that all caches have reached. */
-  readonly revision: number;
-  /** Calls deliver() of this cache soon, but not in this turn. */
-  wake(cache: ResourceCache): void;
-  /** Says that a change has added so many bytes to the history. */
-  notePast(revision: number, bytes: number): void;
-}
 
 /** One resource in memory: its current objects, the latest events, and its watchers. */
 export class ResourceCache {
   readonly prefix: string;
   readonly objects: ObjectTable;
   private readonly host: CacheHost;
-  private readonly namespaced: boolean;
+  readonly keys: StoredKeys;
   private readonly watchers: Watchers;
   private readonly listeners: ChangeListener[] = [];
   private ring: EventRing;
@@ -59,10 +29,10 @@ export class ResourceCache {
   /** The cache was loaded at this revision. Older changes may still arrive from the store's watch. */
   private loadedRevision = 0;
 
-  constructor(host: CacheHost, prefix: string, namespaced: boolean, indexedFields: readonly IndexedField[]) {
+  constructor(host: CacheHost, { prefix, namespaced, indexedFields }: CacheShape, read: ReadValue) {
     this.host = host;
     this.prefix = prefix;
-    this.namespaced = namespaced;
+    this.keys = new StoredKeys(prefix, namespaced, read, (line) => host.onProblem(line));
     this.objects = new ObjectTable(indexedFields);
     this.watchers = new Watchers(indexedFields);
     this.ring = new EventRing(host.revision);
@@ -75,13 +45,13 @@ export class ResourceCache {
 
   /** The key of an object in the store, as in Kubernetes. */
   keyOf(namespace: string, name: string): string {
-    return this.namespaced ? `${this.prefix}${namespace}/${name}` : this.prefix + name;
+    return this.keys.of(namespace, name);
   }
 
   /** Calls listener for every change, and at once for every existing object. */
   onChange(listener: ChangeListener): void {
     this.listeners.push(listener);
-    for (const entry of this.objects.candidates({})) listener(entry.object, undefined);
+    for (const entry of this.objects.candidates({})) this.tell(listener, entry.object, undefined);
   }
 
   /** Fills the cache with the state at a revision. */
@@ -89,11 +59,14 @@ export class ResourceCache {
     this.ring = new EventRing(revision);
     this.loadedRevision = revision;
     this.held = undefined;
+    this.keys.unreadable.clear();
     for (const item of items) {
-      const entry = this.newEntry(item.key, objectOf(item), item.modRevision);
-      if (entry === undefined) continue;
-      this.objects.add(entry);
-      for (const listener of this.listeners) listener(entry.object, undefined);
+      const { key, modRevision } = item;
+      const [namespace, name] = this.keys.split(key);
+      const object = this.keys.noteValue(item, namespace, name);
+      if (object === undefined) continue;
+      this.objects.add({ key, namespace, name, object, modRevision, gone: false });
+      for (const listener of this.listeners) this.tell(listener, object, undefined);
     }
   }
 
@@ -118,14 +91,18 @@ export class ResourceCache {
     }
     const { key, keyValue } = change;
     if (keyValue.modRevision <= this.loadedRevision) return;
-    const [namespace, name] = this.splitKey(key);
+    const [namespace, name] = this.keys.split(key);
     const entry = this.objects.get(namespace, name);
     const previous = entry?.object;
-    const object = objectOf(keyValue);
+    let object = change.type === 'put' ? this.keys.noteValue(keyValue, namespace, name) : this.keys.noteDeletion(key);
     const revision = keyValue.modRevision;
     let type: WatchEvent['type'];
-    if (change.type === 'delete') {
-      if (entry === undefined) return;
+    if (object === undefined) {
+      // A value that can't be read counts as deleted.
+      if (entry?.key !== key) return this.host.notePast(revision, keyValue.value.bytes().length);
+      object = isWrittenHere(keyValue.value, revision)
+        ? (keyValue.value.object as KubernetesObject)
+        : withRevision(entry.object, revision);
       type = 'DELETED';
       this.objects.remove(entry);
     } else if (entry === undefined) {
@@ -135,7 +112,7 @@ export class ResourceCache {
       type = 'MODIFIED';
       this.objects.replace(entry, object, revision);
     }
-    for (const listener of this.listeners) listener(type === 'DELETED' ? undefined : object, previous);
+    for (const listener of this.listeners) this.tell(listener, type === 'DELETED' ? undefined : object, previous);
     const event = new CacheEvent({ type, object }, previous, revision);
     this.ring.push(event);
     this.host.notePast(revision, keptBytes(previous, type === 'DELETED' ? undefined : object));
@@ -235,7 +212,7 @@ export class ResourceCache {
   clear(): void {
     for (const entry of [...this.objects.candidates({})]) {
       this.objects.remove(entry);
-      for (const listener of this.listeners) listener(undefined, entry.object);
+      for (const listener of this.listeners) this.tell(listener, undefined, entry.object);
     }
   }
 
@@ -281,14 +258,16 @@ export class ResourceCache {
     };
   }
 
-  private newEntry(key: string, object: KubernetesObject, modRevision: number): Entry | undefined {
-    const [namespace, name] = this.splitKey(key);
-    return { key, namespace, name, object, modRevision, gone: false };
-  }
-
-  private splitKey(key: string): readonly [namespace: string, name: string] {
-    if (!this.namespaced) return ['', key.slice(this.prefix.length)];
-    const slash = key.indexOf('/', this.prefix.length);
-    return [key.slice(this.prefix.length, slash), key.slice(slash + 1)];
+  /** A strange object from another writer may make a listener fail. The others must still get it. */
+  private tell(
+    listener: ChangeListener,
+    object: KubernetesObject | undefined,
+    previous: KubernetesObject | undefined,
+  ): void {
+    try {
+      listener(object, previous);
+    } catch (error) {
+      this.host.onProblem(`${this.prefix}: ${(object ?? previous)?.metadata.name} can't be used: ${messageOf(error)}`);
+    }
   }
 }

@@ -1,6 +1,6 @@
 import { decodeText, deepFreeze } from '../../base/index.ts';
 import { encodedJson, type KubernetesObject, rememberEncodedJson } from '../../api/index.ts';
-import type { KeyValue, StoredValue } from '../../etcd/index.ts';
+import type { StoredValue } from '../../etcd/index.ts';
 
 /**
  * Objects whose old revisions are not kept on disk. Leases and Events change all the time, and nobody looks at their
@@ -25,22 +25,35 @@ class ObjectValue implements StoredValue {
   }
 }
 
-/** Makes a stored value from bytes that recovery has read. They are parsed when somebody first needs the object. */
-export function reviveStoredValue(bytes: Uint8Array): StoredValue {
-  return new RevivedValue(bytes);
+/**
+ * Makes a stored value from bytes that were read or received. They are parsed when somebody first needs the object.
+ * Its resourceVersion is modRevision, whatever the bytes say. It is undefined if the bytes are no object with metadata.
+ */
+export function reviveStoredValue(bytes: Uint8Array, modRevision: number): StoredValue {
+  return new RevivedValue(bytes, modRevision);
 }
 
 /** A class needs less memory than closures. A large database has hundreds of thousands of these. */
 class RevivedValue implements StoredValue {
   private readonly encoded: Uint8Array;
+  private readonly modRevision: number;
   private parsed: KubernetesObject | undefined;
+  isStamped = false;
 
-  constructor(bytes: Uint8Array) {
+  constructor(bytes: Uint8Array, modRevision: number) {
     this.encoded = bytes;
+    this.modRevision = modRevision;
   }
 
-  get object(): KubernetesObject {
-    this.parsed ??= parseObject(this.encoded);
+  get object(): KubernetesObject | undefined {
+    if (this.parsed !== undefined) return this.parsed;
+    const object = parseObject(this.encoded);
+    if (object === undefined) return undefined;
+    const resourceVersion = String(this.modRevision);
+    this.isStamped = object.metadata.resourceVersion !== resourceVersion;
+    if (this.isStamped) Object.assign(object.metadata, { resourceVersion });
+    else rememberEncodedJson(object, this.encoded);
+    this.parsed = deepFreeze(object);
     return this.parsed;
   }
 
@@ -49,14 +62,20 @@ class RevivedValue implements StoredValue {
   }
 }
 
-/** The frozen object of a key in the store. */
-export function objectOf(keyValue: KeyValue): KubernetesObject {
-  const known = keyValue.value.object as KubernetesObject | undefined;
-  return known ?? parseObject(keyValue.value.bytes());
+/** True if the value contains its own revision. Only an API server with the store in its process can know that. */
+export function isWrittenHere(value: StoredValue, modRevision: number): boolean {
+  const object = value.object as KubernetesObject | undefined;
+  return (
+    Number(object?.metadata.resourceVersion) === modRevision && !(value instanceof RevivedValue && value.isStamped)
+  );
 }
 
-function parseObject(bytes: Uint8Array): KubernetesObject {
-  const object = deepFreeze(JSON.parse(decodeText(bytes)) as KubernetesObject);
-  rememberEncodedJson(object, bytes);
-  return object;
+function parseObject(bytes: Uint8Array): KubernetesObject | undefined {
+  try {
+    const object = JSON.parse(decodeText(bytes)) as KubernetesObject;
+    const { metadata } = object;
+    return typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata) ? object : undefined;
+  } catch {
+    return undefined;
+  }
 }

@@ -2,8 +2,10 @@ import type { Disposable } from '../../base/index.ts';
 import { prefixRangeEnd, type Store, type StoreError, type StoreEvent } from '../../etcd/index.ts';
 import type { Clock } from '../../world/index.ts';
 import { History } from './event-history.ts';
-import { type CacheHost, ResourceCache } from './resource-cache.ts';
-import type { IndexedField } from './selection.ts';
+import type { CacheHost, CacheShape } from './cache-types.ts';
+import { registryPrefix } from './keys.ts';
+import type { ReadValue } from './read-value.ts';
+import { ResourceCache } from './resource-cache.ts';
 
 /** Kubernetes: cacher's bookmark frequency. */
 const bookmarkIntervalMs = 60_000;
@@ -11,7 +13,9 @@ const bookmarkIntervalMs = 60_000;
 const retryMs = 1000;
 /** All keys of etcd. So the caches' revision also follows writes of others. */
 const allKeys = { key: '', rangeEnd: '\uffff' } as const;
-const registry = '/registry/';
+const ownKeys = { key: registryPrefix, rangeEnd: prefixRangeEnd(registryPrefix) };
+/** The memory for a change in the store's history, without its key and value. */
+const changeBytes = 200;
 
 /** The caches of all resources. One watch on the store feeds them, so all have the same revision. */
 export class WatchCache implements CacheHost {
@@ -22,40 +26,50 @@ export class WatchCache implements CacheHost {
   readonly history = new History();
   /** Called when the history has grown. */
   onHistory: (() => void) | undefined;
+  isStopped = false;
+  readonly onProblem: (line: string) => void;
   private readonly store: Store;
   private readonly clock: Clock;
   private readonly caches = new Map<string, ResourceCache>();
   private lastCache: ResourceCache | undefined;
-  private readonly awake = new Set<ResourceCache>();
+  private readonly awake = new Set<{ deliver(): void }>();
   private deliveryQueued = false;
   private waiting: { readonly revision: number; readonly resolve: () => void }[] = [];
   private storeWatch: Disposable | undefined;
   private timer: Disposable | undefined;
   private retryTimer: Disposable | undefined;
-  private stopped = false;
 
-  constructor(store: Store, clock: Clock) {
+  constructor(store: Store, clock: Clock, onProblem: (line: string) => void = () => undefined) {
+    this.onProblem = onProblem;
     this.store = store;
     this.clock = clock;
   }
 
-  /** The cache for the keys with this prefix, which ends with /. While the server runs, use add() for new ones. */
-  resource(prefix: string, namespaced: boolean, indexedFields: readonly IndexedField[]): ResourceCache {
+  /** The cache of a resource. While the server runs, use add() for new ones. */
+  resource(shape: CacheShape, read: ReadValue): ResourceCache {
+    const { prefix } = shape;
     const known = this.caches.get(prefix);
     if (known !== undefined) return known;
-    const cache = new ResourceCache(this, prefix, namespaced, indexedFields);
+    const cache = new ResourceCache(this, shape, read);
     this.caches.set(prefix, cache);
     return cache;
   }
 
   /** Adds the cache of a new resource while the server runs. Resolves when the cache has all of its objects. */
-  async add(prefix: string, namespaced: boolean, indexedFields: readonly IndexedField[]): Promise<ResourceCache> {
+  async add(shape: CacheShape, read: ReadValue): Promise<ResourceCache> {
+    const { prefix } = shape;
     const known = this.caches.get(prefix);
     if (known !== undefined) return known;
-    const cache = this.resource(prefix, namespaced, indexedFields);
+    const cache = this.resource(shape, read);
     if (!this.isLoaded) return cache;
     cache.holdBack();
-    const { items, revision } = await this.store.range({ key: prefix, rangeEnd: prefixRangeEnd(prefix) });
+    const { items, revision } = await this.store
+      .range({ key: prefix, rangeEnd: prefixRangeEnd(prefix) })
+      .catch((error: unknown) => {
+        this.remove(cache);
+        throw error;
+      });
+    await this.whenFresh(revision);
     if (this.caches.get(prefix) === cache) cache.loadLate(items, revision);
     return cache;
   }
@@ -75,7 +89,8 @@ export class WatchCache implements CacheHost {
   }
 
   stop(): void {
-    this.stopped = true;
+    this.isStopped = true;
+    this.isLoaded = false;
     this.storeWatch?.dispose();
     this.timer?.dispose();
     this.retryTimer?.dispose();
@@ -95,7 +110,12 @@ export class WatchCache implements CacheHost {
     return new Promise((resolve) => this.waiting.push({ revision: wanted, resolve }));
   }
 
-  wake(cache: ResourceCache): void {
+  /** True if the store has no object. Keys of others don't count. */
+  isEmpty(): boolean {
+    return [...this.caches.values()].every(({ objects }) => objects.size === 0);
+  }
+
+  wake(cache: { deliver(): void }): void {
     this.awake.add(cache);
     if (this.deliveryQueued) return;
     this.deliveryQueued = true;
@@ -121,8 +141,8 @@ export class WatchCache implements CacheHost {
   }
 
   private async load(): Promise<void> {
-    const { items, revision } = await this.store.range(allKeys);
-    if (this.stopped) return;
+    const { items, revision } = await this.store.range(ownKeys);
+    if (this.isStopped) return;
     this.revision = revision;
     const byCache = new Map<ResourceCache, (typeof items)[number][]>(
       [...this.caches.values()].map((cache) => [cache, []]),
@@ -144,12 +164,16 @@ export class WatchCache implements CacheHost {
 
   private onStoreEvents(events: readonly StoreEvent[], revision: number): void {
     this.revision = revision;
-    for (const event of events) this.cacheOf(event.key)?.apply(event);
+    for (const event of events) {
+      const cache = this.cacheOf(event.key);
+      if (cache !== undefined) cache.apply(event);
+      else this.notePast(revision, changeBytes + event.key.length + event.keyValue.value.bytes().length);
+    }
     if (this.waiting.length > 0) this.releaseWaiting(revision);
   }
 
   private onStoreClosed(error: StoreError): void {
-    if (this.stopped || error.code === 'closed') return;
+    if (this.isStopped || error.code === 'closed') return;
     this.isLoaded = false;
     // The store no longer has the changes since our revision. So we read everything again, and all watchers must do the
     // same.
@@ -159,7 +183,7 @@ export class WatchCache implements CacheHost {
     }
     const retry = () => {
       this.load().catch(() => {
-        if (!this.stopped) this.retryTimer = this.clock.schedule(retryMs, retry);
+        if (!this.isStopped) this.retryTimer = this.clock.schedule(retryMs, retry);
       });
     };
     retry();
@@ -182,8 +206,8 @@ export class WatchCache implements CacheHost {
   /** Finds the cache by the first one or two path segments after /registry/. */
   private cacheOf(key: string): ResourceCache | undefined {
     if (this.lastCache !== undefined && key.startsWith(this.lastCache.prefix)) return this.lastCache;
-    if (!key.startsWith(registry)) return undefined;
-    const first = key.indexOf('/', registry.length) + 1;
+    if (!key.startsWith(registryPrefix)) return undefined;
+    const first = key.indexOf('/', registryPrefix.length) + 1;
     if (first === 0) return undefined;
     const cache = this.caches.get(key.slice(0, first)) ?? this.caches.get(key.slice(0, key.indexOf('/', first) + 1));
     if (cache !== undefined) this.lastCache = cache;

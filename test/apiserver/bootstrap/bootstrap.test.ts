@@ -3,6 +3,7 @@ import { reviveStoredValue } from '../../../src/apiserver/index.ts';
 import { openDiskStore, openMemoryStore, prefixRangeEnd, type Store } from '../../../src/etcd/index.ts';
 import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
 import { type Loose, simplePod, startServer } from '../harness.ts';
+import { deleteRaw, putRaw } from '../shared-store.ts';
 
 const names = (list: Loose): string[] => list['items'].map((item: Loose) => item.metadata.name);
 
@@ -76,12 +77,10 @@ describe('a new cluster', () => {
         }),
       );
     };
-    const used = openMemoryStore(); // a store that holds anything is not taken for a new cluster's
-    await used.txn({
-      compare: [],
-      operations: [{ type: 'put', key: '/other', value: () => reviveStoredValue(new TextEncoder().encode('{}')) }],
-    });
+    const used = openMemoryStore(); // a store that holds an object is not taken for a new cluster's
+    await putRaw(used, '/registry/configmaps/a/b', { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} });
     const [one, other] = [await startServer(), await startServer({ store: used })];
+    await deleteRaw(used, '/registry/configmaps/a/');
     const seeded = await objectsOf(one.store);
     expect(seeded.size).toBeGreaterThan(90);
     expect(seeded).toEqual(await objectsOf(used));

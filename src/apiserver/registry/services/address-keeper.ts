@@ -1,6 +1,6 @@
-import { deepFreeze } from '../../../base/index.ts';
+import { deepFreeze, type Disposable } from '../../../base/index.ts';
 import { formatTime, type IPAddress, ipAddresses, type KubernetesObject, type Service } from '../../../api/index.ts';
-import type { Store } from '../../../etcd/index.ts';
+import type { Store, TxnRequest } from '../../../etcd/index.ts';
 import type { Clock, Random } from '../../../world/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { deleteOperation, putOperation } from '../commit.ts';
@@ -9,6 +9,7 @@ import { ipToNumber } from './ip-range.ts';
 const family = 'ipaddress.kubernetes.io/ip-family';
 const managedBy = 'ipaddress.kubernetes.io/managed-by';
 const allocator = 'ipallocator.k8s.io';
+const retryMs = 5000;
 
 export interface AddressKeeperDeps {
   readonly store: Store;
@@ -50,6 +51,9 @@ export class AddressKeeper {
   private readonly pending = new Set<string>();
   /** The Service of each address. */
   private readonly owners = new Map<string, Service>();
+  /** Addresses whose write has failed. */
+  private readonly failed = new Set<string>();
+  private timer: Disposable | undefined;
   private stopped = false;
 
   constructor(deps: AddressKeeperDeps) {
@@ -71,6 +75,7 @@ export class AddressKeeper {
 
   stop(): void {
     this.stopped = true;
+    this.timer?.dispose();
     this.pending.clear();
   }
 
@@ -80,40 +85,43 @@ export class AddressKeeper {
   }
 
   private mend(): void {
-    for (const ip of this.pending) {
-      if (this.stopped) break;
-      const { store, addresses } = this.deps;
-      const key = addresses.keyOf('', ip);
-      const owner = this.owners.get(ip);
-      const existing = addresses.objects.get('', ip);
+    for (const ip of this.stopped ? [] : this.pending) {
+      const request = this.repairOf(ip);
       // If somebody else writes first, either nothing is left to do, or their change starts another check.
-      if (owner !== undefined && existing === undefined) {
-        void store
-          .txn({ compare: [{ key, modRevision: 0 }], operations: [putOperation(key, this.newAddress(ip, owner))] })
-          .catch(ignored);
-      } else if (owner === undefined && existing !== undefined && isAllocated(existing.object)) {
-        void store
-          .txn({
-            compare: [{ key, modRevision: existing.modRevision }],
-            operations: [deleteOperation(key, existing.object)],
-          })
-          .catch(ignored);
-      } else if (
-        owner !== undefined &&
-        existing !== undefined &&
-        isAllocated(existing.object) &&
-        !isOf(existing.object as IPAddress, owner)
-      ) {
-        const next = {
-          ...existing.object,
-          spec: serviceIpAddress(ip, owner.metadata.namespace ?? '', owner.metadata.name).spec,
-        };
-        void store
-          .txn({ compare: [{ key, modRevision: existing.modRevision }], operations: [putOperation(key, next)] })
-          .catch(ignored);
-      }
+      if (request !== undefined) this.deps.store.txn(request).catch(() => this.retry(ip));
     }
     this.pending.clear();
+  }
+
+  private repairOf(ip: string): TxnRequest | undefined {
+    const { addresses, services } = this.deps;
+    const key = addresses.keyOf('', ip);
+    const owner = this.owners.get(ip);
+    const existing = addresses.objects.get('', ip);
+    if (existing !== undefined && !isAllocated(existing.object)) return undefined;
+    const unchanged = { key, modRevision: existing?.modRevision ?? 0 };
+    if (owner === undefined)
+      return existing && { compare: [unchanged], operations: [deleteOperation(key, existing.object)] };
+    if (existing !== undefined && isOf(existing.object as IPAddress, owner)) return undefined;
+    const { namespace = '', name, resourceVersion } = owner.metadata;
+    const next =
+      existing === undefined
+        ? this.newAddress(ip, owner)
+        : { ...existing.object, spec: serviceIpAddress(ip, namespace, name).spec };
+    // A server with a late cache must not bring back the address of a Service that is gone.
+    const sameOwner = { key: services.keyOf(namespace, name), modRevision: Number(resourceVersion) };
+    return { compare: [unchanged, sameOwner], operations: [putOperation(key, next)] };
+  }
+
+  /** Only a shared store gets well by itself. */
+  private retry(ip: string): void {
+    if (this.stopped || this.deps.store.confirm === undefined) return;
+    this.failed.add(ip);
+    this.timer ??= this.deps.clock.schedule(retryMs, () => {
+      this.timer = undefined;
+      for (const each of this.failed) this.look(each);
+      this.failed.clear();
+    });
   }
 
   private newAddress(ip: string, owner: Service): KubernetesObject {
@@ -128,9 +136,6 @@ export class AddressKeeper {
     return deepFreeze(ipAddresses.strategy.prepareForCreate({ ...wanted, metadata } as IPAddress));
   }
 }
-
-/** If the store takes no writes, the writer of the Service has already got the error. */
-function ignored(): void {}
 
 function isOf({ spec }: IPAddress, { metadata }: Service): boolean {
   return spec.parentRef?.name === metadata.name && spec.parentRef.namespace === metadata.namespace;

@@ -37,6 +37,11 @@ export class Allocator {
     return !this.held.has(number) && !this.reserved.has(number);
   }
 
+  /** True if a stored object has the number. */
+  isHeld(number: number): boolean {
+    return this.held.has(number);
+  }
+
   reserve(number: number): void {
     this.reserved.add(number);
   }

@@ -15,6 +15,7 @@ import { isAllocated } from './address-keeper.ts';
 import { Allocator, type NumberRange } from './allocator.ts';
 import { ipToNumber, numberToIp, parseIpRange } from './ip-range.ts';
 import { withFamilies } from './ip-families.ts';
+import { createSharedRanges } from './shared-ranges.ts';
 
 /** Kubernetes: --service-node-port-range. */
 const nodePortFirst = 30_000;
@@ -71,7 +72,23 @@ export function serviceHook(
       throw error;
     }
   };
+  const sharedRanges = createSharedRanges();
+  /** For each number that the stored Service does not have yet: true if no other Service has it. */
+  const newNumbers = (service: Service): readonly boolean[] => {
+    const old = services.objects.get(service.metadata.namespace ?? '', service.metadata.name)?.object as
+      | Service
+      | undefined;
+    const check = (allocator: Allocator, numbersOf: (service: Service) => readonly number[]) =>
+      numbersOf(service)
+        .filter((each) => old === undefined || !numbersOf(old).includes(each))
+        .map((each) => !allocator.isHeld(each));
+    return [...check(ips, ipsOf), ...check(ports, nodePortsOf)];
+  };
   return {
+    sendShared: (object, request, send) =>
+      newNumbers(object as Service).length === 0
+        ? undefined
+        : sharedRanges(request, () => !newNumbers(object as Service).includes(false), send),
     create: (object) => allocate(withFamilies(normalized(object as Service)), undefined),
     update: (next, old) =>
       allocate(withFamilies(keepAllocated(normalized(next as Service), old as Service)), old as Service),

@@ -20,7 +20,8 @@ import { bodyOfKind } from '../body.ts';
 import type { Call, RegistryDeps } from '../call.ts';
 import { deleteExisting } from '../delete.ts';
 import type { SubresourceHandler } from '../registry.ts';
-import { type Existing, guaranteedUpdate, type UpdateRules } from '../update.ts';
+import type { Existing } from '../commit.ts';
+import { guaranteedUpdate, type UpdateRules } from '../update.ts';
 import { DisruptionBudgets, type DisruptionBudgetSources, newBudgetInProgress } from './disruption-budgets.ts';
 import { successStatus } from './success.ts';
 

@@ -1,0 +1,16 @@
+import { decodeText, encodeText } from '../../base/index.ts';
+
+/** All keys of the API server start with this. Kubernetes: --etcd-prefix. */
+export const registryPrefix = '/registry/';
+
+const notAscii = /[\u0080-\uffff]/;
+
+/** A name as a part of a key. Keys are byte strings, and some names, such as those of Roles, may have any letter. */
+export function toKeyText(name: string): string {
+  return notAscii.test(name) ? Array.from(encodeText(name), (byte) => String.fromCharCode(byte)).join('') : name;
+}
+
+/** The reverse of toKeyText. */
+export function fromKeyText(text: string): string {
+  return notAscii.test(text) ? decodeText(Uint8Array.from(text, (unit) => unit.charCodeAt(0))) : text;
+}
