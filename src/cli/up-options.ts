@@ -74,7 +74,9 @@ Node.js programs that come with it wait until the Folder NAME is trusted.
 
 drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock docker …      docker, built in, for the same lab
-drydock docker-env    the variables that point other Docker tools at that lab`;
+drydock docker-env    the variables that point other Docker tools at that lab
+drydock etcd-env [--data-dir DIR] [--shell sh|powershell|cmd|json]
+                      the variables that point etcdctl at the lab's etcd`;
 
 /** The options of `drydock kubeconfig`. */
 export interface KubeconfigOptions {
@@ -91,6 +93,12 @@ export function parseKubeconfigOptions(args: readonly string[]): KubeconfigOptio
   if (folder === undefined || !/^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$/.test(folder))
     throw new UsageError('--folder takes the name of a Folder: small letters, digits, - and .');
   return { folder, dataFolder: path.resolve(dataFolder ?? defaultDataFolder()) };
+}
+
+/** Reads the flags after `etcd-env`. Throws UsageError. */
+export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: string; shell: string | undefined } {
+  const { shell, 'data-dir': dataFolder } = parse(args, { shell: { type: 'string' }, 'data-dir': { type: 'string' } });
+  return { shell, dataFolder: path.resolve(dataFolder ?? defaultDataFolder()) };
 }
 
 /** Reads the flags after `up`. Throws UsageError. */

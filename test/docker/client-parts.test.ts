@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compileRegex } from '../../src/base/index.ts';
+import { compileRegex, variableLines } from '../../src/base/index.ts';
 import { interpolate, readDotenv } from '../../src/docker/cli/compose/interpolation.ts';
 import { readPorts, splitVolume } from '../../src/docker/cli/input/short-forms.ts';
-import { variableLines } from '../../src/docker/cli/installed-docker.ts';
 import { readDockerignore } from '../../src/docker/dockerignore.ts';
 
 describe('what our docker reads', () => {

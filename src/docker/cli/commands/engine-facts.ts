@@ -1,7 +1,8 @@
+import { variableLines } from '../../../base/index.ts';
 import { flag } from '../../../kubectl/index.ts';
 import { dockerCommand } from '../docker-command.ts';
 import { clientApiVersion } from '../engine-client.ts';
-import { dockerVariables, variableLines } from '../installed-docker.ts';
+import { dockerVariables } from '../installed-docker.ts';
 import { formatAnswer } from '../output/format-rows.ts';
 import { binarySize } from '../output/human-units.ts';
 import { loginKey, savedLogins } from '../saved-logins.ts';

@@ -1,0 +1,22 @@
+/**
+ * This file in the lab's folder has the addresses of etcd's members, with commas between them, etcd-1 first. The host
+ * writes it a moment after the cluster is ready, when the certificates are there, and again when the members change.
+ */
+export const etcdEndpointsFile = 'etcd-endpoints';
+
+/** This folder in the lab's folder has etcd's own certificates, as with kubeadm. */
+const etcdCertificatesFolder = 'pki/etcd';
+
+/** admin may do everything. guest is for folders that are not trusted, and can't change what is under /registry. */
+export type EtcdUser = 'admin' | 'guest';
+
+/** The variables that point etcdctl at a lab. endpoints is the text of the endpoints file. */
+export function etcdVariables(labFolder: string, endpoints: string, user: EtcdUser) {
+  const folder = `${labFolder}/${etcdCertificatesFolder}`;
+  return {
+    ETCDCTL_ENDPOINTS: endpoints.trim(),
+    ETCDCTL_CACERT: `${folder}/ca.crt`,
+    ETCDCTL_CERT: `${folder}/${user}.crt`,
+    ETCDCTL_KEY: `${folder}/${user}.key`,
+  };
+}
