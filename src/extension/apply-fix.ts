@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { hasReason, type ObjectRef } from '../api/index.ts';
 import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../health/index.ts';
 import type { LineEdit } from '../language/index.ts';
+import { repairMembers } from './break-members.ts';
 import { editorColumn } from './editor-column.ts';
 import { findManifest } from './find-manifest.ts';
 import { type LanguageService, toVsCodeRange } from './language-service.ts';
@@ -30,6 +31,8 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       );
     case 'refused':
       return forRefused(session, tools, fix.object, fix.what);
+    case 'repair':
+      return repairMembers(session.client, fix.member);
     case 'trust':
       return void (await vscode.commands.executeCommand('drydock.trustFolder'));
     case 'open':

@@ -11,6 +11,8 @@ import {
   type StoppableComponent,
 } from '../api/index.ts';
 import type { Client } from '../client/index.ts';
+import { memberChoices, repairMembers } from './break-members.ts';
+import type { Translate } from './say.ts';
 
 /** One line of a menu. */
 export interface BreakChoice {
@@ -33,11 +35,17 @@ interface Breakage {
   readonly undo: string;
 }
 
-/** Translates a text, and replaces {0}, {1}, … by the values. */
-type Translate = (message: string, ...values: readonly (string | number)[]) => string;
+const groups = ['repair', 'break', 'maintain'];
 
-/** Everything that can be done to a Node, a Pod or a ComponentStatus now. What is broken already can be repaired instead. */
+/** Everything that can be done to a Node, Pod, ComponentStatus or RaftMember now. What is broken can be repaired instead. */
 export async function breakChoices(client: Client, ref: ObjectRef, text: Translate): Promise<readonly BreakChoice[]> {
+  const choices = await (ref.kind === 'RaftMember'
+    ? memberChoices(client, ref.name, text)
+    : faultChoices(client, ref, text));
+  return choices.toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group));
+}
+
+async function faultChoices(client: Client, ref: ObjectRef, text: Translate): Promise<readonly BreakChoice[]> {
   const [{ items: known }, { items: all }] = await Promise.all([
     client.resource(resourceRefs.Fault).list(),
     client.resource(resourceRefs.Node).list(),
@@ -61,8 +69,7 @@ export async function breakChoices(client: Client, ref: ObjectRef, text: Transla
   });
   const node = all.find(({ metadata }) => metadata.name === ref.name);
   const others = ref.kind === 'Node' && node !== undefined ? maintenance(client, node, text) : [];
-  const order = ['repair', 'break', 'maintain'];
-  return [...choices, ...others].sort((a, b) => order.indexOf(a.group) - order.indexOf(b.group));
+  return [...choices, ...others];
 }
 
 function nodeBreakages(node: string, all: readonly string[], text: Translate): readonly Breakage[] {
@@ -275,6 +282,7 @@ function isSame(a: Fault['spec'], b: Fault['spec']): boolean {
 
 /** Ends all faults, lets pods run on every node, and time at its usual speed. */
 export async function repairAll(client: Client): Promise<void> {
+  await repairMembers(client); // the rest needs a quorum
   await client.resource(resourceRefs.Fault).deleteCollection({});
   await setSpeed(client, 1);
   for (const { metadata, spec } of (await client.resource(resourceRefs.Node).list()).items)

@@ -1,17 +1,29 @@
 import {
   apiVersionOf,
+  type ControlPlane,
   type Fault,
   isPodTerminal,
   isSystemNamespace,
   type KubernetesObject,
   type ObjectRef,
   type Pod,
+  type RaftMember,
   refKey,
 } from '../api/index.ts';
-import { type Health, outsideAddresses, type Reason, stateOf, untrustedFoldersOf } from '../health/index.ts';
+import {
+  type Health,
+  type MemberState,
+  memberStates,
+  outsideAddresses,
+  quorumReason,
+  type Reason,
+  stateOf,
+  untrustedFoldersOf,
+} from '../health/index.ts';
 import { menuWords } from '../protocol/index.ts';
 import type { ServedResource } from './discovery.ts';
 import { say, sayAll } from './say.ts';
+import { memberLines } from './tree-members.ts';
 
 /** One line of the Cluster tree. It uses nothing from VS Code. */
 export interface TreeEntry {
@@ -115,7 +127,8 @@ const clusterKinds: ReadonlySet<string> = new Set([
   'APIService',
   'CertificateSigningRequest',
 ]);
-/** Workloads with a number of replicas. */
+/** These stand below the control plane, or in the Raft view. They change too often to be watched for a count. */
+const planeKinds: ReadonlySet<string> = new Set(['RaftMember', 'RaftEntry']);
 
 /** The lines below an entry. Undefined: the top lines. */
 export function treeChildren(target: TreeTarget | undefined, id: string, source: TreeSource): readonly TreeEntry[] {
@@ -138,6 +151,7 @@ export function treeChildren(target: TreeTarget | undefined, id: string, source:
           (resource) =>
             !resource.namespaced &&
             isWatched(resource) &&
+            !planeKinds.has(resource.kind) &&
             (clusterKinds.has(resource.kind) || isOwnGroup(resource.group)),
         )
         .map((resource) => folder(resource, undefined, source));
@@ -154,8 +168,13 @@ function topLevel(source: TreeSource): readonly TreeEntry[] {
   const { text } = source;
   const nodeList = [...objectsOf(source, '', 'Node')];
   const readyCount = nodeList.filter((node) => stateOf(node, 'Node').text.startsWith('Ready')).length;
+  const trouble = quorumReason(membersOf(source));
+  const about = trouble === undefined ? source.version : say(trouble.short, text);
   return [
-    section('controlPlane', text('Control plane'), source.version, { kind: 'controlPlane' }, 'collapsed'),
+    {
+      ...section('controlPlane', text('Control plane'), about, { kind: 'controlPlane' }, 'collapsed'),
+      ...(trouble && { icon: trouble.health, tooltip: sayAll(trouble, text) }),
+    },
     section(
       'nodes',
       text('Nodes'),
@@ -238,25 +257,30 @@ function controlPlane(source: TreeSource): readonly TreeEntry[] {
     context: 'stoppable',
     ref: { apiVersion: 'v1', kind: 'ComponentStatus', name },
   });
-  const members = source.resources.find((resource) => resource.resource === 'raftmembers');
-  const etcd: readonly TreeEntry[] =
-    members === undefined
-      ? [
-          component(
-            'etcd',
-            text('behind the API server'),
-            'ok',
-            text('Only the API server talks to etcd. If the API server is ready, etcd answers too.'),
-          ),
-        ]
-      : objectLines('etcd', sortByName([...(source.objects(members) ?? [])]), source, false, members);
+  const members = membersOf(source);
+  const servingCount = members.filter(({ state }) => state === 'Running').length;
+  const address = source.server.replace(/^https:\/\//, '');
+  const servers =
+    members.length === 0 ? address : `${text('{0}/{1} running', servingCount, members.length)} · ${address}`;
   return [
-    component('kube-apiserver', source.server.replace(/^https:\/\//, ''), 'ok', `${source.server} ${source.version}`),
-    ...etcd,
+    component(
+      'kube-apiserver',
+      servers,
+      servingCount < members.length ? 'warning' : 'ok',
+      `${source.server} ${source.version}`,
+    ),
+    ...memberLines(members, text),
     stoppable('kube-scheduler'),
     stoppable('kube-controller-manager'),
     ...(isStopped('coredns') ? [stoppable('coredns')] : []),
   ];
+}
+
+/** The members of etcd, if there are several. One alone is not watched. */
+function membersOf(source: TreeSource): readonly MemberState[] {
+  const [plane] = [...objectsOf(source, 'lab.drydock.dev', 'ControlPlane')] as ControlPlane[];
+  if ((plane?.status.replicas ?? 1) === 1) return [];
+  return memberStates(objectsOf(source, 'lab.drydock.dev', 'RaftMember') as Iterable<RaftMember>);
 }
 
 function nodes(source: TreeSource): readonly TreeEntry[] {

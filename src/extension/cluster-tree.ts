@@ -143,6 +143,7 @@ export function createClusterTree(
         item.command = { command: 'drydock.showMore', title: entry.label, arguments: [entry] };
       else if (entry.context === 'stoppable')
         item.command = { command: 'drydock.break', title: entry.label, arguments: [entry] };
+      else if (entry.context === 'member') item.command = { command: 'drydock.showRaft', title: entry.label };
       else if (entry.ref !== undefined && entry.expandable === 'no')
         item.command = { command: 'drydock.openYaml', title: t('Open YAML'), arguments: [entry] };
       return item;

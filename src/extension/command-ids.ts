@@ -11,6 +11,7 @@ export const commandIds = [
   'drydock.deleteManifests',
   'drydock.showInGraph',
   'drydock.openGraph',
+  'drydock.showRaft',
   'drydock.follow',
   'drydock.followPacket',
   'drydock.openYaml',

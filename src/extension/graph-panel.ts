@@ -12,6 +12,7 @@ import {
 } from '../protocol/index.ts';
 import { realClock } from '../world/real/index.ts';
 import type { Cluster } from './cluster.ts';
+import type { ControlPlanes } from './control-planes.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import type { Course } from '../lessons/index.ts';
 import { abilitiesOf, choose, findChoices } from './graph-choices.ts';
@@ -19,6 +20,7 @@ import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
 import { askForPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-past.ts';
+import { sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
 import { currentLanguage, t } from './l10n.ts';
 import type { ManifestPlaces } from './manifest-places.ts';
@@ -57,6 +59,7 @@ export interface GraphPanelOptions {
   readonly trust: MissingTrust;
   readonly extensionUri: vscode.Uri;
   readonly log: vscode.LogOutputChannel;
+  readonly planes: ControlPlanes;
   readonly reasons: Reasons;
   readonly places: ManifestPlaces;
   /** The order of the lessons, and what they explain. */
@@ -69,7 +72,7 @@ export interface GraphPanelOptions {
   report(run: () => Promise<void>): void;
 }
 
-export type GraphRequest = Extract<GraphPanelMessage, { readonly type: 'action' | 'hurry' }>;
+export type GraphRequest = Extract<GraphPanelMessage, { readonly type: 'action' | 'hurry' | 'takeOffer' }>;
 
 /** Creates the panel's manager. No panel is open yet. */
 export function createGraphPanel(options: GraphPanelOptions): GraphPanel {
@@ -147,6 +150,9 @@ class GraphHost implements Disposable {
   private readonly options: GraphPanelOptions;
   private readonly disposables = new DisposableStore();
   private feed = new DisposableStore();
+  /** Sends entries and messages while the Raft view is open and in sight. */
+  private raft: Disposable | undefined;
+  private isRaftOpen = false;
   private isReady = false;
   private wanted: ObjectRef | undefined;
   /** A story to show when the panel is ready. */
@@ -172,6 +178,7 @@ class GraphHost implements Disposable {
           ...(message === undefined ? {} : { message }),
         });
         if (state === 'running') this.startFeed();
+        this.followRaft();
       }),
     );
     this.disposables.add(
@@ -180,6 +187,8 @@ class GraphHost implements Disposable {
       ),
     );
     this.disposables.add(options.reasons.onDidChange(() => this.sendReasons()));
+    this.disposables.add(options.planes.onDidChange(() => this.sendMembers()));
+    this.disposables.add(panel.onDidChangeViewState(() => this.followRaft()));
     this.disposables.add(options.places.onDidChange(() => this.sendReasons()));
     panel.webview.html = panelHtml(
       panel.webview,
@@ -227,6 +236,7 @@ class GraphHost implements Disposable {
   }
 
   dispose(): void {
+    this.raft?.dispose();
     this.feed.dispose();
     this.disposables.dispose();
   }
@@ -272,6 +282,9 @@ class GraphHost implements Disposable {
           return this.ask(async ({ client }) => {
             if (this.packet !== undefined) this.showPacket(await askForPacket(client, this.packet.trace.spec));
           });
+        case 'watchRaft':
+          this.isRaftOpen = message.isOpen;
+          return this.followRaft();
         case 'askChoices':
           return this.ask(async (session) => this.post(await findChoices(session, message.ref)));
         case 'choose':
@@ -315,6 +328,7 @@ class GraphHost implements Disposable {
     this.guide(this.isGuided);
     if (this.pointed !== undefined) this.point(this.pointed);
     this.sendReasons();
+    this.sendMembers();
     if (this.options.cluster.session !== undefined) this.startFeed();
     if (this.wanted !== undefined) this.select(this.wanted);
     if (this.followed !== undefined) this.follow(this.followed);
@@ -328,6 +342,22 @@ class GraphHost implements Disposable {
       if (turn !== this.lookCount) return;
       this.post(message);
     }
+  }
+
+  private sendMembers(): void {
+    const { members, wanted } = this.options.planes;
+    this.post({ type: 'members', members, wanted });
+  }
+
+  private followRaft(): void {
+    const { session } = this.options.cluster;
+    if (session !== undefined && this.isRaftOpen && this.panel.visible) {
+      this.options.planes.watchMembers();
+      this.raft ??= sendRaft(session.client, realClock, (message) => this.post(message));
+      return;
+    }
+    this.raft?.dispose();
+    this.raft = undefined;
   }
 
   private sendReasons(): void {

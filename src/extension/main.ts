@@ -3,19 +3,21 @@ import type { ObjectRef } from '../api/index.ts';
 import * as vscode from 'vscode';
 import { type Disposable, messageOf } from '../base/index.ts';
 import { DisposableStore } from '../base/index.ts';
-import type { Fix } from '../health/index.ts';
+import { type Fix, memberRef } from '../health/index.ts';
 import type { CustomKind } from '../language/index.ts';
 import type { ClusterState, GraphDoAction } from '../protocol/index.ts';
 import { namespaceOfFile } from './file-namespace.ts';
 import { applyFix } from './apply-fix.ts';
 import { createApplyProblems } from './apply-problems.ts';
 import { type Answer, answerQuestionsWith, ask } from './ask.ts';
+import { setControlPlanes } from './break-members.ts';
 import { showBreakMenu, showSpeedMenu } from './break-menu.ts';
 import { addNode, repairAll, setSpeed } from './break.ts';
 import type { TreeEntry } from './cluster-tree-model.ts';
 import { type ClusterTree, createClusterTree } from './cluster-tree.ts';
 import { type Cluster, createCluster } from './cluster.ts';
 import type { CommandId } from './command-ids.ts';
+import { watchControlPlanes } from './control-planes.ts';
 import { createCoursePanel } from './course-panel.ts';
 import { followCustomKinds } from './custom-kinds.ts';
 import { askForTrust, showMissingTrust, watchMissingTrust } from './folder-trust.ts';
@@ -36,8 +38,10 @@ import { createManifestLenses } from './manifest-lenses.ts';
 import { reach, watchMilestones } from './milestones.ts';
 import { createManifestPlaces } from './manifest-places.ts';
 import { createObjectActions } from './object-actions.ts';
+import { showOutage } from './outage.ts';
 import { pickObject } from './pick-object.ts';
 import { pickPacket } from './pick-packet.ts';
+import { applyPlanesSetting } from './planes-setting.ts';
 import { showQuickMenu } from './quick-menu.ts';
 import { createReasons, type Reasons } from './reasons.ts';
 import { createRefusedManifests } from './refused-manifests.ts';
@@ -50,6 +54,7 @@ import { createTexts, type Texts } from './texts.ts';
 import { createUserTerminal } from './user-terminal.ts';
 import { createWelcomePanel } from './welcome-panel.ts';
 import { welcomedKey } from './welcomed-key.ts';
+import { findPlaces } from './window-lab.ts';
 import { createWorkspaceLesson } from './workspace-lessons.ts';
 
 /** The API that activate() returns to tests and other extensions. */
@@ -125,10 +130,18 @@ export function createMain(shell: Shell): Main {
   );
   const forwards = keep(createForwards(log));
   const refused = keep(createRefusedManifests());
-  const manifests = createManifestActions(language, problems, refused, (name, text) => texts.show(name, text));
+  const planes = keep(watchControlPlanes(cluster));
+  const warnOfOutage = () => showOutage(planes.reason);
+  const manifests = createManifestActions(
+    language,
+    problems,
+    refused,
+    (name, text) => texts.show(name, text),
+    warnOfOutage,
+  );
   const objects = createObjectActions(texts, forwards, (ref) => reasons.of(ref));
   const reasons: Reasons = keep(
-    createReasons(cluster, refused, async (fix) =>
+    createReasons(cluster, planes, refused, async (fix) =>
       applyFix(await cluster.start(), { language, manifests, objects, refused }, fix),
     ),
   );
@@ -141,6 +154,7 @@ export function createMain(shell: Shell): Main {
     createGraphPanel({
       cluster,
       trust,
+      planes,
       reasons,
       places: keep(createManifestPlaces(language, () => cluster.session?.credentials.namespace ?? 'default')),
       course: () => library.course(),
@@ -231,6 +245,7 @@ export function createMain(shell: Shell): Main {
   const complain = (error: unknown) => {
     if (error instanceof vscode.CancellationError) return;
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
+    warnOfOutage();
     const showLog = t('Show Log');
     void vscode.window.showErrorMessage(messageOf(error), showLog).then((choice) => {
       if (choice === showLog) log.show();
@@ -245,6 +260,17 @@ export function createMain(shell: Shell): Main {
       return undefined;
     }
   };
+  const followSetting = () => {
+    const client = cluster.session?.client;
+    if (client !== undefined)
+      void report(() => applyPlanesSetting(client, findPlaces(context, log).dataDir, readSettings().controlPlanes));
+  };
+  keep(cluster.onDidChange(followSetting));
+  keep(
+    vscode.workspace.onDidChangeConfiguration(
+      (event) => event.affectsConfiguration('drydock.controlPlanes') && followSetting(),
+    ),
+  );
   const doForGraph = (request: GraphRequest): Promise<unknown> =>
     withSession(async (session) => {
       switch (request.type) {
@@ -252,6 +278,9 @@ export function createMain(shell: Shell): Main {
           return actOnGraph(session, request);
         case 'hurry':
           return setSpeed(session.client, request.speed);
+        case 'takeOffer':
+          if (request.what === 'three') return setControlPlanes(session.client, 3);
+          return planes.reason?.fixes[0] && reasons.apply(planes.reason.fixes[0]);
       }
     });
   const actOnGraph = (session: ClusterSession, { action, ref }: GraphDoAction): Promise<unknown> => {
@@ -301,6 +330,7 @@ export function createMain(shell: Shell): Main {
     },
     'drydock.showInGraph': async (args) => graph.show(refOfEntry(args[0]) ?? (await refOfManifest(args))),
     'drydock.openGraph': () => graph.show(),
+    'drydock.showRaft': () => graph.show(memberRef('etcd-1')),
     'drydock.follow': async (args) => {
       const ref = await refOfManifest(args);
       return withSession(async (session) => {

@@ -55,12 +55,16 @@ interface NamedTarget extends Target {
   readonly name: string;
 }
 
-/** Creates the actions. They report errors to `problems` and `refused`, and open texts with showText. */
+/**
+ * Creates the actions. They report errors to `problems` and `refused`, and open texts with showText.
+ * warnOfOutage tells the user if etcd has no quorum, and then returns true.
+ */
 export function createManifestActions(
   language: LanguageService,
   problems: ApplyProblems,
   refused: RefusedManifests,
   showText: (name: string, text: string) => vscode.Uri,
+  warnOfOutage: () => boolean,
 ): ManifestActions {
   const live = async (
     session: ClusterSession,
@@ -101,6 +105,13 @@ export function createManifestActions(
     } catch (error) {
       if (error instanceof vscode.CancellationError)
         return { name: fallback, result: 'failed', message: t('cancelled') };
+      if (warnOfOutage()) {
+        const message = t(
+          '{0}. etcd has no quorum. The change may still happen when the quorum is back.',
+          messageOf(error),
+        );
+        return { name: fallback, result: 'failed', message };
+      }
       const found = await problems.report(file.uri, file.text, file.manifest.index, error);
       if (file.manifest.header.name !== undefined) refused.add(session, refOf(file, session), file, found);
       return { name: fallback, result: 'failed', message: messageOf(error) };
@@ -129,6 +140,7 @@ export function createManifestActions(
   return {
     async apply(session, manifests, options = {}) {
       for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+      warnOfOutage(); // the API server gives up only after a long wait
       const outcomes: ApplyOutcome[] = [];
       for (const file of manifests) outcomes.push(await applyOne(session, file, options));
       tellOutcomes(outcomes);

@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.ts';
 import type { CommandId } from './command-ids.ts';
 import { t } from './l10n.ts';
 import type { Reasons } from './reasons.ts';
-import { sayWhy } from './say.ts';
+import { say, sayWhy } from './say.ts';
 
 /** How many problems the menu shows. */
 const problemsMax = 5;
@@ -18,6 +18,9 @@ export async function showQuickMenu(
   const problems = reasons.problems
     .slice(0, problemsMax)
     .map((reason) => ({ label: `$(${reason.health}) ${sayWhy(reason, t)}`, description: reason.object.name, reason }));
+  const repairs = reasons.problems
+    .flatMap(({ fixes }) => fixes.filter(({ kind }) => kind === 'repair'))
+    .map((fix) => ({ label: `$(wrench) ${say(fix.title, t)}`, fix }));
   const item = (icon: string, label: string, command: CommandId) => ({ label: `$(${icon}) ${label}`, command });
   const items =
     cluster.state === 'stopped'
@@ -43,11 +46,12 @@ export async function showQuickMenu(
     cluster.session === undefined
       ? t('Drydock')
       : `Drydock ${cluster.session.version} · ${cluster.session.credentials.server}`;
-  const picked = await vscode.window.showQuickPick([...problems, ...items], {
+  const picked = await vscode.window.showQuickPick([...problems, ...repairs, ...items], {
     title,
     placeHolder: t('What do you want to do?'),
   });
   if (picked === undefined) return;
   if ('reason' in picked) showObject(picked.reason.object);
+  else if ('fix' in picked) await reasons.apply(picked.fix);
   else await vscode.commands.executeCommand(picked.command);
 }

@@ -2,6 +2,7 @@ import { type Event, type ObjectRef, refKey } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
 import { type Fix, isProblem, type Reason, viewedResources } from '../health/index.ts';
 import type { Cluster } from './cluster.ts';
+import type { ControlPlanes } from './control-planes.ts';
 import { realClock } from '../world/real/index.ts';
 import { podPath } from './pod-logs.ts';
 import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
@@ -35,6 +36,7 @@ const logQuery = 'tailLines=50&limitBytes=16384';
 /** Creates the service. It starts its watches only if somebody asks for reasons while the cluster runs. */
 export function createReasons(
   cluster: Cluster,
+  planes: ControlPlanes,
   refused: RefusedManifests,
   applyFix: (fix: Fix) => Promise<void>,
 ): Reasons {
@@ -47,9 +49,11 @@ export function createReasons(
   let timer: Disposable | undefined;
   let byObject: ReadonlyMap<string, Reason> = new Map();
   let riddle: Riddle | undefined;
+  let members = planes.reason;
 
   const current = () => {
-    const all = [...refused.reasons, ...(keeper?.current ?? [])];
+    const found = [...refused.reasons, ...(keeper?.current ?? [])];
+    const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     const hidden = riddle;
     return hidden === undefined ? all : all.map((reason) => withoutAnswer(reason, hidden));
   };
@@ -87,6 +91,13 @@ export function createReasons(
   };
   disposables.add(cluster.onDidChange(follow));
   disposables.add(refused.onDidChange(tell));
+  disposables.add(
+    planes.onDidChange(() => {
+      if (JSON.stringify(planes.reason) === JSON.stringify(members)) return;
+      members = planes.reason;
+      tell();
+    }),
+  );
   return {
     get current() {
       want();

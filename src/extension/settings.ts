@@ -1,9 +1,12 @@
 import * as vscode from 'vscode';
+import { controlPlaneCounts } from '../api/index.ts';
 
 /** The user's settings, or their default values. */
 export interface Settings {
   /** How many nodes the lab has. */
   readonly nodes: number;
+  /** 1, 3 or 5. */
+  readonly controlPlanes: number;
   /** The folder for the lab's data. Empty: the extension's own storage. */
   readonly dataDir: string;
   readonly unknownImages: 'error' | 'placeholder';
@@ -36,6 +39,7 @@ export function readSettings(): Settings {
   const lessonButtons: unknown = config.get('lessonButtons');
   return {
     nodes: typeof nodes === 'number' && Number.isInteger(nodes) ? Math.min(nodesMax, Math.max(1, nodes)) : 3,
+    controlPlanes: controlPlaneCounts.find((count) => count === config.get('controlPlanes')) ?? 1,
     dataDir: typeof dataDir === 'string' ? dataDir : '',
     unknownImages: unknownImages === 'placeholder' ? 'placeholder' : 'error',
     binPacking: config.get('binPacking') === true,

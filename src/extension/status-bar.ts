@@ -4,7 +4,7 @@ import { type Disposable, DisposableStore } from '../base/index.ts';
 import type { Cluster } from './cluster.ts';
 import { t } from './l10n.ts';
 import type { Reasons } from './reasons.ts';
-import { sayProblems, sayWhy } from './say.ts';
+import { say, sayProblems, sayWhy } from './say.ts';
 
 /** How many reasons the tooltip shows. */
 const reasonsMax = 5;
@@ -19,7 +19,9 @@ export function createStatusBar(cluster: Cluster, reasons: Reasons, item: vscode
 
   const show = () => {
     const { session, state } = cluster;
-    item.backgroundColor = state === 'lost' ? new vscode.ThemeColor('statusBarItem.warningBackground') : undefined;
+    const outage = reasons.problems.find(({ id }) => id === 'no-quorum');
+    item.backgroundColor =
+      state === 'lost' || outage !== undefined ? new vscode.ThemeColor('statusBarItem.warningBackground') : undefined;
     if (session === undefined) {
       const text =
         state === 'starting' || state === 'lost' ? t('starting') : state === 'stopping' ? t('stopping') : t('stopped');
@@ -35,7 +37,8 @@ export function createStatusBar(cluster: Cluster, reasons: Reasons, item: vscode
         .lister.list(({ metadata }) => !isSystemNamespace(metadata.namespace)),
     ].length;
     const problemCount = reasons.problems.length;
-    const problems = problemCount === 0 ? undefined : sayProblems(problemCount, t);
+    const problems =
+      outage !== undefined ? say(outage.short, t) : problemCount === 0 ? undefined : sayProblems(problemCount, t);
     const counts = [
       nodeCount === 1 ? t('1 node') : t('{0} nodes', nodeCount),
       podCount === 1 ? t('1 pod') : t('{0} pods', podCount),

@@ -9,3 +9,5 @@ export * from './viewed-objects.ts';
 export * from './with-changes.ts';
 export { outsideAddresses } from './outside-address.ts';
 export * from './new-object.ts';
+export * from './members.ts';
+export { quorumReason } from './rules/quorum.ts';

@@ -65,6 +65,12 @@ export type Fix =
       readonly what: 'mend' | 'apply' | 'open' | 'dismiss';
     }
   | {
+      /** Starts a member of etcd. Without one: ends all trouble of all members. */
+      readonly kind: 'repair';
+      readonly title: Message;
+      readonly member?: string;
+    }
+  | {
       /** Asks the user to trust the folder that programs wait for. */
       readonly kind: 'trust';
       readonly title: Message;

@@ -29,6 +29,7 @@ import {
   parseText,
   ProtocolError,
 } from './parse.ts';
+import type { GraphMembers, GraphRaft, GraphTakeOffer, GraphWatchRaft } from './raft.ts';
 
 /** Changes to the set of objects, in the order in which they happened. Batches hold at most graphBatchMax objects. */
 export interface GraphObjects {
@@ -106,7 +107,7 @@ export interface GraphChoices {
   }[];
 }
 
-/** Asks the panel to select this object and show it. undefined clears the selection. */
+/** Asks the panel to select this object and show it. A RaftMember opens the Raft view. undefined clears the selection. */
 export interface GraphSelect {
   readonly type: 'select';
   readonly ref: ObjectRef | undefined;
@@ -146,6 +147,8 @@ export type GraphHostMessage =
   | GraphSelect
   | GraphGuided
   | GraphPoint
+  | GraphMembers
+  | GraphRaft
   | GraphMoments
   | GraphPacket
   | GraphPast
@@ -229,6 +232,8 @@ export type GraphPanelMessage =
   | GraphHurry
   | GraphAskPacket
   | GraphAskPacketAgain
+  | GraphWatchRaft
+  | GraphTakeOffer
   | GraphLook
   | GraphFollow
   | GraphOpenPast;
@@ -271,6 +276,10 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
       if (speed < 1 || speed > 20) throw new ProtocolError('speed must be from 1 to 20');
       return { type, speed };
     }
+    case 'watchRaft':
+      return { type, isOpen: fields['isOpen'] === true };
+    case 'takeOffer':
+      return { type, what: parseOneOf(fields, 'what', ['three', 'repair'], 'offer') };
     case 'look':
     case 'follow':
       return { type, revision: parseRevision(fields) };

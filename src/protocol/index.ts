@@ -9,3 +9,4 @@ export * from './parse.ts';
 export * from './welcome-panel.ts';
 export * from './course-panel.ts';
 export type * from './packet.ts';
+export type * from './raft.ts';

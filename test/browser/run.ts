@@ -18,6 +18,7 @@ import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
+import { takeRaftPictures } from './raft-pictures.ts';
 import { restrictedWalk } from './restricted.ts';
 import { twoWindowsWalk } from './two-windows.ts';
 import { countSteps, partsOf, screens, startVsCode, type Walk } from './walk.ts';
@@ -87,6 +88,7 @@ async function panelsWalk(): Promise<void> {
   await step('the graph can be read in all themes and sizes', () =>
     takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'sixhundred']),
   );
+  await step('the Raft view can be read in all themes and sizes', () => takeRaftPictures(browser));
   await step('the graph shows 10,000 pods on 100 nodes while they change', async () => {
     const times = await measureGraphFrames(browser, path.join(screens, '20-graph-10000.png'));
     const text = Object.entries(times)

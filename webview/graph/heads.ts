@@ -240,7 +240,8 @@ function nodeHead(head: Head, column: Column, index: number, node: NodeItem | un
 /** `node-12` as `n12`, where there is no room for more. */
 const shorter = (name: string): string => name.replace(/^(.)[^0-9]*(\d+)$/, '$1$2');
 
-function bolt(): SVGElement {
+/** Stands for `Break…` where there is no room for the word. */
+export function bolt(): SVGElement {
   const icon = svg('svg', { width: 12, height: 14, viewBox: '0 0 12 14', 'aria-hidden': 'true' });
   icon.append(
     svg('path', { d: 'M7 1L2 8h4l-1 5 5-7H6z', fill: 'none', stroke: 'currentColor', 'stroke-linejoin': 'round' }),

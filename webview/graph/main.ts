@@ -8,6 +8,8 @@ import { showDocker } from './docker-view.ts';
 import { showFaults, showFirstSteps, showState, showTrust } from './notices.ts';
 import { createPacket } from './packet.ts';
 import type { PanelContext, PanelPart, ShownPast } from './panel-part.ts';
+import { createPlanes } from './planes.ts';
+import { createRaft, type RaftPart } from './raft.ts';
 import { createRequest } from './request.ts';
 import { Stage } from './stage.ts';
 import { graphStyles } from './styles.ts';
@@ -21,7 +23,7 @@ const channel = openChannel<GraphHostMessage, GraphPanelMessage>(onMessage);
 const post = (message: GraphPanelMessage) => channel.post(message);
 
 const live = new Census();
-const stage = new Stage(live, post);
+const stage = new Stage(live, post, () => showView('raft'));
 const notice = element('div', { class: 'notice', role: 'status', hidden: true });
 const trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
@@ -32,6 +34,7 @@ let lessonPlace: string | undefined;
 let isGuided = false;
 let parts: readonly PanelPart[] = [];
 let request: PanelPart;
+let raft: RaftPart | undefined;
 
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
@@ -47,15 +50,19 @@ function build(): void {
   };
   stage.showPacket(undefined);
   request = createRequest(context);
-  parts = [request, createPacket(context), createTimeLine(context)];
+  raft?.setOpen(false);
+  raft = createRaft(context);
+  const planes = createPlanes(context);
+  parts = [planes, request, raft, createPacket(context), createTimeLine(context)];
   const { tools, grid, list, announcer } = stage;
-  const below = parts.map(({ root }) => root);
+  const below = parts.filter((part) => part !== planes).map(({ root }) => root);
   document.body.replaceChildren(
     tools.root,
     tools.fast,
     trust,
     notice,
     faults,
+    planes.root,
     past,
     docker,
     grid,
@@ -105,7 +112,8 @@ function onMessage(message: GraphHostMessage): void {
       showFirstSteps(stage.empty, isGuided, post);
       break;
     case 'select':
-      stage.wanted = message.ref;
+      if (message.ref?.kind === 'RaftMember') showView('raft');
+      else stage.wanted = message.ref;
       break;
     case 'point':
       stage.point(message);
@@ -119,7 +127,11 @@ function onMessage(message: GraphHostMessage): void {
 }
 
 function showView(view: View): void {
-  stage.tools.setTabs(createTabs(view, showView));
+  const hadFocus = document.activeElement?.matches('.tabs *, .planes *') === true;
+  const tabs = createTabs(view, showView);
+  stage.tools.setTabs(tabs);
+  if (hadFocus) tabs.find((tab) => tab.ariaPressed === 'true')?.focus();
+  raft?.setOpen(view === 'raft');
   stage.grid.hidden = view !== 'cluster';
   stage.list.root.hidden = true;
   request.root.hidden = view !== 'request';

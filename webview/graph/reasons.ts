@@ -5,7 +5,7 @@ import { objectKey } from './scene.ts';
 /** A problem, and where the graph shows it. */
 export interface Trouble {
   readonly reason: GraphReason;
-  /** Its row. Undefined: the head of a node shows it. */
+  /** Its row. Undefined: the head of a node or the Raft view shows it. */
   readonly app: App | undefined;
   /** What its box is about: the uid of a pod, or the key of the reason. */
   readonly about: string;
@@ -47,6 +47,10 @@ export class Reasons {
     const troubles: Trouble[] = [];
     for (const reason of this.all) {
       const key = keyOf(reason);
+      if (reason.object.kind === 'RaftMember') {
+        troubles.push({ reason, app: undefined, about: key });
+        continue;
+      }
       let app = census.appOf(reason.object);
       const hasNoRow = sideKinds.has(reason.object.kind) || !kindsInGraph.includes(reason.object.kind);
       if (app === undefined && (reason.isRefused === true || hasNoRow))

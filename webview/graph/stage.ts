@@ -61,6 +61,7 @@ export class Stage {
   wanted: ObjectRef | undefined;
 
   private readonly post: (message: GraphPanelMessage) => void;
+  private readonly showRaft: () => void;
   private readonly live: Census;
   private census: Census;
   private readonly picture = createPicture();
@@ -84,7 +85,8 @@ export class Stage {
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   /** live is the cluster as it is now. The caller updates it, and then calls requestFrame. */
-  constructor(live: Census, post: (message: GraphPanelMessage) => void) {
+  constructor(live: Census, post: (message: GraphPanelMessage) => void, showRaft: () => void) {
+    this.showRaft = showRaft;
     this.live = this.census = live;
     this.post = post;
     this.listen();
@@ -306,6 +308,7 @@ export class Stage {
 
   /** Opens an object's box, or gives its head the focus. */
   private showObject(ref: ObjectRef): void {
+    if (ref.kind === 'RaftMember') return this.showRaft();
     if (ref.kind === 'Node') {
       this.wanted = undefined;
       const column = this.plan?.grid.columns.findIndex(({ nodes }) => nodes.includes(ref.name)) ?? -1;

@@ -1,0 +1,14 @@
+import * as vscode from 'vscode';
+import type { Reason } from '../health/index.ts';
+import { t } from './l10n.ts';
+import { say, sayWhy } from './say.ts';
+
+/** If etcd has no quorum, tells the user so with a button that brings it back, and returns true. */
+export function showOutage(reason: Reason | undefined): boolean {
+  const fix = reason?.fixes[0];
+  if (reason?.id !== 'no-quorum' || fix === undefined) return false;
+  void vscode.window.showWarningMessage(sayWhy(reason, t), say(fix.title, t)).then((choice) => {
+    if (choice !== undefined) void vscode.commands.executeCommand('drydock.fix', fix);
+  });
+  return true;
+}

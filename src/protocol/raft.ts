@@ -1,0 +1,31 @@
+import type { EntryItem, MessageItem } from '../graph/index.ts';
+import type { MemberState } from '../health/index.ts';
+
+/** The members of etcd, by name. Empty while there is one and the Raft view is closed. */
+export interface GraphMembers {
+  readonly type: 'members';
+  readonly members: readonly MemberState[];
+  /** How many control planes the user has asked for. */
+  readonly wanted: number;
+}
+
+/** What the members do. Sent only while the Raft view is open. */
+export interface GraphRaft {
+  readonly type: 'raft';
+  /** The latest entries, oldest first. Undefined: they are as before. */
+  readonly entries?: readonly EntryItem[];
+  /** The messages since the last time. */
+  readonly messages: readonly MessageItem[];
+}
+
+/** The user has opened or closed the Raft view. */
+export interface GraphWatchRaft {
+  readonly type: 'watchRaft';
+  readonly isOpen: boolean;
+}
+
+/** The user takes what the Raft view offers: three control planes, or the way back to a quorum. */
+export interface GraphTakeOffer {
+  readonly type: 'takeOffer';
+  readonly what: 'three' | 'repair';
+}
