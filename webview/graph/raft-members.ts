@@ -52,7 +52,12 @@ function createColumn(name: string, post: PanelContext['post'] | undefined) {
   const card = element('div', { role: 'group', 'aria-label': name }, element('b', {}, name), facts);
   if (post !== undefined) {
     const label = translate('Break something on {0}', name);
-    const button = element('button', { class: 'break', 'aria-label': label, title: label }, element('span', {}, translate('Break…')), bolt());
+    const button = element(
+      'button',
+      { class: 'break', 'aria-label': label, title: label },
+      element('span', {}, translate('Break…')),
+      bolt(),
+    );
     opensChoices(button, memberRef(name), post);
     card.append(button);
   }

@@ -58,7 +58,8 @@ export function createWires(): {
 
 function wordOf({ topic, answer }: Flight): string {
   if (topic === 'heartbeat') return '';
-  if (topic === 'append') return answer === undefined ? translate('entry') : answer === 'yes' ? '✓' : translate('declined');
+  if (topic === 'append')
+    return answer === undefined ? translate('entry') : answer === 'yes' ? '✓' : translate('declined');
   if (answer !== undefined) return answer === 'yes' ? translate('agreed') : translate('declined');
   return topic === 'vote' ? translate('Vote for me') : translate('Would you vote?');
 }
