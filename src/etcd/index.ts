@@ -5,3 +5,4 @@ export * from './store.ts';
 export type * from './commands.ts';
 export type * from './members.ts';
 export { onlyMember } from './only-member.ts';
+export { writeStoreFiles } from './wal/salvage.ts';

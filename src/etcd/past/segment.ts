@@ -3,7 +3,7 @@ import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import type { StoreFile } from '../wal/file-names.ts';
 import { readFile } from '../wal/read-file.ts';
-import { replay, restore } from '../wal/recovery.ts';
+import { replay, restore } from '../wal/replay.ts';
 
 /** Reading goes on for so long before other work may run. */
 const turnMs = 4;

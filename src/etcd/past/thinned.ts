@@ -1,7 +1,8 @@
 import type { Checksum } from '../../base/index.ts';
 import type { StoreFile } from '../wal/file-names.ts';
 import { readFile } from '../wal/read-file.ts';
-import { type ChangeRecord, RecordWriter } from '../wal/record.ts';
+import type { ChangeRecord } from '../wal/record.ts';
+import { RecordWriter } from '../wal/record-writer.ts';
 import type { StoredValue, StoreEvent } from '../store.ts';
 
 /** So many bytes are encoded at once, which takes about a millisecond. */

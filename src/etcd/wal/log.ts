@@ -1,5 +1,7 @@
 import type { Disk } from '../../world/index.ts';
 import { isUnfinished, logName, storeFiles } from './file-names.ts';
+import type { Ledger } from './ledger.ts';
+import { RecordWriter } from './record-writer.ts';
 import type { Recovered } from './recovery.ts';
 import { writeSnapshot } from './snapshot.ts';
 
@@ -10,7 +12,7 @@ export interface Log {
   /**
    * If the log is longer than the last snapshot, starts a new log and makes a snapshot of the revision in the
    * background. All changes up to the revision must be on disk. If the snapshot fails, the older logs stay, and it is
-   * tried again later.
+   * tried again later. Rejects if the new log can't be written.
    */
   shorten(revision: number): Promise<void>;
   /** Resolves when the current snapshot is finished or has failed. Nothing may be compacted before. */
@@ -32,14 +34,15 @@ export async function openLog(
   fileBytesMax: number,
   onReplaced?: () => void,
 ): Promise<Log> {
-  const { mvcc } = recovered;
+  const { mvcc, ledger } = recovered;
   for (const name of recovered.obsolete)
     if (onReplaced === undefined || isUnfinished(name)) await removeQuietly(disk, name);
   let name = recovered.log;
   if (name === undefined) {
     name = logName(mvcc.revision);
-    // A log with this name contains only an interrupted write.
-    if (recovered.files.includes(name)) await disk.writeAtomic(name, new Uint8Array());
+    // A log with this name has no acknowledged change, and the ledger has its notes.
+    const start = startOfLog(disk, ledger);
+    if (start.length > 0 || recovered.files.includes(name)) await disk.writeAtomic(name, start);
   }
   let file = await disk.openAppend(name);
   let olderBytes = recovered.logBytes - (recovered.log === undefined ? 0 : file.lengthBytes);
@@ -67,11 +70,13 @@ export async function openLog(
       for (const old of storeFiles(names, kind)) if (old.revision < revision) await removeQuietly(disk, old.name);
   };
 
+  const write = async (bytes: Uint8Array) => {
+    await file.append(bytes);
+    await file.sync();
+  };
+
   return {
-    async write(bytes) {
-      await file.append(bytes);
-      await file.sync();
-    },
+    write,
     async shorten(revision) {
       if (file.lengthBytes > fileBytesMax) await snapshotting;
       if (snapshotting !== undefined || logBytes() <= bytesMax || name === logName(revision)) return;
@@ -81,9 +86,14 @@ export async function openLog(
       file.close().catch(() => undefined);
       file = next;
       name = logName(revision);
-      snapshotting = takeSnapshot(revision).finally(() => {
-        snapshotting = undefined;
-      });
+      const start = startOfLog(disk, ledger);
+      const started = start.length === 0 ? Promise.resolve() : write(start);
+      snapshotting = started
+        .then(() => takeSnapshot(revision), postponeSnapshot)
+        .finally(() => {
+          snapshotting = undefined;
+        });
+      await started;
     },
     get snapshotting() {
       return snapshotting;
@@ -97,6 +107,13 @@ export async function openLog(
       await file.close();
     },
   };
+}
+
+/** What a new log begins with. Snapshots have only keys. */
+export function startOfLog(disk: Disk, ledger: Ledger): Uint8Array {
+  const writer = new RecordWriter(disk.crc32, 256);
+  if (ledger.noteCount > 0) writer.note(ledger.whole());
+  return writer.bytes();
 }
 
 /** If another program has the file open, the next start or snapshot removes it. */

@@ -1,5 +1,6 @@
-import { type Checksum, crc32, decodeText, encodeText } from '../../base/index.ts';
-import type { Change, KeyValue } from '../store.ts';
+import { type Checksum, crc32, decodeText } from '../../base/index.ts';
+import { decodeCommand } from '../machine/encoding.ts';
+import type { Command } from '../commands.ts';
 
 /*
  * Logs and snapshots are sequences of records. Numbers are big-endian:
@@ -7,25 +8,51 @@ import type { Change, KeyValue } from '../store.ts';
  * A payload starts with its type (u8). The marker starts with a byte that never occurs in UTF-8 text, so that the next
  * record can be found after damaged bytes.
  */
-const marker = 0xff44524b;
+export const marker = 0xff44524b;
 const markerFirstByte = 0xff;
-const headerBytes = 16;
-const typeChange = 1;
-const typeKeyValue = 2;
-const typeEnd = 3;
-const typeDurable = 4;
-const durableBytes = headerBytes + 7;
-const operationPut = 1;
-const operationDelete = 2;
-const bufferBytesInitial = 64 * 1024;
-/** A buffer that has grown beyond this is not kept for the next records. */
-const bufferBytesKept = 1024 * 1024;
+export const headerBytes = 16;
+/** An old durable record has no count of notes. */
+export const recordTypes = {
+  change: 1,
+  keyValue: 2,
+  end: 3,
+  oldDurable: 4,
+  durable: 5,
+  leasedKeyValue: 6,
+  note: 7,
+  allNotes: 8,
+} as const;
+export const operationTypes = { put: 1, delete: 2, leasedPut: 3 } as const;
+
+/** What the log remembers besides keys. These commands make no revision, so they are counted on their own. */
+export type Note = Extract<Command, { readonly type: 'grant' | 'revoke' | 'alarm' | 'compact' }>;
+
+/** How far a store has come. */
+export interface Position {
+  readonly revision: number;
+  readonly noteCount: number;
+}
+
+interface LoggedOperation {
+  readonly key: string;
+  /** Undefined: the key was deleted. */
+  readonly value: Uint8Array | undefined;
+  readonly lease: bigint | undefined;
+}
+
+export interface NoteRecord {
+  readonly type: 'note';
+  /** How many notes the store has written, with this one. */
+  readonly noteCount: number;
+  /** True if it is no new note, but the sum of all before. */
+  readonly isWhole: boolean;
+  readonly notes: readonly Note[];
+}
 
 export interface ChangeRecord {
   readonly type: 'change';
   readonly revision: number;
-  /** value undefined: the key was deleted. */
-  readonly operations: readonly { readonly key: string; readonly value: Uint8Array | undefined }[];
+  readonly operations: readonly LoggedOperation[];
 }
 
 export interface KeyValueRecord {
@@ -35,6 +62,7 @@ export interface KeyValueRecord {
   readonly createRevision: number;
   readonly modRevision: number;
   readonly version: number;
+  readonly lease?: bigint;
 }
 
 /** The last record of a snapshot. Without it the snapshot is incomplete. */
@@ -45,15 +73,14 @@ export interface EndRecord {
 }
 
 /**
- * Says that all changes up to a revision were on disk when this record was written. If one of them can't be read, the
+ * Says that all writes up to a position were on disk when this record was written. If one of them can't be read, the
  * file is damaged. A later change that can't be read may just be a write that a crash interrupted.
  */
-export interface DurableRecord {
+export interface DurableRecord extends Position {
   readonly type: 'durable';
-  readonly revision: number;
 }
 
-export type LogRecord = ChangeRecord | KeyValueRecord | EndRecord | DurableRecord;
+export type LogRecord = ChangeRecord | KeyValueRecord | EndRecord | DurableRecord | NoteRecord;
 
 /** Where a record's payload is in a file. */
 export interface Frame {
@@ -89,20 +116,25 @@ export class PayloadReader {
   /** Reads the payload at offset and ignores skippedBytes after its type. Undefined if the type is unknown. */
   read(offset: number, skippedBytes: number): LogRecord | undefined {
     this.offset = offset + 1 + skippedBytes;
-    switch (this.bytes[offset]) {
-      case typeChange:
+    const type = this.bytes[offset];
+    switch (type) {
+      case recordTypes.change:
         return this.change();
-      case typeKeyValue: {
-        const createRevision = this.u48();
-        const modRevision = this.u48();
-        const version = this.u48();
-        const key = decodeText(this.value());
-        return { type: 'key-value', key, value: this.value(), createRevision, modRevision, version };
-      }
-      case typeEnd:
+      case recordTypes.keyValue:
+        return this.keyValue();
+      case recordTypes.leasedKeyValue:
+        return { ...this.keyValue(), lease: this.i64() };
+      case recordTypes.end:
         return { type: 'end', revision: this.u48(), keyCount: this.u32() };
-      case typeDurable:
-        return { type: 'durable', revision: this.u48() };
+      case recordTypes.oldDurable:
+      case recordTypes.durable:
+        return { type: 'durable', revision: this.u48(), noteCount: type === recordTypes.durable ? this.u48() : 0 };
+      case recordTypes.note:
+      case recordTypes.allNotes: {
+        const noteCount = this.u48();
+        const notes = Array.from({ length: this.u32() }, () => decodeCommand(this.value()) as Note);
+        return { type: 'note', noteCount, isWhole: type === recordTypes.allNotes, notes };
+      }
       default:
         return undefined;
     }
@@ -111,14 +143,27 @@ export class PayloadReader {
   private change(): ChangeRecord {
     const revision = this.u48();
     const count = this.u32();
-    const operations: { key: string; value: Uint8Array | undefined }[] = [];
+    const operations: LoggedOperation[] = [];
     for (let index = 0; index < count; index++) {
-      const isPut = this.bytes[this.offset++] === operationPut;
-      const key = decodeText(this.value());
+      const type = this.bytes[this.offset++];
+      const key = keyOf(this.value());
       const value = this.value();
-      operations.push({ key, value: isPut ? value : undefined });
+      const lease = type === operationTypes.leasedPut ? this.i64() : undefined;
+      operations.push({ key, value: type === operationTypes.delete ? undefined : value, lease });
     }
     return { type: 'change', revision, operations };
+  }
+
+  private keyValue(): KeyValueRecord {
+    const createRevision = this.u48();
+    const modRevision = this.u48();
+    const version = this.u48();
+    return { type: 'key-value', key: keyOf(this.value()), value: this.value(), createRevision, modRevision, version };
+  }
+
+  private i64(): bigint {
+    this.offset += 8;
+    return this.view.getBigInt64(this.offset - 8);
   }
 
   private u32(): number {
@@ -140,140 +185,9 @@ export class PayloadReader {
   }
 }
 
-/** Encodes records into one buffer, which is reused after clear(). */
-export class RecordWriter {
-  private readonly checksum: Checksum;
-  private buffer: Uint8Array;
-  private view: DataView;
-  private offset = 0;
-
-  constructor(checksum: Checksum, bufferBytes = bufferBytesInitial) {
-    this.checksum = checksum;
-    this.buffer = new Uint8Array(bufferBytes);
-    this.view = new DataView(this.buffer.buffer);
-  }
-
-  get lengthBytes(): number {
-    return this.offset;
-  }
-
-  /** Everything since the last clear(). Valid until the next call of any method. */
-  bytes(): Uint8Array {
-    return this.buffer.subarray(0, this.offset);
-  }
-
-  clear(): void {
-    this.offset = 0;
-    if (this.buffer.length <= bufferBytesKept) return;
-    this.buffer = new Uint8Array(bufferBytesInitial);
-    this.view = new DataView(this.buffer.buffer);
-  }
-
-  change({ revision, events }: Change): void {
-    const start = this.begin(typeChange);
-    this.u48(revision);
-    this.u32(events.length);
-    for (const event of events) {
-      this.need(1);
-      this.buffer[this.offset++] = event.type === 'put' ? operationPut : operationDelete;
-      this.text(event.key);
-      if (event.type === 'put') this.value(event.keyValue.value.bytes());
-      else this.u32(0);
-    }
-    this.finish(start);
-  }
-
-  keyValue({ key, value, createRevision, modRevision, version }: KeyValue): void {
-    const start = this.begin(typeKeyValue);
-    this.u48(createRevision);
-    this.u48(modRevision);
-    this.u48(version);
-    this.text(key);
-    this.value(value.bytes());
-    this.finish(start);
-  }
-
-  end(revision: number, keyCount: number): void {
-    const start = this.begin(typeEnd);
-    this.u48(revision);
-    this.u32(keyCount);
-    this.finish(start);
-  }
-
-  durable(revision: number): void {
-    const start = this.begin(typeDurable);
-    this.u48(revision);
-    this.finish(start);
-  }
-
-  /** Leaves room at the beginning for the record that firstDurable writes later. */
-  reserveDurable(): void {
-    this.need(durableBytes);
-    this.offset += durableBytes;
-  }
-
-  /** Writes a durable record into the room that reserveDurable left. */
-  firstDurable(revision: number): void {
-    const end = this.offset;
-    this.offset = 0;
-    this.durable(revision);
-    this.offset = end;
-  }
-
-  private begin(type: number): number {
-    const start = this.offset;
-    this.need(headerBytes + 1);
-    this.offset += headerBytes;
-    this.buffer[this.offset++] = type;
-    return start;
-  }
-
-  private finish(start: number): void {
-    const payload = start + headerBytes;
-    this.view.setUint32(start, marker);
-    this.view.setUint32(start + 4, this.offset - payload);
-    this.view.setUint32(start + 8, this.checksum(this.buffer.subarray(payload, this.offset)));
-    this.view.setUint32(start + 12, crc32(this.buffer, start, start + 12));
-  }
-
-  private u32(value: number): void {
-    this.need(4);
-    this.view.setUint32(this.offset, value);
-    this.offset += 4;
-  }
-
-  private u48(value: number): void {
-    this.need(6);
-    this.view.setUint16(this.offset, Math.floor(value / 2 ** 32));
-    this.view.setUint32(this.offset + 2, value >>> 0);
-    this.offset += 6;
-  }
-
-  private value(bytes: Uint8Array): void {
-    this.u32(bytes.length);
-    this.need(bytes.length);
-    this.buffer.set(bytes, this.offset);
-    this.offset += bytes.length;
-  }
-
-  /** Nearly all keys are ASCII, which is quicker to write without an encoder. */
-  private text(text: string): void {
-    this.need(4 + text.length);
-    const start = this.offset + 4;
-    for (let index = 0; index < text.length; index++) {
-      const unit = text.charCodeAt(index);
-      if (unit > 0x7f) return this.value(encodeText(text));
-      this.buffer[start + index] = unit;
-    }
-    this.u32(text.length);
-    this.offset += text.length;
-  }
-
-  private need(bytes: number): void {
-    if (this.offset + bytes <= this.buffer.length) return;
-    const larger = new Uint8Array(Math.max(2 * this.buffer.length, this.offset + bytes));
-    larger.set(this.buffer.subarray(0, this.offset));
-    this.buffer = larger;
-    this.view = new DataView(larger.buffer);
-  }
+/** Each byte becomes one unit. Nearly all keys are ASCII, which a decoder reads faster. */
+function keyOf(bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  if (text.length === bytes.length && !text.includes('\ufffd')) return text;
+  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
 }

@@ -1,29 +1,22 @@
-import { assert } from '../../base/index.ts';
 import type { Disk } from '../../world/index.ts';
 import type { ReviveValue } from '../commands.ts';
-import { deleteEvent, Mvcc, putEvent } from '../mvcc/mvcc.ts';
-import type { StoreEvent } from '../store.ts';
+import { Mvcc } from '../mvcc/mvcc.ts';
 import { isUnfinished, logName, snapshotName, type StoreFile, storeFiles } from './file-names.ts';
-import { readLastRevision } from './last-revision.ts';
-import { type FileEntry, readFile } from './read-file.ts';
-import type { ChangeRecord, KeyValueRecord } from './record.ts';
+import { readLastPosition } from './last-position.ts';
+import { Ledger } from './ledger.ts';
+import { readFile } from './read-file.ts';
+import { type Damage, loadSnapshot, LogReplay, type ReadFile } from './replay.ts';
 
-/** Acknowledged data that can't be read any more. */
-export interface Damage {
-  readonly file: string;
-  /** The first damaged byte. Undefined if the file is missing. */
-  readonly offset: number | undefined;
-  readonly unit: 'object' | 'write';
-  /** How many units are lost. Undefined if this is unknown. */
-  readonly lost: number | undefined;
-  /** The keys that could be read in the damaged bytes. */
-  readonly keys?: readonly string[];
-}
+/** A key whose lease is lost gets one with this time to live. Its owner can keep it alive, and else it ends. */
+const lostLeaseSeconds = 3600;
 
 export interface Recovered {
   /** All that could be read. */
   readonly mvcc: Mvcc;
+  readonly ledger: Ledger;
   readonly damages: readonly Damage[];
+  /** Damages in which nothing is lost. */
+  readonly flaws: readonly Damage[];
   /** The log file to continue. Undefined if its end is damaged or it has the first format. */
   readonly log: string | undefined;
   /** Length of the newest snapshot, and of the logs after it. */
@@ -35,19 +28,13 @@ export interface Recovered {
   readonly obsolete: readonly string[];
 }
 
-/** What stands in a file. */
-interface ReadFile extends StoreFile {
-  readonly entries: Iterable<FileEntry>;
-  readonly bytes: number;
-}
-
 /**
  * Reads the newest snapshot and the logs after it. Drops a write that a crash interrupted, because it was never
  * acknowledged. Reports everything else that can't be read in `damages`, and still reads what comes after it. If
  * hadData is true, an empty store is damaged too.
  */
 export async function recover(disk: Disk, revive: ReviveValue, hadData = false): Promise<Recovered> {
-  const lastRevision = await readLastRevision(disk);
+  const { last: noted, flaw } = await readLastPosition(disk);
   const names = await disk.list('');
   const snapshots = storeFiles(names, 'snapshot');
   const snapshot = snapshots.at(-1);
@@ -56,19 +43,19 @@ export async function recover(disk: Disk, revive: ReviveValue, hadData = false):
   const isOld = (_: StoreFile, index: number) =>
     (allLogs[index + 1]?.revision ?? Number.POSITIVE_INFINITY) <= (snapshot?.revision ?? 0);
   const logs = allLogs.filter((file, index) => !isOld(file, index));
-  const damages: Damage[] = [];
+  const damages: Damage[] = flaw === undefined ? [] : [flaw];
   const read = async (file: StoreFile): Promise<ReadFile> => {
     const bytes = (await disk.read(file.name)) ?? new Uint8Array();
     return { ...file, entries: readFile(bytes, file.format, disk.crc32), bytes: bytes.length };
   };
 
-  let mvcc = new Mvcc();
+  const mvcc = snapshot === undefined ? new Mvcc() : new Mvcc(snapshot.revision, snapshot.revision);
+  const ledger = new Ledger();
   let snapshotBytes = 0;
   if (snapshot !== undefined) {
     const file = await read(snapshot);
     snapshotBytes = file.bytes;
-    mvcc = new Mvcc(snapshot.revision, snapshot.revision);
-    const damage = loadSnapshot(file, mvcc, revive);
+    const damage = loadSnapshot(file, { mvcc, ledger, revive });
     if (damage !== undefined) damages.push(damage);
     // The log that continues a snapshot is always created before the snapshot.
     const next = logName(snapshot.revision);
@@ -85,20 +72,26 @@ export async function recover(disk: Disk, revive: ReviveValue, hadData = false):
   for (const [index, log] of logs.entries()) {
     const file = await read(log);
     logBytes += file.bytes;
-    const replayed = replayLog(file, logs[index + 1]?.revision, lastRevision, mvcc, revive);
+    const next = logs[index + 1];
+    const replayed = new LogReplay(file, { mvcc, ledger, revive });
+    replayed.run(next === undefined ? noted : { revision: next.revision, noteCount: 0 }, next === undefined);
     damages.push(...replayed.damages);
     isWhole = replayed.isWhole;
   }
   const last = logs.at(-1);
-  if (mvcc.revision < lastRevision || (hadData && mvcc.revision === 1)) {
+  if (mvcc.revision < noted.revision || (hadData && mvcc.revision === 1)) {
     const file = last?.name ?? logName(mvcc.revision);
-    if (!damages.some((damage) => damage.file === file))
+    if (!damages.some((damage) => damage.file === file && damage.lost !== 0))
       damages.push({ file, offset: last && 0, unit: 'write', lost: undefined });
-    if (mvcc.revision < lastRevision) mvcc.skipTo(lastRevision);
+    if (mvcc.revision < noted.revision) mvcc.skipTo(noted.revision);
   }
+  ledger.noteCount = Math.max(ledger.noteCount, noted.noteCount);
+  settle(mvcc, ledger);
   return {
     mvcc,
-    damages,
+    ledger,
+    damages: damages.filter(({ lost }) => lost !== 0),
+    flaws: damages.filter(({ lost }) => lost === 0),
     log: last?.format === 2 && isWhole ? last.name : undefined,
     snapshotBytes,
     logBytes,
@@ -109,100 +102,10 @@ export async function recover(disk: Disk, revive: ReviveValue, hadData = false):
   };
 }
 
-function loadSnapshot(file: ReadFile, mvcc: Mvcc, revive: ReviveValue): Damage | undefined {
-  let keyCount = 0;
-  let wantedCount: number | undefined;
-  let damagedAt: number | undefined;
-  const keys: string[] = [];
-  for (const entry of file.entries) {
-    if (entry.type === 'gap') {
-      damagedAt ??= entry.offset;
-      keys.push(...entry.keys);
-    } else if (entry.record.type === 'end') wantedCount = entry.record.keyCount;
-    else if (entry.record.type === 'key-value') {
-      restore(entry.record, mvcc, revive);
-      keyCount++;
-    }
-  }
-  if (wantedCount === keyCount) return undefined;
-  const lost = wantedCount === undefined ? undefined : wantedCount - keyCount;
-  return { file: file.name, offset: damagedAt ?? file.bytes, unit: 'object', lost, keys };
-}
-
-/**
- * Installs the file's changes up to a revision (undefined: all, which must reach lastRevision). If a change is missing, the changes after it wait.
- * When a later record shows that the missing change was acknowledged, the file is damaged. Otherwise a crash
- * interrupted the write.
- */
-function replayLog(
-  file: ReadFile,
-  untilRevision: number | undefined,
-  lastRevision: number,
-  mvcc: Mvcc,
-  revive: ReviveValue,
-): { readonly damages: readonly Damage[]; readonly isWhole: boolean } {
-  const damages: Damage[] = [];
-  const waiting: ChangeRecord[] = [];
-  let damagedAt: number | undefined;
-  let keys: string[] = [];
-  const installWaiting = () => {
-    while (waiting[0]?.revision === mvcc.revision + 1) replay(waiting.shift() as ChangeRecord, mvcc, revive);
-  };
-  /** All changes up to a revision were acknowledged, so that missing ones are lost. */
-  const acknowledged = (revision: number, offset: number) => {
-    while (mvcc.revision < revision) {
-      const next = Math.min(waiting[0]?.revision ?? revision + 1, revision + 1);
-      damages.push({
-        file: file.name,
-        offset: damagedAt ?? offset,
-        unit: 'write',
-        lost: next - mvcc.revision - 1,
-        keys,
-      });
-      mvcc.skipTo(next - 1);
-      installWaiting();
-    }
-    damagedAt = undefined;
-    keys = [];
-  };
-  for (const entry of file.entries) {
-    if (entry.type === 'gap') {
-      damagedAt ??= entry.offset;
-      keys.push(...entry.keys);
-      continue;
-    }
-    const { record, offset } = entry;
-    if (record.type === 'durable') acknowledged(Math.min(record.revision, untilRevision ?? record.revision), offset);
-    if (record.type !== 'change' || record.revision <= mvcc.revision) continue;
-    if (untilRevision !== undefined && record.revision > untilRevision) break;
-    if (file.format === 1) acknowledged(record.revision - 1, offset); // the first format has no such record
-    waiting.push(record);
-    installWaiting();
-  }
-  const end = untilRevision ?? lastRevision;
-  if (end > mvcc.revision) acknowledged(end, file.bytes);
-  return { damages, isWhole: damagedAt === undefined && waiting.length === 0 };
-}
-
-/** Repeats a change from the log. `mvcc` must be at the revision before. */
-export function replay({ revision, operations }: ChangeRecord, mvcc: Mvcc, revive: ReviveValue): void {
-  assert(revision === mvcc.revision + 1, 'a change follows the revision before it');
-  const events: StoreEvent[] = [];
-  for (const { key, value } of operations) {
-    const previous = mvcc.head(key);
-    const event =
-      value === undefined
-        ? previous && deleteEvent(previous, revision)
-        : putEvent(key, revive(value, revision), revision, previous);
-    if (event === undefined) continue;
-    mvcc.stage(event);
-    events.push(event);
-  }
-  mvcc.commit(events);
-}
-
-/** Puts a key from a snapshot into `mvcc`. */
-export function restore(record: KeyValueRecord, mvcc: Mvcc, revive: ReviveValue): void {
-  const { key, value, createRevision, modRevision, version } = record;
-  mvcc.restore({ key, value: revive(value, modRevision), createRevision, modRevision, version });
+/** Brings the keys and the ledger into agreement. */
+function settle(mvcc: Mvcc, ledger: Ledger): void {
+  const compactRevision = Math.min(ledger.compactRevision, mvcc.revision);
+  if (compactRevision > mvcc.compactRevision) mvcc.compact(compactRevision);
+  for (const { lease } of mvcc.statesFrom('', mvcc.revision))
+    if (lease !== undefined && !ledger.has(lease)) ledger.add({ type: 'grant', lease, ttlSeconds: lostLeaseSeconds });
 }

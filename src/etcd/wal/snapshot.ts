@@ -1,7 +1,7 @@
 import type { Disk } from '../../world/index.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { snapshotName } from './file-names.ts';
-import { RecordWriter } from './record.ts';
+import { RecordWriter } from './record-writer.ts';
 
 /** So many bytes are encoded at once, which takes about a millisecond. */
 const sliceBytes = 128 * 1024;

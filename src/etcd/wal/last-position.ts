@@ -1,9 +1,11 @@
 import type { Disk } from '../../world/index.ts';
 import { readFile } from './read-file.ts';
-import { RecordWriter } from './record.ts';
+import type { Position } from './record.ts';
+import { RecordWriter } from './record-writer.ts';
+import type { Damage } from './replay.ts';
 
 /**
- * This file keeps the last revision apart from the logs. So recovery notices if a log became shorter, and knows whether
+ * This file keeps the last position apart from the logs. So recovery notices if a log became shorter, and knows whether
  * the last write in it was acknowledged or interrupted by a crash.
  */
 const fileName = 'revision';
@@ -11,24 +13,24 @@ const fileName = 'revision';
 const bytesMax = 64 * 1024;
 
 /** Notes how far the store has come. If this fails, only a later loss of data may stay unnoticed. */
-export interface LastRevision {
-  /** Notes a revision. All changes up to it must be on disk. Does not wait. */
-  note(revision: number): void;
+export interface LastPosition {
+  /** Notes a position. All writes up to it must be on disk. Does not wait. */
+  note(position: Position): void;
   /** Resolves once the last note is on disk. */
   close(): Promise<void>;
 }
 
 /** Opens the file to continue it. */
-export async function openLastRevision(disk: Disk): Promise<LastRevision> {
+export async function openLastPosition(disk: Disk): Promise<LastPosition> {
   let file = await disk.openAppend(fileName).catch(() => undefined);
-  let [wanted, noted] = [0, 0];
+  let wanted: Position | undefined;
   let writing: Promise<void> | undefined;
   /** While one note is written, the next ones wait, and only the last of them is written. */
   const write = async () => {
-    while (noted < wanted && file !== undefined) {
-      noted = wanted;
+    while (wanted !== undefined && file !== undefined) {
       const writer = new RecordWriter(disk.crc32, 32);
-      writer.durable(noted);
+      writer.durable(wanted);
+      wanted = undefined;
       if (file.lengthBytes < bytesMax) await file.append(writer.bytes());
       else {
         await file.close();
@@ -42,8 +44,8 @@ export async function openLastRevision(disk: Disk): Promise<LastRevision> {
     file = undefined;
   };
   return {
-    note(revision) {
-      wanted = revision;
+    note(position) {
+      wanted = position;
       writing ??= write().catch(giveUp);
     },
     async close() {
@@ -54,11 +56,13 @@ export async function openLastRevision(disk: Disk): Promise<LastRevision> {
   };
 }
 
-/** Returns the last revision that was noted, or 0. */
-export async function readLastRevision(disk: Disk): Promise<number> {
+/** Returns the last position that was noted, and the first damage in the file. */
+export async function readLastPosition(disk: Disk): Promise<{ readonly last: Position; readonly flaw?: Damage }> {
   const bytes = (await disk.read(fileName)) ?? new Uint8Array();
-  let last = 0;
+  let last: Position = { revision: 0, noteCount: 0 };
+  let offset: number | undefined;
   for (const entry of readFile(bytes, 2, disk.crc32))
-    if (entry.type === 'record' && entry.record.type === 'durable') last = Math.max(last, entry.record.revision);
-  return last;
+    if (entry.type === 'gap') offset ??= entry.offset;
+    else if (entry.record.type === 'durable' && entry.record.revision >= last.revision) last = entry.record;
+  return offset === undefined ? { last } : { last, flaw: { file: fileName, offset, unit: 'write', lost: 0 } };
 }
