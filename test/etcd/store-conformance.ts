@@ -56,7 +56,8 @@ export function describeStore(name: string, open: () => Promise<Store>): void {
         compare: [],
         operations: [{ type: 'put', key: '/a', value: (revision) => textValue(`at ${revision}`) }],
       });
-      expect(result.succeeded && result.puts.map(show)).toEqual(['/a=at 2@2 created 2 version 1']);
+      const known = store.confirm === undefined ? 2 : 0; // with other writers, the revision is decided later
+      expect(result.succeeded && result.puts.map(show)).toEqual([`/a=at ${known}@2 created 2 version 1`]);
       await store.close();
     });
 

@@ -85,6 +85,13 @@ export class RecordWriter {
     this.finish(start);
   }
 
+  /** A record that only its writer understands: each part follows its length (u32). */
+  parts(parts: readonly Uint8Array[]): void {
+    const start = this.begin(recordTypes.parts);
+    for (const part of parts) this.value(part);
+    this.finish(start);
+  }
+
   /** Leaves room at the beginning for the record that firstDurable writes later. */
   reserveDurable(): void {
     this.need(durableBytes);

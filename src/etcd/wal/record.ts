@@ -21,6 +21,7 @@ export const recordTypes = {
   leasedKeyValue: 6,
   note: 7,
   allNotes: 8,
+  parts: 9,
 } as const;
 export const operationTypes = { put: 1, delete: 2, leasedPut: 3 } as const;
 

@@ -7,7 +7,7 @@ import { createSeededRandom } from './random.ts';
 
 export { createSeededRandom } from './random.ts';
 export type { SimulatedClock } from './clock.ts';
-export type { SimulatedDisk } from './disk.ts';
+export { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
 
 export interface SimulatedWorld extends World {
   readonly clock: SimulatedClock;

@@ -11,7 +11,7 @@ export interface Settings {
   /** The result of all entries that `ready` has handed out to be applied. It must not change later. */
   readonly snapshotData: () => unknown;
   /** The most entries in one append. Default: 256. */
-  readonly batchEntriesMax?: number;
+  readonly batchEntriesMax?: number | undefined;
 }
 
 /** A read that waits until the leader knows that it still leads. */

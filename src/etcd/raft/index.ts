@@ -1,0 +1,2 @@
+export { openMembers } from './members.ts';
+export type { MembersOptions, Testing } from './options.ts';
