@@ -6,7 +6,7 @@ import type { Disk } from '../../src/world/index.ts';
 import { createSeededRandom, createSimulatedWorld, type SimulatedDisk } from '../../src/world/simulated/index.ts';
 import { putNow, remove, show } from './store-conformance.ts';
 
-const flips = 300;
+const flips = 450;
 
 const openOn = (disk: Disk, options: Partial<DiskStoreOptions> = {}) =>
   openDiskStore({ disk, revive: (bytes) => ({ object: undefined, bytes: () => bytes }), ...options });
@@ -46,7 +46,7 @@ describe('a damaged store', () => {
     const files = await busyFiles();
     const whole = await contents(await openOn(copyOf(files)));
     const random = createSeededRandom(7);
-    const names = [...files.keys()].filter(isData);
+    const names = [...files.keys()];
     const seen = { harmless: 0, log: 0, snapshot: 0 };
     for (let count = 0; count < flips; count++) {
       const disk = copyOf(files);
@@ -55,8 +55,10 @@ describe('a damaged store', () => {
       const bit = Math.floor(random.next() * bytes.length * 8);
       flip(disk, name, bit);
       const about = `bit ${bit} of ${name}`;
-      const opened = await openOn(disk).catch((error: unknown) => error);
+      const flaws: string[] = [];
+      const opened = await openOn(disk, { onFlaw: (report) => flaws.push(report) }).catch((error: unknown) => error);
       if (!(opened instanceof Error)) {
+        expect(flaws, about).toEqual([expect.stringMatching(`^${name} is damaged at byte \\d+: nothing is lost$`)]);
         expect(await contents(opened as Store), about).toEqual(whole);
         seen.harmless++;
         continue;
@@ -85,8 +87,39 @@ describe('a damaged store', () => {
       const again = await openOn(disk);
       expect(await contents(again), about).toEqual(salvaged);
     }
-    expect(seen.harmless).toBeLessThan(flips / 4);
-    expect(Math.min(seen.log, seen.snapshot)).toBeGreaterThan(flips / 4);
+    expect(seen.harmless).toBeLessThan(flips / 2);
+    expect(Math.min(seen.log, seen.snapshot)).toBeGreaterThan(flips / 6);
+  });
+
+  it('is noticed in every byte of a log with leases, and a key whose lease is lost gets another', async () => {
+    const { disk: first } = createSimulatedWorld(1);
+    const store = await openOn(first, { logBytesMin: 1 });
+    await store.execute({ type: 'grant', lease: 1n, ttlSeconds: 5 });
+    await store.execute({ type: 'put', key: '/a', value: new Uint8Array(300), lease: 1n });
+    await new Promise((resolve) => setImmediate(resolve)); // now the log starts with the leases
+    await store.execute({ type: 'grant', lease: 2n, ttlSeconds: 5 });
+    await store.execute({ type: 'alarm', isRaised: true });
+    await store.close();
+    const files = filesOf(first);
+    const name = 'log-0000000000000002.v2';
+    const outcomes: string[] = [];
+    for (let byte = 0; byte < (files.get(name) as Uint8Array).length; byte++) {
+      const disk = copyOf(files);
+      flip(disk, name, byte * 8 + (byte % 8));
+      const reports: string[] = [];
+      const report = (text: string) => reports.push(text.replace(/.*: /, ''));
+      await openOn(disk, { onFlaw: report, onSalvage: report });
+      const { leases, isAlarmRaised } = (await openOn(disk)).contents();
+      const outcome = `${reports}: ${leases.map(({ id, ttlSeconds }) => `${id} for ${ttlSeconds}`).sort()}, ${isAlarmRaised}`;
+      if (outcomes.at(-1) !== outcome) outcomes.push(outcome);
+    }
+    expect(outcomes).toEqual([
+      '1 write is lost: 1 for 3600,2 for 5, true',
+      'nothing is lost: 1 for 5,2 for 5, true',
+      '1 write is lost: 1 for 5, true',
+      'nothing is lost: 1 for 5,2 for 5, true',
+      '1 write is lost: 1 for 5,2 for 5, false',
+    ]);
   });
 
   it('says which file is missing, and opens with what is left', async () => {

@@ -116,6 +116,28 @@ describe('the past', () => {
     expect(await putNow(store, '/a', '1')).toBe(202);
   });
 
+  it('notices a flipped bit anywhere in its files when it reads them', async () => {
+    const world = createSimulatedWorld(1);
+    const first = await openOn(world.disk, world, []);
+    for (let index = 0; index < 100; index++) await putNow(first, `/key-${index % 5}`, `${index}`);
+    await world.clock.advance(quietMs);
+    await compact(first);
+    await first.close();
+    const names = [...world.disk.files.keys()].filter((name) => name.startsWith('past/'));
+    expect(names.length).toBeGreaterThan(5);
+    for (let count = 0; count < 100; count++) {
+      const name = names[count % names.length] as string;
+      const { disk } = createSimulatedWorld(1);
+      for (const [path, { bytes }] of world.disk.files) disk.files.set(path, { bytes: bytes.slice() });
+      const { bytes } = disk.files.get(name) as { bytes: Uint8Array };
+      const byte = Math.floor(world.random.next() * bytes.length);
+      bytes[byte] = (bytes[byte] as number) ^ (1 << (count % 8));
+      const problems: string[] = [];
+      await contentsAt(await openOn(disk, world, problems), Number(/\d+/.exec(name)?.[0])).catch(() => undefined);
+      expect(problems, `byte ${byte}`).toEqual([expect.stringContaining(`${name.slice('past/'.length)} is damaged`)]);
+    }
+  });
+
   it('accepts no snapshot that lacks some of its keys', async () => {
     const world = createSimulatedWorld(1);
     const problems: string[] = [];

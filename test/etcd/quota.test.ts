@@ -60,3 +60,15 @@ describe('the quota of the store on disk', () => {
     await writing;
   });
 });
+
+it('raises the alarm while the quota is reached, and a deletion clears it', async () => {
+  const etcd = await openOn(createSimulatedWorld(1).disk);
+  const write = (key: string, length: number) => etcd.execute({ type: 'put', key, value: new Uint8Array(length) });
+  await write('a', quotaBytes);
+  await etcd.execute({ type: 'alarm', isRaised: false });
+  expect(etcd.isFull()).toBe(true);
+  await expect(write('b', 1)).rejects.toThrow(full);
+  await expect(etcd.execute({ type: 'grant', lease: 1n, ttlSeconds: 5 })).rejects.toMatchObject({ code: 'no-space' });
+  await etcd.execute({ type: 'delete', key: 'a' });
+  expect([etcd.isFull(), (await write('b', 1)).revision]).toEqual([false, 4]);
+});

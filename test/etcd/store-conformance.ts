@@ -29,7 +29,7 @@ export const show = (item: KeyValue | undefined): string =>
     ? 'none'
     : `${item.key}=${new TextDecoder().decode(item.value.bytes())}@${item.modRevision} created ${item.createRevision} version ${item.version}`;
 
-/** What every store has to do, whatever it is made of. */
+/** What every store has to do, whatever it is made of. See also describeEtcd. */
 export function describeStore(name: string, open: () => Promise<Store>): void {
   const all = { key: '/', rangeEnd: prefixRangeEnd('/') };
 
@@ -50,7 +50,7 @@ export function describeStore(name: string, open: () => Promise<Store>): void {
       await store.close();
     });
 
-    it('hands the revision of a write to the value, so that an object can carry it', async () => {
+    it('hands the revision of a write to the value if it knows it, so that an object can carry it', async () => {
       const store = await open();
       const result = await store.txn({
         compare: [],
@@ -170,6 +170,24 @@ export function describeStore(name: string, open: () => Promise<Store>): void {
       await putNow(store, '/a', '1');
       await wrote;
       expect(seen).toEqual(['first 2', 'second 2', 'first 3', 'second 3']);
+      await store.close();
+    });
+
+    it('sends a watcher what it has written while it was catching up', async () => {
+      const store = await open();
+      await putNow(store, '/a', '1');
+      const revisions: number[] = [];
+      let wrote: Promise<number> | undefined;
+      store.watch({
+        ...all,
+        startRevision: 2,
+        onClose: () => undefined,
+        onEvents: (_, revision) => {
+          if (revisions.push(revision) === 1) wrote = putNow(store, '/b', '1');
+        },
+      });
+      await wrote;
+      expect(revisions).toEqual([2, 3]);
       await store.close();
     });
 
