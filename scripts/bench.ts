@@ -13,7 +13,7 @@ import type { Churned } from './bench/churn.ts';
 import { atMost, type Row } from './bench/row.ts';
 import type { Sample, Scenario } from './bench/sample.ts';
 import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
-import { measureFdatasync } from './bench/fdatasync.ts';
+import { measureEtcd } from './bench/etcd.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measureTraffic } from './bench/traffic.ts';
@@ -23,8 +23,8 @@ import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite
 import { root } from './root.ts';
 
 /*
- * bench [cluster] [store] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window] [containers]
- * [network] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
+ * bench [cluster] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
+ * [containers] [network] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -58,6 +58,7 @@ const rows: Row[] = [];
 const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   cluster: measureCluster,
   store: measureDisk,
+  etcd: () => measureEtcd(folder),
   apiserver: () => measureApiServer(folder),
   kubectl: () => measureKubectl(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
@@ -97,7 +98,7 @@ async function measureCluster(): Promise<Row[]> {
   const measured: Row[] = [];
   for (const name of ['launch', 'drydock', 'webernetes']) await bundle(name);
   for (const comparison of comparisons) measured.push(...(await compare(comparison)));
-  return [...measured, await eventLoopDelay(), await churn(), ...(await floors())];
+  return [...measured, await eventLoopDelay(), await churn()];
 }
 
 async function bundle(name: string): Promise<void> {
@@ -172,7 +173,7 @@ async function measureDisk(): Promise<Row[]> {
     const { stdout } = await run(process.execPath, [path.join(folder, 'large-store.js'), what, folder]);
     return JSON.parse(stdout);
   };
-  return [row, ...(await floors()), ...(await measureLargeStore(large))];
+  return [row, ...(await measureLargeStore(large))];
 }
 
 async function sample(name: string, { nodes, pods }: Scenario, ...more: readonly string[]): Promise<Sample> {
@@ -219,22 +220,6 @@ async function churn(): Promise<Row> {
     goal: `≤ ${churnGrowthMax}×`,
     met: growth <= churnGrowthMax,
   };
-}
-
-/** Compares the store's writes with bare writes to the same disk. A write can't be faster than the disk's fdatasync. */
-async function floors(): Promise<Row[]> {
-  const { storeWritesPerSecond, rawSyncsPerSecond } = await measureFdatasync(folder);
-  return [
-    {
-      id: 'durable writes, 64 at a time, against bare append + fdatasync one at a time',
-      ours: storeWritesPerSecond,
-      peer: rawSyncsPerSecond,
-      unit: 'writes/s',
-      ratio: storeWritesPerSecond / rawSyncsPerSecond,
-      goal: 'for information',
-      met: true,
-    },
-  ];
 }
 
 function median(values: readonly number[]): number {

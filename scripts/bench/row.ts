@@ -22,6 +22,19 @@ export function atMost(id: string, ours: number, max: number, unit: string, peer
   };
 }
 
+/** A figure that must not be lower than its goal. */
+export function atLeast(id: string, ours: number, min: number, unit: string, peer: number | null = null): Row {
+  return {
+    id,
+    ours,
+    peer,
+    unit,
+    ratio: peer === null ? null : ours / peer,
+    goal: `≥ ${min} ${unit}`,
+    met: ours >= min,
+  };
+}
+
 /** The middle one of some measurements. */
 export const middleOf = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
