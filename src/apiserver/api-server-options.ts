@@ -7,6 +7,7 @@ import type { AdmissionConfiguration } from './admission/index.ts';
 import type { BuiltInServer } from './aggregator/index.ts';
 import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from './authentication/index.ts';
 import type { AdvertisedAddress } from './bootstrap/index.ts';
+import type { Encryption } from './encryption/index.ts';
 import type { Outbound } from './outbound.ts';
 import type { SignatureVerifier } from './registry/certificate-hook.ts';
 import type { ComputedResources } from './registry/computed.ts';
@@ -22,6 +23,8 @@ export interface ApiServerOptions {
    */
   readonly machineClock?: Clock;
   readonly store: Store;
+  /** Kubernetes: --encryption-provider-config. Default: values are plain JSON. */
+  readonly encryption?: Encryption | undefined;
   /** All kinds that are served. Default: all built-in ones. */
   readonly resources?: readonly ResourceDefinition[];
   /** The address where pods reach the API server. The Service default/kubernetes leads to it. */
@@ -69,6 +72,8 @@ export interface ApiServerOptions {
   readonly frontProxyCa?: string;
   /** How webhooks and aggregated servers are called. Default: they can't be reached. */
   readonly outbound?: Outbound;
+  /** False if this server can't reach the pods. Other servers then say if APIServices are available. Default true. */
+  readonly checksApiServices?: boolean;
   /** Kubernetes: --enable-priority-and-fairness. Default true. */
   readonly priorityAndFairness?: boolean;
 }

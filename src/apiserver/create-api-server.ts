@@ -10,11 +10,13 @@ import { Impersonator } from './authentication/index.ts';
 import { createAuthorizers } from './authorizers.ts';
 import { bootstrap, keepKubernetesService } from './bootstrap/index.ts';
 import { startCompaction } from './compaction.ts';
+import { encryptingStore, noEncryption } from './encryption/index.ts';
 import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
 import { Freshness } from './freshness.ts';
 import { metricsServer } from './metricsserver/index.ts';
 import { Journal, Moments } from './moments/index.ts';
+import { moveOldKeys } from './old-keys.ts';
 import { noOutbound } from './outbound.ts';
 import { admitConnection } from './registry/admit-connection.ts';
 import type { RegistryDeps } from './registry/call.ts';
@@ -45,13 +47,14 @@ const loopbackUser: UserInfo = { name: 'system:apiserver', groups: ['system:mast
 /** Builds an API server on a store. It reads nothing before start(). */
 export function createApiServer(options: ApiServerOptions): ApiServer {
   useExpressionCompiler(policyExpressionCompiler);
-  const { world, store } = options;
+  const { world, encryption } = options;
+  const store = encryption === undefined ? options.store : encryptingStore(options.store, encryption);
   const { clock, random } = world;
   const { machineClock = clock } = options;
   const { onProblem = () => undefined } = options;
   const watchCache = new WatchCache(store, clock, onProblem);
   const freshness = new Freshness(store, watchCache, machineClock);
-  const endpoints = new Endpoints(watchCache, (_key, bytes) => bytes);
+  const endpoints = new Endpoints(watchCache, encryption ?? noEncryption);
   for (const definition of options.resources ?? builtinResources) endpoints.add(withRuleChecks(definition));
   const cacheOf: CacheOf = (group, resource) => endpoints.cacheOf(group, resource);
   const pods = cacheOf('', 'pods');
@@ -192,6 +195,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     async start() {
       await freshness.persistently(async () => {
         await freshness.confirm();
+        await moveOldKeys(options.store);
         await watchCache.start();
       });
       const keeper = new AddressKeeper({
@@ -229,7 +233,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       expiry.start();
       running.add({ dispose: () => expiry.stop() });
       running.add(startCompaction({ store, watchCache, clock: machineClock }));
-      running.add(aggregator.start());
+      running.add(aggregator.start(options.checksApiServices !== false));
       hooks.push(...bootstrapHooks, ...aggregationHooks);
       if (flowControl !== undefined) {
         running.add(flowControl.start());

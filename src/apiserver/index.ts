@@ -14,8 +14,9 @@ export {
 export type { AdvertisedAddress } from './bootstrap/index.ts';
 export type { ApiServerOptions } from './api-server-options.ts';
 export { createApiServer } from './create-api-server.ts';
+export { type Encryption, noEncryption, readEncryptionConfiguration } from './encryption/index.ts';
 export type { ClusterAddress, Outbound, OutboundRequest, OutboundResult } from './outbound.ts';
 export type { SignatureVerifier } from './registry/certificate-hook.ts';
 export type { ComputedResource } from './registry/computed.ts';
 export * from './server.ts';
-export { keysWithoutPast, reviveStoredValue } from './watchcache/index.ts';
+export { isProtobuf, keysWithoutPast, registryPrefix, reviveStoredValue } from './watchcache/index.ts';

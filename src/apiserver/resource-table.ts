@@ -4,9 +4,9 @@ import { type Conversion, type Endpoint, rememberingConversion } from './registr
 import type { ObjectCount, ResourceTable } from './server.ts';
 import {
   type CacheShape,
-  type Decrypt,
+  type ValueCipher,
   type IndexedField,
-  registryPrefix,
+  prefixOf,
   type ResourceCache,
   valueReader,
   type WatchCache,
@@ -28,10 +28,10 @@ export class Endpoints implements ResourceTable {
   private definitions: readonly ResourceDefinition[] = [];
   private listeners: readonly (() => void)[] = [];
   private readonly watchCache: WatchCache;
-  private readonly decrypt: Decrypt;
+  private readonly cipher: ValueCipher;
 
-  constructor(watchCache: WatchCache, decrypt: Decrypt) {
-    this.decrypt = decrypt;
+  constructor(watchCache: WatchCache, cipher: ValueCipher) {
+    this.cipher = cipher;
     this.watchCache = watchCache;
   }
 
@@ -54,7 +54,7 @@ export class Endpoints implements ResourceTable {
   ): Promise<readonly Endpoint[]> {
     const first = resources[0]?.definition;
     // The cache must be filled before the first request.
-    if (first !== undefined) await this.watchCache.add(shapeOf(first), valueReader(first, this.decrypt));
+    if (first !== undefined) await this.watchCache.add(shapeOf(first), valueReader(first, this.cipher));
     for (const endpoint of old) this.drop(endpoint);
     const endpoints = resources.map(({ definition, conversion }) => this.newEndpoint(definition, conversion));
     for (const endpoint of endpoints) this.insert(endpoint);
@@ -68,7 +68,7 @@ export class Endpoints implements ResourceTable {
 
   private newEndpoint(definition: ResourceDefinition, ownConversion?: Conversion): Endpoint {
     const apiVersion = apiVersionOf(definition);
-    const cache = this.watchCache.resource(shapeOf(definition), valueReader(definition, this.decrypt));
+    const cache = this.watchCache.resource(shapeOf(definition), valueReader(definition, this.cipher));
     const conversion =
       ownConversion ?? (definition.conversion === undefined ? undefined : rememberingConversion(definition.conversion));
     let schema: Endpoint['schema'];
@@ -196,10 +196,9 @@ async function convertRemotely(
 }
 
 function shapeOf(definition: ResourceDefinition): CacheShape {
-  const prefix = withSlash(definition.storagePrefix ?? `${registryPrefix}${definition.resource}`);
-  return { prefix, namespaced: definition.namespaced, indexedFields: indexedFieldsOf(definition) };
-}
-
-function withSlash(prefix: string): string {
-  return prefix.endsWith('/') ? prefix : `${prefix}/`;
+  return {
+    prefix: prefixOf(definition),
+    namespaced: definition.namespaced,
+    indexedFields: indexedFieldsOf(definition),
+  };
 }

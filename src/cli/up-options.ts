@@ -32,6 +32,17 @@ export interface UpOptions {
   readonly tokenFile: string | undefined;
   /** A file with an AuthenticationConfiguration. */
   readonly authenticationFile: string | undefined;
+  /** A file with an EncryptionConfiguration. */
+  readonly encryptionFile: string | undefined;
+  /** A real etcd for the cluster's objects. Undefined: the lab has its own. */
+  readonly etcd: EtcdFlags | undefined;
+}
+
+interface EtcdFlags {
+  readonly servers: readonly string[];
+  readonly caFile: string | undefined;
+  readonly certFile: string | undefined;
+  readonly keyFile: string | undefined;
 }
 
 /** The user's flags are wrong. The message is one line for the user. */
@@ -42,6 +53,9 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
            [--unknown-images error|placeholder] [--bin-packing]
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
+           [--encryption-provider-config FILE]
+           [--etcd-servers URL,… [--etcd-cafile FILE]
+            [--etcd-certfile FILE --etcd-keyfile FILE]]
 
   --nodes N           nodes in the cluster, 1 to ${nodesMax}, the most that Kubernetes supports (default 3)
   --data-dir DIR      where the cluster's state lives (default ~/.drydock/lab)
@@ -64,6 +78,14 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
   --authentication-config FILE
                       an AuthenticationConfiguration (apiserver.config.k8s.io/v1):
                       OpenID Connect issuers whose tokens are taken
+  --encryption-provider-config FILE
+                      an EncryptionConfiguration: which objects are encrypted
+                      in etcd, with aescbc, aesgcm or secretbox
+  --etcd-servers      keep the objects in a real etcd: the URLs of its members.
+                      With --nodes 0, be one more API server of a cluster there
+  --etcd-cafile       the authority of that etcd's certificates
+  --etcd-certfile, --etcd-keyfile
+                      the client certificate for that etcd, and its key
 
 It prints one JSON line when the cluster is ready and runs until SIGINT or SIGTERM.
 
@@ -110,6 +132,11 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     port: { type: 'string' },
     'token-auth-file': { type: 'string' },
     'authentication-config': { type: 'string' },
+    'encryption-provider-config': { type: 'string' },
+    'etcd-servers': { type: 'string' },
+    'etcd-cafile': { type: 'string' },
+    'etcd-certfile': { type: 'string' },
+    'etcd-keyfile': { type: 'string' },
     kubeconfig: { type: 'string' },
     wait: { type: 'boolean' },
     salvage: { type: 'boolean' },
@@ -127,7 +154,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
   if (unknownImages !== 'error' && unknownImages !== 'placeholder')
     throw new UsageError(`--unknown-images takes error or placeholder, not ${quote(unknownImages)}`);
   return {
-    nodes: parseNumber('--nodes', values.nodes ?? '3', 1, nodesMax),
+    nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, nodesMax),
     dataFolder: values.memory === true ? undefined : path.resolve(values['data-dir'] ?? defaultDataFolder()),
     port: parseNumber('--port', values.port ?? '0', 0, portMax),
     kubeconfigFile: fileOf(values.kubeconfig),
@@ -140,7 +167,28 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     auditLogFile: optionalPath(values['audit-log-path']),
     tokenFile: fileOf(values['token-auth-file']),
     authenticationFile: fileOf(values['authentication-config']),
+    encryptionFile: fileOf(values['encryption-provider-config']),
+    etcd: parseEtcdFlags(values),
   };
+}
+
+function parseEtcdFlags(
+  values: Partial<Record<`etcd-${'servers' | 'cafile' | 'certfile' | 'keyfile'}`, string>>,
+): EtcdFlags | undefined {
+  const [caFile, certFile, keyFile] = [values['etcd-cafile'], values['etcd-certfile'], values['etcd-keyfile']].map(
+    fileOf,
+  );
+  const servers = values['etcd-servers']?.split(',');
+  if (servers === undefined) {
+    if ((caFile ?? certFile ?? keyFile) === undefined) return undefined;
+    throw new UsageError('--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers');
+  }
+  if ((certFile === undefined) !== (keyFile === undefined))
+    throw new UsageError('--etcd-certfile and --etcd-keyfile need each other');
+  const wrong = servers.find((url) => !/^https?:\/\/[^/@]+\/?$/.test(url) || !URL.canParse(url));
+  if (wrong !== undefined)
+    throw new UsageError(`--etcd-servers takes URLs such as https://127.0.0.1:2379, not ${quote(wrong)}`);
+  return { servers, caFile, certFile, keyFile };
 }
 
 function fileOf(value: string | undefined): string | undefined {

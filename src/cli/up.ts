@@ -6,10 +6,11 @@ import { parse } from 'yaml';
 import { parseTokenFile, readAuthenticationConfiguration } from '../apiserver/index.ts';
 import { type AuditPolicy, parseAuditPolicy } from '../apiserver/index.ts';
 import { messageOf } from '../base/index.ts';
-import { type ClusterHost, startHost } from '../cluster/index.ts';
+import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
 import { DiskError } from '../world/index.ts';
 import { createPackages, createRealWorld, isAlive, lockHolder, realClock } from '../world/real/index.ts';
 import { cacheFolder } from '../world/real/systems/index.ts';
+import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './up-options.ts';
 import { tellWindow } from './tell-window.ts';
 
@@ -36,8 +37,10 @@ export async function runUp(options: UpOptions): Promise<void> {
   makeFolder(folder);
   const authentication = await readAuthentication(options);
   const policy = options.auditPolicyFile === undefined ? undefined : readAuditPolicy(options.auditPolicyFile);
+  const storeOptions = await readStoreOptions(options);
   const start = () =>
-    startHost({
+    (options.nodes === 0 ? startFurtherApiServer : startHost)({
+      ...storeOptions,
       world: createRealWorld(folder),
       folder,
       persistent: options.dataFolder !== undefined,
@@ -85,9 +88,9 @@ export async function runUp(options: UpOptions): Promise<void> {
  */
 async function whenFree(
   folder: string,
-  start: () => Promise<ClusterHost>,
+  start: () => Promise<Omit<ClusterHost, 'cluster'>>,
   signal: AbortSignal,
-): Promise<ClusterHost | undefined> {
+): Promise<Omit<ClusterHost, 'cluster'> | undefined> {
   let toldPid: number | undefined;
   while (!signal.aborted) {
     try {

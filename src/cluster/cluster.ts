@@ -53,7 +53,9 @@ const unreachable: ComponentHealth = { message: 'connection refused' };
 const candidate = { identity: controlPlaneNode, retryMs: 10_000 };
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 
-export interface ClusterSpec extends MachinesSpec {
+export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {
+  /** The health of the members of an etcd in other processes. */
+  readonly etcdHealth?: ApiServerOptions['components'] | undefined;
   /** The certificate authority of the API server, as PEM, for pods. Default: none. */
   readonly authorityPem?: string;
   /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
@@ -175,7 +177,8 @@ export async function startCluster({
     metricsServers: connectionMetrics(network, clock, () => labClient),
     store,
     onProblem: (line) => logs.apiServer.error(line),
-    components: () => health,
+    encryption: spec.encryption,
+    components: () => new Map([...(spec.etcdHealth?.() ?? []), ...health]),
     schedulingDecisions: () => scheduler?.decisions,
     ...(spec.momentsDisk === undefined ? {} : { momentsDisk: spec.momentsDisk }),
     ...(outbound === undefined ? {} : { outbound }),

@@ -14,8 +14,10 @@ import {
 } from '../apiserver/http/index.ts';
 import { openDiskStore, openMemoryStore, type Store, StoreError } from '../etcd/index.ts';
 import { type Disk, type Packages, SocketError, subDisk, type World } from '../world/index.ts';
+import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import { startLabDocker } from './lab-docker.ts';
+import { openOuterEtcd, type OuterEtcdOptions } from './outer-etcd.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
@@ -27,7 +29,7 @@ const pastFolder = `${storeFolder}/past`;
 export const portFile = 'port';
 const portMax = 65_535;
 
-export interface HostOptions {
+export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'encryption'> {
   /** Its disk is the lab's folder. */
   readonly world: World;
   /** The place of that folder on this machine. Without it, Docker has no socket. */
@@ -81,14 +83,21 @@ export interface ClusterHost {
  * Opens the lab's folder and serves its cluster over HTTPS. Rejects if the folder is in use or damaged, or if the port
  * is taken.
  */
-export async function startHost(options: HostOptions): Promise<ClusterHost> {
+export function startHost(options: HostOptions): Promise<ClusterHost> {
+  return openInOrder((onOpen) => openHost(options, onOpen));
+}
+
+/** Opens the parts of a host. If one fails, those before it are closed. */
+export async function openInOrder<T>(
+  open: (onOpen: (close: Closer) => void) => Promise<T>,
+): Promise<T & { stop(): Promise<void> }> {
   const closers: Closer[] = [];
   /** Closes what was opened, the last first. */
   const stop = async () => {
     for (let close = closers.pop(); close !== undefined; close = closers.pop()) await close();
   };
   try {
-    return { ...(await openHost(options, (close) => closers.push(close))), stop };
+    return { ...(await open((close) => closers.push(close))), stop };
   } catch (error) {
     await stop();
     throw error;
@@ -103,8 +112,11 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
   const lock = await world.disk.lock();
   onOpen(() => lock.dispose());
   const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
-  const store = options.persistent ? await openStore(options) : openMemoryStore();
+  const hasRun = (await world.disk.read(portFile)) !== undefined;
+  const outerEtcd = await openOuterEtcd(options, certificates.authority.certificatePem, hasRun);
+  const store = outerEtcd ?? (options.persistent ? await openStore(options) : openMemoryStore());
   onOpen(() => store.close());
+  await checkEncryption(store, options);
   let port: number | undefined;
   let outbound: HttpOutbound | undefined;
   const runtime = {
@@ -132,6 +144,8 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
     store,
     spec: {
       nodes: options.nodes,
+      encryption: options.encryption,
+      etcdHealth: outerEtcd?.health,
       binPacking: options.binPacking === true,
       authorityPem: certificates.authority.certificatePem,
       tokenSigner: createTokenSigner(certificates.tokenKeyPem),

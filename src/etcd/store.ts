@@ -169,6 +169,12 @@ export class StoreError extends Error {
   }
 }
 
+/** The error that etcd means with a message, if it is one of those here. */
+export function storeErrorOf(message: string): StoreError | undefined {
+  const found = Object.entries(etcdMessages).find(([, text]) => text === message);
+  return found && new StoreError(found[0] as StoreError['code']);
+}
+
 /** As the end of a range, it takes in all keys from the start on. etcd: a range_end of one zero byte. */
 export const afterAllKeys = '\uffff';
 

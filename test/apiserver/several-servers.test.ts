@@ -61,7 +61,7 @@ describe('two API servers on one store', () => {
     await a.request({ ...definitions, verb: 'create', body: named('cats.a.example', { spec }) });
     const cats = { group: 'a.example', version: 'v1', resource: 'cats' };
     await a.request({ ...cats, verb: 'create', body: named('tom', { apiVersion: 'a.example/v1', kind: 'Cat' }) });
-    const key = '/registry/apiservices/v1.a.example';
+    const key = '/registry/apiregistration.k8s.io/apiservices/v1.a.example';
     for (let turn = 0; turn < 5; turn++) await settle();
     const before = await a.store.range({ key });
     expect(names((await b.request({ ...cats, verb: 'list' })).object as Loose)).toEqual(['tom']);

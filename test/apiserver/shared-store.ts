@@ -16,16 +16,18 @@ export function sharedStore(store: Store = openMemoryStore()): { readonly store:
     return { ...operation, value: (revision) => reviveStoredValue(bytes, revision) };
   };
   const connect = (): Connection => {
-    const held: (() => void)[] = [];
-    const flush = () => {
-      for (const deliver of held.splice(0)) deliver();
-    };
+    const held: { readonly revision: number; deliver(): void }[] = [];
+    const deliverSoon = (revision: number) =>
+      setImmediate(() => {
+        while (held[0] !== undefined && held[0].revision <= revision) held.shift()?.deliver();
+      });
     /** The answer comes before the watch has the write. */
     const ask = async <T>(work: () => Promise<T> | T): Promise<T> => {
       await Promise.resolve();
       if (!connection.hasQuorum) throw new StoreError('timed-out');
-      setImmediate(flush);
-      return work();
+      const result = await work();
+      deliverSoon(store.status().revision);
+      return result;
     };
     const connection: Connection = {
       isLate: false,
@@ -38,8 +40,8 @@ export function sharedStore(store: Store = openMemoryStore()): { readonly store:
         store.watch({
           ...request,
           onEvents(events, revision) {
-            held.push(() => request.onEvents(events, revision));
-            if (!connection.isLate) setImmediate(flush);
+            held.push({ revision, deliver: () => request.onEvents(events, revision) });
+            if (!connection.isLate) deliverSoon(revision);
           },
         }),
       status: () => store.status(),

@@ -10,6 +10,7 @@ import type { APIService, APIServiceCondition } from '../types.ts';
 export const apiServices = defineResource<APIService>({
   group: 'apiregistration.k8s.io',
   resource: 'apiservices',
+  storagePrefix: '/registry/apiregistration.k8s.io/apiservices',
   kind: 'APIService',
   namespaced: false,
   categories: ['api-extensions'],

@@ -29,6 +29,7 @@ import {
 export const replicationControllers = defineResource<ReplicationController>({
   group: '',
   resource: 'replicationcontrollers',
+  storagePrefix: '/registry/controllers',
   kind: 'ReplicationController',
   namespaced: true,
   shortNames: ['rc'],

@@ -42,7 +42,7 @@ export interface AggregatorOptions {
 
 /** An aggregator that starts to watch its APIServices with start(). Kubernetes: kube-aggregator, APIAggregator. */
 export interface RunningAggregator extends Aggregator {
-  start(): Disposable;
+  start(checksAvailability: boolean): Disposable;
 }
 
 /** Makes the aggregator, which knows all APIServices. Kubernetes: kube-aggregator/pkg/apiserver. */
@@ -82,9 +82,10 @@ export function createAggregator({
     },
     all: () => remotes.all(),
     onChange: remotes.onChange,
-    start() {
+    start(checksAvailability) {
       const running = new DisposableStore();
       running.add(startAutoRegistration(resources, apiServices, transport(), catchUp));
+      if (!checksAvailability) return running;
       running.add(
         startAvailability({
           clock,

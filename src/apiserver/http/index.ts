@@ -14,3 +14,4 @@ export { type HttpServerOptions, type RunningHttpServer, startHttpServer } from 
 export type { VersionInfo } from './deps.ts';
 export { createTokenSigner, type PublishedTokenSigner } from './token-signer.ts';
 export { verifySignature } from './verify-signature.ts';
+export { ciphers } from './ciphers.ts';

@@ -189,7 +189,7 @@ function storeUpdated(
   const { conversion } = call.endpoint;
   call.note.validatedMs = deps.clock.elapsedMs();
   const next = noteUpdate(deps, call, deps.folderNotes.updated(call, valid, old, existing.object), old);
-  const unchanged = jsonEqual(next, old);
+  const unchanged = jsonEqual(next, old) && !call.endpoint.cache.keys.stale.has(existing.key);
   const removes = removesObject(next, old);
   if ((unchanged && !removes) || call.dryRun) {
     settled?.();

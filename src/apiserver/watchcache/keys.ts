@@ -1,7 +1,13 @@
 import { decodeText, encodeText } from '../../base/index.ts';
+import type { ResourceDefinition } from '../../api/index.ts';
 
 /** All keys of the API server start with this. Kubernetes: --etcd-prefix. */
 export const registryPrefix = '/registry/';
+
+/** What the keys of a resource start with. It ends with /. */
+export function prefixOf({ storagePrefix, resource }: ResourceDefinition): string {
+  return `${storagePrefix ?? registryPrefix + resource}/`;
+}
 
 const notAscii = /[\u0080-\uffff]/;
 

@@ -28,34 +28,41 @@ export class Unreadable {
   }
 }
 
-/** Makes the frozen object from the value of a key. The key says its namespace and name. */
-export type ReadValue = (keyValue: KeyValue, namespace: string, name: string) => KubernetesObject | Unreadable;
+/** Reads the values of one resource. */
+export interface ValueReader {
+  /** The frozen object. The key says its namespace and name. */
+  read(keyValue: KeyValue, namespace: string, name: string): KubernetesObject | Unreadable;
+  /** True if the value would be encrypted differently now. */
+  isStale(keyValue: KeyValue): boolean;
+}
 
-/** Returns the plain bytes of a value, or the same bytes if they are plain. Throws an Error that says why not. */
-export type Decrypt = (key: string, bytes: Uint8Array) => Uint8Array;
+/** What a reader needs of the encryption. */
+export interface ValueCipher {
+  decrypt(key: string, stored: Uint8Array): Uint8Array;
+  isStale(key: string, value: StoredValue): boolean;
+}
 
-/** Reads the values of a resource. Those that may come from another writer are checked, and get their defaults. */
-export function valueReader(definition: ResourceDefinition, decrypt: Decrypt): ReadValue {
-  return (keyValue, namespace, name) => {
-    const { key, modRevision } = keyValue;
-    try {
-      const value = plainValue(keyValue, decrypt);
-      if (isWrittenHere(value, modRevision)) return value.object as KubernetesObject;
-      if (value.object === undefined) return new Unreadable(key, whyNoObject(value.bytes()));
-      const named = identified(value.object as KubernetesObject, keyValue, namespace, name);
-      return deepFreeze(checked(definition, named));
-    } catch (error) {
-      return new Unreadable(key, messageOf(error));
-    }
+/** Values that may come from another writer are checked, and get their defaults. */
+export function valueReader(definition: ResourceDefinition, cipher: ValueCipher): ValueReader {
+  return {
+    read(keyValue, namespace, name) {
+      const { key, value: stored, modRevision } = keyValue;
+      try {
+        const value =
+          stored.object === undefined ? reviveStoredValue(cipher.decrypt(key, stored.bytes()), modRevision) : stored;
+        if (isWrittenHere(value, modRevision)) return value.object as KubernetesObject;
+        if (value.object === undefined) return new Unreadable(key, whyNoObject(value.bytes()));
+        return deepFreeze(checked(definition, identified(value.object as KubernetesObject, keyValue, namespace, name)));
+      } catch (error) {
+        return new Unreadable(key, messageOf(error));
+      }
+    },
+    isStale: ({ key, value }) => cipher.isStale(key, value),
   };
 }
 
-function plainValue({ key, value, modRevision }: KeyValue, decrypt: Decrypt): StoredValue {
-  return value.object === undefined ? reviveStoredValue(decrypt(key, value.bytes()), modRevision) : value;
-}
-
 /** True for a value that upstream's API server has written. It starts with k8s and a zero. */
-function isProtobuf(bytes: Uint8Array): boolean {
+export function isProtobuf(bytes: Uint8Array): boolean {
   return String.fromCharCode(...bytes.subarray(0, 4)) === 'k8s\0';
 }
 

@@ -9,7 +9,7 @@ import { ObjectTable } from './object-table.ts';
 import type { Selection } from './selection.ts';
 import { keptBytes } from './kept-bytes.ts';
 import { StoredKeys } from './stored-keys.ts';
-import type { ReadValue } from './read-value.ts';
+import type { ValueReader } from './read-value.ts';
 import { isWrittenHere } from './stored-object.ts';
 import { closeWatcher, flushWatcher, presented, seenBy, type Watcher, Watchers } from './watchers.ts';
 
@@ -29,10 +29,10 @@ export class ResourceCache {
   /** The cache was loaded at this revision. Older changes may still arrive from the store's watch. */
   private loadedRevision = 0;
 
-  constructor(host: CacheHost, { prefix, namespaced, indexedFields }: CacheShape, read: ReadValue) {
+  constructor(host: CacheHost, { prefix, namespaced, indexedFields }: CacheShape, reader: ValueReader) {
     this.host = host;
     this.prefix = prefix;
-    this.keys = new StoredKeys(prefix, namespaced, read, (line) => host.onProblem(line));
+    this.keys = new StoredKeys(prefix, namespaced, reader, (line) => host.onProblem(line));
     this.objects = new ObjectTable(indexedFields);
     this.watchers = new Watchers(indexedFields);
     this.ring = new EventRing(host.revision);

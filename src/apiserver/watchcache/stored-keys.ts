@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import type { KeyValue } from '../../etcd/index.ts';
 import { fromKeyText, toKeyText } from './keys.ts';
-import { type ReadValue, Unreadable } from './read-value.ts';
+import { type ValueReader, Unreadable } from './read-value.ts';
 
 /** The log names at most this many unreadable values of a resource. */
 const loggedMax = 20;
@@ -10,15 +10,17 @@ const loggedMax = 20;
 export class StoredKeys {
   /** The keys whose values can't be read. The cache has no objects for them. */
   readonly unreadable = new Map<string, Unreadable>();
+  /** The keys whose values would be encrypted differently now. */
+  readonly stale = new Set<string>();
   private readonly prefix: string;
   private readonly namespaced: boolean;
-  private readonly readValue: ReadValue;
+  private readonly reader: ValueReader;
   private readonly onProblem: (line: string) => void;
 
-  constructor(prefix: string, namespaced: boolean, readValue: ReadValue, onProblem: (line: string) => void) {
+  constructor(prefix: string, namespaced: boolean, reader: ValueReader, onProblem: (line: string) => void) {
     this.prefix = prefix;
     this.namespaced = namespaced;
-    this.readValue = readValue;
+    this.reader = reader;
     this.onProblem = onProblem;
   }
 
@@ -42,6 +44,7 @@ export class StoredKeys {
     const object = this.readNamed(keyValue, namespace, name);
     if (!(object instanceof Unreadable)) {
       this.noteDeletion(keyValue.key);
+      if (this.reader.isStale(keyValue)) this.stale.add(keyValue.key);
       return object;
     }
     this.unreadable.set(keyValue.key, object);
@@ -51,6 +54,7 @@ export class StoredKeys {
 
   noteDeletion(key: string): undefined {
     if (this.unreadable.size > 0) this.unreadable.delete(key);
+    if (this.stale.size > 0) this.stale.delete(key);
   }
 
   private readNamed(keyValue: KeyValue, namespace: string, name: string): KubernetesObject | Unreadable {
@@ -62,6 +66,6 @@ export class StoredKeys {
       (name.includes('\ufffd') && this.of(namespace, name) !== keyValue.key)
     )
       return new Unreadable(keyValue.key, `its key is not ${this.prefix}${this.namespaced ? 'NAMESPACE/' : ''}NAME`);
-    return this.readValue(keyValue, namespace, name);
+    return this.reader.read(keyValue, namespace, name);
   }
 }

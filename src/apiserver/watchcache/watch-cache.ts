@@ -4,7 +4,7 @@ import type { Clock } from '../../world/index.ts';
 import { History } from './event-history.ts';
 import type { CacheHost, CacheShape } from './cache-types.ts';
 import { registryPrefix } from './keys.ts';
-import type { ReadValue } from './read-value.ts';
+import type { ValueReader } from './read-value.ts';
 import { ResourceCache } from './resource-cache.ts';
 
 /** Kubernetes: cacher's bookmark frequency. */
@@ -46,21 +46,21 @@ export class WatchCache implements CacheHost {
   }
 
   /** The cache of a resource. While the server runs, use add() for new ones. */
-  resource(shape: CacheShape, read: ReadValue): ResourceCache {
+  resource(shape: CacheShape, reader: ValueReader): ResourceCache {
     const { prefix } = shape;
     const known = this.caches.get(prefix);
     if (known !== undefined) return known;
-    const cache = new ResourceCache(this, shape, read);
+    const cache = new ResourceCache(this, shape, reader);
     this.caches.set(prefix, cache);
     return cache;
   }
 
   /** Adds the cache of a new resource while the server runs. Resolves when the cache has all of its objects. */
-  async add(shape: CacheShape, read: ReadValue): Promise<ResourceCache> {
+  async add(shape: CacheShape, reader: ValueReader): Promise<ResourceCache> {
     const { prefix } = shape;
     const known = this.caches.get(prefix);
     if (known !== undefined) return known;
-    const cache = this.resource(shape, read);
+    const cache = this.resource(shape, reader);
     if (!this.isLoaded) return cache;
     cache.holdBack();
     const { items, revision } = await this.store
