@@ -1,8 +1,8 @@
-# Makes sure that kubectl and docker are Drydock's, even if a profile has changed them. Bash and zsh run this before each
-# prompt, other shells when they start.
+# Makes sure that kubectl, docker and etcdctl are Drydock's, even if a profile has changed them. Bash and zsh run this
+# before each prompt, other shells when they start.
 __drydock_status=$?
-unalias kubectl docker docker-compose 2>/dev/null
-unset -f kubectl docker 2>/dev/null
+unalias kubectl docker docker-compose etcdctl 2>/dev/null
+unset -f kubectl docker etcdctl 2>/dev/null
 [ -z "${BASH_VERSION:-}${ZSH_VERSION:-}" ] || unset -f docker-compose 2>/dev/null # other shells refuse this name
 if [ -n "${DRYDOCK_READY:-}" ]; then # the first prompt of this terminal
   export KUBECONFIG="$DRYDOCK_KUBECONFIG"
@@ -14,6 +14,9 @@ if [ -n "${DRYDOCK_READY:-}" ]; then # the first prompt of this terminal
   fi
   case ${OSTYPE:-} in msys* | cygwin*) DRYDOCK_BIN=$(cygpath -u "$DRYDOCK_BIN") ;; esac
 fi
+# For an etcdctl that is started by its path. The lab may have other members by now.
+[ ! -r "$DRYDOCK_LAB/etcd-endpoints" ] || read -r ETCDCTL_ENDPOINTS <"$DRYDOCK_LAB/etcd-endpoints" || :
+export ETCDCTL_ENDPOINTS
 case $PATH in "$DRYDOCK_BIN":*) ;; *) PATH=$DRYDOCK_BIN:$PATH ;; esac
 if [ -n "${DRYDOCK_READY:-}" ]; then
   if [ -n "${ZSH_VERSION:-}" ]; then

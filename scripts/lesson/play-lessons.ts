@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
@@ -91,7 +91,9 @@ async function playLesson(
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
-  const terminal = store.add(createTerminal(folder, cliPath, kubeconfig, kubectl));
+  const terminal = store.add(
+    createTerminal(folder, cliPath, kubeconfig, kubectl, await labFolderIn(path.dirname(folder))),
+  );
   const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
   const open = (told: Lesson) =>
     store.add(
@@ -127,6 +129,11 @@ async function playLesson(
   } finally {
     store.dispose();
   }
+}
+
+/** A cluster in memory keeps its certificates in a temporary folder. */
+async function labFolderIn(home: string): Promise<string> {
+  return path.join(home, (await readdir(home)).find((name) => name.startsWith('drydock-run-')) ?? '');
 }
 
 /** Every object of a cluster, with its labels and its spec. */

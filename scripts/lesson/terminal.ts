@@ -22,12 +22,22 @@ export interface Terminal {
   dispose(): void;
 }
 
-/** cliPath: Drydock's program, which has kubectl and docker. kubectl: the path of another kubectl. */
-export function createTerminal(folder: string, cliPath: string, kubeconfig: string, kubectl?: string): Terminal {
+/**
+ * cliPath: Drydock's program, which has kubectl, docker and etcdctl. kubectl: the path of another kubectl. labFolder:
+ * where etcdctl finds the lab. It is etcd's guest there, because lessons have to work in folders that are not trusted.
+ */
+export function createTerminal(
+  folder: string,
+  cliPath: string,
+  kubeconfig: string,
+  kubectl?: string,
+  labFolder = '',
+): Terminal {
   const builtIn = (...words: readonly string[]) => [process.execPath, '--', cliPath, ...words];
   const programs = new Map([
     ['kubectl', kubectl === undefined ? builtIn('kubectl') : [kubectl]],
     ['docker', builtIn('docker')],
+    ['etcdctl', builtIn('etcdctl')],
     ['docker-compose', builtIn('docker', 'compose')],
   ]);
   const running = new Set<ChildProcess>();
@@ -37,6 +47,8 @@ export function createTerminal(folder: string, cliPath: string, kubeconfig: stri
     HOME: path.dirname(folder),
     KUBECONFIG: kubeconfig,
     DRYDOCK_KUBECONFIG: kubeconfig,
+    DRYDOCK_LAB: labFolder,
+    DRYDOCK_ETCD_USER: 'guest',
     KUBE_EDITOR: 'node editor.cjs',
   };
   const terminal = {

@@ -10,11 +10,16 @@ const saveAfterMs = 20_000;
 if (process.argv[2] === 'docker-env') process.argv.splice(2, 1, 'docker', 'env');
 const verb = process.argv[2];
 
-if (verb === 'kubectl' || verb === 'docker') {
+if (verb === 'kubectl' || verb === 'docker' || verb === 'etcdctl') {
   process.argv.splice(2, 1);
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
   // DRYDOCK_KUBECONFIG to its own.
   process.env['KUBECONFIG'] = process.env['DRYDOCK_KUBECONFIG'] ?? path.join(defaultDataFolder(), 'kubeconfig');
+  // In a VS Code terminal, only flags can name another etcd. A shell's profile may name one that is in production.
+  if (process.env['DRYDOCK_LAB'] !== undefined)
+    for (const name of ['ENDPOINTS', 'CACERT', 'CERT', 'KEY', 'USER', 'PASSWORD'])
+      delete process.env[`ETCDCTL_${name}`];
+  process.env['DRYDOCK_LAB'] ??= defaultDataFolder();
   const client = runCached(path.join(__dirname, `${verb}.js`), cacheFolder());
   if (!client.isCached) process.once('exit', () => client.save());
 } else {

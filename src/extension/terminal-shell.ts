@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { type EtcdUser, etcdVariables } from '../base/index.ts';
 
 /** How to start a Drydock terminal. VS Code decides everything that is missing here. */
 export interface TerminalShell {
@@ -16,7 +17,7 @@ export interface TerminalShellOptions {
   readonly plain: boolean;
   /** The environment variables that terminals start with. */
   readonly inherited: Readonly<Record<string, string | undefined>>;
-  /** The folder with our kubectl and docker, which is a copy of media/terminal. */
+  /** The folder with our kubectl, docker and etcdctl, which is a copy of media/terminal. */
   readonly bin: string;
   /** The folder with our bundled programs. */
   readonly programs: string;
@@ -28,6 +29,10 @@ export interface TerminalShellOptions {
   readonly kubectl: string | undefined;
   /** The path of the user's own docker. Undefined: the built-in one is used. */
   readonly docker?: string | undefined;
+  /** The path of the user's own etcdctl. Undefined: the built-in one is used. */
+  readonly etcdctl?: string | undefined;
+  /** The lab's folder, the addresses that its etcd has now, and who this window is there. */
+  readonly etcd: { readonly labFolder: string; readonly endpoints: string; readonly user: EtcdUser };
   /** `kubectl edit` finds the window through this socket. */
   readonly editorSocket: string;
   /** The shell creates this file when `kubectl` is certainly ours. */
@@ -39,7 +44,7 @@ const posixShells = new Set(['bash', 'zsh', 'fish', 'sh', 'dash', 'ash', 'ksh'])
 
 /** PowerShell runs this after the profile. It removes the alias curl, which is another program. */
 const powershellStart = [
-  'Remove-Item Alias:kubectl, Function:kubectl, Alias:curl -Force -ErrorAction SilentlyContinue',
+  'Remove-Item Alias:kubectl, Function:kubectl, Alias:etcdctl, Function:etcdctl, Alias:curl -Force -ErrorAction SilentlyContinue',
   'Remove-Item Alias:docker, Function:docker, Alias:docker-compose, Function:docker-compose -Force -ErrorAction SilentlyContinue',
   "$env:Path = $env:DRYDOCK_BIN + ';' + $env:Path",
   '$env:KUBECONFIG = $env:DRYDOCK_KUBECONFIG',
@@ -54,7 +59,7 @@ const powershellStart = [
  * the system's. For example, WSL has its own network and does not get these environment variables.
  */
 export function terminalShell(options: TerminalShellOptions): TerminalShell {
-  const { platform, defaultShell, plain, inherited, bin } = options;
+  const { platform, defaultShell, plain, inherited, bin, etcd } = options;
   const windows = platform === 'win32';
   const pathName = Object.keys(inherited).find((name) => name.toUpperCase() === 'PATH') ?? 'PATH';
   const env: Record<string, string> = {
@@ -66,6 +71,11 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     DRYDOCK_NODE: options.node,
     DRYDOCK_KUBECTL: options.kubectl ?? '',
     DRYDOCK_DOCKER: options.docker ?? '',
+    DRYDOCK_ETCDCTL: options.etcdctl ?? '',
+    DRYDOCK_LAB: etcd.labFolder,
+    DRYDOCK_ETCD_USER: etcd.user,
+    // for an etcdctl that is started by its path
+    ...etcdVariables(etcd.labFolder, etcd.endpoints, etcd.user),
     DRYDOCK_EDITOR: options.editorSocket,
     DRYDOCK_READY: options.readyFile,
     // otherwise curl would use a proxy even for this machine

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../base/index.ts';
+import { readEtcdEndpoints } from '../world/real/index.ts';
 import { platform } from '../world/real/systems/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createEditRequests, type EditRequests } from './edit-requests.ts';
@@ -13,6 +14,7 @@ import { reach } from './milestones.ts';
 import { readSettings } from './settings.ts';
 import { writeTerminalFiles } from './terminal-files.ts';
 import { terminalShell } from './terminal-shell.ts';
+import { findPlaces } from './window-lab.ts';
 
 /** The user's own shell, in which kubectl is always available and uses the lab's cluster. */
 export interface UserTerminal extends Disposable {
@@ -68,6 +70,7 @@ export function createUserTerminal(
     await writeTerminalFiles(path.join(context.extensionPath, 'media', 'terminal'), bin);
     reach('hasTerminal');
     edits ??= disposables.add(createEditRequests((line) => log.error(line)));
+    const labFolder = findPlaces(context, log).dataDir;
     const readyFile = path.join(tmpdir(), `drydock-${randomUUID()}`);
     const { shellPath, shellArgs, env } = terminalShell({
       platform,
@@ -80,6 +83,13 @@ export function createUserTerminal(
       node: process.execPath,
       kubectl: await chosenKubectl(),
       docker: await chosenDocker(),
+      // Lessons quote what the built-in one prints, and newer ones lack some of its commands.
+      etcdctl: place.folder === undefined ? await findProgram('etcdctl', process.env['PATH'] ?? '') : undefined,
+      etcd: {
+        labFolder,
+        endpoints: (await readEtcdEndpoints(labFolder).catch(() => undefined)) ?? '',
+        user: vscode.workspace.isTrusted ? 'admin' : 'guest',
+      },
       editorSocket: edits.socket,
       readyFile,
     });

@@ -22,6 +22,7 @@ const probe = `const args = process.argv.slice(3);
 if (args[0] === 'completion') console.log(${JSON.stringify(scripts)}[args[1]]);
 else if (args[0] === '__complete') console.log('get');
 else if (process.argv[2] === 'docker') console.log(JSON.stringify({ config: process.env.DRYDOCK_KUBECONFIG, docker: args }));
+else if (process.argv[2] === 'etcdctl') console.log(JSON.stringify({ config: process.env.DRYDOCK_LAB, etcdctl: args }));
 else console.log(JSON.stringify({ config: process.env.KUBECONFIG, args }));`;
 /** What a learner who works with clusters may have in a profile, all of it against us. */
 const profile = `
@@ -29,6 +30,8 @@ export KUBECONFIG="$HOME/production"
 export PATH="$HOME/own:/usr/bin:/bin"
 alias kubectl='kubectl --context=production'
 alias docker='sudo docker'
+alias etcdctl='etcdctl --endpoints=production:2379'
+export ETCDCTL_ENDPOINTS=production:2379
 docker-compose() { echo another; }
 export no_proxy=corp.example
 `;
@@ -72,6 +75,7 @@ beforeAll(async () => {
     kubeconfig: path.join(home, 'lab'),
     node: process.execPath,
     kubectl: undefined,
+    etcd: { labFolder: home, endpoints: 'https://127.0.0.1:1', user: 'admin' },
     editorSocket: '',
     readyFile: path.join(home, 'ready'),
   };
@@ -103,12 +107,18 @@ describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock'
             "kubectl get pods -l 'app in (a, b)'",
             'docker ps',
             'docker-compose up',
+            'etcdctl get /registry',
+            `printf one,two,three > '${home}/etcd-endpoints'`,
+            'echo "<$ETCDCTL_ENDPOINTS>"',
           ]);
           expect(answers(output), output).toEqual([
             { config: path.join(home, 'lab'), args: ['get', 'pods', '-l', 'app in (a, b)'] },
             { config: path.join(home, 'lab'), docker: ['ps'] },
             { config: path.join(home, 'lab'), docker: ['compose', 'up'] },
+            { config: home, etcdctl: ['get', '/registry'] },
           ]);
+          expect(output).toContain('<one,two,three>');
+          await rm(path.join(home, 'etcd-endpoints'));
           expect(existsSync(options.readyFile)).toBe(true);
           await rm(options.readyFile);
         },

@@ -5,6 +5,7 @@ import type { ReadStream } from 'node:tty';
 import { toDisposable } from '../../src/base/index.ts';
 import { createDockerMachine } from '../../src/docker/cli/node/docker-machine.ts';
 import { runDocker } from '../../src/docker/cli/run-docker.ts';
+import { runEtcdctl } from '../../src/etcdctl/run-etcdctl.ts';
 import { createNodeFiles } from '../../src/kubectl/node/files.ts';
 import { toInput } from '../../src/kubectl/node/terminal.ts';
 import { runKubectl } from '../../src/kubectl/run.ts';
@@ -21,11 +22,13 @@ globalThis.require ??= createRequire(import.meta.url);
 const startMs = 150;
 const thisMachine = createDockerMachine();
 
-/** True for commands of our kubectl and docker that start no other program. */
+/** True for commands of our kubectl, docker and etcdctl that start no other program. */
 export const canRunHere = ([name, ...args]: readonly string[]): boolean =>
-  name === 'docker' || (name === 'kubectl' && !args.some((word) => /^(edit|diff$|--edit)/.test(word)));
+  name === 'docker' ||
+  name === 'etcdctl' ||
+  (name === 'kubectl' && !args.some((word) => /^(edit|diff$|--edit)/.test(word)));
 
-/** Runs our kubectl or docker in this process, which needs a tenth of the processor's time. */
+/** Runs one of them in this process, which needs a tenth of the processor's time. */
 export async function runHere([name, ...args]: readonly string[], { cwd, env }: Shell) {
   await sleep(startMs);
   const chunks: Buffer[] = [];
@@ -43,7 +46,7 @@ export async function runHere([name, ...args]: readonly string[], { cwd, env }: 
     errors: output,
     onInterrupt: never,
   };
-  const exitCode = await (name === 'docker' ? runDocker : runKubectl)(machine, args);
+  const exitCode = await (name === 'docker' ? runDocker : name === 'etcdctl' ? runEtcdctl : runKubectl)(machine, args);
   return { exitCode, output: Buffer.concat(chunks).toString() };
 }
 

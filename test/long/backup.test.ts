@@ -1,48 +1,12 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readBackup, statusOfBackup } from '../../src/etcd/backup/index.ts';
 import { fileOf, noPause, plain, sampleContents } from '../etcd/backup-samples.ts';
+import { etcdctl, isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
-const isMissing = ['etcd', 'etcdctl'].some((program) => spawnSync(program, ['--help']).error !== undefined);
-
-const etcdctl = (args: string[], input = '') =>
-  execFileSync('etcdctl', args, { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 28 });
 const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
-
-function newFolder(): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-backup-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
-
-async function freeUrl(): Promise<string> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return `http://127.0.0.1:${port}`;
-}
-
-/** Starts a real etcd, and returns its etcdctl. */
-async function startEtcd(data: string) {
-  const url = await freeUrl();
-  const urls = [
-    `--listen-client-urls=${url}`,
-    `--advertise-client-urls=${url}`,
-    `--listen-peer-urls=${await freeUrl()}`,
-  ];
-  const etcd = spawn('etcd', [`--data-dir=${data}`, ...urls], { stdio: 'ignore' });
-  onTestFinished(async () => void (etcd.kill('SIGKILL') && (await once(etcd, 'exit'))));
-  const run = (words: string, input?: string) => etcdctl([`--endpoints=${url}`, ...words.split(' ')], input);
-  await vi.waitFor(() => run('endpoint health'), 60_000);
-  return run;
-}
 
 function served(run: (words: string) => string) {
   const { header, kvs } = JSON.parse(run('get  --prefix -w json'));

@@ -36,6 +36,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   docker: ['kubectl', 'template', 'api', 'containers', 'network', 'base', 'world'],
   cli: ['cluster', 'protocol', 'world', 'base', 'api', 'client', 'etcd', 'apiserver'],
+  etcdctl: ['etcd', 'kubectl', 'template', 'api', 'base', 'world'],
   kubectl: ['client', 'api', 'base', 'world', 'template'],
   health: ['api', 'base'],
   language: ['health', 'lessons', 'world', 'api', 'base', 'client'],

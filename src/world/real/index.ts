@@ -30,3 +30,4 @@ export { realRandom } from './random.ts';
 export { toByteReader, toByteWriter } from './streams.ts';
 export { openTextFolder } from './folder.ts';
 export { openMachineFolder } from './machine-folder.ts';
+export { readEtcdEndpoints } from './etcd-endpoints.ts';

@@ -1,11 +1,13 @@
-# Makes sure before each prompt that kubectl and docker are Drydock's, even if a profile has changed them.
+# Makes sure before each prompt that kubectl, docker and etcdctl are Drydock's, even if a profile has changed them.
 status is-interactive; and set -q DRYDOCK_BIN; or return
 
 function __drydock_prompt --on-event fish_prompt
-    for name in kubectl docker docker-compose
+    for name in kubectl docker docker-compose etcdctl
         functions -q $name; and functions -e $name
     end
     test "$PATH[1]" = "$DRYDOCK_BIN"; or set -gx PATH $DRYDOCK_BIN $PATH
+    # For an etcdctl that is started by its path. The lab may have other members by now.
+    test -r "$DRYDOCK_LAB/etcd-endpoints"; and read -gx ETCDCTL_ENDPOINTS <"$DRYDOCK_LAB/etcd-endpoints"
     if set -q DRYDOCK_READY
         set -gx KUBECONFIG $DRYDOCK_KUBECONFIG
         # a profile may have changed these; curl would then use the proxy for localhost

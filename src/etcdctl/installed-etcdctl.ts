@@ -1,0 +1,35 @@
+import type { Machine } from '../kubectl/index.ts';
+import { howToRestore } from './commands/snapshot.ts';
+import { labHint, targetFlags, type TargetValues, withLab } from './target.ts';
+
+/** Commands that ask no member, so that they work while the lab is not running. */
+const offline = /(^| )(version|help|--help|-h|completion|snapshot (status|restore))( |$)|^$/;
+
+/** Runs the user's own etcdctl against the lab. Returns its exit code. */
+export async function runInstalledEtcdctl(machine: Machine, command: string, args: readonly string[]): Promise<number> {
+  const line = args.join(' ');
+  const given = Object.fromEntries(targetFlags.map((name) => [name, valueIn(args, `--${name}`)])) as TargetValues;
+  const found = await withLab(machine, given).catch((error: unknown) => {
+    if (!offline.test(line)) throw error;
+    return given;
+  });
+  // It saves a snapshot only from one endpoint, and it refuses a variable if the flag is given too.
+  const values = line.includes('snapshot save') ? { ...found, endpoints: found.endpoints.replace(/,.*/, '') } : found;
+  const environment = Object.fromEntries(
+    targetFlags
+      .filter((name) => given[name] === '' && values[name] !== '')
+      .map((name) => [`ETCDCTL_${name.toUpperCase()}`, values[name]]),
+  );
+  // The terminal sends Ctrl-C to the other program too, which decides when to end.
+  const interrupts = machine.onInterrupt(() => undefined);
+  const { exitCode } = await machine.run({ command, args, environment }).finally(() => interrupts.dispose());
+  if (exitCode === 0 && line.includes('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
+  if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line)) await machine.errors.write(`${labHint}\n`);
+  return exitCode;
+}
+
+/** The value of a flag, written as --name=value or as --name value. Empty: the flag is not there. */
+function valueIn(args: readonly string[], flag: string): string {
+  const index = args.findIndex((word) => word === flag || word.startsWith(`${flag}=`));
+  return (args[index] === flag ? args[index + 1] : args[index]?.slice(flag.length + 1)) ?? '';
+}

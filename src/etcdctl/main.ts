@@ -1,0 +1,8 @@
+import { createNodeMachine } from '../kubectl/index.ts';
+import { runEtcdctl } from './run-etcdctl.ts';
+
+/** Runs etcdctl as a program. */
+void runEtcdctl(createNodeMachine(), process.argv.slice(2)).then((exitCode) => {
+  // An open stdin would keep the process running.
+  process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)));
+});

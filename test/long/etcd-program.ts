@@ -1,0 +1,41 @@
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+
+export const isMissing = ['etcd', 'etcdctl'].some((program) => spawnSync(program, ['--help']).error !== undefined);
+
+export const etcdctl = (args: string[], input = '') =>
+  execFileSync('etcdctl', args, { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 28 });
+
+export function newFolder(): string {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-backup-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
+}
+
+async function freeUrl(): Promise<string> {
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), 'close');
+  return `http://127.0.0.1:${port}`;
+}
+
+/** Starts a real etcd, and returns its etcdctl with its address. */
+export async function startEtcd(data: string) {
+  const url = await freeUrl();
+  const urls = [
+    `--listen-client-urls=${url}`,
+    `--advertise-client-urls=${url}`,
+    `--listen-peer-urls=${await freeUrl()}`,
+  ];
+  const etcd = spawn('etcd', [`--data-dir=${data}`, ...urls], { stdio: 'ignore' });
+  onTestFinished(async () => void (etcd.kill('SIGKILL') && (await once(etcd, 'exit'))));
+  const run = (words: string, input?: string) => etcdctl([`--endpoints=${url}`, ...words.split(' ')], input);
+  await vi.waitFor(() => run('endpoint health'), 60_000);
+  return Object.assign(run, { url });
+}

@@ -1,0 +1,25 @@
+import { writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { type Etcdctl, ours, play, real, transcripts } from '../etcdctl/play.ts';
+import { formatTranscript } from '../kubectl/transcript.ts';
+import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
+
+describe.skipIf(isMissing).each(transcripts)('$name on a real etcd (needs etcd and etcdctl 3.4)', (transcript) => {
+  const { file, comment, exchanges } = transcript;
+  const playBy = async (etcdctl: Etcdctl) => {
+    const { url } = await startEtcd(newFolder());
+    return formatTranscript(
+      comment,
+      await play(etcdctl, exchanges, { cwd: newFolder(), env: { ETCDCTL_ENDPOINTS: url } }),
+    );
+  };
+  let expected = formatTranscript(comment, exchanges);
+
+  it('is what the real etcdctl prints; UPDATE=1 records it', async () => {
+    const printed = await playBy(real);
+    if (process.env['UPDATE'] === '1') writeFileSync(file, (expected = printed));
+    expect(printed).toBe(expected);
+  });
+
+  it('is what ours prints', async () => expect(await playBy(ours)).toBe(expected));
+});
