@@ -57,9 +57,12 @@ export class Machine {
   }
 
   contents(): Contents {
+    return { ...this.withoutKeys(), items: [...this.mvcc.statesFrom('', this.mvcc.revision)] };
+  }
+
+  withoutKeys(): Omit<Contents, 'items'> {
     const { mvcc, isAlarmRaised, compactRevision } = this;
-    const items = [...mvcc.statesFrom('', mvcc.revision)];
-    return { revision: mvcc.revision, items, leases: this.leases.list(), isAlarmRaised, compactRevision };
+    return { revision: mvcc.revision, leases: this.leases.list(), isAlarmRaised, compactRevision };
   }
 
   /** Applies a command, or refuses it. Whoever takes it from a client calls checkCommand first. */

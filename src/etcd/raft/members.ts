@@ -14,10 +14,10 @@ import { viewEntries, viewMember } from './views.ts';
  * Opens an etcd whose members agree by Raft. Resolves when it has a leader and all members have all data. No time has to
  * pass for that. Throws StoreError corrupt if files are damaged, and DiskError if the disk fails.
  */
-export async function openMembers(options: MembersOptions): Promise<Members> {
+export async function openMembers({ contents, ...options }: MembersOptions): Promise<Members> {
   const group = new Group(options);
   try {
-    await startGroup(group);
+    await startGroup(group, contents);
   } catch (error) {
     await group.close();
     throw error;

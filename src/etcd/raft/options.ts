@@ -36,6 +36,8 @@ export interface MembersOptions {
    * description. Otherwise opening fails with StoreError corrupt.
    */
   readonly onSalvage?: (report: string) => void;
+  /** Called with a description if files are damaged where they held no data. */
+  readonly onFlaw?: (report: string) => void;
   readonly testing?: Testing;
 }
 

@@ -71,7 +71,7 @@ export class Replica {
       },
       recovered,
     );
-    this.requests = new Requests(this.raft, Math.floor(random.next() * 2 ** 48).toString(36));
+    this.requests = new Requests(this.raft, Math.floor(random.next() * 2 ** 48));
     this.ticker = clock.schedule(tickMs, () => this.tick());
     this.wake();
   }
@@ -171,7 +171,7 @@ export class Replica {
     const { log } = raft.state;
     let run = () => folder.write(write);
     if (write.snapshot === undefined && folder.wantsSnapshot(this.around.options.testing?.logBytesMin ?? logBytesMin)) {
-      const snapshot = { ...log.describe(log.appliedIndex), data: this.keys.machine.contents() };
+      const snapshot = { ...log.describe(log.appliedIndex), data: this.keys.lazyContents() };
       const entries = log.between(log.appliedIndex, log.writtenIndex);
       run = () => folder.writeAndShorten({ ...write, entries }, snapshot);
     }

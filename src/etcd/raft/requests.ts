@@ -1,14 +1,15 @@
 import { createDeferred, type Deferred } from '../../base/index.ts';
 import type { Answer, Command } from '../commands.ts';
 import { StoreError } from '../store.ts';
-import type { Raft, Ready } from './core/index.ts';
+import type { Raft, Ready, Ticket } from './core/index.ts';
 import { requestMs, tickMs } from './options.ts';
 import { Proposal } from './proposal.ts';
 
 /** So many writes, and so many reads, may wait on one member. */
 const waitingMax = 20_000;
-/** A read without an answer is asked again after so many ticks. etcd: readIndexRetryTime. */
-const readRetryTicks = 5;
+/** A request without an answer goes to the leader again after so many ticks. etcd: readIndexRetryTime. */
+const retryTicks = 5;
+const never = Number.POSITIVE_INFINITY;
 
 interface Waiting<T> {
   readonly answer: Deferred<T>;
@@ -17,8 +18,11 @@ interface Waiting<T> {
 
 interface WaitingWrite extends Waiting<Answer> {
   readonly proposal: Proposal;
+  readonly ticket: Ticket;
   /** The term in which it was proposed. Infinity: it must not be proposed again. */
   term: number;
+  /** When it last went to another member. Infinity: this member took it as the leader. */
+  sentTick: number;
 }
 
 /** Reads that share one question to the leader. */
@@ -37,8 +41,10 @@ interface ReadBatch {
  */
 export class Requests {
   private readonly raft: Raft;
-  /** Makes ids differ from those of other members and other starts. */
-  private readonly prefix: string;
+  /** A large random number. It makes ids and tickets differ from those of other members and other starts. */
+  private readonly base: number;
+  /** Each waiting write has a run of its own, so that writes may overtake each other. These runs are free again. */
+  private readonly freeRuns: number[] = [];
   private count = 0;
   private ticks = 0;
   private appliedTerm = 0;
@@ -48,24 +54,21 @@ export class Requests {
   private newReads = new Set<Waiting<void>>();
   private batch: ReadBatch | undefined;
 
-  constructor(raft: Raft, prefix: string) {
+  constructor(raft: Raft, base: number) {
     this.raft = raft;
-    this.prefix = prefix;
+    this.base = base;
   }
 
   /** Resolves when this member has applied the command. */
   write(command: Command): Promise<Answer> {
     if (this.writes.size >= waitingMax) return Promise.reject(new StoreError('too-many-requests'));
     const proposal = new Proposal(this.nextId(), command);
-    const write = {
-      answer: createDeferred<Answer>(),
-      lastTick: this.lastTick(),
-      proposal,
-      term: Number.POSITIVE_INFINITY,
-    };
+    const ticket = { run: this.freeRuns.pop() ?? this.base + this.writes.size, number: this.count };
+    const answer = createDeferred<Answer>();
+    const write = { answer, lastTick: this.lastTick(), proposal, ticket, term: never, sentTick: never };
     this.writes.set(proposal.id, write);
     this.unsent.add(write);
-    return write.answer.promise;
+    return answer.promise;
   }
 
   /** Resolves when this member has applied every write that was answered to anybody before. */
@@ -78,11 +81,12 @@ export class Requests {
 
   /** Hands to Raft what can go to a leader now. */
   send(): void {
-    const { term, leader } = this.raft.state;
+    const { term, leader, role } = this.raft.state;
     if (leader === undefined) return;
     for (const write of this.unsent) {
-      if (!this.raft.propose(write.proposal)) break;
+      if (!this.raft.propose(write.proposal, write.ticket)) break;
       write.term = term;
+      write.sentTick = role === 'leader' ? never : this.ticks;
       this.unsent.delete(write);
     }
     if (this.batch === undefined && this.newReads.size > 0) {
@@ -91,7 +95,7 @@ export class Requests {
     }
     const { batch, ticks } = this;
     if (batch === undefined || batch.index !== undefined) return;
-    if (batch.asked?.term === term && ticks < batch.asked.tick + readRetryTicks) return;
+    if (batch.asked?.term === term && ticks < batch.asked.tick + retryTicks) return;
     batch.asked = { term, tick: ticks };
     this.raft.read(batch.id);
   }
@@ -99,16 +103,14 @@ export class Requests {
   /** Answers the write, if it waits here. */
   applied({ id }: Proposal, answer: Answer | StoreError): void {
     const write = this.writes.get(id);
-    this.writes.delete(id);
-    if (answer instanceof StoreError) write?.answer.reject(answer);
-    else write?.answer.resolve(answer);
+    if (write !== undefined) this.end(write, answer);
   }
 
   /** Call it when the snapshot and the entries of a Ready are applied. Returns true if there is more to send. */
   follow({ snapshot, committed, reads }: Ready): boolean {
     // Nobody can tell which proposals are in a snapshot.
     if (snapshot !== undefined)
-      for (const write of this.writes.values()) if (write.term <= snapshot.term) write.term = Number.POSITIVE_INFINITY;
+      for (const write of this.writes.values()) if (write.term <= snapshot.term) write.term = never;
     const isLost = this.findLostWrites(committed.at(-1)?.term ?? this.appliedTerm);
     const { batch } = this;
     if (batch === undefined) return isLost;
@@ -119,15 +121,19 @@ export class Requests {
     return isLost || this.newReads.size > 0;
   }
 
-  /** Fails the requests whose time is over. */
+  /** Fails the requests whose time is over, and repeats those that the network may have lost. */
   tick(): void {
     this.ticks++;
     this.fail(this.ticks, 'timed-out');
+    for (const write of this.writes.values()) {
+      if (write.term !== this.raft.state.term || this.ticks < write.sentTick + retryTicks) continue;
+      if (this.raft.propose(write.proposal, write.ticket)) write.sentTick = this.ticks;
+    }
   }
 
   /** Fails all requests. */
   close(code: StoreError['code']): void {
-    this.fail(Number.POSITIVE_INFINITY, code);
+    this.fail(never, code);
   }
 
   /** Terms only grow along the log. So a proposal of an earlier term that was not applied by now will never be. */
@@ -139,11 +145,9 @@ export class Requests {
   }
 
   private fail(tick: number, code: StoreError['code']): void {
-    for (const [id, write] of this.writes) {
+    for (const write of this.writes.values()) {
       if (write.lastTick >= tick) break;
-      this.writes.delete(id);
-      this.unsent.delete(write);
-      write.answer.reject(new StoreError(code));
+      this.end(write, new StoreError(code));
     }
     for (const reads of [this.newReads, this.batch?.reads]) {
       for (const read of reads ?? []) {
@@ -155,8 +159,16 @@ export class Requests {
     if (this.batch?.reads.size === 0) this.batch = undefined;
   }
 
+  private end(write: WaitingWrite, answer: Answer | StoreError): void {
+    this.writes.delete(write.proposal.id);
+    this.unsent.delete(write);
+    this.freeRuns.push(write.ticket.run);
+    if (answer instanceof StoreError) write.answer.reject(answer);
+    else write.answer.resolve(answer);
+  }
+
   private nextId(): string {
-    return `${this.prefix}.${++this.count}`;
+    return `${this.base}.${++this.count}`;
   }
 
   private lastTick(): number {

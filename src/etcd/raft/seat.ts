@@ -76,13 +76,14 @@ export class Seat {
   }
 
   private start(known: Recovered | undefined): Promise<void> {
-    const { revive = reviveAsBytes, testing } = this.around.options;
+    const { revive = reviveAsBytes, onFlaw, testing } = this.around.options;
     const isWanted = () => this.replica === undefined && !this.isClosed && this.trouble.state !== 'Stopped';
     return this.inTurn(async () => {
       if (!isWanted()) return;
       const disk = await this.freeDisk();
       const recovered = known ?? (await recover(this.name, disk, revive));
       if (recovered === undefined) throw damaged(this.name, snapshotName);
+      if (recovered.flaw !== undefined) onFlaw?.(recovered.flaw);
       const clock = testing?.clockOf?.(this.name) ?? this.around.options.clock;
       const folder = await Folder.open(disk, clock, recovered);
       if (!isWanted()) return folder.close();

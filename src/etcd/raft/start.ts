@@ -1,4 +1,5 @@
 import { assertDefined } from '../../base/index.ts';
+import type { Contents } from '../commands.ts';
 import { reviveAsBytes } from '../machine/machine.ts';
 import { StoreError } from '../store.ts';
 import { isQuorum, type Membership, type Position } from './core/index.ts';
@@ -14,14 +15,14 @@ import { addLearner, dismissStrangers, noContents, promote, remove, settledMembe
 const startMs = 120_000;
 
 /** Starts all members from their folders, which it makes if they are new. Resolves when they have a leader. */
-export async function startGroup(group: Group): Promise<void> {
+export async function startGroup(group: Group, contents: Contents = noContents): Promise<void> {
   const { onSalvage, hadData } = group.options;
   let { whole, damages } = await readFolders(group);
   // Nothing is acknowledged before the first term. So folders without one are from a start that was interrupted.
   if (whole.every(({ hardState }) => hardState.term === 0)) {
     if (damages.size > 0) throw new StoreError('corrupt', [...damages.values()].join('; '));
     if (hadData) throw damaged('etcd-1', snapshotName);
-    whole = await createFolders(group);
+    whole = await createFolders(group, contents);
   }
   whole.sort((a, b) => lastOf(b).term - lastOf(a).term || lastOf(b).index - lastOf(a).index);
   const membership = membershipOf(assertDefined(whole[0], 'a folder'));
@@ -56,9 +57,9 @@ async function readFolders({ diskOf, options }: Group) {
 }
 
 /** The first members all begin with the same snapshot. A member that is added later begins before it. */
-async function createFolders({ diskOf, options }: Group): Promise<Recovered[]> {
+async function createFolders({ diskOf, options }: Group, data: Contents): Promise<Recovered[]> {
   const voters = memberNames.slice(0, options.count).map((name) => newId(name, options.random));
-  const snapshot = { index: 1, term: 0, membership: { voters, learners: [] }, data: options.contents ?? noContents };
+  const snapshot = { index: 1, term: 0, membership: { voters, learners: [] }, data };
   for (const name of memberNames.slice(options.count)) await emptyFolder(diskOf(name));
   return Promise.all(voters.map((id) => createFolder(diskOf(nameOf(id)), id, snapshot)));
 }

@@ -1,12 +1,12 @@
-import { openMembers } from '../../../src/etcd/raft/index.ts';
-import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
+import { describeEtcd } from '../etcd-conformance.ts';
 import { describeStore } from '../store-conformance.ts';
+import { openEnsemble } from './ensemble.ts';
 
-for (const role of ['Leader', 'Follower']) {
-  describeStore(`the ${role.toLowerCase()} of a Raft of three`, async () => {
-    const members = await openMembers({ ...createSimulatedWorld(1), count: 3 });
-    const [member] = members.list().filter(({ status }) => status().role === role);
-    if (member === undefined) throw new Error(`there is no ${role}`);
-    return member.etcd;
+for (const [role, number] of Object.entries({ leader: 1, follower: 2 })) {
+  const name = `the ${role} of a Raft of three`;
+  describeStore(name, async () => (await openEnsemble()).etcd(number));
+  describeEtcd(name, async () => {
+    const { etcd, clock } = await openEnsemble();
+    return { etcd: etcd(number), advance: clock.advance };
   });
 }

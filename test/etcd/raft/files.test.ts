@@ -43,6 +43,21 @@ describe('the files of members', () => {
     expect((await world.disk.list('etcd-1')).length).toBeLessThanOrEqual(6);
   });
 
+  it('get a snapshot of many keys in slices, while writes go on', async () => {
+    const { world, clock, members, etcd, put, states } = await openEnsemble({ testing });
+    const value = new Uint8Array(100);
+    await Promise.all(
+      Array.from({ length: 3000 }, (_, key) => etcd(1).execute({ type: 'put', key: `k${key}`, value })),
+    );
+    await Promise.all([put(1, 'a'), etcd(1).execute({ type: 'delete', key: 'k999' })]);
+    await put(1, 'k998');
+    await clock.advance(0);
+    const before = states();
+    await members.close();
+    expect(await world.disk.list('etcd-3')).toEqual(['log-00000002', 'revision', 'snapshot']);
+    expect((await openEnsemble({}, world)).states()).toEqual(before);
+  });
+
   it('are made from contents, also if the first try is interrupted', async () => {
     const store = openMemoryStore();
     await store.execute({ type: 'grant', lease: -7n, ttlSeconds: 60 });

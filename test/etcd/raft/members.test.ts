@@ -51,6 +51,14 @@ describe('three members of etcd', () => {
     expect(await put(2, 'c')).toBe(4); // the write that timed out has happened after all
   });
 
+  it('repeat a write whose message was lost, and apply it once', async () => {
+    const { members, etcd, outcome } = await openEnsemble();
+    await members.setTrouble('etcd-3', { links: [{ lossPercent: 30, delayMs: 200 }] });
+    const put = () => etcd(3).execute({ type: 'put', key: 'a', value: encodeText('') });
+    await outcome(Promise.all(Array.from({ length: 20 }, put)));
+    expect(await outcome(put())).toMatchObject({ revision: 22 });
+  });
+
   it('let only so many writes wait', async () => {
     const { members, etcd } = await openEnsemble();
     await members.setTrouble('etcd-1', { state: 'Paused' });

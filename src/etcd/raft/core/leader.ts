@@ -46,8 +46,8 @@ export function takeProposal(state: State, { transfer }: Leadership, data: unkno
 /** Takes a follower's proposal at most once, even if the network repeats it. */
 export function onPropose(state: State, leadership: Leadership, { data, run, number }: Message<'propose'>): void {
   if (number <= (leadership.lastProposals.get(run) ?? 0)) return;
+  if (!takeProposal(state, leadership, data)) return;
   leadership.lastProposals.set(run, number);
-  takeProposal(state, leadership, data);
 }
 
 /** One tick of a leader. If no quorum has answered for an election timeout, it steps down (check-quorum). */

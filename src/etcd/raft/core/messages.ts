@@ -34,6 +34,15 @@ export interface HardState {
   readonly commitIndex: number;
 }
 
+/**
+ * By this, a leader knows a proposal that comes twice. A run is a series of one member's proposals with growing numbers.
+ * The leader takes a proposal only if it has taken none of its run with the same or a higher number.
+ */
+export interface Ticket {
+  readonly run: number;
+  readonly number: number;
+}
+
 export type Body =
   /** "Would you vote for me?" Nobody changes its term for this question. */
   | { readonly type: 'pre-vote'; readonly last: Position }
@@ -56,8 +65,8 @@ export type Body =
   /** The answer repeats the round. So the leader knows that the answer is newer than a read. */
   | { readonly type: 'heartbeat'; readonly commitIndex: number; readonly round: number }
   | { readonly type: 'heartbeat-answer'; readonly round: number }
-  /** A follower passes a proposal on. `run` differs after each of its starts, and `number` counts within a run. */
-  | { readonly type: 'propose'; readonly data: unknown; readonly run: number; readonly number: number }
+  /** A follower passes a proposal on. */
+  | ({ readonly type: 'propose'; readonly data: unknown } & Ticket)
   /** "Up to which index must I apply before I may read?" */
   | { readonly type: 'read'; readonly id: string }
   | { readonly type: 'read-answer'; readonly id: string; readonly index: number }

@@ -3,7 +3,7 @@ import { startPreVote, tickElection } from './election.ts';
 import { isHeard, takeProposal, tickLeader } from './leader.ts';
 import { Log } from './log.ts';
 import { changeMembership, type MembershipChange, type MembershipRefusal } from './membership.ts';
-import type { Entry, HardState, Message, Snapshot } from './messages.ts';
+import type { Entry, HardState, Message, Snapshot, Ticket } from './messages.ts';
 import { serveReads } from './reads.ts';
 import { commit, replicate } from './replication.ts';
 import { become, type Settings, type State, send } from './state.ts';
@@ -106,13 +106,13 @@ export class Raft {
 
   /**
    * Asks for an entry with the data. It gets into the log at most once, and only with the current term. It may get lost
-   * without notice. Returns false if it is lost for sure: no leader is known, or the leader takes nothing now.
+   * without notice: a follower may ask again in the same term with the same ticket. Returns false if no leader is known,
+   * or if this leader takes nothing now.
    */
-  propose(data: unknown): boolean {
+  propose(data: unknown, ticket: Ticket = { run: this.run, number: ++this.proposalCount }): boolean {
     const { leader, leadership } = this.own;
     if (leadership !== undefined) return takeProposal(this.own, leadership, data);
-    if (leader !== undefined)
-      send(this.own, leader, { type: 'propose', data, run: this.run, number: ++this.proposalCount });
+    if (leader !== undefined) send(this.own, leader, { type: 'propose', data, ...ticket });
     return leader !== undefined;
   }
 

@@ -28,7 +28,7 @@ export interface Leadership {
   /** Reads for which no round has started yet. */
   newReads: WaitingRead[];
   readonly readRounds: { readonly round: number; readonly index: number; readonly reads: readonly WaitingRead[] }[];
-  /** The number of the last proposal from each run of a follower. */
+  /** The number of the last proposal of each run. See Ticket. */
   readonly lastProposals: Map<number, number>;
   transfer: { readonly to: string; ticksLeft: number } | undefined;
 }

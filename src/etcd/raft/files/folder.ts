@@ -5,7 +5,7 @@ import type { HardState, Snapshot, Write } from '../core/index.ts';
 import { logName, logNumbers, toRecord } from './log-file.ts';
 import { encodeRecord } from './records.ts';
 import type { Recovered } from './recovery.ts';
-import { writeSnapshotFile } from './snapshot-file.ts';
+import { snapshotName, writeSnapshotFile } from './snapshot-file.ts';
 
 /*
  * A member's folder:
@@ -28,9 +28,11 @@ export async function createFolder(disk: Disk, id: string, snapshot: Snapshot): 
   return { ...base, ...write, lastLog: 1, lastWrite: 1, isTorn: false, snapshotBytes, logBytes: log.length };
 }
 
-/** Deletes a member's files. */
+/** Deletes a member's files. The logs go last, so that a crash leaves a whole folder or one that counts as empty. */
 export async function emptyFolder(disk: Disk): Promise<void> {
-  for (const name of await disk.list('')) await disk.remove(name);
+  const names = await disk.list('');
+  for (const name of ['revision', snapshotName]) if (names.includes(name)) await disk.remove(name);
+  for (const name of names) await disk.remove(name);
 }
 
 /** The files of a running member. Call one of its writing methods at a time. They throw DiskError. */

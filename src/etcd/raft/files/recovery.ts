@@ -14,6 +14,8 @@ export interface Recovered extends SnapshotFile {
   readonly lastWrite: number;
   /** True if a crash has left a part of a write at the end of the last log file. */
   readonly isTorn: boolean;
+  /** Describes damage in which nothing is lost. */
+  readonly flaw?: string | undefined;
   readonly snapshotBytes: number;
   readonly logBytes: number;
 }
@@ -25,9 +27,9 @@ export interface Recovered extends SnapshotFile {
  */
 export async function recover(member: string, disk: Disk, revive: ReviveValue): Promise<Recovered | undefined> {
   const numbers = logNumbers(await disk.list(''));
-  const notedWrite = (await readLastPosition(disk)).last.revision;
+  const { last: noted, flaw } = await readLastPosition(disk);
   const bytes = await disk.read(snapshotName);
-  if (bytes === undefined && notedWrite === 0) return undefined;
+  if (bytes === undefined && noted.revision === 0) return undefined;
   if (bytes === undefined) throw damaged(member, snapshotName);
   const base = decodeSnapshotFile(member, bytes, disk, revive);
   const lastLog = Math.max(base.firstLog, ...numbers);
@@ -51,7 +53,9 @@ export async function recover(member: string, disk: Disk, revive: ReviveValue): 
     }
     [logBytes, end, isTorn] = [logBytes + file.length, read.end, read.isTorn];
   }
-  if (last === undefined || last.number < notedWrite) throw damaged(member, logName(lastLog), end);
+  if (last === undefined || last.number < noted.revision) throw damaged(member, logName(lastLog), end);
   const { hardState, number: lastWrite } = last;
-  return { ...base, hardState, entries, lastLog, lastWrite, isTorn, snapshotBytes: bytes.length, logBytes };
+  const sizes = { snapshotBytes: bytes.length, logBytes };
+  const report = flaw && `${damaged(member, flaw.file, flaw.offset).message}. Nothing is lost.`;
+  return { ...base, hardState, entries, lastLog, lastWrite, isTorn, flaw: report, ...sizes };
 }

@@ -3,6 +3,7 @@ import type { Contents, ReviveValue } from '../../commands.ts';
 import type { KeyValue } from '../../store.ts';
 import { RecordWriter } from '../../wal/record-writer.ts';
 import type { Snapshot } from '../core/index.ts';
+import type { LazyContents } from '../keys.ts';
 import { damaged, decodeRecords, encodeRecord } from './records.ts';
 
 export const snapshotName = 'snapshot';
@@ -11,7 +12,7 @@ const sliceBytes = 128 * 1024;
 /** About what a key needs besides its name and its value. */
 const keyBytes = 64;
 
-/** The base of a member's folder. Its snapshot's data are Contents. */
+/** The base of a member's folder. Its snapshot's data are Contents, or LazyContents for writing. */
 export interface SnapshotFile {
   /** Whose folder it is. */
   readonly id: string;
@@ -20,12 +21,11 @@ export interface SnapshotFile {
   readonly snapshot: Snapshot;
 }
 
-/** The first record. Each of the others has a slice of the keys. */
+/** The first record. Each of the others has a slice of the keys, and the last one has none. */
 interface Head extends Omit<SnapshotFile, 'snapshot'> {
   readonly position: Omit<Snapshot, 'data'>;
   readonly contents: Omit<Contents, 'items' | 'leases'>;
   readonly leases: readonly (readonly [id: string, ttlSeconds: number])[];
-  readonly keyCount: number;
 }
 type Row = readonly [key: string, createRevision: number, modRevision: number, version: number, lease: string | null];
 
@@ -59,7 +59,8 @@ export function decodeSnapshotFile(member: string, bytes: Uint8Array, disk: Disk
       return lease === null ? item : { ...item, lease: BigInt(lease) };
     }),
   );
-  if (end < bytes.length || head?.keyCount !== items.length) throw damaged(member, snapshotName, end);
+  const isWhole = end === bytes.length && records.length > 1 && records.at(-1)?.values.length === 0;
+  if (head === undefined || !isWhole) throw damaged(member, snapshotName, end);
   const leases = head.leases.map(([id, ttlSeconds]) => ({ id: BigInt(id), ttlSeconds }));
   const data: Contents = { ...head.contents, items, leases };
   return { id: head.id, firstLog: head.firstLog, snapshot: { ...head.position, data } };
@@ -67,19 +68,21 @@ export function decodeSnapshotFile(member: string, bytes: Uint8Array, disk: Disk
 
 function* encodeSlices(writer: RecordWriter, { id, firstLog, snapshot }: SnapshotFile): Generator<Uint8Array> {
   const { data, ...position } = snapshot;
-  const { items, leases, ...contents } = data as Contents;
+  const { items, leases, ...contents } = data as LazyContents;
   const leaseRows = leases.map((lease) => [String(lease.id), lease.ttlSeconds] as const);
-  const head: Head = { id, firstLog, position, contents, leases: leaseRows, keyCount: items.length };
+  const head: Head = { id, firstLog, position, contents, leases: leaseRows };
   yield encodeRecord(writer, { head, values: [] });
-  for (let index = 0; index < items.length; ) {
-    const rows: Row[] = [];
-    const values: Uint8Array[] = [];
-    for (let bytes = 0; bytes < sliceBytes && index < items.length; index++) {
-      const { key, value, createRevision, modRevision, version, lease } = items[index] as KeyValue;
-      rows.push([key, createRevision, modRevision, version, lease === undefined ? null : String(lease)]);
-      values.push(value.bytes());
-      bytes += keyBytes + key.length + value.bytes().length;
-    }
-    yield encodeRecord(writer, { head: rows, values });
+  let slice = newSlice();
+  for (const { key, value, createRevision, modRevision, version, lease } of items) {
+    slice.head.push([key, createRevision, modRevision, version, lease === undefined ? null : String(lease)]);
+    slice.values.push(value.bytes());
+    slice.bytes += keyBytes + key.length + value.bytes().length;
+    if (slice.bytes < sliceBytes) continue;
+    yield encodeRecord(writer, slice);
+    slice = newSlice();
   }
+  if (slice.bytes > 0) yield encodeRecord(writer, slice);
+  yield encodeRecord(writer, newSlice());
 }
+
+const newSlice = () => ({ head: [] as Row[], values: [] as Uint8Array[], bytes: 0 });
