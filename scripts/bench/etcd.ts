@@ -1,13 +1,22 @@
 import { open } from 'node:fs/promises';
 import path from 'node:path';
 import { reviveStoredValue } from '../../src/apiserver/index.ts';
-import { openDiskStore, openMemoryStore, prefixRangeEnd, reviveAsBytes, type Store } from '../../src/etcd/index.ts';
+import {
+  type Member,
+  openDiskStore,
+  openMemoryStore,
+  prefixRangeEnd,
+  reviveAsBytes,
+  type Store,
+} from '../../src/etcd/index.ts';
+import { openMembers } from '../../src/etcd/raft/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
 import { atLeast, atMost, middleOf, type Row } from './row.ts';
 
 const rounds = 5;
 const smallBytes = new Uint8Array(512).fill(120);
 const durableRatioMax = 1.3;
+const raftRatioMax = 3;
 const prefix = '/registry/pods/';
 const pods = { key: prefix, rangeEnd: prefixRangeEnd(prefix) };
 
@@ -15,6 +24,7 @@ const pods = { key: prefix, rangeEnd: prefixRangeEnd(prefix) };
 export async function measureEtcd(folder: string): Promise<Row[]> {
   return [
     ...(await durablePuts(folder)),
+    await raftPuts(folder),
     ...(await memoryPuts()),
     await list(),
     await deliveries(),
@@ -53,6 +63,23 @@ async function durablePuts(folder: string): Promise<Row[]> {
       goal: 'for information',
     },
   ];
+}
+
+/** Three members on one disk take turns with one member. The client asks a follower, which is the longer way. */
+async function raftPuts(folder: string): Promise<Row> {
+  const one = await openOnDisk(path.join(folder, 'one'));
+  const members = await openMembers({ ...createRealWorld(path.join(folder, 'three')), count: 3 });
+  const { etcd } = members.list()[1] as Member;
+  const alone: number[] = [];
+  const three: number[] = [];
+  for (let round = 0; round < 40; round++) {
+    for (let index = 0; index < 50; index++) alone.push(await msOf(() => put(one, keyOf(index))));
+    for (let index = 0; index < 50; index++) three.push(await msOf(() => put(etcd, keyOf(index))));
+  }
+  await Promise.all([one.close(), members.close()]);
+  const [threeMs, oneMs] = [middleOf(three), middleOf(alone)];
+  const id = 'durable put on three members, p50; peer: one member';
+  return { ...atMost(id, threeMs, raftRatioMax * oneMs, 'ms', oneMs), goal: `≤ ${raftRatioMax}× the peer` };
 }
 
 async function memoryPuts(): Promise<Row[]> {
