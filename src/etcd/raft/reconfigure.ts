@@ -78,8 +78,8 @@ export async function dismissStrangers(group: Group): Promise<void> {
 /** The group as its leader knows it, unless that may still change by itself. */
 export function settledMembership(group: Group): Membership | undefined {
   const { log, term } = group.leader()?.raft.state ?? {};
-  if (log === undefined || group.seats.some(({ replica }) => (replica?.raft.state.term ?? 0) > (term ?? 0)))
-    return undefined;
+  // A leader that was replaced without knowing it is behind, and may take a new member for a stranger.
+  if (log === undefined || group.seats.some((seat) => commitIndexOf(seat) > log.commitIndex)) return undefined;
   return log.termAt(log.commitIndex) === term && log.membershipIndex <= log.commitIndex ? log.membership : undefined;
 }
 
@@ -96,5 +96,7 @@ function change(group: Group, wish: MembershipChange, isDone: (membership: Membe
     return false;
   }, waitMs);
 }
+
+const commitIndexOf = ({ replica, last }: Seat) => (replica?.raft.state.log ?? last?.trace.status)?.commitIndex ?? 0;
 
 const includes = ({ voters, learners }: Membership, id: string) => voters.includes(id) || learners.includes(id);
