@@ -5,7 +5,7 @@
 export const etcdEndpointsFile = 'etcd-endpoints';
 
 /** This folder in the lab's folder has etcd's own certificates, as with kubeadm. */
-const etcdCertificatesFolder = 'pki/etcd';
+export const etcdCertificatesFolder = 'pki/etcd';
 
 /** admin may do everything. guest is for folders that are not trusted, and can't change what is under /registry. */
 export type EtcdUser = 'admin' | 'guest';

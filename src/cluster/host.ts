@@ -12,10 +12,11 @@ import {
   startHttpServer,
   verifySignature,
 } from '../apiserver/http/index.ts';
-import { openDiskStore, openMemoryStore, type Store, StoreError } from '../etcd/index.ts';
+import { type Etcd, onlyMember, openDiskStore, openMemoryStore, StoreError } from '../etcd/index.ts';
 import { type Disk, type Packages, SocketError, subDisk, type World } from '../world/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
+import { openEtcdDoor } from './etcd-door.ts';
 import { startLabDocker } from './lab-docker.ts';
 import { openOuterEtcd, type OuterEtcdOptions } from './outer-etcd.ts';
 import { version } from './version.ts';
@@ -171,6 +172,8 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
   onOpen(() => cluster.stop());
   started.resolve(cluster);
   onOpen(docker.stopContainers);
+  const etcd = { members: 'execute' in store ? onlyMember(store) : undefined, onChange: () => ({ dispose() {} }) };
+  onOpen(openEtcdDoor({ world, etcd, ready: cluster.ready, log: options.log }));
   const audit = options.audit && {
     policy: options.audit.policy,
     sink: openAuditLog(options.audit.file, world.clock, options.log),
@@ -218,7 +221,7 @@ function sayOnce(log: (line: string) => void, line: string): () => void {
   };
 }
 
-async function openStore({ world, salvage, log }: HostOptions): Promise<Store> {
+async function openStore({ world, salvage, log }: HostOptions): Promise<Etcd> {
   try {
     return await openDiskStore({
       disk: subDisk(world.disk, storeFolder),

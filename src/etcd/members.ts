@@ -56,6 +56,8 @@ export interface Member {
   /** The same object while the member stops and starts. A stop closes its watches, and refuses requests. */
   readonly etcd: Etcd;
   status(): MemberStatus;
+  /** Undefined: it runs. */
+  state(): MemberTrouble['state'];
 }
 
 /** An entry of the Raft log, for people who look. */

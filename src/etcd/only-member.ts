@@ -14,6 +14,7 @@ export function onlyMember(etcd: Etcd): Members {
     id: 0x8e9e05c52164694dn, // what a single etcd with default settings has
     name,
     etcd,
+    state: () => undefined,
     status() {
       const { revision } = etcd.status();
       const indexes = { lastIndex: revision, commitIndex: revision, appliedIndex: revision };

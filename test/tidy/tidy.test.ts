@@ -63,6 +63,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
   'src/world/real/',
+  'src/etcd/door/',
   'src/etcd/wire/',
   'src/apiserver/http/',
   'src/containers/process/',

@@ -40,7 +40,7 @@ export interface FrontProxy {
   readonly client: KeyPair;
 }
 
-interface Port {
+export interface Port {
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -69,7 +69,7 @@ const serverIps = ['127.0.0.1', '10.96.0.1'];
 export async function createCertificates(port: Port): Promise<Certificates> {
   const authority = await createAuthority('kubernetes', port);
   const [server, admin, tokenKeys, frontProxy] = await Promise.all([
-    issueServerCertificate(authority, port),
+    issueServerCertificate(authority, 'kube-apiserver', serverDnsNames, serverIps, port),
     issueClientCertificate(authority, 'kubernetes-admin', ['system:masters'], port),
     newKeys(),
     createFrontProxy(port),
@@ -82,7 +82,8 @@ async function createFrontProxy(port: Port): Promise<FrontProxy> {
   return { authority, client: await issueClientCertificate(authority, 'front-proxy-client', [], port) };
 }
 
-async function createAuthority(name: string, port: Port): Promise<KeyPair> {
+/** Makes a certificate that signs others. */
+export async function createAuthority(name: string, port: Port): Promise<KeyPair> {
   cryptoProvider.set(webcrypto);
   const keys = await newKeys();
   const subject = `CN=${name}`;
@@ -118,15 +119,22 @@ export async function issueClientCertificate(
   );
 }
 
-function issueServerCertificate(authority: KeyPair, port: Port): Promise<KeyPair> {
+/** Signs a certificate for a server with these names and addresses. */
+export function issueServerCertificate(
+  authority: KeyPair,
+  name: string,
+  dnsNames: readonly string[],
+  ips: readonly string[],
+  port: Port,
+): Promise<KeyPair> {
   return issue(
     authority,
-    [{ CN: ['kube-apiserver'] }],
+    [{ CN: [name] }],
     [
       new ExtendedKeyUsageExtension([serverAuth]),
       new SubjectAlternativeNameExtension([
-        ...serverDnsNames.map((value) => ({ type: 'dns' as const, value })),
-        ...serverIps.map((value) => ({ type: 'ip' as const, value })),
+        ...dnsNames.map((value) => ({ type: 'dns' as const, value })),
+        ...ips.map((value) => ({ type: 'ip' as const, value })),
       ]),
     ],
     port,
@@ -196,7 +204,7 @@ export async function loadOrCreateCertificates(disk: Disk, folder: string, port:
 }
 
 /** Writes the files in reverse order, so that the first one in the table comes last. */
-async function writeAll<T>(
+export async function writeAll<T>(
   disk: Disk,
   folder: string,
   files: Readonly<Record<string, (all: T) => string>>,
@@ -207,7 +215,7 @@ async function writeAll<T>(
 }
 
 /** The texts of all files. Returns undefined if a file is missing or a certificate is not valid now and for some time. */
-async function readAll(
+export async function readAll(
   disk: Disk,
   folder: string,
   files: Readonly<Record<string, unknown>>,

@@ -7,6 +7,7 @@ export {
   type KeyPair,
   loadOrCreateCertificates,
 } from './certificates.ts';
+export { type EtcdCertificates, loadOrCreateEtcdCertificates } from './etcd-certificates.ts';
 export { jsonWebSignatures } from './json-web-signatures.ts';
 export { kubeconfigText } from './kubeconfig.ts';
 export { createOutbound, type HttpOutbound, type OutboundOptions } from './outbound/outbound.ts';

@@ -28,7 +28,8 @@ export async function openMembers({ contents, ...options }: MembersOptions): Pro
   const memberOf = (seat: Seat): Member => {
     const { id, name } = seat;
     const status = () => viewMember(group, seat);
-    const member = members.get(seat) ?? { id: numberOf(id), name, etcd: memberEtcd(group, seat), status };
+    const state = () => seat.trouble.state;
+    const member = members.get(seat) ?? { id: numberOf(id), name, etcd: memberEtcd(group, seat), status, state };
     members.set(seat, member);
     return member;
   };

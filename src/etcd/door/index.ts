@@ -1,0 +1,1 @@
+export { Door, type DoorOptions } from './door.ts';

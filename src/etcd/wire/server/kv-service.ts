@@ -1,0 +1,84 @@
+import { Code, ConnectError } from '@connectrpc/connect';
+import type { Answer, Step } from '../../commands.ts';
+import { isInRange, prefixRangeEnd, StoreError } from '../../store.ts';
+import type { Received } from '../messages.ts';
+import { deleteResponse, putResponse, rangeResponse, txnResponse, type Weigh } from './answers.ts';
+import { notTrusted } from './errors.ts';
+import { toDelete, toPut, toRead, toTransaction } from './requests.ts';
+import { type Room, smallBytes } from './room.ts';
+import { type Caller, type Handlers, headerOf, type Served } from './served.ts';
+
+/** A write here would go around admission, which notes the folder on each object. */
+const kubernetesKeys = { key: '/registry/', rangeEnd: prefixRangeEnd('/registry/') };
+
+/** About what the store needs for a put, besides its key and its value. */
+const putBytes = 512;
+
+/** etcd's service KV. etcd: api/v3rpc/key.go. */
+export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRange' | 'txn' | 'compact'> {
+  const { room, member } = served;
+  const execute = async <S extends Step>(step: S, { user }: Caller, isLocal = false): Promise<Answer<S>> => {
+    let isSlow = false;
+    for (const part of partsOf(step)) {
+      if (user === 'guest' && changesKubernetes(part)) throw notTrusted('change keys under /registry');
+      if (part.type === 'put' && !room.mayGrowBy(putBytes + part.key.length + (part.value?.length ?? 0)))
+        throw new StoreError('no-space');
+      isSlow ||= part.type === 'transaction' ? part.conditions.some(hasRange) : hasRange(part);
+    }
+    if (isSlow) await room.turn();
+    return member.etcd.execute(step, { isLocal });
+  };
+  return {
+    async range(request, caller) {
+      const answer = await execute(toRead(request), caller, request.serializable);
+      return rangeResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    },
+    async put(request, caller) {
+      const answer = await execute(toPut(request), caller);
+      return putResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    },
+    async deleteRange(request, caller) {
+      const answer = await execute(toDelete(request), caller);
+      return deleteResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    },
+    async txn(request, caller) {
+      const answer = await execute(toTransaction(request), caller, isSerializable(request));
+      return txnResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    },
+    async compact({ revision }) {
+      const answer = await member.etcd.execute({ type: 'compact', revision: Number(revision) });
+      return { header: headerOf(served, answer.revision) };
+    },
+  };
+}
+
+/** A step and all steps in it. */
+function partsOf(step: Step): readonly Step[] {
+  return step.type === 'transaction' ? [step, ...[...step.success, ...step.failure].flatMap(partsOf)] : [step];
+}
+
+function hasRange(part: object): boolean {
+  return 'rangeEnd' in part;
+}
+
+function changesKubernetes(step: Step): boolean {
+  if (step.type !== 'put' && step.type !== 'delete') return false;
+  return isInRange(kubernetesKeys, step.key) || isInRange(step, kubernetesKeys.key);
+}
+
+function isSerializable({ success, failure }: Received<'TxnRequest'>): boolean {
+  return [...success, ...failure].every(({ range }) => range?.serializable === true);
+}
+
+/** Stops an answer as soon as it has no room. */
+function scaleOf(room: Room): Weigh {
+  let total = 0;
+  return (bytes) => {
+    total += bytes;
+    if (total > smallBytes && !room.has('bytes', total))
+      throw new ConnectError(
+        'etcdserver: the answer is too large for the lab. Ask for fewer keys, e.g. with --limit. A write has been done anyway',
+        Code.ResourceExhausted,
+      );
+  };
+}
