@@ -9,6 +9,7 @@ import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from
 import type { AdvertisedAddress } from './bootstrap/index.ts';
 import type { Encryption } from './encryption/index.ts';
 import type { Outbound } from './outbound.ts';
+import type { Records } from './records.ts';
 import type { SignatureVerifier } from './registry/certificate-hook.ts';
 import type { ComputedResources } from './registry/computed.ts';
 import type { SchedulingDecisions } from './registry/scheduling-decisions.ts';
@@ -56,7 +57,11 @@ export interface ApiServerOptions {
   readonly kubelets?: KubeletConnector;
   /** The servers of the custom and the external metrics API, by group/version. Default: none. */
   readonly metricsServers?: ReadonlyMap<string, BuiltInServer>;
-  /** The folder where the moments of the cluster's past are kept. Default: they end with the process. */
+  /** The traces and moments that it shares with other API servers. Default: it has its own. */
+  readonly records?: Records;
+  /** Called before a request writes a key that has this modRevision, or 0 if the key is new. */
+  readonly onWrite?: (key: string, modRevision: number, user: UserInfo) => void;
+  /** The folder where its own moments are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk;
   /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */
   readonly onProblem?: (line: string) => void;

@@ -15,9 +15,9 @@ import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
 import { Freshness } from './freshness.ts';
 import { metricsServer } from './metricsserver/index.ts';
-import { Journal, Moments } from './moments/index.ts';
 import { moveOldKeys } from './old-keys.ts';
 import { noOutbound } from './outbound.ts';
+import { createRecords } from './records.ts';
 import { admitConnection } from './registry/admit-connection.ts';
 import type { RegistryDeps } from './registry/call.ts';
 import { forgetWriteFailure, writeFailureOf } from './registry/commit.ts';
@@ -33,7 +33,6 @@ import { type CacheOf, Endpoints } from './resource-table.ts';
 import type { ApiServer, UserInfo } from './server.ts';
 import { aggregationHooks, bootstrapHooks, flowControlHooks } from './start-hooks.ts';
 import { createTokenChain } from './token-authenticators.ts';
-import { RequestTraces } from './tracing/index.ts';
 import { WatchCache } from './watchcache/index.ts';
 import { createWebhookClient } from './webhook-client.ts';
 
@@ -121,6 +120,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     authorizeCreate: (call, name) =>
       void checkAllowed(call.user, { ...attributesOf(call.request, call.namespace), verb: 'create', name }),
     pastReads: new PastReads(),
+    onWrite: options.onWrite,
     hooks: defaultWriteHooks({
       endpoints,
       cacheOf,
@@ -130,14 +130,9 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       verifySignature: options.verifySignature,
     }),
   };
-  const traces = new RequestTraces(clock);
-  const moments = new Moments({
-    clock,
-    status: () => store.status(),
-    pods,
-    nodes: cacheOf('', 'nodes'),
-    journal: options.momentsDisk && new Journal(options.momentsDisk, clock, onProblem),
-  });
+  const { traces, moments } =
+    options.records ??
+    createRecords({ clock, status: () => store.status(), momentsDisk: options.momentsDisk, onProblem });
   const special = specialHandlers({
     traces,
     labResources: options.labResources ?? new Map(),
@@ -193,6 +188,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const hooks: string[] = [];
   return {
     async start() {
+      running.add(traces.addServer(watchCache));
       await freshness.persistently(async () => {
         await freshness.confirm();
         await moveOldKeys(options.store);
@@ -228,7 +224,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       };
       await freshness.persistently(() => bootstrap(bootstrapOptions));
       running.add(keepKubernetesService(services, bootstrapOptions));
-      moments.start();
+      moments.follow(pods, cacheOf('', 'nodes'));
       const expiry = new EventExpiry({ events: cacheOf('', 'events'), pods, store, clock });
       expiry.start();
       running.add({ dispose: () => expiry.stop() });
@@ -241,7 +237,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       }
     },
     stop() {
-      moments.stop();
+      if (options.records === undefined) moments.stop();
       customResources?.stop();
       running.dispose();
       watchCache.stop();

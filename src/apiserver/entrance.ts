@@ -1,5 +1,5 @@
 import { type Disposable, messageOf } from '../base/index.ts';
-import { newStatusError, StatusError } from '../api/index.ts';
+import { newStatusError, type ResourceDefinition, StatusError } from '../api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../client/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
 import type { Authorizers } from './authorizers.ts';
@@ -50,11 +50,13 @@ export function createEntrance({
     note: RequestNote,
     context?: RequestContext,
   ): Call => {
-    if (watchCache.isStopped) throw newStopped();
-    // While the caches are filled again, they would wrongly say that nothing exists and that nobody has any rights.
-    if (!watchCache.isLoaded)
-      throw newStatusError(429, 'TooManyRequests', 'storage is (re)initializing', { retryAfterSeconds: 1 });
     const endpoint = endpoints.find(request.group, request.version, request.resource);
+    // While the caches are filled again, they would wrongly say that nothing exists and that nobody has any rights.
+    // The lab's own door is always open, also after the stop: it is the way to repair etcd.
+    if (!watchCache.isLoaded && !isLabDoor(endpoint?.definition))
+      throw watchCache.isStopped
+        ? newStopped()
+        : newStatusError(429, 'TooManyRequests', 'storage is (re)initializing', { retryAfterSeconds: 1 });
     if (endpoint === undefined) throw newUnknownResource();
     const { definition } = endpoint;
     const namespace = definition.namespaced ? (request.namespace ?? '') : '';
@@ -170,6 +172,11 @@ export function createEntrance({
     watch: (apiRequest, sink) => watch(user, apiRequest, sink),
   });
   return { request, watch, transportFor, catchUp: () => shared.catchUpIfPossible() };
+}
+
+/** True for the lab's own resources that need no store. */
+export function isLabDoor(definition: ResourceDefinition | undefined): boolean {
+  return definition?.computed === true && definition.group === 'lab.drydock.dev';
 }
 
 const isRead = ({ verb }: ApiRequest) => verb === 'get' || verb === 'list';

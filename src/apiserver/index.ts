@@ -1,4 +1,4 @@
-export type { BuiltInServer } from './aggregator/index.ts';
+export type { Aggregator, BuiltInServer } from './aggregator/index.ts';
 export { type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
 export {
   type Authenticated,
@@ -15,8 +15,17 @@ export type { AdvertisedAddress } from './bootstrap/index.ts';
 export type { ApiServerOptions } from './api-server-options.ts';
 export { createApiServer } from './create-api-server.ts';
 export { type Encryption, noEncryption, readEncryptionConfiguration } from './encryption/index.ts';
+export { isLabDoor } from './entrance.ts';
+export { createRecords, type Records } from './records.ts';
 export type { ClusterAddress, Outbound, OutboundRequest, OutboundResult } from './outbound.ts';
 export type { SignatureVerifier } from './registry/certificate-hook.ts';
 export type { ComputedResource } from './registry/computed.ts';
 export * from './server.ts';
-export { isProtobuf, keysWithoutPast, registryPrefix, reviveStoredValue } from './watchcache/index.ts';
+export {
+  fromKeyText,
+  isProtobuf,
+  keysWithoutPast,
+  prefixOf,
+  registryPrefix,
+  reviveStoredValue,
+} from './watchcache/index.ts';

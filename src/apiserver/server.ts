@@ -99,9 +99,13 @@ export interface ApiServer {
   /** The number of stored objects of each resource, for the metrics. */
   objectCounts?(): readonly ObjectCount[];
   /** The metrics of the other components in this process. */
-  readonly componentMetrics?: MetricsRegistry;
+  readonly componentMetrics?: MetricsRegistry | undefined;
+  /** Only a load balancer has it: a new connection, which stays with one API server for as long as that serves. */
+  connect?(): ApiServer;
+  /** The name of the API server behind a load balancer, if there are several. */
+  servedBy?(): string | undefined;
   /** Limits the requests from outside. Undefined if only the simple limits of the HTTP server apply. */
-  readonly flowControl?: FlowControl;
+  readonly flowControl?: FlowControl | undefined;
 }
 
 /** The number of objects of a resource. */

@@ -10,6 +10,8 @@ const portMax = 65_535;
 /** The options of `drydock up`. */
 export interface UpOptions {
   readonly nodes: number;
+  /** Undefined: as many as the last time. */
+  readonly controlPlanes: number | undefined;
   /** Undefined: the state stays in memory. */
   readonly dataFolder: string | undefined;
   /** 0 means any free port. With a data folder, the port of the last start is preferred. */
@@ -49,7 +51,7 @@ interface EtcdFlags {
 export class UsageError extends Error {}
 
 export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
-           [--wait] [--salvage] [--no-downloads]
+           [--control-planes 1|3|5] [--wait] [--salvage] [--no-downloads]
            [--unknown-images error|placeholder] [--bin-packing]
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
@@ -58,6 +60,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
             [--etcd-certfile FILE --etcd-keyfile FILE]]
 
   --nodes N           nodes in the cluster, 1 to ${nodesMax}, the most that Kubernetes supports (default 3)
+  --control-planes N  1, 3 or 5 members of etcd, each with an API server, a scheduler
+                      and a controller manager (default: as the last time, at first 1)
   --data-dir DIR      where the cluster's state lives (default ~/.drydock/lab)
   --memory            keep no state
   --port PORT         the API server's port on 127.0.0.1 (default 0, a free one)
@@ -128,6 +132,7 @@ export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: stri
 export function parseUpOptions(args: readonly string[]): UpOptions {
   const values = parse(args, {
     nodes: { type: 'string' },
+    'control-planes': { type: 'string' },
     'data-dir': { type: 'string' },
     memory: { type: 'boolean' },
     port: { type: 'string' },
@@ -154,8 +159,14 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
   const unknownImages = values['unknown-images'] ?? 'error';
   if (unknownImages !== 'error' && unknownImages !== 'placeholder')
     throw new UsageError(`--unknown-images takes error or placeholder, not ${quote(unknownImages)}`);
+  const planes = values['control-planes'];
+  if (planes !== undefined && !/^[135]$/.test(planes))
+    throw new UsageError(`--control-planes takes 1, 3 or 5, not ${quote(planes)}`);
+  if (planes !== undefined && values['etcd-servers'] !== undefined)
+    throw new UsageError('--control-planes and --etcd-servers exclude each other');
   return {
     nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, nodesMax),
+    controlPlanes: planes === undefined ? undefined : Number(planes),
     dataFolder: values.memory === true ? undefined : path.resolve(values['data-dir'] ?? defaultDataFolder()),
     port: parseNumber('--port', values.port ?? '0', 0, portMax),
     kubeconfigFile: fileOf(values.kubeconfig),

@@ -47,6 +47,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       salvage: options.salvage,
       port: options.port,
       nodes: options.nodes,
+      controlPlanes: options.controlPlanes,
       binPacking: options.binPacking,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),

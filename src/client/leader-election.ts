@@ -9,6 +9,8 @@ export interface Candidate {
   readonly identity: string;
   /** How often it renews the lease, or tries to get it. Default: 2 s, as upstream. */
   readonly retryMs?: number;
+  /** Called when it starts or stops to lead. */
+  readonly onLeading?: (isLeading: boolean) => void;
 }
 
 export interface LeaderElectionOptions extends Candidate {
@@ -77,7 +79,8 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
     }
     observe(lease);
     const holder = lease.spec.holderIdentity ?? '';
-    if (holder !== '' && holder !== identity && clock.elapsedMs() < observedMs + leaseMs) return false;
+    const heldMs = (lease.spec.leaseDurationSeconds ?? 0) * 1000;
+    if (holder !== '' && holder !== identity && clock.elapsedMs() < observedMs + heldMs) return false;
     try {
       observe(await resource.update({ ...lease, spec: { ...lease.spec, ...specFor(lease) } }));
     } catch (error) {
@@ -90,12 +93,14 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
     if (work === undefined) return;
     work.dispose();
     work = undefined;
+    options.onLeading?.(false);
   };
   const step = async () => {
     const held = await tryAcquireOrRenew().catch(() => false);
     if (disposed) return;
     if (held) {
       renewedMs = clock.elapsedMs();
+      if (work === undefined) options.onLeading?.(true);
       work ??= options.lead();
     } else if (work !== undefined && clock.elapsedMs() - renewedMs >= renewMs) stopLeading();
     else if (work !== undefined && observed?.spec.holderIdentity !== identity) stopLeading();
@@ -108,8 +113,7 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
     disposed = true;
     timer?.dispose();
     const mine = work !== undefined && observed?.spec.holderIdentity === identity ? observed : undefined;
-    work?.dispose();
-    work = undefined;
+    stopLeading();
     if (mine === undefined) return;
     // Release the lease, so that the next leader does not have to wait. Kubernetes: ReleaseOnCancel.
     const { holderIdentity: _held, ...spec } = mine.spec;

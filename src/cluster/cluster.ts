@@ -1,19 +1,8 @@
 import { type Disposable, DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
-import { type ComponentHealth, hasReason, type StoppableComponent } from '../api/index.ts';
-import {
-  type ApiServer,
-  type ApiServerOptions,
-  type ComputedResource,
-  createApiServer,
-  type Outbound,
-  type SignatureVerifier,
-  type TokenSigner,
-  type UserInfo,
-} from '../apiserver/index.ts';
-import { type ClusterDialer, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
+import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../apiserver/index.ts';
+import { type Client, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
 import { Disks } from '../containers/index.ts';
 import { installStorage } from './storage-addon.ts';
-import { type CertificateSigner, startControllers } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
 import {
   createNetwork,
@@ -23,82 +12,39 @@ import {
   startPolicyAgent,
   Troubles,
 } from '../network/index.ts';
-import { type Scheduler, startScheduler } from '../scheduler/index.ts';
-import { type AdjustableClock, createAdjustableClock, type Disk, type World } from '../world/index.ts';
+import { Decisions } from '../scheduler/index.ts';
+import { type AdjustableClock, createAdjustableClock, type World } from '../world/index.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { createComponentLog } from './component-log.ts';
+import {
+  type ControlPlanes,
+  type EtcdHome,
+  leadingComponents,
+  type PlaneLogs,
+  startControlPlanes,
+} from './control-planes/index.ts';
 import { connectionMetrics } from './lab/connection-metrics.ts';
 import { type Damage, noDamage } from './lab/damage.ts';
 import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
 import { PacketTraces } from './lab/packet-traces.ts';
-import { createDockerLists, type DockerLists } from './lab/shown-objects.ts';
+import { createDockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
-import {
-  apiAddress,
-  podRangeFor,
-  controlPlaneNode,
-  createMachines,
-  type MachinesSpec,
-  nodeSourceAfter,
-} from './machines.ts';
+import { createMachines } from './machines.ts';
 import { followNetworkSettings, installNetwork } from './network-addon.ts';
-import { createSwitch, type Switch } from './switch.ts';
+import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
+import { createSwitch } from './switch.ts';
 
 const serviceCidr = '10.96.0.0/12';
 const authenticated = 'system:authenticated';
-/** The answer of a component's /healthz. */
-const healthy: ComponentHealth = { healthy: true, message: 'ok' };
-const unreachable: ComponentHealth = { message: 'connection refused' };
-/** Nobody waits to take over, and each renewal is a write to the disk. So it is five times rarer than upstream's. */
-const candidate = { identity: controlPlaneNode, retryMs: 10_000 };
 const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
-
-export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {
-  /** The health of the members of an etcd in other processes. */
-  readonly etcdHealth?: ApiServerOptions['components'] | undefined;
-  /** The certificate authority of the API server, as PEM, for pods. Default: none. */
-  readonly authorityPem?: string;
-  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
-  readonly binPacking?: boolean;
-  /** What Docker has. Default: nothing. */
-  readonly docker?: DockerLists;
-  readonly tokenSigner?: TokenSigner;
-  /** Users who may log in besides the administrator: with static tokens, or with tokens of other issuers. */
-  readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration' | 'signatures'>;
-  /** Signs the certificates of approved requests. Default: requests can be approved, but no certificate is issued. */
-  readonly certificateSigner?: CertificateSigner;
-  /** Checks that a certificate request is signed with its own key. Default: this is not checked. */
-  readonly verifySignature?: SignatureVerifier;
-  /** The folder where the moments of the cluster's past are kept. Default: they end with the cluster. */
-  readonly momentsDisk?: Disk;
-  /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */
-  readonly volumesDisk?: Disk;
-  /**
-   * The folder with the file that says how far the cluster's time is ahead. Default: each start begins with the
-   * machine's time.
-   */
-  readonly clockDisk?: Disk;
-  /**
-   * The certificate authority, as PEM, of the certificate that the API server shows to aggregated servers. Default:
-   * none.
-   */
-  readonly frontProxyCa?: string;
-  /**
-   * How the API server calls webhooks and aggregated servers. The dialer reaches their Services in the cluster's
-   * network. Default: it can't call them.
-   */
-  readonly outbound?: (dialer: ClusterDialer) => Outbound;
-  /**
-   * Wraps the connection of every component to the API server, but not the administrator's: to slow it down, cut it or
-   * trace it.
-   */
-  readonly overTransport?: (transport: Transport, user: UserInfo) => Transport;
-}
 
 export interface Cluster {
   /** The time in the cluster. A Clock object can make it run faster. */
   readonly clock: AdjustableClock;
+  /** The load balancer in front of all API servers. */
   readonly apiServer: ApiServer;
+  readonly controlPlanes: ControlPlanes;
   readonly network: Network;
   readonly kubelets: KubeletConnector;
   /** Connects to the API server as the administrator, in this process. */
@@ -115,7 +61,7 @@ export interface Cluster {
    * is on.
    */
   startNode(name: string): void;
-  /** Stops every component and leaves no timer, listener or process. The caller still has to close the store. */
+  /** Stops every component and leaves no timer, listener or process. The caller closes a store that it has given. */
   stop(): Promise<void>;
 }
 
@@ -130,7 +76,8 @@ export async function startCluster({
   spec,
 }: {
   readonly world: World;
-  readonly store: Store;
+  /** With a store of the lab's own, more control planes keep their data in memory. */
+  readonly store: Store | EtcdHome;
   readonly spec: ClusterSpec;
 }): Promise<Cluster> {
   const clock = createAdjustableClock(machineWorld.clock);
@@ -145,27 +92,28 @@ export async function startCluster({
     );
   const log = (component: string) => createComponentLog(component, world.clock, spec.log ?? (() => undefined));
   const logs = {
-    apiServer: log('kube-apiserver'),
-    etcd: log('etcd'),
-    scheduler: log('kube-scheduler'),
-    controllers: log('kube-controller-manager'),
     dns: createComponentLog(undefined, clock, () => undefined), // its own format, and maybe a line for each question
     proxy: log('kube-proxy'),
+  };
+  const planeLogs: PlaneLogs[] = [];
+  const logsOf = (number: number) => {
+    const own = (component: string) => log(number === 1 ? component : `${component}-${number}`);
+    return (planeLogs[number] ??= {
+      etcd: own('etcd'),
+      'kube-apiserver': own('kube-apiserver'),
+      'kube-controller-manager': own('kube-controller-manager'),
+      'kube-scheduler': own('kube-scheduler'),
+    });
   };
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);
-  const health = new Map<string, ComponentHealth>(
-    ['scheduler', 'controller-manager'].map((name) => [name, unreachable]),
-  );
-  let scheduler: Scheduler | undefined;
+  const decisions = new Decisions();
   const componentMetrics = new MetricsRegistry();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
-  const apiServer: ApiServer = createApiServer({
-    world,
+  const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {
     componentMetrics,
-    machineClock: machineWorld.clock,
     labResources: new Map<string, ComputedResource>([
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
@@ -175,11 +123,9 @@ export async function startCluster({
     ]),
     kubelets: { connect: (name) => machines.kubelets.connect(name) },
     metricsServers: connectionMetrics(network, clock, () => labClient),
-    store,
-    onProblem: (line) => logs.apiServer.error(line),
     encryption: spec.encryption,
-    components: () => new Map([...(spec.etcdHealth?.() ?? []), ...health]),
-    schedulingDecisions: () => scheduler?.decisions,
+    components: () => spec.etcdHealth?.() ?? new Map(),
+    schedulingDecisions: () => decisions,
     ...(spec.momentsDisk === undefined ? {} : { momentsDisk: spec.momentsDisk }),
     ...(outbound === undefined ? {} : { outbound }),
     ...(spec.frontProxyCa === undefined ? {} : { frontProxyCa: spec.frontProxyCa }),
@@ -191,11 +137,23 @@ export async function startCluster({
     ...(spec.tokenSigner === undefined ? {} : { tokenSigner: spec.tokenSigner }),
     ...(spec.verifySignature === undefined ? {} : { verifySignature: spec.verifySignature }),
     ...(spec.authorityPem === undefined ? {} : { clientCa: spec.authorityPem }),
+  };
+  const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
+  const { planes, stop: stopPlanes } = await startControlPlanes({
+    world: { clock, machineClock: machineWorld.clock, random: world.random },
+    store,
+    count: spec.controlPlanes,
+    checkStore: spec.checkStore,
+    apiServer: serverOptions,
+    node: controlPlaneNode,
+    logsOf,
+    overTransport,
+  }).catch((error: unknown) => {
+    components.dispose();
+    throw error;
   });
-  await apiServer.start();
-  logs.etcd.info(`serving ${store.status().keyCount} keys at revision ${store.status().revision}`);
-  logs.apiServer.info('serving the API');
-  const labClient = createClient(apiServer.transportFor(labUser));
+  const { apiServer } = planes;
+  const labClient: Client = createClient(apiServer.transportFor(labUser));
 
   const onDiskError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
   const onDamage = (text: string) => spec.log?.(`in the folder volumes, ${text}`);
@@ -204,8 +162,7 @@ export async function startCluster({
   );
   await installStorage(labClient);
 
-  const transportFor = (user: UserInfo) =>
-    spec.overTransport?.(apiServer.transportFor(user), user) ?? apiServer.transportFor(user);
+  const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
   const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
   const troubles = new Troubles<Damage>(clock);
   components.add(toDisposable(() => troubles.set(undefined)));
@@ -231,70 +188,27 @@ export async function startCluster({
       onError: (error) => spec.log?.(`network-policy: ${String(error)}`),
     }),
   );
-  /** Starts a component, and reports its health while it runs. */
-  const supervised = (name: string, start: () => Disposable) => () => {
-    const component = start();
-    health.set(name, healthy);
-    return toDisposable(() => {
-      component.dispose();
-      health.set(name, unreachable);
-    });
-  };
-  const controlPlane: readonly (readonly [StoppableComponent, Switch])[] = [
-    [
-      'coredns',
-      createSwitch(() => {
-        network.serveDns(catalog, (line) => logs.dns.info(line));
-        return toDisposable(() => network.serveDns(undefined));
-      }),
-    ],
-    [
-      'kube-controller-manager',
-      createSwitch(
-        supervised('controller-manager', () => {
-          const controllers = startControllers({
-            transportFor,
-            world,
-            rootCertificatePem: spec.authorityPem ?? '',
-            resources: apiServer.resources,
-            candidate,
-            metrics: componentMetrics,
-            loadBalancers,
-            clusterCidr,
-            disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
-            ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
-            ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
-            // Another writer was quicker. This is normal: the controller tries again.
-            onError: (controller, key, error) =>
-              logs.controllers[hasReason(error, 'Conflict') ? 'info' : 'error'](
-                `${controller} ${key}: ${String(error)}`,
-              ),
-          });
-          logs.controllers.info('controllers started');
-          return controllers;
-        }),
-      ),
-    ],
-    [
-      'kube-scheduler',
-      createSwitch(
-        supervised('scheduler', () => {
-          const started = startScheduler({
-            transport: transportAs('system:kube-scheduler'),
-            candidate,
-            metrics: componentMetrics,
-            world,
-            strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated',
-            onError: (error) => logs.scheduler.error(String(error)),
-          });
-          logs.scheduler.info('scheduler started');
-          scheduler = started;
-          return started;
-        }),
-      ),
-    ],
-  ];
-  for (const [, component] of controlPlane) components.add(component);
+  const dns = components.add(
+    createSwitch(() => {
+      network.serveDns(catalog, (line) => logs.dns.info(line));
+      return toDisposable(() => network.serveDns(undefined));
+    }),
+  );
+  const leading = leadingComponents({
+    world,
+    metrics: componentMetrics,
+    controllers: {
+      rootCertificatePem: spec.authorityPem ?? '',
+      loadBalancers,
+      clusterCidr,
+      disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
+      ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
+      ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
+    },
+    scheduler: { strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated', decisions },
+  });
+  planes.run(leading);
+  components.add(toDisposable(() => planes.run({})));
 
   const machines = createMachines({
     world,
@@ -305,19 +219,22 @@ export async function startCluster({
     catalog,
     troubles,
     logs,
+    planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
     proxyTransport,
     transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
   });
+  components.add(planes.onChange(machines.showPlanes));
   const applyDamage = (next: Damage) => {
     troubles.set(next === noDamage ? undefined : next);
     network.setTrouble(next.network);
-    for (const [name, component] of controlPlane) component.set(!next.components.has(name));
+    dns.set(!next.components.has('coredns'));
+    planes.run(Object.fromEntries(Object.entries(leading).filter(([name]) => !next.components.has(name))));
     machines.applyDamage(next);
   };
   let isStopping = false;
   const adminTransport = apiServer.transportFor(admin);
-  components.add(markControlPlane(adminTransport, controlPlaneNode));
-  if (spec.systemPods !== false) await installNetwork(createClient(adminTransport), network.dnsIp, clusterCidr);
+  components.add(markControlPlane(apiServer.transportFor(labUser), controlPlaneNode));
+  if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
   const ready = machines.ready();
   void ready.then(() => {
     if (isStopping) return;
@@ -339,6 +256,7 @@ export async function startCluster({
   return {
     clock,
     apiServer,
+    controlPlanes: planes,
     network,
     kubelets: machines.kubelets,
     adminTransport,
@@ -349,8 +267,8 @@ export async function startCluster({
       isStopping = true;
       await machines.stopAll();
       components.dispose();
+      await stopPlanes();
       await disks.close();
-      apiServer.stop();
     },
   };
 }

@@ -12,7 +12,7 @@ import { assertDefined } from '../base/index.ts';
 import { SocketError } from '../world/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type ClusterHost, type HostOptions, openInOrder, portFile } from './host.ts';
-import { apiAddress } from './machines.ts';
+import { apiAddress } from './node-settings.ts';
 import { openOuterEtcd } from './outer-etcd.ts';
 import { version } from './version.ts';
 

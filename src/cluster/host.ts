@@ -1,5 +1,5 @@
 import { createDeferred, decodeText, encodeText } from '../base/index.ts';
-import { type ApiServerOptions, type AuditPolicy, keysWithoutPast, reviveStoredValue } from '../apiserver/index.ts';
+import type { ApiServerOptions, AuditPolicy } from '../apiserver/index.ts';
 import {
   createCertificateSigner,
   createOutbound,
@@ -12,19 +12,18 @@ import {
   startHttpServer,
   verifySignature,
 } from '../apiserver/http/index.ts';
-import { type Etcd, onlyMember, openDiskStore, openMemoryStore, StoreError } from '../etcd/index.ts';
+import { StoreError } from '../etcd/index.ts';
 import { type Disk, type Packages, SocketError, subDisk, type World } from '../world/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
+import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { startLabDocker } from './lab-docker.ts';
 import { openOuterEtcd, type OuterEtcdOptions } from './outer-etcd.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
-const storeFolder = 'etcd';
 const volumesFolder = 'volumes';
-const pastFolder = `${storeFolder}/past`;
 
 /** This file in the lab's folder keeps the port of the last start. */
 export const portFile = 'port';
@@ -41,6 +40,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly salvage?: boolean;
   readonly port: number;
   readonly nodes: number;
+  /** 1, 3 or 5. Default: as many as the last time, or one. */
+  readonly controlPlanes?: number | undefined;
   /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
   readonly binPacking?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
@@ -101,7 +102,7 @@ export async function openInOrder<T>(
     return { ...(await open((close) => closers.push(close))), stop };
   } catch (error) {
     await stop();
-    throw error;
+    throw error instanceof StoreError && error.code === 'corrupt' ? new DamagedDataError(error.message) : error;
   }
 }
 
@@ -113,11 +114,11 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
   const lock = await world.disk.lock();
   onOpen(() => lock.dispose());
   const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
-  const hasRun = (await world.disk.read(portFile)) !== undefined;
+  const hasRun = (await world.disk.read(portFile)) !== undefined; // it is written after the store's first data
   const outerEtcd = await openOuterEtcd(options, certificates.authority.certificatePem, hasRun);
-  const store = outerEtcd ?? (options.persistent ? await openStore(options) : openMemoryStore());
-  onOpen(() => store.close());
-  await checkEncryption(store, options);
+  onOpen(() => outerEtcd?.close());
+  const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log: options.log };
+  const store = outerEtcd ?? (options.persistent ? folderHome(folder) : memoryHome());
   let port: number | undefined;
   let outbound: HttpOutbound | undefined;
   const runtime = {
@@ -147,6 +148,8 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       nodes: options.nodes,
       encryption: options.encryption,
       etcdHealth: outerEtcd?.health,
+      controlPlanes: options.controlPlanes,
+      checkStore: (opened) => checkEncryption(opened, options),
       binPacking: options.binPacking === true,
       authorityPem: certificates.authority.certificatePem,
       tokenSigner: createTokenSigner(certificates.tokenKeyPem),
@@ -172,8 +175,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
   onOpen(() => cluster.stop());
   started.resolve(cluster);
   onOpen(docker.stopContainers);
-  const etcd = { members: 'execute' in store ? onlyMember(store) : undefined, onChange: () => ({ dispose() {} }) };
-  onOpen(openEtcdDoor({ world, etcd, ready: cluster.ready, log: options.log }));
+  onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log: options.log }));
   const audit = options.audit && {
     policy: options.audit.policy,
     sink: openAuditLog(options.audit.file, world.clock, options.log),
@@ -211,44 +213,12 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
 const unconfinedText =
   "A program in a container can reach this user's files, because its Node.js has no permission model. Run only programs that you trust.";
 
-const storeIsFull = `${storeFolder}: database space exceeded. Nothing new can be stored until you delete objects.`;
-
 function sayOnce(log: (line: string) => void, line: string): () => void {
   let isSaid = false;
   return () => {
     if (!isSaid) log(line);
     isSaid = true;
   };
-}
-
-async function openStore({ world, salvage, log }: HostOptions): Promise<Etcd> {
-  try {
-    return await openDiskStore({
-      disk: subDisk(world.disk, storeFolder),
-      revive: reviveStoredValue,
-      past: {
-        disk: subDisk(world.disk, pastFolder),
-        clock: world.clock,
-        leaveOut: keysWithoutPast,
-        onProblem: (line) => log(`${pastFolder}: ${line}`),
-      },
-      onFailure: (cause) =>
-        log(
-          `${storeFolder}: nothing can be written any more: ${cause}. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
-        ),
-      onFull: sayOnce(log, storeIsFull),
-      hadData: (await world.disk.read(portFile)) !== undefined, // it is written after the store's first data
-      ...(salvage === true
-        ? {
-            onSalvage: (report) =>
-              log(`${storeFolder}/${report}. A copy of the damaged file is in ${storeFolder}/damaged.`),
-          }
-        : {}),
-    });
-  } catch (error) {
-    if (!(error instanceof StoreError && error.code === 'corrupt')) throw error;
-    throw new DamagedDataError(`${storeFolder}/${error.message}`);
-  }
 }
 
 /**

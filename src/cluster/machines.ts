@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { labelZone, type Node, nodeCountMax, nodeNumber, type Pod } from '../api/index.ts';
+import { nodeNumber, type Pod } from '../api/index.ts';
 import type { KubeletConnector, Transport } from '../client/index.ts';
 import {
   createImageStore,
@@ -10,24 +10,14 @@ import {
   imageCatalog,
   type RuntimeOptions,
 } from '../containers/index.ts';
-import { type Kubelet, nodeAllocatable, nodeLabels, type NodeSettings, startKubelet } from '../kubelet/index.ts';
+import { type Kubelet, type StaticPod, startKubelet } from '../kubelet/index.ts';
 import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type Troubles } from '../network/index.ts';
 import type { Clock, World } from '../world/index.ts';
-import type { NodeSource } from './lab/autoscaler/index.ts';
 import { overControlWire } from './lab/control-wire.ts';
 import { type Damage, lost, noDamage } from './lab/damage.ts';
+import { apiAddress, controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
-import { drydockVersion, type SystemLogs, systemPods } from './system-pods.ts';
-
-/** The nodes take turns. A zone is only a label: all nodes run on this machine. */
-const zones = ['zone-a', 'zone-b', 'zone-c'];
-/** A cluster that starts with at most so many nodes has the addresses that courses show. */
-const smallNodesMax = 200;
-const nodeCpu = 4;
-const nodeMemoryBytes = 8 * 1024 ** 3;
-/** Where pods reach the API server: on the first node. Kubernetes: --secure-port 6443. */
-export const apiAddress = { ip: nodeIp(0), port: 6443 } as const;
-export const controlPlaneNode = nodeName(0);
+import { drydockVersion, type RunningPlane, type SystemLogs, systemPods } from './system-pods.ts';
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
@@ -55,6 +45,8 @@ interface RunningMachine {
   readonly fillMemory: (podUid: string) => string | undefined;
   /** True if a fault stopped the kubelet. The containers still run. */
   isHeadless: boolean;
+  /** The names of its static pods, in one text. */
+  staticPodNames: string;
 }
 
 export interface MachinesOptions {
@@ -67,6 +59,7 @@ export interface MachinesOptions {
   readonly catalog: ServiceCatalog;
   readonly troubles: Troubles<Damage>;
   readonly logs: SystemLogs;
+  readonly planes: () => readonly RunningPlane[];
   readonly proxyTransport: Transport;
   /** Connects a node's kubelet to the API server. */
   readonly transportOf: (node: string) => Transport;
@@ -90,6 +83,8 @@ export interface Machines {
   remove(name: string): Promise<boolean>;
   /** Makes all machines as broken as the faults say. */
   applyDamage(next: Damage): void;
+  /** Shows the pods of the control planes that run now. Without a quorum this fails, so call it again later. */
+  showPlanes(): void;
   /** Kills a container of the pod as if its memory were full. Returns the container's name, if one was running. */
   fillMemory(pod: Pod): string | undefined;
 }
@@ -110,6 +105,18 @@ export function createMachines(options: MachinesOptions): Machines {
   /** What faults have broken. */
   let damage = noDamage;
   let isStopping = false;
+  const staticPodsOf = (name: string, index: number) => {
+    const isStopped = (part: string) =>
+      part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
+    return spec.systemPods === false ? [] : systemPods(index, logs, options.planes(), isStopped);
+  };
+  const showStaticPods = (name: string, isForced: boolean) => {
+    const { index = 0, running } = machines.get(name) ?? {};
+    const pods = staticPodsOf(name, index);
+    if (running === undefined || (namesOf(pods) === running.staticPodNames && !isForced)) return;
+    running.staticPodNames = namesOf(pods);
+    running.kubelet.setStaticPods(pods);
+  };
   const startNode = (name: string) => {
     const machine = machines.get(name);
     if (machine === undefined || machine.running !== undefined || isStopping || damage.isStopped(name)) return;
@@ -136,6 +143,7 @@ export function createMachines(options: MachinesOptions): Machines {
       images: machine.images,
       options: spec.runtime ?? {},
     });
+    const staticPods = staticPodsOf(name, machine.index);
     const kubelet = parts.add(
       startKubelet({
         transport: overControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
@@ -147,12 +155,12 @@ export function createMachines(options: MachinesOptions): Machines {
         disks: options.disks,
         dialer: node.dialer,
         runtimeVersion: drydockVersion,
-        staticPods: spec.systemPods === false ? [] : systemPods(machine.index, logs),
+        staticPods,
         onError: (error) => spec.log?.(`kubelet ${name}: ${String(error)}`),
       }),
     );
     parts.add(proxy);
-    machine.running = { kubelet, proxy, parts, fillMemory, isHeadless: false };
+    machine.running = { kubelet, proxy, parts, fillMemory, isHeadless: false, staticPodNames: namesOf(staticPods) };
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -171,9 +179,7 @@ export function createMachines(options: MachinesOptions): Machines {
     if (damage.isStopped(name)) return void stopNode(name);
     running.proxy.set(!damage.isProxyStopped(name));
     running.kubelet.forcePressures(damage.pressuresOf(name));
-    running.kubelet.stopStaticPods(
-      damage.isProxyStopped(name) ? new Set([...damage.components, 'kube-proxy']) : damage.components,
-    );
+    showStaticPods(name, false);
     if (running.isHeadless === damage.isKubeletStopped(name)) return;
     running.isHeadless = !running.isHeadless;
     if (running.isHeadless) running.kubelet.dispose();
@@ -222,54 +228,12 @@ export function createMachines(options: MachinesOptions): Machines {
         breakNode(name);
       }
     },
+    showPlanes: () => showStaticPods(controlPlaneNode, options.planes().length > 1),
     fillMemory: ({ spec: { nodeName: name = '' }, metadata: { uid } }) => machines.get(name)?.running?.fillMemory(uid),
   };
 }
 
-/** The range of all pods' addresses, with a /24 for each node. Kubernetes: --cluster-cidr. */
-export function podRangeFor(nodeCount: number): { readonly cidr: string; readonly nodesMax: number } {
-  return nodeCount <= smallNodesMax
-    ? { cidr: '10.244.0.0/16', nodesMax: 256 }
-    : { cidr: '10.224.0.0/11', nodesMax: nodeCountMax };
-}
-
-/** The nodes that can be added to a cluster that has started with so many. */
-export function nodeSourceAfter(firstIndex: number): NodeSource {
-  return {
-    zoneCount: zones.length,
-    next(count, taken) {
-      const found: Node[] = [];
-      for (let index = firstIndex; found.length < count && index < podRangeFor(firstIndex).nodesMax; index++) {
-        const settings = nodeSettings(index);
-        const metadata = { name: settings.name, labels: nodeLabels(settings) };
-        if (!taken.has(settings.name))
-          found.push({ metadata, spec: {}, status: { allocatable: nodeAllocatable(settings) } } as Node);
-      }
-      return found;
-    },
-  };
-}
-
-function nodeName(index: number): string {
-  return `node-${index + 1}`;
-}
-
-function nodeSettings(index: number): NodeSettings {
-  return {
-    name: nodeName(index),
-    internalIp: nodeIp(index),
-    // From 10.244.0.0 up. After 10.255 it goes on at 10.224.
-    podCidr: `10.${224 + ((20 + (index >> 8)) % 32)}.${index % 256}.0/24`,
-    labels: { [labelZone]: zones[index % zones.length] as string },
-    cpu: nodeCpu,
-    memoryBytes: nodeMemoryBytes,
-  };
-}
-
-/** The real machine has the address .1, like the gateway of a container network. */
-function nodeIp(index: number): string {
-  return `172.18.${Math.floor(index / 250)}.${(index % 250) + 2}`;
-}
+const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();
 
 /** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */
 function exposeApi(

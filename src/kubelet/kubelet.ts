@@ -77,8 +77,8 @@ export interface Kubelet extends Disposable {
   readonly podCount: number;
   /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
   forcePressures(pressures: readonly Pressure[]): void;
-  /** Static pods with these names do not run now. All others do. */
-  stopStaticPods(names: ReadonlySet<string>): void;
+  /** Replaces the static pods, as if manifests had been added or moved away. */
+  setStaticPods(pods: readonly StaticPod[]): void;
   /** Stops at once, like a node that loses its power: writes nothing more and ends every sandbox. */
   powerOff(): Promise<void>;
 }
@@ -110,7 +110,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     memoryBytes: quantityValue(allocatable['memory'] ?? '0'),
   };
   let staticPods: StaticPods | undefined;
-  let stoppedStaticPods: ReadonlySet<string> = new Set();
+  let wantedStaticPods = options.staticPods ?? [];
   const imageCollector = store.add(createImageCollector(options.images, clock, admitted));
   const eviction = store.add(
     new EvictionManager({
@@ -298,7 +298,6 @@ export function startKubelet(options: KubeletOptions): Kubelet {
         clock,
         nodeName: settings.name,
         hostIp: settings.internalIp,
-        staticPods: options.staticPods ?? [],
         onError,
       }),
     );
@@ -307,7 +306,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const compareStaticPods = () =>
     staticPods?.reconcile(
       new Map([...podInformer.lister.list(isMirrorPod)].map((pod) => [pod.metadata.name, pod] as const)),
-      stoppedStaticPods,
+      wantedStaticPods,
     );
 
   const findPod = ({ namespace, name, uid }: PodName) =>
@@ -334,9 +333,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     forcePressures(pressures) {
       if (!store.isDisposed) eviction.force(pressures);
     },
-    stopStaticPods(names) {
-      if (names.size === 0 && stoppedStaticPods.size === 0) return;
-      stoppedStaticPods = names;
+    setStaticPods(wanted) {
+      wantedStaticPods = wanted;
       compareStaticPods();
     },
     async powerOff() {

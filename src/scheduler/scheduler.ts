@@ -32,6 +32,8 @@ export interface SchedulerOptions {
   readonly strategy?: ScoringStrategy;
   /** With a candidate, the scheduler works only while it holds the Lease kube-system/kube-scheduler. */
   readonly candidate?: Candidate;
+  /** Where it remembers its decisions. The replicas of a scheduler can share this. Default: it has its own. */
+  readonly decisions?: Decisions;
   /** Where the scheduler counts what it does. */
   readonly metrics?: MetricsRegistry;
   /** Called after each failed request. The scheduler continues by itself. */
@@ -53,8 +55,7 @@ export interface Scheduler extends Disposable {
 
 /** Gives each pod a node, until dispose() is called. Kubernetes: kube-scheduler. */
 export function startScheduler(options: SchedulerOptions): Scheduler {
-  const { candidate } = options;
-  const decisions = new Decisions();
+  const { candidate, decisions = new Decisions() } = options;
   if (candidate === undefined) return withDecisions(runScheduler(options, decisions), decisions);
   const election = runLeaderElection({
     client: createClient(options.transport),

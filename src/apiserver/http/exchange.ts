@@ -40,6 +40,8 @@ class AnswerFacts {
   auditId = '';
   /** The time in the cluster, if it is ahead of the machine's. */
   clusterTime: string | undefined = undefined;
+  /** The API server that answers, if there are several. */
+  servedBy: string | undefined = undefined;
   /** The flow schema of the request. Undefined if flow control was not reached. */
   flowSchemaUid: string | undefined = undefined;
   priorityLevelUid = '';
@@ -61,6 +63,7 @@ class AnswerFacts {
     headers['audit-id'] ??= this.auditId;
     headers['cache-control'] ??= 'no-cache, private';
     if (this.clusterTime !== undefined) headers[clusterTimeHeader] = this.clusterTime;
+    if (this.servedBy !== undefined) headers['drydock-api-server'] = this.servedBy;
     if (this.flowSchemaUid !== undefined) {
       headers['x-kubernetes-pf-flowschema-uid'] = this.flowSchemaUid;
       headers['x-kubernetes-pf-prioritylevel-uid'] = this.priorityLevelUid;

@@ -37,6 +37,7 @@ export async function handleExchange(deps: HttpDeps, exchange: Exchange): Promis
   let deadline: Deadline | undefined;
   const { answer } = exchange;
   answer.auditId = auditIdOf(deps, exchange);
+  answer.servedBy = deps.apiServer.servedBy?.();
   const clusterMs = deps.clusterClock.nowMs();
   if (clusterMs - deps.world.clock.nowMs() > 1000) answer.clusterTime = formatTime(clusterMs);
   try {

@@ -87,10 +87,11 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
     auditor,
     tokenSigner: createTokenSigner(certificates.tokenKeyPem),
   };
-  const identities = new WeakMap<Duplex, ConnectionIdentity>();
+  const connections = new WeakMap<Duplex, Connection>();
+  const connect = (): HttpDeps => ({ ...deps, apiServer: apiServer.connect?.() ?? apiServer });
   const frontProxyPem = certificates.frontProxy?.authority.certificatePem;
   const frontProxyAuthority = frontProxyPem === undefined ? undefined : new X509Certificate(frontProxyPem);
-  const http1 = createHttp1Server(deps, identities);
+  const http1 = createHttp1Server(deps, connections);
   const tls = createTlsServer({
     ALPNProtocols: ['h2', 'http/1.1'],
     key: certificates.server.keyPem,
@@ -110,8 +111,9 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   tls.on('secureConnection', (socket) => {
     socket.on('error', ignore);
     const identity = identifyConnection(socket, frontProxyAuthority);
-    identities.set(socket, identity);
-    if (socket.alpnProtocol === 'h2') serveHttp2(deps, socket, identity);
+    const connection = { deps: connect(), identity };
+    connections.set(socket, connection);
+    if (socket.alpnProtocol === 'h2') serveHttp2(socket, connection);
     else http1.emit('connection', socket);
   });
   tls.on('tlsClientError', ignore);
@@ -122,7 +124,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   return {
     port,
     serve(connection, user) {
-      identities.set(connection, { user, refused: false });
+      connections.set(connection, { deps: connect(), identity: { user, refused: false } });
       http1.emit('connection', connection);
     },
     close() {
@@ -138,7 +140,13 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   };
 }
 
-function createHttp1Server(deps: HttpDeps, identities: WeakMap<Duplex, ConnectionIdentity>): HttpServer {
+/** Who is at one end of a connection, and which API server is at the other. */
+interface Connection {
+  readonly deps: HttpDeps;
+  readonly identity: ConnectionIdentity;
+}
+
+function createHttp1Server(shared: HttpDeps, connections: WeakMap<Duplex, Connection>): HttpServer {
   const http1 = createHttpServer({
     maxHeaderSize: headerBytesMax,
     keepAliveTimeout: 0,
@@ -146,10 +154,12 @@ function createHttp1Server(deps: HttpDeps, identities: WeakMap<Duplex, Connectio
     headersTimeout: 0,
     connectionsCheckingInterval: 2 ** 31 - 1,
   });
-  const identityOf = (socket: Duplex) => identities.get(socket) ?? { user: undefined, refused: true };
+  const connectionOf = (socket: Duplex): Connection =>
+    connections.get(socket) ?? { deps: shared, identity: { user: undefined, refused: true } };
   http1.on('request', (request, response) => {
     response.on('error', ignore);
-    void handleExchange(deps, new Http1Exchange(request, response, identityOf(request.socket)));
+    const { deps, identity } = connectionOf(request.socket);
+    void handleExchange(deps, new Http1Exchange(request, response, identity));
   });
   http1.on('checkContinue', (request, response) => {
     response.writeContinue();
@@ -157,7 +167,8 @@ function createHttp1Server(deps: HttpDeps, identities: WeakMap<Duplex, Connectio
   });
   http1.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', ignore);
-    void handleExchange(deps, createUpgradeExchange(request, socket, head, identityOf(socket)));
+    const { deps, identity } = connectionOf(socket);
+    void handleExchange(deps, createUpgradeExchange(request, socket, head, identity));
   });
   http1.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     // Each further part of a bad request causes another error. The client reads the answer only after it has sent
@@ -173,7 +184,7 @@ function createHttp1Server(deps: HttpDeps, identities: WeakMap<Duplex, Connectio
   return http1;
 }
 
-function serveHttp2(deps: HttpDeps, socket: TLSSocket, identity: ConnectionIdentity): void {
+function serveHttp2(socket: TLSSocket, { deps, identity }: Connection): void {
   const session: ServerHttp2Session = performServerHandshake(socket, {
     settings: {
       maxConcurrentStreams: streamsMax,

@@ -29,8 +29,6 @@ const labGroup = 'lab.drydock.dev';
 export interface MomentsOptions {
   readonly clock: Clock;
   readonly status: () => StoreStatus;
-  readonly pods: ResourceCache;
-  readonly nodes: ResourceCache;
   /** Where moments outlive the process. Undefined: nowhere. */
   readonly journal: Journal | undefined;
 }
@@ -51,6 +49,8 @@ export class Moments implements ComputedResource {
   private sequence = 1;
   private readyPods = 0;
   private isStarted = false;
+  /** The latest change that an API server has seen, and the cache of pods of that server. */
+  private latest: { revision: number; source?: ResourceCache } = { revision: 0 };
   private reading: Disposable | undefined;
   private progress: { revision: number; timer: Disposable } | undefined;
 
@@ -62,14 +62,41 @@ export class Moments implements ComputedResource {
     return this.sequence;
   }
 
-  /** Starts to follow the caches, which must be loaded. The moments of earlier runs come a little later. */
-  start(): void {
-    const { pods, nodes, journal, clock } = this.options;
-    pods.onChange((pod, previous) => this.podChanged(pod as Pod | undefined, previous as Pod | undefined));
+  /**
+   * Follows the caches of an API server, which must be loaded. Of several servers, the first that sees a change tells
+   * it. The moments of earlier runs come a little later.
+   */
+  follow(pods: ResourceCache, nodes: ResourceCache): void {
+    let readyPods = 0;
+    let isFollowing = false;
+    const isNews = (revision: number) => {
+      const { latest } = this;
+      if (!isFollowing || !this.isStarted || revision < latest.revision) return false;
+      if (revision === latest.revision && latest.source !== pods) return false;
+      latest.revision = revision;
+      latest.source = pods;
+      this.readyPods = readyPods;
+      return true;
+    };
+    pods.onChange((pod, previous) => {
+      if (isSystemNamespace((pod ?? previous)?.metadata.namespace ?? '')) return;
+      const change = Number(isReady(pod as Pod | undefined)) - Number(isReady(previous as Pod | undefined));
+      readyPods += change;
+      if (isNews(pods.revision))
+        this.podChanged(pods.revision, pod as Pod | undefined, previous as Pod | undefined, change !== 0);
+    });
     nodes.onChange((node, previous) => {
-      if (this.isStarted && node !== undefined && previous !== undefined && isNodeLost(node as Node, previous as Node))
+      const isLost = node !== undefined && previous !== undefined && isNodeLost(node as Node, previous as Node);
+      if (isLost && isNews(nodes.revision))
         this.add(nodes.revision, { type: 'Trouble', reason: 'NodeLost', object: objectOf('nodes', node as Node) });
     });
+    isFollowing = true;
+    this.readyPods = readyPods;
+    if (!this.isStarted) this.start();
+  }
+
+  private start(): void {
+    const { journal, clock } = this.options;
     this.isStarted = true;
     const { revision } = this.options.status();
     if (journal !== undefined)
@@ -144,13 +171,7 @@ export class Moments implements ComputedResource {
     this.shrink();
   }
 
-  private podChanged(pod: Pod | undefined, previous: Pod | undefined): void {
-    const { namespace = '' } = (pod ?? previous)?.metadata ?? {};
-    if (isSystemNamespace(namespace)) return;
-    const change = Number(isReady(pod)) - Number(isReady(previous));
-    this.readyPods += change;
-    if (!this.isStarted) return;
-    const { revision } = this.options.pods;
+  private podChanged(revision: number, pod: Pod | undefined, previous: Pod | undefined, isFlipped: boolean): void {
     const reason = pod === undefined || previous === undefined ? undefined : podTrouble(pod, previous);
     if (reason !== undefined && pod !== undefined)
       return this.add(revision, { type: 'Trouble', reason, object: objectOf('pods', pod) });
@@ -159,7 +180,7 @@ export class Moments implements ComputedResource {
       previous === undefined ||
       pod.spec.nodeName !== previous.spec.nodeName ||
       pod.metadata.deletionTimestamp !== previous.metadata.deletionTimestamp;
-    if (change !== 0 || isStep) this.addProgress(revision);
+    if (isFlipped || isStep) this.addProgress(revision);
   }
 
   /** Waits a moment for more pods. */

@@ -76,6 +76,7 @@ export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<Co
   const { cache } = call.endpoint;
   if (call.deadline?.expired === true) return Promise.reject(newExpired());
   const { isShared } = freshness;
+  deps.onWrite?.(key, modRevision, call.user);
   return (isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
     (result): CommitResult => {
       if (writeFailures.size > 0) writeFailures.delete(store);
@@ -122,7 +123,7 @@ export function noteStored(deps: RegistryDeps, { note, endpoint }: Call, name: s
   note.storedMs = deps.clock.elapsedMs();
   note.name = name;
   note.revision = revision;
-  note.cache = endpoint.cache;
+  note.prefix = endpoint.cache.prefix;
 }
 
 /** The errors of stores whose last write has failed. */

@@ -17,6 +17,8 @@ export interface ComputedResource {
   list(selection?: Selection): readonly KubernetesObject[];
   /** Answers a valid object that was created or applied by the server. If missing, objects can't be created. */
   create?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
+  /** Carries out a valid change, or rejects with a StatusError. If missing, objects can't be changed. */
+  update?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */
   delete?(name: string): Promise<void>;
   /** Calls listener for every later change, until disposed. If missing, the resource can't be watched. */

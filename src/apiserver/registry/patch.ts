@@ -24,7 +24,7 @@ export function patchObject(
   name: string,
   rules?: UpdateRules,
 ): Promise<KubernetesObject> {
-  const { definition, cache, schema } = call.endpoint;
+  const { definition, cache } = call.endpoint;
   const { patchType, body } = call.request;
   if (patchType === undefined) throw newUnsupportedPatch();
   const apply = isApply(call);
@@ -40,16 +40,21 @@ export function patchObject(
     name,
     existing,
     (current) => {
-      const next = apply
-        ? applied(deps, call, current)
-        : patched(current, definition.custom === undefined ? schema : undefined, patchType, body);
-      if (next === current) return current;
-      const object = apply ? objectOfType(call, next) : patchedOfType(call, next);
-      checkPatched(call, name, object);
-      return object;
+      if (!apply) return patchedObject(call, name, current);
+      const next = applied(deps, call, current);
+      return next === current ? current : checkPatched(call, name, objectOfType(call, next));
     },
     rules,
   );
+}
+
+/** An object after the call's patch, which is not a server-side apply. */
+export function patchedObject(call: Call, name: string, current: KubernetesObject): KubernetesObject {
+  const { definition, schema } = call.endpoint;
+  const { patchType, body } = call.request;
+  if (patchType === undefined) throw newUnsupportedPatch();
+  const next = patched(current, definition.custom === undefined ? schema : undefined, patchType, body);
+  return next === current ? current : checkPatched(call, name, patchedOfType(call, next));
 }
 
 /**
@@ -132,7 +137,7 @@ function checkApplied(call: Call, name: string, body: unknown): void {
   checkNamespace(call, object);
 }
 
-function checkPatched(call: Call, name: string, next: KubernetesObject): void {
+function checkPatched(call: Call, name: string, next: KubernetesObject): KubernetesObject {
   const { apiVersion, definition } = call.endpoint;
   if (typeof next.metadata !== 'object' || next.metadata === null) throw newBadRequest('metadata is required');
   if (definition.custom !== undefined) checkCustomKind(next.kind, definition.kind, definition.group, name);
@@ -141,4 +146,5 @@ function checkPatched(call: Call, name: string, next: KubernetesObject): void {
   }
   checkName(name, next);
   checkNamespace(call, next);
+  return next;
 }

@@ -5,6 +5,7 @@ import { admitted, validated } from './admit.ts';
 import { checkNamespace, objectFromBody, withNamespace } from './body.ts';
 import { type Call, type RegistryDeps, warn } from './call.ts';
 import { type ComputedResource, type ComputedResources, getComputed, listComputed } from './computed.ts';
+import { scaleComputed, updateComputed } from './computed-update.ts';
 import { handleConverted } from './converted.ts';
 import { createObject } from './create.ts';
 import { deleteCollection, deleteObject } from './delete.ts';
@@ -52,6 +53,8 @@ function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Pr
   const { verb, name = '', subresource } = call.request;
   const { definition } = call.endpoint;
   if (call.endpoint.cache.keys.unreadable.size > 0) reportUnreadable(call);
+  if (definition.computed === true && subresource === 'scale')
+    return scaleComputed(computedOf(special.computed, call), call, name);
   if (subresource !== undefined) return handleSubresource(deps, special.subresources, call, subresource);
   if (definition.computed === true) return handleComputed(deps, special.computed, call, name);
   switch (verb) {
@@ -107,6 +110,8 @@ function handleComputed(
   const create = resource.create?.bind(resource);
   if ((verb === 'create' || (verb === 'patch' && isApply(call))) && create !== undefined)
     return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun), call);
+  if ((verb === 'update' || verb === 'patch') && resource.update !== undefined)
+    return updateComputed(resource, call, name);
   if (verb === 'delete' && resource.delete !== undefined) {
     const object = getComputed(resource, call, name);
     const inBody = (call.request.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];

@@ -1,7 +1,6 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import type { ApiRequest } from '../../client/index.ts';
 import type { UserInfo } from '../server.ts';
-import type { ResourceCache } from '../watchcache/index.ts';
 
 /** Stands in the list of admission plugins for the defaults, which are filled in before them. */
 export const defaultsStep = 'Defaults';
@@ -55,8 +54,8 @@ export class RequestNote {
   objectBytes = 0;
   /** 0 if the request wrote nothing. */
   revision = 0;
-  /** The cache that knows the watches of the written object. */
-  cache: ResourceCache | undefined = undefined;
+  /** The key prefix of the written object. Its caches know who watches it. */
+  prefix: string | undefined = undefined;
   code = 0;
   error: unknown = undefined;
 

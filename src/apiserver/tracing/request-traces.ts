@@ -4,6 +4,7 @@ import type { ApiRequest, WatchEvent } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 import type { ComputedResource } from '../registry/computed.ts';
 import type { UserInfo } from '../server.ts';
+import type { WatchCache } from '../watchcache/index.ts';
 import { jsonDifference } from './json-difference.ts';
 import { type NotedAdmission, RequestNote } from './note.ts';
 
@@ -13,6 +14,8 @@ const notesMax = 1000;
 const olderWritesMax = 1000;
 /** The limit for the details of all notes. Above it, the oldest notes lose their admission patches and errors. */
 const detailBytesMax = 8 * 1024 * 1024;
+/** With several API servers, the others get a write a little later. */
+const othersDelayMs = 50;
 const labGroup = 'lab.drydock.dev';
 const nameLength = 10;
 
@@ -32,6 +35,7 @@ export class RequestTraces implements ComputedResource {
   private readonly listeners = new Set<(events: readonly WatchEvent[]) => void>();
   private undelivered: RequestNote[] = [];
   private detailBytes = 0;
+  private readonly servers = new Set<WatchCache>();
   /** The number of the latest note without details. */
   private strippedSequence = 0;
 
@@ -42,6 +46,12 @@ export class RequestTraces implements ComputedResource {
   /** Requests are numbered in the order in which they end. */
   get revision(): number {
     return this.sequence;
+  }
+
+  /** Counts the watchers of this API server too, until disposed. */
+  addServer(caches: WatchCache): Disposable {
+    this.servers.add(caches);
+    return toDisposable(() => this.servers.delete(caches));
   }
 
   begin(user: UserInfo, request: ApiRequest): RequestNote {
@@ -69,7 +79,8 @@ export class RequestTraces implements ComputedResource {
     this.detailBytes += detailBytesOf(note);
     while (this.detailBytes > detailBytesMax) this.strip(this.strippedSequence + 1);
     if (this.listeners.size === 0) return;
-    if (this.undelivered.push(note) === 1) this.clock.schedule(0, () => this.deliver());
+    if (this.undelivered.push(note) === 1)
+      this.clock.schedule(this.servers.size > 1 ? othersDelayMs : 0, () => this.deliver());
   }
 
   get(name: string): KubernetesObject | undefined {
@@ -127,10 +138,22 @@ export class RequestTraces implements ComputedResource {
     if (trace === undefined) {
       const { clock } = this;
       const startedAtMs = clock.nowMs() - (clock.elapsedMs() - note.startedMs);
-      trace = newTrace(note, startedAtMs, note.revision === 0 ? undefined : note.cache?.watchersOf(note.revision));
+      trace = newTrace(
+        note,
+        startedAtMs,
+        note.prefix === undefined ? undefined : this.watchersOf(note.prefix, note.revision),
+      );
       this.made.set(note, trace);
     }
     return trace;
+  }
+
+  private watchersOf(prefix: string, revision: number): ReadonlyMap<string, number> {
+    const counts = new Map<string, number>();
+    for (const server of this.servers)
+      for (const [user, count] of server.cacheOf(prefix)?.watchersOf(revision) ?? [])
+        counts.set(user, count + (counts.get(user) ?? 0));
+    return counts;
   }
 }
 

@@ -204,7 +204,7 @@ export class WatchCache implements CacheHost {
   }
 
   /** Finds the cache by the first one or two path segments after /registry/. */
-  private cacheOf(key: string): ResourceCache | undefined {
+  cacheOf(key: string): ResourceCache | undefined {
     if (this.lastCache !== undefined && key.startsWith(this.lastCache.prefix)) return this.lastCache;
     if (!key.startsWith(registryPrefix)) return undefined;
     const first = key.indexOf('/', registryPrefix.length) + 1;

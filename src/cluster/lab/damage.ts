@@ -17,7 +17,7 @@ export interface ActiveFault {
 /** Everything that is broken now: the sum of all active faults. */
 export interface Damage {
   /** Stopped components of the control plane. */
-  readonly components: ReadonlySet<StoppableComponent>;
+  readonly components: ReadonlySet<string>;
   isStopped(node: string): boolean;
   isKubeletStopped(node: string): boolean;
   /** True if the node's rules for Services stay as they are. */

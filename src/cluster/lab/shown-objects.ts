@@ -10,7 +10,7 @@ export interface Shown {
 }
 
 /** A short list of things, shown as objects of the API. */
-class ShownObjects implements ComputedResource {
+export class ShownObjects implements ComputedResource {
   revision = 1;
   private byName = new Map<string, Shown & { readonly text: string }>();
   private readonly changed = new Emitter<readonly WatchEvent[]>();

@@ -8,7 +8,7 @@ import type { Damage } from './replay.ts';
  * This file keeps the last position apart from the logs. So recovery notices if a log became shorter, and knows whether
  * the last write in it was acknowledged or interrupted by a crash.
  */
-const fileName = 'revision';
+export const lastPositionFile = 'revision';
 /** A longer file starts again. */
 const bytesMax = 64 * 1024;
 
@@ -22,7 +22,7 @@ export interface LastPosition {
 
 /** Opens the file to continue it. */
 export async function openLastPosition(disk: Disk): Promise<LastPosition> {
-  let file = await disk.openAppend(fileName).catch(() => undefined);
+  let file = await disk.openAppend(lastPositionFile).catch(() => undefined);
   let wanted: Position | undefined;
   let writing: Promise<void> | undefined;
   /** While one note is written, the next ones wait, and only the last of them is written. */
@@ -34,8 +34,8 @@ export async function openLastPosition(disk: Disk): Promise<LastPosition> {
       if (file.lengthBytes < bytesMax) await file.append(writer.bytes());
       else {
         await file.close();
-        await disk.writeAtomic(fileName, writer.bytes());
-        file = await disk.openAppend(fileName);
+        await disk.writeAtomic(lastPositionFile, writer.bytes());
+        file = await disk.openAppend(lastPositionFile);
       }
     }
     writing = undefined;
@@ -58,11 +58,11 @@ export async function openLastPosition(disk: Disk): Promise<LastPosition> {
 
 /** Returns the last position that was noted, and the first damage in the file. */
 export async function readLastPosition(disk: Disk): Promise<{ readonly last: Position; readonly flaw?: Damage }> {
-  const bytes = (await disk.read(fileName)) ?? new Uint8Array();
+  const bytes = (await disk.read(lastPositionFile)) ?? new Uint8Array();
   let last: Position = { revision: 0, noteCount: 0 };
   let offset: number | undefined;
   for (const entry of readFile(bytes, 2, disk.crc32))
     if (entry.type === 'gap') offset ??= entry.offset;
     else if (entry.record.type === 'durable' && entry.record.revision >= last.revision) last = entry.record;
-  return offset === undefined ? { last } : { last, flaw: { file: fileName, offset, unit: 'write', lost: 0 } };
+  return offset === undefined ? { last } : { last, flaw: { file: lastPositionFile, offset, unit: 'write', lost: 0 } };
 }

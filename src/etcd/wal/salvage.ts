@@ -3,6 +3,7 @@ import type { Contents } from '../commands.ts';
 import { Machine } from '../machine/machine.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { logName } from './file-names.ts';
+import { lastPositionFile } from './last-position.ts';
 import { Ledger } from './ledger.ts';
 import { startOfLog } from './log.ts';
 import type { Recovered } from './recovery.ts';
@@ -29,8 +30,12 @@ export async function salvage(disk: Disk, recovered: Recovered): Promise<Recover
   return { ...recovered, snapshotBytes, logBytes: 0, log: undefined, files: [], obsolete: [...obsolete, ...files] };
 }
 
-/** Makes the files of a store with these contents. The folder must be empty, and it is no store before this resolves. */
+/**
+ * Makes the files of a store with these contents. The folder is no store before this resolves. It must be empty, or have
+ * a closed store at the same revision, whose files become the past.
+ */
 export async function writeStoreFiles(disk: Disk, contents: Contents): Promise<void> {
+  await disk.remove(lastPositionFile);
   const ledger = new Ledger();
   ledger.noteCount = 1;
   ledger.isAlarmRaised = contents.isAlarmRaised === true;

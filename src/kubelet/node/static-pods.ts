@@ -38,17 +38,16 @@ export interface StaticPodsOptions {
   readonly clock: Clock;
   readonly nodeName: string;
   readonly hostIp: string;
-  readonly staticPods: readonly StaticPod[];
   readonly onError?: (error: unknown) => void;
 }
 
 /** Keeps a mirror pod in the API server for each static pod. Kubernetes: kubelet/pod, MirrorClient. */
 export interface StaticPods extends Disposable {
   /**
-   * Compares all mirror pods of the node, by name, with the static pods. Called when the kubelet starts, and when other
-   * pods are stopped. stopped: names of static pods that don't run, as if their manifests had been moved away.
+   * Compares all mirror pods of the node, by name, with the static pods. Called when the kubelet starts, and when the
+   * static pods change.
    */
-  reconcile(mirrors: ReadonlyMap<string, Pod>, stopped: ReadonlySet<string>): void;
+  reconcile(mirrors: ReadonlyMap<string, Pod>, staticPods: readonly StaticPod[]): void;
   /** A mirror pod was created, changed or deleted (undefined) in the API server. */
   changed(name: string, pod: Pod | undefined): void;
   /** Finds the static pod of a mirror pod by the mirror pod's name. */
@@ -56,15 +55,7 @@ export interface StaticPods extends Disposable {
 }
 
 /** Starts to manage mirror pods. Writes nothing before the first reconcile(). */
-export function startStaticPods({
-  pods,
-  nodes,
-  clock,
-  nodeName,
-  hostIp,
-  staticPods,
-  onError,
-}: StaticPodsOptions): StaticPods {
+export function startStaticPods({ pods, nodes, clock, nodeName, hostIp, onError }: StaticPodsOptions): StaticPods {
   const startMs = clock.nowMs();
   const store = new DisposableStore();
   const byName = new Map<string, StaticPod>();
@@ -104,9 +95,9 @@ export function startStaticPods({
   };
   return {
     changed,
-    reconcile(mirrors, stopped) {
+    reconcile(mirrors, staticPods) {
       byName.clear();
-      for (const pod of staticPods) if (!stopped.has(pod.name)) byName.set(`${pod.name}-${nodeName}`, pod);
+      for (const pod of staticPods) byName.set(`${pod.name}-${nodeName}`, pod);
       for (const name of new Set([...byName.keys(), ...mirrors.keys()])) changed(name, mirrors.get(name));
     },
     find: (name) => byName.get(name),

@@ -30,24 +30,21 @@ export const scale: SubresourceHandler = {
     await whenReadable(deps, call);
     return scaleOf(getNow(call, name) as Scalable);
   },
-  update: (deps, call, name) => writeScale(deps, call, name, () => bodyOfKind<Scale>(call, scaleSchema)),
-  patch: (deps, call, name) => {
-    const { patchType, body } = call.request;
-    if (patchType === undefined) throw newUnsupportedPatch();
-    const schema = schemaOf(scaleSchema);
-    return writeScale(deps, call, name, (current) => {
-      const next = patched(current as KubernetesObject, schema, patchType, body);
-      return (call.untrusted && schema !== undefined ? decoded(call, next, schema, undefined) : next) as Scale;
-    });
-  },
+  update: writeScale,
+  patch: writeScale,
 };
 
-async function writeScale(
-  deps: RegistryDeps,
-  call: Call,
-  name: string,
-  transform: (current: Scale) => Scale,
-): Promise<object> {
+/** The Scale that a PUT or PATCH asks for. */
+export function wantedScale(call: Call, current: Scale): Scale {
+  const { verb, patchType, body } = call.request;
+  if (verb === 'update') return bodyOfKind<Scale>(call, scaleSchema);
+  if (patchType === undefined) throw newUnsupportedPatch();
+  const schema = schemaOf(scaleSchema);
+  const next = patched(current as KubernetesObject, schema, patchType, body);
+  return (call.untrusted && schema !== undefined ? decoded(call, next, schema, undefined) : next) as Scale;
+}
+
+async function writeScale(deps: RegistryDeps, call: Call, name: string): Promise<object> {
   const { definition, cache } = call.endpoint;
   const existing = cache.objects.get(call.namespace, name);
   if (existing === undefined) throw newNotFound(definition, name);
@@ -56,7 +53,7 @@ async function writeScale(
     deps,
     call,
     name,
-    transform(scaleOf(first as Scalable)),
+    wantedScale(call, scaleOf(first as Scalable)),
     scaleOf(first as Scalable),
   );
   // The write is then a normal write of the resource, with all its checks.
@@ -69,7 +66,7 @@ async function writeScale(
     existing,
     (current) => {
       // If another writer was faster, the scale is computed again, but admission does not check it again.
-      const wanted = current === first ? scale : transform(scaleOf(current as Scalable));
+      const wanted = current === first ? scale : wantedScale(call, scaleOf(current as Scalable));
       checkScale(call, name, wanted, current);
       return withReplicas(current as Scalable, wanted);
     },

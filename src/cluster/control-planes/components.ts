@@ -1,0 +1,60 @@
+import type { Disposable, MetricsRegistry } from '../../base/index.ts';
+import { hasReason } from '../../api/index.ts';
+import type { ResourceTable, UserInfo } from '../../apiserver/index.ts';
+import type { Candidate, Transport } from '../../client/index.ts';
+import { type ControllersOptions, startControllers } from '../../controllers/index.ts';
+import { type SchedulerOptions, startScheduler } from '../../scheduler/index.ts';
+import type { ComponentLog } from '../component-log.ts';
+
+/** The components of which each control plane has one, and of which only the holder of a Lease works. */
+export const leadingNames = ['kube-controller-manager', 'kube-scheduler'] as const;
+export type LeadingName = (typeof leadingNames)[number];
+
+/** What a component gets from its control plane. */
+export interface ComponentContext {
+  readonly transportFor: (user: UserInfo) => Transport;
+  readonly resources: ResourceTable;
+  readonly candidate: Candidate;
+  readonly log: ComponentLog;
+}
+
+/** How to start each component. */
+export type LeadingComponents = Readonly<Record<LeadingName, (context: ComponentContext) => Disposable>>;
+
+interface Options {
+  readonly world: ControllersOptions['world'];
+  readonly metrics: MetricsRegistry;
+  readonly controllers: Omit<ControllersOptions, 'world' | 'transportFor' | 'resources'>;
+  readonly scheduler: Pick<SchedulerOptions, 'strategy' | 'decisions'>;
+}
+
+/** The controller manager and the scheduler, with the same settings on each control plane. */
+export function leadingComponents({ world, metrics, controllers, scheduler }: Options): LeadingComponents {
+  return {
+    'kube-controller-manager'({ log, ...context }) {
+      const started = startControllers({
+        ...controllers,
+        ...context,
+        world,
+        metrics,
+        // Another writer was quicker. This is normal: the controller tries again.
+        onError: (controller, key, error) =>
+          log[hasReason(error, 'Conflict') ? 'info' : 'error'](`${controller} ${key}: ${String(error)}`),
+      });
+      log.info('controllers started');
+      return started;
+    },
+    'kube-scheduler'({ log, transportFor, candidate }) {
+      const started = startScheduler({
+        ...scheduler,
+        transport: transportFor({ name: 'system:kube-scheduler', groups: ['system:authenticated'] }),
+        candidate,
+        world,
+        metrics,
+        onError: (error) => log.error(String(error)),
+      });
+      log.info('scheduler started');
+      return started;
+    },
+  };
+}

@@ -1,0 +1,246 @@
+import { createTurns, type Disposable, DisposableStore, Emitter, messageOf } from '../../base/index.ts';
+import type { ApiServer } from '../../apiserver/index.ts';
+import type { Etcd, Member, Members, MemberTrouble, MessageView, Store } from '../../etcd/index.ts';
+import type { Clock } from '../../world/index.ts';
+import { Balancer } from './balancer.ts';
+import type { LeadingComponents } from './components.ts';
+import { Ensemble } from './ensemble.ts';
+import { logElections } from './etcd-log.ts';
+import { Plane, type PlaneDeps, planeNumber } from './plane.ts';
+
+/** The load balancer checks the API servers this often. */
+const checkMs = 1000;
+/** Before the API servers stop, their requests get this much time. Kubernetes: --shutdown-delay-duration. */
+const drainMs = 100;
+/** After a replacement, requests wait at most so long for the new API servers. */
+const startMsMax = 15_000;
+
+/** All control planes of a cluster. Everybody else sees them as one API server. */
+export class ControlPlanes {
+  private readonly balancer = new Balancer();
+  /** The load balancer. */
+  readonly apiServer: ApiServer = this.balancer.connect();
+  planes: readonly Plane[] = [];
+  private readonly changed = new Emitter<void>();
+  /** Fires when members or control planes have come, gone, stopped or started, and when the quorum is lost or back. */
+  readonly onChange = this.changed.event;
+  private readonly etcd: Ensemble | Store;
+  private readonly ensemble: Ensemble | undefined;
+  private readonly clock: Clock;
+  private readonly deps: PlaneDeps;
+  /** Changes run one after the other. */
+  private readonly inTurn = createTurns();
+  private components: Partial<LeadingComponents> = {};
+  /** What runs only with Raft. */
+  private checking: DisposableStore | undefined;
+  /** Down: the API servers get no requests, and nothing starts by itself. */
+  private phase: 'down' | 'up' | 'stopped' = 'down';
+  private hadQuorum = true;
+
+  /** A store is an etcd outside of the lab, which its owner closes. The clock is the machine's. */
+  constructor(etcd: Ensemble | Store, clock: Clock, deps: PlaneDeps) {
+    this.etcd = etcd;
+    this.ensemble = etcd instanceof Ensemble ? etcd : undefined;
+    this.clock = clock;
+    this.deps = deps;
+    this.followMembers();
+  }
+
+  /** Undefined if etcd is outside of the lab. There are new ones after each change between one and more. */
+  get members(): Members | undefined {
+    return this.ensemble?.members;
+  }
+
+  /** How many members must agree. */
+  get quorum(): number {
+    return Math.floor(this.planes.filter((plane) => plane.isVoter).length / 2) + 1;
+  }
+
+  get hasQuorum(): boolean {
+    return this.planes.filter((plane) => plane.isVoter && plane.isReachable).length >= this.quorum;
+  }
+
+  /** The store of the member that knows the most. */
+  get store(): Store {
+    const rank = ({ isReachable, store }: Plane) => store.status().revision + (isReachable ? 2 ** 50 : 0);
+    return this.planes.reduce((best, plane) => (rank(plane) > rank(best) ? plane : best)).store;
+  }
+
+  /** Resolves when all API servers serve. If it rejects, call stop(). */
+  async start(): Promise<void> {
+    for (const plane of this.planes) await plane.powerOn();
+    this.phase = 'up';
+    this.update();
+  }
+
+  /** Says which components run on each control plane. */
+  run(components: Partial<LeadingComponents>): void {
+    this.components = components;
+    this.update();
+  }
+
+  isServing({ server }: Plane): boolean {
+    return this.balancer.has(server);
+  }
+
+  /** As Members.observe, but it goes on with new members, and also tells of changes to the control planes. */
+  observe(listener: (message?: MessageView) => void): Disposable {
+    const subscriptions = new DisposableStore();
+    subscriptions.add(this.onChange(() => listener()));
+    if (this.ensemble !== undefined) subscriptions.add(this.ensemble.observe(listener));
+    return subscriptions;
+  }
+
+  /** Replaces a member's trouble. If it stops or pauses, its whole control plane does. Rejects with a StoreError. */
+  setTrouble(name: string, trouble: MemberTrouble): Promise<void> {
+    return this.inTurn(async () => {
+      const plane = this.planes.find(({ member }) => member?.name === name);
+      if (plane !== undefined && trouble.state !== undefined && this.ensemble?.hasRaft) plane.isSwitchedOff = true;
+      this.update();
+      await this.members?.setTrouble(name, trouble);
+      if (plane !== undefined && trouble.state === undefined) plane.isSwitchedOff = false;
+      this.update();
+    });
+  }
+
+  /**
+   * Stops all API servers and their components, changes etcd, and starts them again. Requests wait meanwhile, watches
+   * end, and pods run on. Rejects without a quorum, and if the change does.
+   */
+  replace(change: (etcd: Etcd) => Promise<void>): Promise<void> {
+    return this.withQuorum((ensemble) => this.whileDown(() => change(ensemble.newest())));
+  }
+
+  /** Changes the number of control planes. Between one and more, it is a replacement. Rejects without a quorum. */
+  scale(count: number): Promise<void> {
+    const leave = async (member: Member) => {
+      const plane = this.planes.find((each) => each.member === member);
+      if (plane === undefined) return;
+      plane.isLeaving = true;
+      this.update();
+      await Promise.all([this.clock.sleep(drainMs), plane.resign()]);
+      plane.powerOff();
+    };
+    return this.withQuorum(async (ensemble) => {
+      const resize = () => ensemble.resize(count, leave);
+      try {
+        await (ensemble.needsMove(count) ? this.whileDown(resize) : resize());
+      } finally {
+        for (const plane of this.planes) plane.isLeaving = false;
+        this.followMembers();
+        this.update();
+      }
+    });
+  }
+
+  /** Why etcd can't be changed as a whole now, or undefined if it can. */
+  refusal(): string | undefined {
+    if (this.ensemble === undefined) return 'this cluster uses an etcd outside of the lab';
+    if (this.phase === 'stopped') return 'the cluster has stopped';
+    if (this.hasQuorum || this.phase === 'down') return undefined;
+    return `etcd has no quorum: ${this.quorum} of its ${this.planes.length} members must be in touch. To see them: kubectl get raftmembers`;
+  }
+
+  /** Stops everything, and closes the members. */
+  async stop(): Promise<void> {
+    this.phase = 'stopped';
+    await this.inTurn(async () => {
+      this.checking?.dispose();
+      const resigning = Promise.all(this.planes.map((plane) => plane.resign()));
+      if (this.planes.length > 1 && this.hasQuorum) await this.within(checkMs, resigning);
+      for (const plane of this.planes) plane.powerOff();
+      this.balancer.set(new Map());
+      await this.members?.close();
+    });
+  }
+
+  private withQuorum(change: (ensemble: Ensemble) => Promise<void>): Promise<void> {
+    return this.inTurn(async () => {
+      const refusal = this.refusal();
+      if (refusal !== undefined || this.ensemble === undefined) throw new Error(refusal);
+      await change(this.ensemble);
+    });
+  }
+
+  private async whileDown(work: () => Promise<void>): Promise<void> {
+    const hold = this.balancer.hold();
+    this.phase = 'down';
+    this.update();
+    await Promise.all([this.clock.sleep(drainMs), ...this.planes.map((plane) => plane.resign())]);
+    for (const plane of this.planes) plane.powerOff();
+    try {
+      await work();
+    } finally {
+      this.followMembers();
+      if (this.phase === 'down') await this.within(startMsMax, Promise.all(this.powerPlanes()));
+      if (this.phase === 'down') this.phase = 'up';
+      this.update();
+      hold.dispose();
+    }
+  }
+
+  private async within(limitMs: number, work: Promise<unknown>): Promise<void> {
+    const done = new AbortController();
+    await Promise.race([work, this.clock.sleep(limitMs, done.signal)]);
+    done.abort();
+  }
+
+  /** Gives each member a control plane. Returns true if any has come or gone. */
+  private followMembers(): boolean {
+    const { etcd, planes: before, deps } = this;
+    const newPlane = (store: Store, member?: Member) =>
+      new Plane(store, member, deps, () => queueMicrotask(() => this.update()));
+    this.planes =
+      etcd instanceof Ensemble
+        ? etcd.members.list().map((each) => before.find(({ member }) => member === each) ?? newPlane(each.etcd, each))
+        : [before[0] ?? newPlane(etcd)];
+    const gone = before.filter((plane) => !this.planes.includes(plane));
+    for (const plane of gone) plane.powerOff();
+    if (etcd instanceof Ensemble && etcd.hasRaft) this.checking ??= this.startChecks(etcd.members);
+    else {
+      this.checking?.dispose();
+      this.checking = undefined;
+    }
+    return gone.length > 0 || before.length !== this.planes.length;
+  }
+
+  private startChecks(members: Members): DisposableStore {
+    const checking = new DisposableStore();
+    checking.add(logElections(members, (name, line) => this.deps.logsOf(planeNumber(name)).etcd.info(line)));
+    const check = () => {
+      timer = this.clock.schedule(checkMs, check);
+      if (this.phase !== 'up') return;
+      const hasNewMembers = this.followMembers(); // etcdctl can add and remove them
+      const { hasQuorum, hadQuorum } = this;
+      const changes = this.planes.filter((plane) => plane.check(hasQuorum));
+      this.hadQuorum = hasQuorum;
+      if (hasNewMembers || hasQuorum !== hadQuorum || changes.length > 0) this.update();
+    };
+    let timer = this.clock.schedule(checkMs, check);
+    checking.add({ dispose: () => timer.dispose() });
+    return checking;
+  }
+
+  /** Switches each control plane on or off, as its member is. Returns the starts. They never reject. */
+  private powerPlanes(): readonly Promise<void>[] {
+    return this.planes.flatMap((plane) => {
+      if (plane.isSwitchedOff) plane.powerOff();
+      else if (!plane.isOn && !plane.isLeaving)
+        return plane.powerOn().catch((error) => plane.logs['kube-apiserver'].error(messageOf(error)));
+      return [];
+    });
+  }
+
+  /** Makes the load balancer and the control planes as they should be now. */
+  private update(): void {
+    if (this.phase === 'stopped') return;
+    const healthy = this.phase === 'up' ? this.planes.filter((plane) => plane.isHealthy) : [];
+    const nameOf = ({ number }: Plane) => (this.planes.length === 1 ? undefined : `kube-apiserver-${number}`);
+    this.balancer.set(new Map(healthy.map((plane) => [plane.server as ApiServer, nameOf(plane)])));
+    if (this.phase === 'up') {
+      void this.powerPlanes();
+      for (const plane of this.planes) if (!plane.isLeaving) plane.run(this.components);
+    }
+    this.changed.fire();
+  }
+}

@@ -1,0 +1,53 @@
+import type { MomentObject, RaftEntry, ResourceDefinition } from '../../api/index.ts';
+import { fromKeyText, prefixOf } from '../../apiserver/index.ts';
+import type { Command, Step } from '../../etcd/index.ts';
+
+type Description = Omit<RaftEntry['spec'], 'index' | 'term'>;
+
+/** Names one write of an API server: a key can go on from each of its states only once. */
+export const writeName = (key: string, modRevision: number) => `${modRevision} ${key}`;
+
+/** The components of Kubernetes have names that start with system:. */
+export const isPerson = (user: string) => !user.startsWith('system:');
+
+/** Says what the command of an entry does, and for whom. authors: the users by writeName. */
+export function describeCommand(
+  command: Command | undefined,
+  authors: ReadonlyMap<string, string>,
+  resources: readonly ResourceDefinition[],
+): Description {
+  if (command === undefined) return { origin: 'Raft' };
+  const write = firstWrite(command);
+  if (write === undefined) return { origin: 'Raft', verb: command.type };
+  const { key } = write;
+  const object = objectAt(key, resources);
+  const what = { key: fromKeyText(key), ...(object && { object }) };
+  const conditions = command.type === 'transaction' ? command.conditions : [];
+  const condition = conditions.find((each) => each.key === key && each.target === 'modRevision');
+  // An API server always compares. So this comes from etcdctl.
+  if (object === undefined || condition === undefined) return { origin: 'Person', verb: write.type, ...what };
+  const user = authors.get(writeName(key, Number(condition.operand)));
+  const isHeartbeat = object.resource === 'leases';
+  return {
+    origin: user !== undefined && isPerson(user) ? 'Person' : isHeartbeat ? 'Heartbeat' : 'Component',
+    verb: write.type === 'delete' ? 'delete' : condition.operand === 0 ? 'create' : 'update',
+    ...what,
+    ...(user !== undefined && { user }),
+  };
+}
+
+function firstWrite(command: Command): Extract<Step, { type: 'put' | 'delete' }> | undefined {
+  if (command.type === 'put' || command.type === 'delete') return command;
+  if (command.type !== 'transaction') return undefined;
+  return [...command.success, ...command.failure].map(firstWrite).find((write) => write !== undefined);
+}
+
+function objectAt(key: string, resources: readonly ResourceDefinition[]): MomentObject | undefined {
+  const definition = resources.find((each) => key.startsWith(prefixOf(each)));
+  if (definition === undefined) return undefined;
+  const { group, resource } = definition;
+  const [name = '', namespace] = fromKeyText(key.slice(prefixOf(definition).length))
+    .split('/')
+    .reverse();
+  return { ...(group !== '' && { group }), resource, ...(namespace !== undefined && { namespace }), name };
+}
