@@ -1,60 +1,75 @@
 /** A chunk with more keys than this is split in two. Small chunks make insertions fast. */
 const chunkLengthMax = 256;
 
-/** A map ordered by key (UTF-16 code units): get in O(1), new keys and delete in O(log n), and cheap ordered scans. */
+/** Neighbours, in order. Each value is at the index of its key. */
+interface Chunk<V> {
+  readonly keys: string[];
+  readonly values: V[];
+}
+
+/** A map ordered by key (UTF-16 code units): get in O(1), set and delete in O(log n), and cheap ordered scans. */
 export class SortedMap<V> {
-  private readonly values = new Map<string, V>();
-  /** The keys in order. */
-  private readonly chunks: string[][] = [[]];
+  private readonly byKey = new Map<string, V>();
+  private readonly chunks: Chunk<V>[] = [{ keys: [], values: [] }];
+  /** The smallest key that each chunk may have. */
+  private readonly starts = [''];
 
   get size(): number {
-    return this.values.size;
+    return this.byKey.size;
   }
 
   get(key: string): V | undefined {
-    return this.values.get(key);
+    return this.byKey.get(key);
   }
 
   set(key: string, value: V): void {
-    const { size } = this.values;
-    if (this.values.set(key, value).size === size) return;
+    const { size } = this.byKey;
+    const isNew = this.byKey.set(key, value).size > size;
     const chunkIndex = this.chunkIndex(key);
-    const chunk = this.chunks[chunkIndex] as string[];
-    chunk.splice(lowerBound(chunk, key), 0, key);
-    if (chunk.length > chunkLengthMax) this.chunks.splice(chunkIndex + 1, 0, chunk.splice(chunk.length >> 1));
+    const { keys, values } = this.chunks[chunkIndex] as Chunk<V>;
+    const index = lowerBound(keys, key);
+    if (!isNew) {
+      values[index] = value;
+      return;
+    }
+    keys.splice(index, 0, key);
+    values.splice(index, 0, value);
+    if (keys.length <= chunkLengthMax) return;
+    const half = keys.length >> 1;
+    this.starts.splice(chunkIndex + 1, 0, keys[half] as string);
+    this.chunks.splice(chunkIndex + 1, 0, { keys: keys.splice(half), values: values.splice(half) });
   }
 
   delete(key: string): boolean {
-    if (!this.values.delete(key)) return false;
+    if (!this.byKey.delete(key)) return false;
     const chunkIndex = this.chunkIndex(key);
-    const chunk = this.chunks[chunkIndex] as string[];
-    chunk.splice(lowerBound(chunk, key), 1);
-    if (chunk.length === 0 && this.chunks.length > 1) this.chunks.splice(chunkIndex, 1);
+    const { keys, values } = this.chunks[chunkIndex] as Chunk<V>;
+    const index = lowerBound(keys, key);
+    keys.splice(index, 1);
+    values.splice(index, 1);
+    if (keys.length === 0 && chunkIndex > 0) for (const list of [this.chunks, this.starts]) list.splice(chunkIndex, 1);
     return true;
   }
 
-  /** Entries with from ≤ key < to, in order; without `to`, up to the end. Do not change the map meanwhile. */
-  *range(from: string, to?: string): IterableIterator<[key: string, value: V]> {
-    for (let chunkIndex = this.chunkIndex(from); chunkIndex < this.chunks.length; chunkIndex++) {
-      const chunk = this.chunks[chunkIndex] as string[];
-      for (let index = lowerBound(chunk, from); index < chunk.length; index++) {
-        const key = chunk[index] as string;
-        if (to !== undefined && key >= to) return;
-        yield [key, this.values.get(key) as V];
-      }
+  /**
+   * The values with from ≤ key < to, in order; without `to`, up to the end. They come in slices, because a loop over an
+   * array is many times faster than a generator. Do not change the map meanwhile.
+   */
+  *slices(from: string, to?: string): Generator<readonly V[], void, undefined> {
+    const first = this.chunkIndex(from);
+    const last = to === undefined ? this.chunks.length - 1 : this.chunkIndex(to);
+    for (let chunkIndex = first; chunkIndex <= last; chunkIndex++) {
+      const { keys, values } = this.chunks[chunkIndex] as Chunk<V>;
+      const start = chunkIndex === first ? lowerBound(keys, from) : 0;
+      const end = chunkIndex === last && to !== undefined ? lowerBound(keys, to) : keys.length;
+      yield end - start === values.length ? values : values.slice(start, end);
     }
   }
 
-  /** The last chunk whose first key is ≤ key. */
+  /** The last chunk that starts at or before a key. */
   private chunkIndex(key: string): number {
-    let low = 0;
-    let high = this.chunks.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.chunks[middle]?.[0] as string) <= key) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    const index = lowerBound(this.starts, key);
+    return this.starts[index] === key ? index : index - 1;
   }
 }
 

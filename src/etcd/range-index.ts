@@ -16,6 +16,10 @@ export class RangeIndex<T> {
   /** By the length of the stem, the stem, and the range. */
   private readonly levels = new Map<number, Map<string, Map<string, Group<T>>>>();
 
+  get isEmpty(): boolean {
+    return this.levels.size === 0;
+  }
+
   add({ key, rangeEnd }: KeyRange, item: T): Disposable {
     const range = rangeEnd === undefined ? { key } : { key, rangeEnd };
     let length = rangeEnd === undefined ? key.length : 0;

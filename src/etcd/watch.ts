@@ -56,6 +56,7 @@ export class WatchHub {
   }
 
   publish(change: Change): void {
+    if (this.watchers.isEmpty) return;
     this.queue.push(change);
     this.inOrder();
   }

@@ -45,7 +45,7 @@ export async function readBackup(file: Uint8Array, pause: Pause): Promise<Conten
     }
   }
   if (!hasKeys) throw new BackupError('this file is a bbolt database, but not a snapshot of etcd');
-  return { revision, items: Array.from(items.range(''), ([, item]) => item), leases };
+  return { revision, items: [...items.slices('')].flat(), leases };
 }
 
 /** Counts as etcdctl does, which does not look at the checksum. Throws BackupError. */

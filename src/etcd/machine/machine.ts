@@ -1,7 +1,15 @@
 import type { Answer, Command, Contents, LeaseId, Put, ReviveValue, Step } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { Quota } from '../quota.ts';
-import { type Change, type KeyValue, type Operation, StoreError, type TxnRequest, type TxnResult } from '../store.ts';
+import {
+  type Change,
+  type Operation,
+  type StoredValue,
+  type StoreEvent,
+  StoreError,
+  type TxnRequest,
+  type TxnResult,
+} from '../store.ts';
 import { Leases } from './leases.ts';
 import { chosenSteps, decide, Draft } from './steps.ts';
 
@@ -20,7 +28,21 @@ export interface Applied<A> {
 }
 
 /** A value that is only its bytes. */
-export const reviveAsBytes: ReviveValue = (bytes) => ({ object: undefined, bytes: () => bytes });
+export const reviveAsBytes: ReviveValue = (bytes) => new BytesValue(bytes);
+
+/** A class needs less memory than a closure. */
+class BytesValue implements StoredValue {
+  readonly object = undefined;
+  private readonly encoded: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.encoded = bytes;
+  }
+
+  bytes(): Uint8Array {
+    return this.encoded;
+  }
+}
 
 /**
  * All that a member of etcd knows: keys, leases and the alarm. Pure: no IO, no clock. Machines that apply the same
@@ -88,11 +110,9 @@ export class Machine {
       return refused(error);
     }
     const change = mvcc.apply(admitted);
-    const puts: KeyValue[] = [];
-    if (change !== undefined) {
-      this.count(change);
-      for (const event of change.events) if (event.type === 'put') puts.push(event.keyValue);
-    }
+    if (change !== undefined) this.count(change);
+    const events = change?.events ?? [];
+    const puts = (events.every(isPut) ? events : events.filter(isPut)).map(({ keyValue }) => keyValue);
     return { answer: { succeeded: true, revision: mvcc.revision, puts }, change };
   }
 
@@ -171,6 +191,7 @@ export class Machine {
 }
 
 const noLeases = { leases: [] };
+const isPut = ({ type }: StoreEvent) => type === 'put';
 
 function refused(error: unknown): Applied<never> {
   if (error instanceof StoreError) return { answer: error, change: undefined };

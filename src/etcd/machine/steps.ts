@@ -57,7 +57,7 @@ export class Draft {
 
   /** Returns undefined if nothing has changed. */
   commit(): Change | undefined {
-    return this.events.length === 0 ? undefined : this.mvcc.commit(this.events);
+    return this.events.length === 0 ? undefined : this.mvcc.commit(this.events.slice());
   }
 
   private get revision(): number {

@@ -13,11 +13,17 @@ import {
 
 /** A key at one revision. It leads to the key's earlier versions, back to the last compaction. */
 interface Version {
-  readonly key: string;
-  readonly revision: number;
+  revision: number;
   /** Undefined: the key was deleted at this revision. */
-  readonly state: KeyValue | undefined;
-  older: Version | undefined;
+  state: KeyValue | undefined;
+  older: Replaced | undefined;
+}
+
+/** A version that is not the newest one any more. */
+interface Replaced extends Version {
+  readonly key: string;
+  /** The revision that has replaced it. */
+  readonly untilRevision: number;
 }
 
 /**
@@ -25,10 +31,10 @@ interface Version {
  * change the newest state at once. Readers name a revision, so that the driver can show them only what is on disk.
  */
 export class Mvcc {
-  /** The newest version of each key. */
+  /** The newest version of each key. It is changed in place, so that only a new key needs a search. */
   private readonly keys = new SortedMap<Version>();
-  /** The versions since the last compaction that have replaced or deleted another one, oldest first. */
-  private replacing: Version[] = [];
+  /** The versions since the last compaction that were replaced or deleted, in that order. */
+  private replaced: Replaced[] = [];
   /** Changes since the last compaction, oldest first. Watches that start in the past need them. */
   private changes: Change[] = [];
   private headRevision: number;
@@ -69,12 +75,12 @@ export class Mvcc {
    */
   apply(operations: readonly Operation[]): Change | undefined {
     const revision = this.headRevision + 1;
-    const events: StoreEvent[] = [];
-    for (const operation of operations) {
+    const all = operations.map((operation) => {
       const previous = this.head(operation.key);
-      if (operation.type === 'put') events.push(putEvent(operation.key, operation.value(revision), revision, previous));
-      else if (previous !== undefined) events.push(deleteEvent(previous, revision, operation.previous?.(revision)));
-    }
+      if (operation.type === 'put') return putEvent(operation.key, operation.value(revision), revision, previous);
+      return previous && deleteEvent(previous, revision, operation.previous?.(revision));
+    });
+    const events = all.includes(undefined) ? all.filter((event) => event !== undefined) : (all as StoreEvent[]);
     for (const event of events) this.stage(event); // only now, because a value's function may throw
     return events.length === 0 ? undefined : this.commit(events);
   }
@@ -84,9 +90,9 @@ export class Mvcc {
     this.record(key, keyValue.modRevision, type === 'put' ? keyValue : undefined);
   }
 
-  /** Ends the next revision. All its events must be staged. */
+  /** Ends the next revision. All its events must be staged. The list is kept, so it should have no spare room. */
   commit(events: readonly StoreEvent[]): Change {
-    const change = { revision: ++this.headRevision, events: events.slice() }; // push has reserved room for 16 more
+    const change = { revision: ++this.headRevision, events };
     this.changes.push(change);
     return change;
   }
@@ -121,21 +127,18 @@ export class Mvcc {
     const limit = request.limit === undefined || request.limit === 0 ? Number.POSITIVE_INFINITY : request.limit;
     const items: KeyValue[] = [];
     let count = 0;
-    for (const [, newest] of this.keys.range(request.key, request.rangeEnd)) {
-      const state = stateAt(newest, revision);
-      if (state === undefined) continue;
-      count++;
-      if (count <= limit) items.push(state);
-    }
+    for (const slice of this.keys.slices(request.key, request.rangeEnd))
+      count += collect(slice, revision, items, limit);
     return { revision: current, items, count, more: count > limit };
   }
 
   /** The state at a revision of every key from `key` on, in order. Do not write or compact while it runs. */
   *statesFrom(key: string, revision: number): Generator<KeyValue, void, undefined> {
-    for (const [, newest] of this.keys.range(key)) {
-      const state = stateAt(newest, revision);
-      if (state !== undefined) yield state;
-    }
+    for (const slice of this.keys.slices(key))
+      for (const newest of slice) {
+        const state = stateAt(newest, revision);
+        if (state !== undefined) yield state;
+      }
   }
 
   /** The oldest revision that a watch can start at. The change that a snapshot ends with is not known. */
@@ -158,21 +161,38 @@ export class Mvcc {
     if (this.changes[0]?.revision === revision)
       this.changes[0] = { revision, events: this.changes[0].events.map(({ previous: _, ...event }) => event) };
     let count = 0;
-    for (const version of this.replacing) {
-      if (version.revision > revision) break;
-      version.older = undefined;
-      if (version.state === undefined && this.keys.get(version.key) === version) this.keys.delete(version.key);
+    for (const version of this.replaced) {
+      if (version.untilRevision > revision) break;
+      this.forget(version);
       count++;
     }
-    this.replacing = this.replacing.slice(count);
+    this.replaced = this.replaced.slice(count);
+  }
+
+  /** A newer version in the history may still lead to it. Then it stays empty until that one is forgotten too. */
+  private forget(version: Replaced): void {
+    version.state = undefined;
+    version.older = undefined;
+    const newest = this.keys.get(version.key);
+    if (newest?.older !== version) return;
+    newest.older = undefined;
+    if (newest.state === undefined) this.keys.delete(version.key);
   }
 
   private record(key: string, revision: number, state: KeyValue | undefined): void {
-    const older = this.keys.get(key);
-    const version = { key, revision, state, older };
-    this.keys.set(key, version);
-    if (older !== undefined || state === undefined) this.replacing.push(version);
-    this.liveKeyCount += (state === undefined ? 0 : 1) - (older?.state === undefined ? 0 : 1);
+    const newest = this.keys.get(key);
+    this.liveKeyCount += (state === undefined ? 0 : 1) - (newest?.state === undefined ? 0 : 1);
+    if (newest === undefined) return this.keys.set(key, { revision, state, older: undefined });
+    newest.older = {
+      revision: newest.revision,
+      state: newest.state,
+      older: newest.older,
+      key,
+      untilRevision: revision,
+    };
+    newest.revision = revision;
+    newest.state = state;
+    this.replaced.push(newest.older);
   }
 }
 
@@ -196,6 +216,18 @@ export function putEvent(
 /** The event of a deletion. */
 export function deleteEvent(previous: KeyValue, revision: number, value = previous.value): StoreEvent {
   return { type: 'delete', key: previous.key, keyValue: { ...previous, value, modRevision: revision }, previous };
+}
+
+/** Adds the states at a revision to `items`, up to a limit. Returns how many there are, also beyond it. */
+function collect(versions: readonly Version[], revision: number, items: KeyValue[], limit: number): number {
+  let count = 0;
+  for (const newest of versions) {
+    const state = stateAt(newest, revision);
+    if (state === undefined) continue;
+    count++;
+    if (items.length < limit) items.push(state);
+  }
+  return count;
 }
 
 function stateAt(newest: Version | undefined, revision: number): KeyValue | undefined {

@@ -150,7 +150,7 @@ export function replay({ revision, operations }: ChangeRecord, mvcc: Mvcc, reviv
     mvcc.stage(event);
     events.push(event);
   }
-  mvcc.commit(events);
+  mvcc.commit(events.slice());
 }
 
 /** Puts a key from a snapshot into `mvcc`. */
