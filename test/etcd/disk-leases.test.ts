@@ -1,3 +1,5 @@
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createDeferred, encodeText } from '../../src/base/index.ts';
 import {
@@ -11,7 +13,7 @@ import {
 } from '../../src/etcd/index.ts';
 import type { Disk } from '../../src/world/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
-import { putNow, show } from './store-conformance.ts';
+import { show } from './store-conformance.ts';
 
 const openOn = (disk: Disk, options: Partial<DiskStoreOptions> = {}) =>
   openDiskStore({ disk, revive: reviveAsBytes, ...options });
@@ -113,9 +115,26 @@ describe('leases, the alarm and the compaction on disk', () => {
     expect((await second.execute({ type: 'revoke', lease: 1n })).revision).toBe(5);
   });
 
-  it('keep keys as their bytes, so that an older lab finds names in any language', async () => {
+  it('replace those of a store with the same revision', async () => {
     const { disk } = createSimulatedWorld(1);
-    await putNow(await openOn(disk), '/값', '1');
-    expect((await openOn(disk.crash())).contents().items.map(({ key }) => key)).toEqual(['/\xea\xb0\x92']);
+    const first = await openOn(disk);
+    for (const command of [grant(1n), write('a'), grant(2n), grant(3n)]) await first.execute(command);
+    await first.close();
+    await writeStoreFiles(disk, { ...first.contents(), leases: [{ id: 4n, ttlSeconds: 5 }] });
+    expect(await (await openOn(disk)).leases()).toEqual([4n]);
+  });
+
+  it('are added to the files of an older lab, whose keys come back as bytes', async () => {
+    const { disk } = createSimulatedWorld(1);
+    const folder = path.join(import.meta.dirname, 'testdata', 'before-leases');
+    for (const name of await readdir(folder)) await disk.writeAtomic(name, await readFile(path.join(folder, name)));
+    const older = await openOn(disk);
+    for (const command of [grant(1n), write('/b', 1n)]) await older.execute(command);
+    expect(stateOf(await openOn(disk.crash())).items).toEqual([
+      '/a=1@6 created 2 version 2 undefined',
+      '/b=1@7 created 4 version 2 1',
+      '/\xc3\xa9=1@5 created 5 version 1 undefined',
+      '/\xea\xb0\x92=1@3 created 3 version 1 undefined',
+    ]);
   });
 });
