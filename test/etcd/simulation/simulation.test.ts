@@ -1,0 +1,21 @@
+import { describe, expect, it } from 'vitest';
+import { Raft } from '../../../src/etcd/raft/core/index.ts';
+import { mutatedCore, mutations } from './mutations.ts';
+import { testSeeds } from './seeds.ts';
+import { simulateCore } from './simulate-core.ts';
+
+/** Each mistake shows within a few hundred seeds. The rest is room for changes of the core. */
+const seedsMax = 5000;
+const promises =
+  /^(election safety|log matching|leader completeness|state machine safety|nothing lost|fresh reads|at most once|progress): /;
+
+describe('Raft in a storm', () => {
+  testSeeds('the core keeps its promises', 500, (seed) => simulateCore(Raft, seed));
+
+  it.each(mutations)('is found out if $name', async (mutation) => {
+    const core = await mutatedCore(mutation);
+    expect(() => {
+      for (let seed = 1; seed <= seedsMax; seed++) simulateCore(core, seed);
+    }).toThrow(promises);
+  });
+});
