@@ -5,8 +5,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
 
-/** KILLS=200 npm run test:long kills */
-const kills = Number(process.env['KILLS'] ?? 30);
+/** KILLS=20 npm run test:long kills */
+const kills = Number(process.env['KILLS'] ?? 200);
 const writerCount = 8;
 /** So many names a writer: each is created, changed and deleted over and over. */
 const names = 20;
@@ -32,12 +32,13 @@ interface Expected {
   asked: number;
 }
 
-it(`keeps every acknowledged write of ${writerCount} writers over ${kills} kills`, async () => {
+it.each([1, 3])(`keeps every acknowledged write over ${kills} kills, with %i of etcd's members`, async (members) => {
+  const flags = ['--data-dir', path.join(folder, `data-${members}`), '--nodes', '1', '--control-planes', `${members}`];
   const expected = new Map<string, Expected>();
   let turn = 0;
   let acknowledgedWrites = 0;
   for (let round = 1; round <= kills; round++) {
-    const cluster = await startCluster(program, folder, ['--data-dir', path.join(folder, 'data'), '--nodes', '1']);
+    const cluster = await startCluster(program, folder, flags);
     const core = coreOf(cluster.kubeconfig);
     const found = new Map(
       (await core.listNamespacedConfigMap({ namespace })).items.map((item) => [

@@ -6,7 +6,7 @@ const only = process.env['SEED'];
  * Adds a test that runs so many seeds. SEEDS sets another number, and SEED runs only that seed. A run throws if a
  * promise is broken, and returns how many writes got through: a storm in which nothing happens would prove nothing.
  */
-export function testSeeds(name: string, defaultCount: number, run: (seed: number) => number | Promise<number>): void {
+export function testStorms(name: string, defaultCount: number, run: (seed: number) => number | Promise<number>): void {
   const count = Number(process.env['SEEDS'] ?? defaultCount);
   const seeds = only === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [Number(only)];
   it(`${name} (${seeds.length} seeds)`, { timeout: 3_600_000 }, async () => {

@@ -1,0 +1,11 @@
+import { describe } from 'vitest';
+import { Raft } from '../../src/etcd/raft/core/index.ts';
+import { simulateCore } from '../etcd/simulation/simulate-core.ts';
+import { simulateMembers } from '../etcd/simulation/simulate-members.ts';
+import { testStorms } from '../etcd/simulation/storms.ts';
+
+// SEEDS=5000 npm run test:long raft
+describe('Raft in a storm', () => {
+  testStorms('the core keeps its promises', 10_000, (seed) => simulateCore(Raft, seed));
+  testStorms('a whole etcd keeps its promises', 1000, simulateMembers);
+});
