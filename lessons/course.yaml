@@ -150,10 +150,6 @@ coming:
     title: { en: Electing and agreeing, ko: 리더를 뽑고 로그를 맞추고 }
     needs: { en: etcd has only one member so far., ko: 아직 etcd 멤버가 하나뿐입니다. }
     covers: [distributed-highly-available, same-masters, raft, election-votes-new, leader-writes-followers, rsm-consensus-safety]
-  quorum:
-    title: { en: Three control planes, ko: 컨트롤 플레인 셋 }
-    needs: { en: There is only one control plane so far., ko: 아직 컨트롤 플레인이 하나뿐입니다. }
-    covers: [distributed-highly-available, scales-out, least-three-masters, master-lost, load-balancer-front]
   web-service:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
     needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }

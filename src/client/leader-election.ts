@@ -7,7 +7,7 @@ import type { Client } from './client.ts';
 export interface Candidate {
   /** Each replica needs a different one. */
   readonly identity: string;
-  /** How often it renews the lease, or tries to get it. Default: 2 s, as upstream. */
+  /** How often it renews the lease. It tries to get it at least every 2 s, which is also the default, as upstream. */
   readonly retryMs?: number;
   /** Called when it starts or stops to lead. */
   readonly onLeading?: (isLeading: boolean) => void;
@@ -24,6 +24,7 @@ export interface LeaderElectionOptions extends Candidate {
   readonly lead: () => Disposable;
 }
 
+const usualRetryMs = 2000;
 /** Followers wait up to this factor longer, so that they don't all try at the same time. */
 const jitterFactor = 1.2;
 
@@ -32,7 +33,7 @@ const jitterFactor = 1.2;
  * so the age of a lease counts from the moment when we saw it change. Kubernetes: client-go tools/leaderelection.
  */
 export function runLeaderElection(options: LeaderElectionOptions): Disposable {
-  const { clock, identity, random, retryMs = 2000 } = options;
+  const { clock, identity, random, retryMs = usualRetryMs } = options;
   // Others may take a lease after leaseMs without renewal. A leader that can't renew for renewMs stops.
   const [leaseMs, renewMs] = [7.5 * retryMs, 5 * retryMs];
   const resource = options.client.resource(leases);
@@ -104,7 +105,7 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
       work ??= options.lead();
     } else if (work !== undefined && clock.elapsedMs() - renewedMs >= renewMs) stopLeading();
     else if (work !== undefined && observed?.spec.holderIdentity !== identity) stopLeading();
-    const delayMs = work === undefined ? retryMs * (1 + jitterFactor * random.next()) : retryMs;
+    const delayMs = work === undefined ? Math.min(retryMs, usualRetryMs) * (1 + jitterFactor * random.next()) : retryMs;
     timer = clock.schedule(delayMs, () => void step());
   };
 

@@ -15,7 +15,9 @@ import { withLastApplied } from '../kubectl/index.ts';
 import { type Lesson, type LessonKind, type LessonResource, type LessonScene, valueAt } from '../lessons/index.ts';
 import { realClock } from '../world/real/index.ts';
 import { repairAll } from './break.ts';
+import { repairMembers } from './break-members.ts';
 import type { ServedResource } from './discovery.ts';
+import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-planes.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 import { byLesson, sendManifest } from './send-manifest.ts';
 import type { ClusterSession } from './session.ts';
@@ -26,6 +28,8 @@ const lessonLabel = 'lab.drydock.dev/lesson';
 const wholeClusterLabel = 'lab.drydock.dev/whole-cluster';
 /** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
 const unfinishedLabel = 'lab.drydock.dev/unfinished-scene';
+/** A label of the namespace of a lesson that sets the number of control planes: how many there were before. */
+const planesBeforeLabel = 'lab.drydock.dev/control-planes-before';
 const lookPeriodMs = 50;
 const waitMsMax = 40_000;
 
@@ -62,6 +66,15 @@ export function createLessonScene(
   return {
     set: () =>
       inTurn(async () => {
+        const room = (await knownNamespaces(session.client)).find(
+          ({ metadata }) => metadata.labels?.[wholeClusterLabel],
+        );
+        const { labels = {}, uid = '' } = room?.metadata ?? {};
+        const owner = labels[wholeClusterLabel];
+        if (owner !== undefined && owner !== lesson.id) throw new SceneError('taken', owner);
+        // Such a lesson goes on as it is. Its learner may have stopped members of etcd.
+        if (labels[planesBeforeLabel] && !labels[unfinishedLabel] && !room?.metadata.deletionTimestamp) return uid;
+        await healControlPlanes(session);
         if (await hasLostFault(session, lesson)) await clearScene(session, lesson);
         await setScene(session, lesson, source);
         await second?.start();
@@ -85,6 +98,12 @@ export function createLessonScene(
   };
 }
 
+/** Repairs the members of etcd, and waits until all control planes serve: as many as are wanted, or as there are. */
+async function healControlPlanes({ client }: ClusterSession, wanted?: number): Promise<void> {
+  await repairMembers(client);
+  await until(() => settleControlPlanes(client, wanted), 'not ready', 'ControlPlane lab');
+}
+
 const namespaceOf = ({ client }: ClusterSession, name: string) =>
   orGone(client.resource(resourceRefs.Namespace).get({ name }));
 
@@ -97,13 +116,8 @@ async function hasLostFault({ client }: ClusterSession, { id, usesWholeCluster }
 
 async function setScene(session: ClusterSession, lesson: Lesson, source: string): Promise<void> {
   const { namespace } = lesson;
-  const { items } = await session.client.resource(resourceRefs.Namespace).list();
-  for (const { metadata } of items) {
-    const other = metadata.labels?.[wholeClusterLabel];
-    if (other !== undefined && other !== lesson.id) throw new SceneError('taken', other);
-  }
-  const known = items.find(({ metadata }) => metadata.name === namespace);
   if (namespace === 'default') return;
+  const known = await namespaceOf(session, namespace);
   if (known?.metadata.deletionTimestamp !== undefined) throw new SceneError('not gone', `Namespace ${namespace}`);
   if (known !== undefined && known.metadata.labels?.[lessonLabel] !== lesson.id)
     throw new SceneError('in use', namespace);
@@ -121,8 +135,13 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
   };
   const applyNamespace = (labels: Readonly<Record<string, string>>) =>
     apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } }, 'kubectl create namespace');
-  const labels = { [lessonLabel]: lesson.id, ...(lesson.usesWholeCluster ? { [wholeClusterLabel]: lesson.id } : {}) };
+  const labels: Record<string, string> = { [lessonLabel]: lesson.id };
+  if (lesson.usesWholeCluster) labels[wholeClusterLabel] = lesson.id;
+  if (lesson.controlPlanes !== undefined)
+    labels[planesBeforeLabel] =
+      known?.metadata.labels?.[planesBeforeLabel] ?? String(await countControlPlanes(session.client));
   await applyNamespace({ ...labels, [unfinishedLabel]: 'true' });
+  if (lesson.controlPlanes !== undefined) await healControlPlanes(session, lesson.controlPlanes);
   // `kubectl apply` warns of an object without its annotation. In other lessons, that would only clutter the YAML.
   const isAppliedAgain = lesson.steps.some(({ commands }) =>
     commands.some(({ run }) => run.startsWith('kubectl apply')),
@@ -166,11 +185,14 @@ async function clearScene(
   { id, namespace, resources, usesWholeCluster, nodeLabels }: Lesson,
 ): Promise<void> {
   const { client } = session;
+  if (usesWholeCluster) await healControlPlanes(session);
   const room = await namespaceOf(session, namespace);
   const isOurs = room?.metadata.labels?.[lessonLabel] === id;
   // First, because only a cluster that works can delete a namespace.
   if (usesWholeCluster && isOurs) {
     await repairAll(client);
+    const planesBefore = room.metadata.labels?.[planesBeforeLabel];
+    if (planesBefore !== undefined) await healControlPlanes(session, Number(planesBefore));
     // The cluster makes the settings of kube-proxy again, with their defaults.
     const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${id}` };
     await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);

@@ -10,6 +10,7 @@ export const fields = {
     'broken',
     'resources',
     'usesWholeCluster',
+    'controlPlanes',
     'nodeLabels',
     'secondCluster',
     'steps',

@@ -14,6 +14,8 @@ export interface Lesson {
   readonly broken: readonly string[];
   /** The lesson fills nodes or stops parts of the cluster. No other lesson can begin until it is cleaned up. */
   readonly usesWholeCluster: boolean;
+  /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
+  readonly controlPlanes: number | undefined;
   /** The keys of labels that the learner gives to nodes. A reset removes them. */
   readonly nodeLabels: readonly string[];
   /** The name of the context of a second cluster, which runs while the lesson is open. */

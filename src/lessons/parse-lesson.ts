@@ -68,6 +68,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
       .items()
       .map((file) => fileAt(file, 'start', files)),
     usesWholeCluster: structure.at('usesWholeCluster').flag(),
+    controlPlanes: structure.has('controlPlanes') ? controlPlanesOf(structure) : undefined,
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
@@ -83,6 +84,12 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
       }),
     steps,
   };
+}
+
+function controlPlanesOf(structure: Place): number {
+  const place = structure.at('controlPlanes');
+  if (!structure.at('usesWholeCluster').flag()) place.fail('controlPlanes needs usesWholeCluster');
+  return [1, 3, 5].find((count) => count === place.value) ?? place.fail('controlPlanes has to be 1, 3 or 5');
 }
 
 /** The path of a file that exists in a folder of the lesson. */

@@ -54,9 +54,7 @@ export class Ensemble {
       await members.remove(name);
     while (members.list().length < count) await members.promote((await members.add()).name);
     while (members.list().length > count) {
-      const all = members.list();
-      // Removing a broken member first keeps the quorum.
-      const member = all.findLast((each) => !each.status().isReachable) ?? (all.at(-1) as Member);
+      const member = members.list().at(-1) as Member;
       await leave(member);
       await members.remove(member.name);
     }

@@ -1,0 +1,27 @@
+three:
+  wrong:
+    - { do: [kubectl scale controlplane lab --replicas=2], meets: three }
+    - { do: [kubectl scale controlplane lab --replicas=5], meets: five }
+  sees: [kube-apiserver-3-node-1]
+one-down:
+  values: { word: anchor }
+  wrong:
+    - do: [kubectl create configmap order --from-literal=item=anchor]
+      meets: stopped
+      undo: [kubectl delete configmap order]
+two-down:
+  wrong:
+    - do: [kubectl scale deployment/shop --replicas=2]
+      meets: lost
+    - do: [kubectl patch raftmember etcd-1 --type=merge --patch-file=files/stop.yaml]
+      meets: all
+      undo:
+        - kubectl patch raftmember etcd-1 --type=merge --patch-file=files/start.yaml
+        - { run: kubectl get controlplane lab, until: 2/3 }
+  sees: ["etcdserver: request timed out", Welcome to nginx]
+heal:
+  instead:
+    - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml
+    - kubectl get configmap order -o yaml
+    - { run: kubectl scale deployment/shop --replicas=4, until: scaled }
+  sees: ["item: anchor"]

@@ -1,0 +1,80 @@
+id: quorum
+minutes: 10
+namespace: quorum
+usesWholeCluster: true
+controlPlanes: 1
+start: [start/shop.yaml]
+steps:
+  - id: guess
+    type: predict
+    options: [down, frozen, fine]
+    right: frozen
+  - id: three
+    type: do
+    commands:
+      - { run: kubectl scale controlplane lab --replicas=3, shown: "" }
+      - { run: kubectl get pods -n kube-system, shown: "" }
+      - { run: kubectl cluster-info, shown: kubectl ___-info }
+    options: [one, three]
+    right: one
+    checks:
+      - { id: three, object: controlplanes.lab.drydock.dev/lab, equals: { spec.replicas: 3, status.readyReplicas: 3 } }
+    mistakes:
+      - { id: five, object: controlplanes.lab.drydock.dev/lab, equals: { spec.replicas: 5 } }
+    covers: [scales-out, least-three-masters, load-balancer-front]
+  - id: one-down
+    type: do
+    files: [files/stop.yaml]
+    ask:
+      - { id: word, pattern: "[a-z]{2,12}" }
+    commands:
+      - run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
+        hasButton: true
+      - { run: "kubectl create configmap order --from-literal=item={{word}}", shown: "kubectl create ___ order --from-literal=item={{word}}" }
+    checks:
+      - { id: stopped, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Stopped } }
+      - { id: written, object: configmaps/order, equals: { data.item: "{{word}}" }, after: stopped }
+    keeps:
+      - { id: second, object: raftmembers.lab.drydock.dev/etcd-2, equals: { spec.state: Running } }
+    covers: [distributed-highly-available]
+  - id: two-down
+    type: do
+    guess: guess
+    commands:
+      - { run: kubectl patch raftmember etcd-2 --type=merge --patch-file=files/stop.yaml, shown: "" }
+      - { run: kubectl scale deployment/shop --replicas=3, shown: "" }
+      - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", hasButton: true }
+    objects:
+      - { id: shop, object: services/shop }
+    options: [forbidden, timeout, refused]
+    right: timeout
+    checks:
+      - { id: lost, object: controlplanes.lab.drydock.dev/lab, equals: { status.hasQuorum: false } }
+      - { id: failed, request: { command: kubectl scale, resource: deployments, code: 500 }, after: lost }
+      - { id: answers, http: "http://localhost:{{shop.spec.ports.0.nodePort}}", contains: nginx, after: failed }
+    mistakes:
+      - { id: all, object: raftmembers.lab.drydock.dev/etcd-1, equals: { spec.state: Stopped } }
+    covers: [master-lost]
+  - id: heal
+    type: do
+    files: [files/start.yaml]
+    commands:
+      - { run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml, shown: "" }
+      - { run: kubectl get configmap order -o yaml, shown: kubectl get configmap order ___ }
+      - { run: kubectl scale deployment/shop --replicas=4, shown: "" }
+    checks:
+      - { id: back, object: controlplanes.lab.drydock.dev/lab, equals: { status.hasQuorum: true } }
+      - { id: scaled, pods: app=shop, ready: 4, after: back }
+    keeps:
+      - { id: order, object: configmaps/order }
+  - id: four
+    type: observe
+    commands:
+      - { run: kubectl get controlplane lab, shown: kubectl get ___ lab }
+    questions:
+      - { id: needed, options: [two, three, four], right: three }
+      - { id: spare, options: [one, two], right: one }
+  - id: recap
+    type: recap
+    questions:
+      - { id: stays, options: [scale, serve, replace], right: serve }
