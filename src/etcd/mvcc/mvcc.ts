@@ -124,11 +124,13 @@ export class Mvcc {
         more: false,
       };
     }
-    const limit = request.limit === undefined || request.limit === 0 ? Number.POSITIVE_INFINITY : request.limit;
-    const items: KeyValue[] = [];
+    const limit = request.limit === undefined || request.limit <= 0 ? Number.POSITIVE_INFINITY : request.limit;
+    const slices = [...this.keys.slices(request.key, request.rangeEnd)];
+    const countMax = slices.reduce((sum, { length }) => sum + length, 0);
+    const items = new Array<KeyValue>(Math.min(limit, countMax)); // a long list that grows is copied again and again
     let count = 0;
-    for (const slice of this.keys.slices(request.key, request.rangeEnd))
-      count += collect(slice, revision, items, limit);
+    for (const slice of slices) count = collect(slice, revision, items, count);
+    items.length = Math.min(limit, count);
     return { revision: current, items, count, more: count > limit };
   }
 
@@ -218,14 +220,14 @@ export function deleteEvent(previous: KeyValue, revision: number, value = previo
   return { type: 'delete', key: previous.key, keyValue: { ...previous, value, modRevision: revision }, previous };
 }
 
-/** Adds the states at a revision to `items`, up to a limit. Returns how many there are, also beyond it. */
-function collect(versions: readonly Version[], revision: number, items: KeyValue[], limit: number): number {
-  let count = 0;
+/** Puts the states at a revision into `items`, as far as it has room. Returns the count, with those before and beyond. */
+function collect(versions: readonly Version[], revision: number, items: KeyValue[], countBefore: number): number {
+  let count = countBefore;
   for (const newest of versions) {
     const state = stateAt(newest, revision);
     if (state === undefined) continue;
+    if (count < items.length) items[count] = state;
     count++;
-    if (items.length < limit) items.push(state);
   }
   return count;
 }
