@@ -138,10 +138,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  etcd-keys:
-    title: { en: Inside etcd, ko: etcd 들여다보기 }
-    needs: { en: Drydock has no etcdctl command yet., ko: 아직 etcdctl 명령이 없습니다. }
-    covers: [state-data, light-fast-exact, ttl, watch, alone-talks-etcd, written-etcd, pod-under-key, no-schema-no, distributed-key-value]
   etcd-backup:
     title: { en: Backup and restore, ko: 백업과 복구 }
     needs: { en: Snapshots can't be saved and restored yet., ko: 스냅샷을 저장하고 복구하는 기능이 아직 없습니다. }

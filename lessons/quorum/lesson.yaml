@@ -30,7 +30,7 @@ steps:
     commands:
       - run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
         hasButton: true
-      - { run: "kubectl create configmap order --from-literal=item={{word}}", shown: "kubectl create ___ order --from-literal=item={{word}}" }
+      - { run: "kubectl create configmap order --from-literal=item={{word}}", hasButton: true }
     checks:
       - { id: stopped, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Stopped } }
       - { id: written, object: configmaps/order, equals: { data.item: "{{word}}" }, after: stopped }

@@ -13,6 +13,8 @@ export interface Command {
   readonly keepsRunning?: boolean;
   readonly edit?: Edit | undefined;
   readonly until?: string | undefined;
+  /** The id of an `ask`. The learner writes the printed word that fits it there. */
+  readonly copies?: string | undefined;
 }
 
 export type Action =
@@ -79,7 +81,7 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
     if (typeof action.value === 'string') return { run: action.value };
-    action.onlyHas(['run', 'file', 'replace', 'with', 'until', 'passed', 'speed']);
+    action.onlyHas(['run', 'file', 'replace', 'with', 'until', 'keepsRunning', 'copies', 'passed', 'speed']);
     const edit = () => ({ replace: action.at('replace').text(), with: action.at('with').text() });
     if (action.has('passed')) return { passed: action.at('passed').text() };
     if (action.has('speed')) return { speed: Number(action.at('speed').value) };
@@ -88,6 +90,8 @@ function actionsAt(list: Place): readonly Action[] {
       run: action.at('run').text(),
       edit: action.has('replace') ? edit() : undefined,
       until: action.at('until').optionalText(),
+      keepsRunning: action.at('keepsRunning').flag(),
+      copies: action.at('copies').optionalText(),
     };
   });
 }

@@ -143,12 +143,20 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     `"${command.run}" ${command.until === undefined ? 'fails' : `does not print "${command.until}"`}`;
   const attempt = async () => {
     const { output, hasFailed } = await desk.terminal.run({ ...command, run: filled(desk.sessions[0].state) });
+    if (command.copies !== undefined) copyValue(desk, command.copies, output);
     if (command.until !== undefined) return output.includes(command.until);
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
     assert(looking.test(command.run) || command.run.startsWith('curl '), problem());
     return false;
   };
   await until(problem, attempt, refusalMs);
+}
+
+function copyValue({ sessions }: Desk, id: string, output: string): void {
+  const ask = sessions[0].state.step.asks.find((other) => other.id === id);
+  const word = output.split(/\s+/).find((other) => ask?.fits(other));
+  assert(word !== undefined, `no printed word fits "${id}"`);
+  for (const session of sessions) session.write(id, word);
 }
 
 async function lookUntilSeen(desk: Desk, actions: readonly Action[], sees: readonly string[]): Promise<void> {

@@ -87,7 +87,9 @@ export function createTerminal(
             note(text);
             if (keepsRunning && stream === child.stdout) resolve({ output, hasFailed: false });
           });
-        if (keepsRunning) setTimeout(resolve, commandMsMax, { output, hasFailed: false }).unref();
+        // etcdctl watch prints nothing until a key changes.
+        if (keepsRunning)
+          setTimeout(resolve, name === 'etcdctl' ? 0 : commandMsMax, { output, hasFailed: false }).unref();
         child.on('error', reject).on('close', (code) => {
           running.delete(child);
           resolve({ output, hasFailed: code !== 0 });

@@ -20,3 +20,6 @@ export function etcdVariables(labFolder: string, endpoints: string, user: EtcdUs
     ETCDCTL_KEY: `${folder}/${user}.key`,
   };
 }
+
+/** A member's log has a line for each request of a client, which begins so. Lessons look for these lines. */
+export const etcdRequestMark = 'client request: ';

@@ -20,6 +20,8 @@ export interface EtcdDoorOptions {
     readonly members: Members | undefined;
     /** Fires when members have come, gone, stopped or started. */
     onChange(listener: () => void): Disposable;
+    /** Adds a line to a member's own log. */
+    readonly logOfMember?: (member: string, line: string) => void;
   };
   /** The certificates are made after this, so that the cluster's start does not wait for them. */
   readonly ready: Promise<void>;
@@ -44,7 +46,7 @@ export function openEtcdDoor({ world, etcd, ready, log }: EtcdDoorOptions): () =
     if (etcd.members === undefined) return disk.remove(etcdEndpointsFile);
     if (door === undefined) {
       written = decodeText((await disk.read(etcdEndpointsFile)) ?? new Uint8Array());
-      door = new Door({ world, tls, log, endpointsBefore: written.split(',') });
+      door = new Door({ world, tls, log, logOfMember: etcd.logOfMember, endpointsBefore: written.split(',') });
     }
     const endpoints = (await door.serve(etcd.members)).join(',');
     if (!isReady) return;

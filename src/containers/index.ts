@@ -36,3 +36,4 @@ export { ContainerLog, type LogStream } from './logs/container-log.ts';
 export { parseSignal, type SignalName } from './process/signals.ts';
 export { containerUser } from './process/user.ts';
 export { hasPattern, matchesPattern } from './shell/glob-pattern.ts';
+export { formatLogTime } from './calendar.ts';

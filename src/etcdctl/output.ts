@@ -49,7 +49,8 @@ export function sizeText(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const power = Math.min(4, Math.floor(Math.log10(bytes) / 3));
   const size = Math.round((bytes / 1000 ** power) * 10) / 10;
-  return `${size.toFixed(size < 10 ? 1 : 0)} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
+  const whole = size % 2 === 0.5 ? size - 0.5 : Math.round(size); // Go rounds a half to the even number
+  return `${size < 10 ? size.toFixed(1) : whole} ${['B', 'kB', 'MB', 'GB', 'TB'][power]}`;
 }
 
 /** Leaves out the fields that are 0, false or empty, as Go does for protobuf's messages. */

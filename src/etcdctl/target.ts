@@ -34,8 +34,8 @@ export async function withLab(machine: Machine, given: TargetValues): Promise<Ta
   return {
     endpoints: given.endpoints || lab.ETCDCTL_ENDPOINTS,
     cacert: given.cacert || lab.ETCDCTL_CACERT,
-    cert: given.cert || lab.ETCDCTL_CERT,
-    key: given.key || lab.ETCDCTL_KEY,
+    cert: given.cert || given.key ? given.cert : lab.ETCDCTL_CERT,
+    key: given.cert || given.key ? given.key : lab.ETCDCTL_KEY,
   };
 }
 

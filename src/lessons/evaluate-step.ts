@@ -9,6 +9,7 @@ import {
   type Pod,
   podStatusText,
 } from '../api/index.ts';
+import { etcdRequestMark } from '../base/index.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, valueAt } from './cluster-view.ts';
 import { requestKey } from './own-commands.ts';
 import { namesBefore, objectKey } from './found-object.ts';
@@ -235,7 +236,10 @@ function evaluatePods(check: PodsCheck & LessonCheck, view: ClusterView, before:
 function evaluateLogs(check: Of<'logs'>, view: ClusterView, baseline: Baseline): CheckResult {
   if (!check.inEach) {
     const lines = countLines(view, check) - (check.grows ? (baseline.logLines[check.id] ?? 0) : 0);
-    return lines > 0 ? passed : missing('The log has no new line with “{0}” yet.', check.contains);
+    if (lines > 0) return passed;
+    return check.contains.startsWith(etcdRequestMark)
+      ? missing('etcd has seen no such request yet.')
+      : missing('The log has no new line with “{0}” yet.', check.contains);
   }
   const pods = podsOf(view, check.namespace, check.labelSelector);
   const found = pods.filter((pod) => view.logLines(pod.metadata.uid).some((line) => line.includes(check.contains)));

@@ -1,15 +1,16 @@
 import { isQuantity, parseLabelSelector } from '../api/index.ts';
-import { messageOf } from '../base/index.ts';
+import { etcdRequestMark, messageOf } from '../base/index.ts';
 import { placeholder } from './fill-in.ts';
 import type { LessonResource } from './lesson.ts';
 import type { LessonCheck, LessonNumber } from './lesson-check.ts';
 import type { Place } from './place.ts';
 
-type Kind = LessonCheck['kind'];
+/** `etcd` is a short way to write a check of etcd's logs. */
+type Kind = LessonCheck['kind'] | 'etcd';
 /** A check without the fields that all checks have. */
 type Goal = LessonCheck extends infer Check
   ? Check extends LessonCheck
-    ? Omit<Check, 'id' | 'text' | 'namespace' | 'after'>
+    ? Omit<Check, 'id' | 'text' | 'namespace' | 'after'> & { readonly namespace?: string }
     : never
   : never;
 
@@ -54,6 +55,17 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
       contains: check.at('contains').text(),
       grows: check.at('grows').flag(),
       inEach: check.at('inEach').flag(),
+    }),
+  },
+  etcd: {
+    fields: [],
+    read: (check) => ({
+      kind: 'logs',
+      namespace: 'kube-system',
+      labelSelector: 'component=etcd',
+      contains: etcdRequestMark + check.at('etcd').text(),
+      grows: true,
+      inEach: false,
     }),
   },
   condition: {

@@ -111,8 +111,9 @@ export async function play(
 /** Hides what differs from etcd to etcd and from run to run. Tables lose their widths. */
 function masked(text: string): string {
   return text
-    .replace(/https?:\/\/[\w.-]+:\d+/g, '<url>')
-    .replace(/(?<="(\w+_id|ID|id|leader|lease|raft_?\w+|dbSize\w*|hash|ttl|total\w+)":)\d+/g, '<n>')
+    .replace(/\w+:\/\/[\w.:-]+/g, '<url>')
+    .replace(/,"dbSize\w*":\d+/g, '') // 0 in memory, and then left out
+    .replace(/(?<="(\w+_id|ID|id|leader|lease|raft_?\w+|hash|ttl|total\w+)":)\d+/g, '<n>')
     .replace(/(?<="version":")[\d.]+|\b3\.\d\.\d+\b/g, '<version>')
     .replace(/(?<=^|[ ,])(?!0{8})[\da-f]{12,16}\b/gm, '<id>')
     .replace(/remaining\(\d+s\)/g, 'remaining(<n>s)')

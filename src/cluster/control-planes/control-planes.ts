@@ -24,6 +24,8 @@ export class ControlPlanes {
   private readonly changed = new Emitter<void>();
   /** Fires when members or control planes have come, gone, stopped or started, and when the quorum is lost or back. */
   readonly onChange = this.changed.event;
+  /** Adds a line to the log of a member's pod. */
+  readonly logOfMember = (member: string, line: string) => this.deps.logsOf(planeNumber(member)).etcd.info(line);
   private readonly etcd: Ensemble | Store;
   private readonly ensemble: Ensemble | undefined;
   private readonly clock: Clock;
@@ -206,7 +208,7 @@ export class ControlPlanes {
 
   private startChecks(members: Members): DisposableStore {
     const checking = new DisposableStore();
-    checking.add(logElections(members, (name, line) => this.deps.logsOf(planeNumber(name)).etcd.info(line)));
+    checking.add(logElections(members, this.logOfMember));
     const check = () => {
       timer = this.clock.schedule(checkMs, check);
       if (this.phase !== 'up') return;

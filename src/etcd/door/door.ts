@@ -15,6 +15,8 @@ export interface DoorOptions {
   /** The addresses of the last start, in the order of the members. Each keeps its port if that is free. */
   readonly endpointsBefore?: readonly string[];
   readonly log: (line: string) => void;
+  /** Adds a line to a member's own log. */
+  readonly logOfMember?: ((member: string, line: string) => void) | undefined;
 }
 
 /**
@@ -97,6 +99,7 @@ export class Door {
     const [wire, tls] = await Promise.all([import('../wire/server/index.ts'), this.options.tls()]);
     this.room ??= new wire.Room(clock, () => processes.ownMemory());
     const endpointOf = (name: string) => this.endpointOf(name);
-    return wire.createServer({ member, members, endpointOf, clock, random, room: this.room }, tls);
+    const logRequest = (line: string) => this.options.logOfMember?.(member.name, line);
+    return wire.createServer({ member, members, endpointOf, logRequest, clock, random, room: this.room }, tls);
   }
 }

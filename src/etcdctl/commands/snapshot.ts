@@ -64,14 +64,14 @@ export const snapshotRestore = command({
     await files.write(database, withoutChecksum(snapshot), 0o600);
     await call.warn([
       `Unpacked the snapshot to ${database}. The real etcdctl also writes a log there, so that a new etcd can start from the folder.`,
-      howToRestore(call.args[0] ?? ''),
+      howToRestore(folder),
     ]);
   },
 });
 
 /** Says that `snapshot restore` has not restored the lab, and what does. */
-export const howToRestore = (file: string): string =>
-  `The running lab has not changed. To put it back to this snapshot, run: drydock restore ${file}`;
+export const howToRestore = (source: string): string =>
+  `The running lab has not changed. To put it back to this snapshot, run: drydock restore ${source}`;
 
 async function readSnapshot({ args, machine: { files } }: Call, verb: string): Promise<Uint8Array> {
   const file = onlyArgument(args, `snapshot ${verb} requires exactly one argument`);

@@ -13,6 +13,8 @@ export interface Served {
   readonly clock: Clock;
   readonly random: Random;
   readonly room: Room;
+  /** Adds a line to the member's log. */
+  readonly logRequest: (line: string) => void;
 }
 
 export interface Caller {

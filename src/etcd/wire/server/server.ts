@@ -19,6 +19,7 @@ import { toGrpcError } from './errors.ts';
 import { kvService } from './kv-service.ts';
 import { leaseService } from './lease-service.ts';
 import { maintenanceService } from './maintenance-service.ts';
+import { withRequestLog } from './request-log.ts';
 import type { Caller, Handlers, Served, StreamCaller } from './served.ts';
 import { answerUnary, refuse } from './unary.ts';
 import { WatchStream } from './watch-stream.ts';
@@ -52,7 +53,7 @@ const methodsByPath = new Map(
  */
 export function createServer(served: Served, tls: ServerTls): (socket: Socket) => void {
   const { room, member, clock } = served;
-  const handlers: Handlers = {
+  const services: Handlers = {
     ...kvService(served),
     ...leaseService(served),
     ...clusterService(served),
@@ -60,6 +61,7 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
     ...authService(served),
     watch: (requests, { signal }) => new WatchStream(served, signal).answer(requests),
   };
+  const handlers = withRequestLog(services, served);
   const streamServers = {
     admin: streamServer(served, handlers, { user: 'admin' }),
     guest: streamServer(served, handlers, { user: 'guest' }),

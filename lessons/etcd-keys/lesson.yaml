@@ -1,0 +1,70 @@
+id: etcd-keys
+minutes: 12
+namespace: bakery
+start: [start/kubia.yaml]
+steps:
+  - id: guess
+    type: predict
+    options: [address, registry, table]
+    right: registry
+  - id: keys
+    type: observe
+    guess: guess
+    commands:
+      - etcdctl get /registry --prefix --keys-only
+      - etcdctl get /registry/pods --prefix --keys-only
+    options: [namespace, node]
+    right: namespace
+    checks:
+      - { id: listed, etcd: get --prefix /registry/pods }
+    picture: pictures/key.svg
+    covers: [state-data, no-schema-no, distributed-key-value]
+  - id: value
+    type: do
+    commands:
+      - etcdctl get /registry/pods/bakery/kubia
+    objects:
+      - { id: pod, object: pods/kubia }
+    checks:
+      - { id: read, etcd: get /registry/pods/bakery/kubia (found) }
+      - { id: node, answer: pods/kubia, path: spec.nodeName }
+    picture: pictures/value.svg
+    covers: [pod-under-key, light-fast-exact]
+  - id: watch
+    type: do
+    ask:
+      - { id: bread, pattern: "[a-z]{2,12}" }
+    commands:
+      - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }
+      - { run: "kubectl create configmap menu --from-literal=today={{bread}}", shown: "kubectl create ___ menu --from-literal=today={{bread}}" }
+      - kubectl get configmap menu
+    options: [both, create]
+    right: create
+    checks:
+      - { id: watching, etcd: watch --prefix /registry/configmaps }
+      - { id: created, object: configmaps/menu, equals: { data.today: "{{bread}}" } }
+      - { id: read, request: { command: kubectl get, resource: configmaps, namespace: bakery } }
+    covers: [watch, written-etcd]
+  - id: ttl
+    type: do
+    ask:
+      - { id: lease, pattern: "[0-9a-f]{16}" }
+    commands:
+      - etcdctl lease grant 60
+      - "etcdctl put note hi --lease={{lease}}"
+      - "etcdctl lease timetolive {{lease}}"
+      - etcdctl get note
+    checks:
+      - { id: tied, etcd: put --lease note }
+      - { id: gone, etcd: get note (not found), after: tied }
+    mistakes:
+      - { id: forever, etcd: put note }
+    covers: [ttl]
+  - id: only-door
+    type: explain
+    picture: pictures/door.svg
+    covers: [alone-talks-etcd]
+  - id: recap
+    type: recap
+    questions:
+      - { id: restart, options: [file, api, etcd], right: api }

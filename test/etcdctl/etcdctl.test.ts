@@ -1,0 +1,144 @@
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { rowsOf, sizeText } from '../../src/etcdctl/output.ts';
+import { openMembers } from '../../src/etcd/raft/index.ts';
+import { realClock, realRandom } from '../../src/world/real/index.ts';
+import { eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
+import { formatTranscript } from '../kubectl/transcript.ts';
+import { ours, play, type Start, transcripts } from './play.ts';
+
+/** A loaded machine must not run into the time limit of a command. */
+const patient = { ETCDCTL_COMMAND_TIMEOUT: '60s' };
+const labHint =
+  "To reach the lab's etcd, leave out --endpoints, --cacert, --cert and --key. This etcdctl knows the lab's address and certificates.";
+
+/** A lab's folder with its etcd, and a terminal for it. */
+async function openLab(...members: Parameters<typeof serveEtcd>) {
+  const etcd = await serveEtcd(...members);
+  const { folder } = etcd;
+  writeFileSync(path.join(folder, 'lock'), String(process.pid));
+  const env = { ...patient, DRYDOCK_LAB: folder };
+  const run = async (line: string, variables = {}) => {
+    let output = '';
+    const print = (text: string) => (output += text) !== undefined;
+    const exitCode = await ours({ args: line.split(' '), cwd: folder, env: { ...env, ...variables }, print });
+    return `${output}[exit ${exitCode}]`;
+  };
+  return { ...etcd, env, run };
+}
+
+describe('our etcdctl on our etcd', () => {
+  it.each(transcripts)('prints what the real one prints on a real etcd: $name', async ({ exchanges }) => {
+    const { folder, env } = await openLab();
+    const printed = formatTranscript('', await play(ours, exchanges, { cwd: folder, env }));
+    expect(printed.replaceAll('etcd-1', 'default')).toBe(formatTranscript('', exchanges));
+  });
+
+  it('draws tables and sizes as the real one does', () => {
+    expect(rowsOf(['HASH', 'REVISION', 'TOOK'], [['a2186855', 9, '12.206768ms']]).table).toEqual([
+      '+----------+----------+-------------+',
+      '|   HASH   | REVISION |    TOOK     |',
+      '+----------+----------+-------------+',
+      '| a2186855 |        9 | 12.206768ms |',
+      '+----------+----------+-------------+',
+    ]);
+    expect([9, 999, 20_480, 1_462_272].map(sizeText)).toEqual(['9 B', '999 B', '20 kB', '1.5 MB']);
+  });
+
+  it('goes on with another member when one stops, and a watch loses nothing', async () => {
+    const members = await openMembers({ count: 3, clock: realClock, random: realRandom });
+    const { folder, env, run, tellChange } = await openLab(members);
+    await eventually(async () => expect(await run('put k 0')).toBe('OK\n[exit 0]'));
+    const trouble = async (name: string, wish: Parameters<typeof members.setTrouble>[1]) => {
+      await members.setTrouble(name, wish);
+      tellChange();
+    };
+    let watched = '';
+    const watch = (print: Start['print']) => ours({ args: ['watch', 'k', '--rev=1'], cwd: folder, env, print });
+    const watching = watch((text) => !(watched += text).includes('DELETE'));
+    await eventually(() => expect(watched).not.toBe(''));
+    // Each of them stops once, so the watch has to move.
+    for (const name of ['etcd-1', 'etcd-2', 'etcd-3']) {
+      await trouble(name, { state: 'Stopped' });
+      await eventually(async () => expect(await run(`put k ${name}`)).toBe('OK\n[exit 0]'));
+      await trouble(name, {});
+    }
+    await eventually(async () => expect(await run('del k')).toBe('0\n[exit 0]'));
+    await watching;
+    // A put that has failed may have been done too, so a value may come twice. Only the history knows.
+    let history = '';
+    await watch((text) => !(history += text).includes('DELETE'));
+    expect(watched).toBe(history);
+    expect(watched).toContain('etcd-3');
+  }, 120_000);
+
+  it('says that the lab is not running', async () => {
+    const { folder, run } = await openLab();
+    expect(await run('get a', { DRYDOCK_LAB: path.join(folder, 'other') })).toBe(
+      'Error: The lab is not running. Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up\n[exit 1]',
+    );
+  });
+
+  it("helps with a command from a tutorial, and gives the lab's certificates to its own members", async () => {
+    const { run, variables } = await openLab();
+    expect(await run('--endpoints=https://127.0.0.1:2379 --cacert=/none/kubernetes/ca.crt get a')).toBe(
+      `Error: open /none/kubernetes/ca.crt: no such file or directory\n${labHint}\n[exit 128]`,
+    );
+    expect(await run(`put a 1 --endpoints ${variables().ETCDCTL_ENDPOINTS}`)).toBe('OK\n[exit 0]');
+    expect(await run('get a --endpoints=127.0.0.1:1 --command-timeout=1ms')).toMatch(
+      /^Error: context deadline exceeded\n/,
+    );
+  });
+
+  it('takes a flag before its variable', async () => {
+    const { run } = await openLab();
+    expect(await run('alarm list', { ETCDCTL_WRITE_OUT: 'json' })).toBe('{}\n[exit 0]');
+    expect(await run('alarm list -w simple', { ETCDCTL_WRITE_OUT: 'json' })).toBe('[exit 0]');
+  });
+
+  it('names what it lacks, and what was mistyped', async () => {
+    const { run } = await openLab();
+    const firstLines = ['check perf', 'get a --user=root', 'get a -w fields', 'gte a', 'get --prefx', 'help lease'].map(
+      async (line) => (await run(line)).split('\n').filter(Boolean).slice(0, 2).join(' ').slice(0, 70),
+    );
+    expect(await Promise.all(firstLines)).toEqual([
+      "Error: Drydock's built-in etcdctl does not have 'etcdctl check' Instal",
+      "Error: Drydock's built-in etcdctl does not have --user Install the rea",
+      "Error: Drydock's built-in etcdctl does not have -w fields, only simple",
+      'Error: unknown command "gte" for "etcdctl" Did you mean this?',
+      "Error: unknown flag: --prefx Run 'etcdctl get --help' for usage.",
+      "NAME:   lease - Drydock's built-in client for etcd. Without --endpoint",
+    ]);
+  });
+
+  it('unpacks a snapshot, says that the lab is not restored by this, and refuses a damaged one', async () => {
+    const { folder, run } = await openLab();
+    await run('snapshot save s.db');
+    const snapshot = readFileSync(path.join(folder, 's.db'));
+    expect(await run('snapshot restore s.db --data-dir new')).toMatch(
+      /\nThe running lab has not changed\..* new\n\[exit 0\]$/,
+    );
+    expect(readFileSync(path.join(folder, 'new/member/snap/db')).equals(snapshot.subarray(0, -32))).toBe(true);
+    writeFileSync(path.join(folder, 's.db'), snapshot.fill(7, 9000, 9001));
+    expect(await run('snapshot restore s.db')).toMatch(
+      /^Error: expected sha256 \[[\d ]+\], got \[[\d ]+\]\n\[exit 1\]$/,
+    );
+  });
+
+  it.skipIf(process.platform === 'win32')(
+    'gives an installed one only the variables whose flags are missing',
+    async () => {
+      const { folder, run, variables } = await openLab();
+      const program = path.join(folder, 'installed');
+      writeFileSync(program, `#!/bin/sh\necho "$* $ETCDCTL_ENDPOINTS $ETCDCTL_KEY" >> '${folder}/seen'\nexit 3`);
+      chmodSync(program, 0o755);
+      const { ETCDCTL_ENDPOINTS: endpoint, ETCDCTL_KEY: key } = variables('guest');
+      for (const line of ['get a', `get --endpoints ${endpoint}`, 'get --endpoints=other:1'])
+        expect(await run(line, { DRYDOCK_ETCDCTL: program, DRYDOCK_ETCD_USER: 'guest' })).toBe('[exit 3]');
+      expect(readFileSync(path.join(folder, 'seen'), 'utf8')).toBe(
+        `get a ${endpoint} ${key}\nget --endpoints ${endpoint}  ${key}\nget --endpoints=other:1  \n`,
+      );
+    },
+  );
+});
