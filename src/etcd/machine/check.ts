@@ -3,6 +3,8 @@ import { afterAllKeys, isInRange, StoreError } from '../store.ts';
 
 /** etcd: --max-txn-ops. */
 const operationsMax = 128;
+/** etcd lets inner transactions multiply without end. Here all of them run in one turn of the event loop. */
+const nestedOperationsMax = 1024;
 /** etcd: --max-request-bytes. */
 const requestBytesMax = 1.5 * 1024 * 1024;
 /** About what etcd's encoding adds to a request, and to each key and value in it. */
@@ -11,7 +13,7 @@ const overheadBytes = { request: 16, field: 3 };
 /** Throws StoreError if etcd refuses a command whatever it has stored. etcd: api/v3rpc/key.go. */
 export function checkCommand(command: Command): void {
   if (!isStep(command)) return;
-  checkShape(command, operationsMax);
+  if (checkShape(command, operationsMax) > nestedOperationsMax) throw new StoreError('too-many-operations');
   if (command.type === 'transaction') writesOf([command]);
   if (!isReadOnly(command) && overheadBytes.request + bytesOf(command) > requestBytesMax)
     throw new StoreError('too-large');
@@ -27,17 +29,19 @@ function isStep(command: Command): command is Step {
   return 'key' in command || command.type === 'transaction';
 }
 
-/** An inner transaction may only have as many operations as the outer ones have left. */
-function checkShape(step: Step, operationsLeft: number): void {
+/** An inner transaction may only have as many operations as the outer ones have left. Returns how many there are in all. */
+function checkShape(step: Step, operationsLeft: number): number {
   if (step.type !== 'transaction') {
     if (step.key === '') throw new StoreError('empty-key');
-    return;
+    return 1;
   }
   const { conditions, success, failure } = step;
   const count = Math.max(conditions.length, success.length, failure.length);
   if (count > operationsLeft) throw new StoreError('too-many-operations');
   if (conditions.some(({ key }) => key === '')) throw new StoreError('empty-key');
-  for (const inner of [...success, ...failure]) checkShape(inner, operationsLeft - count);
+  let total = 1 + conditions.length;
+  for (const inner of [...success, ...failure]) total += checkShape(inner, operationsLeft - count);
+  return total;
 }
 
 /**
