@@ -60,7 +60,7 @@ export interface ApiServerOptions {
   /** The traces and moments that it shares with other API servers. Default: it has its own. */
   readonly records?: Records;
   /** Called before a request writes a key that has this modRevision, or 0 if the key is new. */
-  readonly onWrite?: (key: string, modRevision: number, user: UserInfo) => void;
+  readonly onWrite?: (key: string, modRevision: number, user: UserInfo, command?: string) => void;
   /** The folder where its own moments are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk;
   /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */

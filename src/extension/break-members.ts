@@ -102,10 +102,7 @@ async function setWires(
 /** Starts one member. Without a name: ends all trouble of all members. */
 export async function repairMembers(client: Client, name?: string): Promise<void> {
   if (name !== undefined) return void (await change(client, name, { state: 'Running' }));
-  const { items } = await client
-    .resource(resourceRefs.RaftMember)
-    .list()
-    .catch(() => ({ items: [] })); // not served
+  const { items } = await client.resource(resourceRefs.RaftMember).list();
   const broken = items.filter(({ spec }) => (spec.state ?? 'Running') !== 'Running' || spec.diskDelay || spec.links);
   await Promise.all(
     broken.map(({ metadata }) => change(client, metadata.name, { state: 'Running', diskDelay: null, links: null })),

@@ -11,6 +11,7 @@ import {
   type StoppableComponent,
 } from '../api/index.ts';
 import type { Client } from '../client/index.ts';
+import { memberOf } from '../health/index.ts';
 import { memberChoices, repairMembers } from './break-members.ts';
 import type { Translate } from './say.ts';
 
@@ -39,9 +40,8 @@ const groups = ['repair', 'break', 'maintain'];
 
 /** Everything that can be done to a Node, Pod, ComponentStatus or RaftMember now. What is broken can be repaired instead. */
 export async function breakChoices(client: Client, ref: ObjectRef, text: Translate): Promise<readonly BreakChoice[]> {
-  const choices = await (ref.kind === 'RaftMember'
-    ? memberChoices(client, ref.name, text)
-    : faultChoices(client, ref, text));
+  const member = memberOf(ref);
+  const choices = await (member === undefined ? faultChoices(client, ref, text) : memberChoices(client, member, text));
   return choices.toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group));
 }
 
@@ -152,7 +152,7 @@ const proxyBreakage = (node: string, text: Translate): Breakage => ({
 /** For a part of Kubernetes itself, or for its pod, which is named after it and its node. Otherwise undefined. */
 function componentBreakages({ kind, namespace, name }: ObjectRef, text: Translate): readonly Breakage[] | undefined {
   if (kind === 'Pod' && namespace !== 'kube-system') return undefined;
-  const [, component = name, node = ''] = /^(.*)-(node-\d+)$/.exec(name) ?? [];
+  const [, component = name, node = ''] = /^(.*?)(?:-\d)?-(node-\d+)$/.exec(name) ?? [];
   const stop = (part: StoppableComponent, detail: string): readonly Breakage[] => [
     {
       spec: { type: 'ComponentStopped', component: part },

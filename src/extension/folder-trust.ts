@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type Folder, hasReason, resourceRefs } from '../api/index.ts';
+import { resourceRefs } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
-import { type Client, createClient, type ResourceClient } from '../client/index.ts';
+import { type Client, createClient } from '../client/index.ts';
 import type { TrustNotice } from '../protocol/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createHttpsTransport } from './https-transport.ts';
@@ -75,7 +75,9 @@ async function noteTrust(admin: Client): Promise<void> {
   const resource = admin.resource(resourceRefs.Folder);
   const { name, path: place } = windowFolder();
   const trusted = vscode.workspace.isTrusted;
-  if (trusted && !(await isKnown(resource, name))) return;
+  // From the API server's cache, so that a window can join a cluster that has no quorum.
+  const { items } = await resource.list({ fieldSelector: `metadata.name=${name}`, resourceVersion: '0' });
+  if (trusted === (items[0] === undefined || items[0].spec.trusted === true)) return;
   const body = {
     apiVersion: 'lab.drydock.dev/v1alpha1',
     kind: 'Folder',
@@ -83,16 +85,6 @@ async function noteTrust(admin: Client): Promise<void> {
     spec: { path: place, trusted },
   };
   await resource.patch({ name }, body, { type: 'application/apply-patch+yaml', fieldManager: 'drydock', force: true });
-}
-
-async function isKnown(resource: ResourceClient<Folder>, name: string): Promise<boolean> {
-  try {
-    await resource.get({ name });
-    return true;
-  } catch (error) {
-    if (hasReason(error, 'NotFound')) return false; // or the cluster belongs to a window with an older Drydock
-    throw error;
-  }
 }
 
 /** The folder that programs are waiting for. It may belong to another window. */

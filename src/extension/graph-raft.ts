@@ -1,10 +1,11 @@
-import { type RaftEntry, type RaftMember, type RaftMessage, resourceRefs } from '../api/index.ts';
+import { type RaftEntry, type RaftMessage, raftMessagesSelector, resourceRefs } from '../api/index.ts';
 import { type Disposable, toDisposable } from '../base/index.ts';
-import { type Client, createInformerFactory } from '../client/index.ts';
+import { type Client, createInformerFactory, startReflector } from '../client/index.ts';
 import type { EntryItem, MessageItem } from '../graph/index.ts';
 import type { GraphRaft } from '../protocol/index.ts';
 import type { Clock } from '../world/index.ts';
 import { refreshMs } from './object-store.ts';
+import { byLesson } from './send-manifest.ts';
 
 /** The messages that are shown, by their type. Proposals and reads that a follower passes on are left out. */
 const topics: ReadonlyMap<string, MessageItem['topic']> = new Map([
@@ -36,27 +37,35 @@ export function sendRaft(client: Client, clock: Clock, post: (message: GraphRaft
       timer ??= clock.schedule(refreshMs, flush);
     },
   });
-  informers.informer(resourceRefs.RaftMember).addEventHandler({
-    onUpdate(_, { metadata, status }: RaftMember) {
-      for (const message of status.messages ?? []) sent.push({ ...message, from: metadata.name });
-      if (sent.length > 0) timer ??= clock.schedule(refreshMs, flush);
+  const messages = startReflector({
+    resource: client.resource(resourceRefs.RaftMember),
+    selection: { fieldSelector: raftMessagesSelector },
+    clock,
+    target: {
+      replace: () => undefined, // a list has no messages
+      apply(events) {
+        for (const { metadata, status } of events.map(({ object }) => object))
+          for (const message of status.messages ?? []) sent.push({ ...message, from: metadata.name });
+        timer ??= clock.schedule(refreshMs, flush);
+      },
     },
   });
   informers.start();
   return toDisposable(() => {
     timer?.dispose();
     informers.dispose();
+    messages.dispose();
   });
 }
 
 function toEntryItem({ spec, status }: RaftEntry): EntryItem {
-  const { index, term, origin, verb, object, key } = spec;
+  const { index, term, origin, verb, object, key, command } = spec;
   const what = object === undefined ? key : `${object.resource}/${object.name}`;
   return {
     index,
     term,
     text: origin === 'Raft' ? '' : `${verb ?? ''} ${what ?? ''}`.trim(),
-    ...(origin === 'Person' ? { command: verb ?? '' } : {}),
+    ...(origin === 'Person' && !command?.startsWith(byLesson) ? { command: command ?? verb ?? '' } : {}),
     holders: status.holders,
     isCommitted: status.committed,
   };

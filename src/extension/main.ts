@@ -38,7 +38,7 @@ import { createManifestLenses } from './manifest-lenses.ts';
 import { reach, watchMilestones } from './milestones.ts';
 import { createManifestPlaces } from './manifest-places.ts';
 import { createObjectActions } from './object-actions.ts';
-import { showOutage } from './outage.ts';
+import { outageAfterMs, showOutage } from './outage.ts';
 import { pickObject } from './pick-object.ts';
 import { pickPacket } from './pick-packet.ts';
 import { applyPlanesSetting } from './planes-setting.ts';
@@ -245,7 +245,6 @@ export function createMain(shell: Shell): Main {
   const complain = (error: unknown) => {
     if (error instanceof vscode.CancellationError) return;
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
-    warnOfOutage();
     const showLog = t('Show Log');
     void vscode.window.showErrorMessage(messageOf(error), showLog).then((choice) => {
       if (choice === showLog) log.show();
@@ -253,11 +252,15 @@ export function createMain(shell: Shell): Main {
   };
   /** Runs something for the user. An error is shown once, and logged. */
   const report = async <T>(run: () => Promise<T>): Promise<T | undefined> => {
+    const slow = setTimeout(warnOfOutage, outageAfterMs);
     try {
       return await run();
     } catch (error) {
+      warnOfOutage();
       complain(error);
       return undefined;
+    } finally {
+      clearTimeout(slow);
     }
   };
   const followSetting = () => {

@@ -140,7 +140,6 @@ export function createManifestActions(
   return {
     async apply(session, manifests, options = {}) {
       for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
-      warnOfOutage(); // the API server gives up only after a long wait
       const outcomes: ApplyOutcome[] = [];
       for (const file of manifests) outcomes.push(await applyOne(session, file, options));
       tellOutcomes(outcomes);

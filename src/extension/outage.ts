@@ -3,6 +3,9 @@ import type { Reason } from '../health/index.ts';
 import { t } from './l10n.ts';
 import { say, sayWhy } from './say.ts';
 
+/** Without a quorum, a request fails only after a long wait. After this time the user is told why it waits. */
+export const outageAfterMs = 1500;
+
 /** If etcd has no quorum, tells the user so with a button that brings it back, and returns true. */
 export function showOutage(reason: Reason | undefined): boolean {
   const fix = reason?.fixes[0];

@@ -1,5 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { splitApiVersion, type KubernetesObject, type ObjectRef } from '../api/index.ts';
+import {
+  controlPlaneName,
+  splitApiVersion,
+  type KubernetesObject,
+  type ObjectRef,
+  resourceRefs,
+} from '../api/index.ts';
 import { type Disposable, messageOf, unknownKindHint } from '../base/index.ts';
 import { type Client, createClient } from '../client/index.ts';
 import { discover, type Discovery, type ServedResource } from './discovery.ts';
@@ -31,7 +37,7 @@ export interface ClusterSession extends Disposable {
 }
 
 /**
- * Connects to the cluster of a kubeconfig. Resolves when the API server is ready. Rejects with StatusError after
+ * Connects to the cluster of a kubeconfig. Resolves when the API server is ready, or only lacks a quorum. Rejects with StatusError after
  * waitMsMax.
  */
 export async function connectSession(
@@ -97,8 +103,20 @@ async function waitUntilReady(transport: HttpsTransport, waitMsMax: number): Pro
       await transport.get('/readyz');
       return;
     } catch (error) {
+      if (await lacksQuorum(transport)) return;
       if (Date.now() - startMs >= waitMsMax) throw error;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }
+}
+
+/** Such a cluster is not ready, but it can be looked at and repaired. */
+function lacksQuorum(transport: HttpsTransport): Promise<boolean> {
+  return createClient(transport)
+    .resource(resourceRefs.ControlPlane)
+    .get({ name: controlPlaneName })
+    .then(
+      ({ status }) => !status.hasQuorum,
+      () => false,
+    );
 }

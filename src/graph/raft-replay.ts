@@ -14,8 +14,6 @@ const waitFlightsMax = 6;
 /** A wire shows one heartbeat in the time of so many flights. */
 const heartbeatFlights = 3;
 const delayMsMax = 5000;
-/** So many of the user's own entries stay after the cluster has stopped listing them. */
-const ownMax = 4;
 
 /**
  * Raft in slow motion. An election or a commit is over in milliseconds, so this shows its real steps one after the
@@ -46,16 +44,12 @@ export class RaftReplay {
   /** Takes the latest entries, oldest first. Those of the first call are shown as they are. */
   setEntries(entries: readonly EntryItem[], nowMs: number): void {
     const before = this.entries;
-    const firstIndex = entries[0]?.index ?? 0;
-    const kept = [...(before ?? [])].filter(
-      ([, { entry }]) => entry.index < firstIndex && entry.isCommitted && entry.command !== undefined,
-    );
     const sinceMs = before === undefined ? -Infinity : Math.max(nowMs, this.election?.endMs ?? 0);
     const latest = entries.map((entry) => {
       const key = `${entry.index}/${entry.term}`;
       return [key, { entry, sinceMs: before?.get(key)?.sinceMs ?? sinceMs }] as const;
     });
-    this.entries = new Map([...kept.slice(-ownMax), ...latest]);
+    this.entries = new Map(latest);
   }
 
   /** Decides when messages fly. An answer leaves when its request has arrived. Of many alike, one is shown. */
@@ -97,9 +91,7 @@ export class RaftReplay {
     return [...(this.entries?.values() ?? [])].flatMap(({ entry, sinceMs }) => {
       const ageMs = nowMs - sinceMs;
       if (ageMs < 0) return [];
-      // The holders of an entry that is no longer listed may be out of date.
-      const caughtUp = this.members.filter(({ commitIndex }) => entry.isCommitted && commitIndex >= entry.index);
-      const holders = [...new Set([...entry.holders, ...caughtUp.map(({ name }) => name)])];
+      const { holders } = entry;
       const isFirst = ageMs < this.flightMs && leader !== undefined && holders.includes(leader);
       const isCommitted = entry.isCommitted && ageMs >= 2 * this.flightMs;
       return [{ ...entry, holders: isFirst ? [leader] : holders, isCommitted }];

@@ -10,7 +10,6 @@ export interface MemberState {
   readonly votedFor: string | undefined;
   /** Who has voted for it, while it is a candidate. */
   readonly votes: readonly string[];
-  readonly commitIndex: number;
   readonly isReachable: boolean;
   readonly diskDelayMs: number;
   /** Its bad links, also those that stand in the spec of the peer. */
@@ -35,7 +34,6 @@ export function memberStates(objects: Iterable<RaftMember>): readonly MemberStat
       term: status.term,
       votedFor: status.votedFor,
       votes: status.votes ?? [],
-      commitIndex: status.commit,
       isReachable: status.reachable,
       diskDelayMs: msOf(spec.diskDelay),
       links,
@@ -53,6 +51,13 @@ export const memberRef = (name: string): ObjectRef => ({
   kind: 'RaftMember',
   name,
 });
+
+/** The member that an object stands for: a RaftMember, or one of the pods etcd-node-1, etcd-2-node-1, … */
+export function memberOf({ kind, namespace, name }: ObjectRef): string | undefined {
+  if (kind === 'RaftMember') return name;
+  const match = kind === 'Pod' && namespace === 'kube-system' ? /^etcd(-\d)?-node-\d+$/.exec(name) : null;
+  return match === null ? undefined : `etcd${match[1] ?? '-1'}`;
+}
 
 /** How many members must agree: more than half of those that vote. */
 export const quorumOf = (members: readonly MemberState[]): number =>

@@ -208,8 +208,8 @@ export interface GraphHurry {
   readonly speed: number;
 }
 
-/** The first steps that an empty graph offers. */
-const graphBeginnings = ['openLesson', 'newManifest'] as const;
+/** The first steps that an empty graph offers, and the way from a pod of etcd to its members. */
+const graphBeginnings = ['openLesson', 'newManifest', 'showRaft'] as const;
 
 export interface GraphBegin {
   readonly type: 'begin';

@@ -18,6 +18,7 @@ import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
+import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { restrictedWalk } from './restricted.ts';
 import { twoWindowsWalk } from './two-windows.ts';
@@ -27,7 +28,7 @@ import { root } from '../../scripts/root.ts';
 
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * run.ts [sample] [panels] [first] [restricted] [course] [windows] takes only these walks.
+ * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -43,6 +44,7 @@ const walks = {
   restricted: restrictedWalk,
   course: courseWalk,
   windows: twoWindowsWalk,
+  raft: raftWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))

@@ -100,11 +100,10 @@ describe('slow motion', () => {
 });
 
 describe('the picture', () => {
-  it('keeps the entries of the user in rows of their own, also when the cluster no longer lists them', () => {
-    const replay = replayOf(0);
-    replay.setEntries([entry(1), entry(2, { command: 'kubectl apply' }), entry(3)], 0);
-    replay.setEntries([entry(8), entry(9)], 0);
-    expect(logRows(replay.entriesAt(0)).map((row) => row.map(({ index }) => index))).toEqual([[8, 9], [2]]);
+  it('gives each entry of the user a row, and folds the others', () => {
+    const own = { command: 'kubectl apply' };
+    const rows = logRows([entry(1), entry(2), entry(3, own), entry(4, own), entry(5)]);
+    expect(rows.map((row) => row.map(({ index }) => index))).toEqual([[5], [4], [3], [1, 2]]);
   });
   it('has a wire between each two of five members, and none lies on another', () => {
     const wires = placeWires(membersWith({}, {}, {}, {}, {}));

@@ -10,6 +10,7 @@ it.each([
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
+  ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
   ['npm start', ['test/browser/start.ts']],
 ])('walks through %s', async (_, args) => {
   const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');

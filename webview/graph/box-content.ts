@@ -1,4 +1,5 @@
 import { type App, countApp, type Pod } from '../../src/graph/index.ts';
+import { memberOf } from '../../src/health/index.ts';
 import type { ProofPart } from '../../src/health/index.ts';
 import type { GraphAction, GraphReason, ObjectRef } from '../../src/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
@@ -115,6 +116,9 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
     links: isGone
       ? []
       : [
+          ...(memberOf(ref) === undefined
+            ? []
+            : [{ text: translate('Show etcd and Raft'), run: () => scene.post({ type: 'begin', with: 'showRaft' }) }]),
           ...(look === 'ready' || look === 'notReady' ? [followPacket(ref, scene.post)] : []),
           describe(ref, scene.post),
         ],

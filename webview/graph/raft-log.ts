@@ -4,7 +4,7 @@ import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
 /** A row shows at most so many of its entries, the latest ones. */
-const marksMax = 16;
+const marksMax = 10;
 const rowsMax = 9;
 
 type Copy = 'committed' | 'proposed' | 'absent';

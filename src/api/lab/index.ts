@@ -6,7 +6,14 @@ export * from './fault.ts';
 export * from './folder.ts';
 export * from './machine.ts';
 export * from './moment.ts';
-export { clockName, controlPlaneCounts, controlPlaneName, nodeCountMax, nodeNumber } from './node-names.ts';
+export {
+  clockName,
+  controlPlaneCounts,
+  raftMessagesSelector,
+  controlPlaneName,
+  nodeCountMax,
+  nodeNumber,
+} from './node-names.ts';
 export * from './packet-parts.ts';
 export * from './packet-trace.ts';
 export * from './raft-entry.ts';

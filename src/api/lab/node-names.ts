@@ -15,3 +15,6 @@ export const controlPlaneName = 'lab';
 
 /** How many control planes a lab can have. */
 export const controlPlaneCounts: readonly number[] = [1, 3, 5];
+
+/** A watch of raftmembers with this field selector gets their messages. All other watches are spared them. */
+export const raftMessagesSelector = 'status.sending=true';

@@ -16,6 +16,7 @@ export interface RaftEntry extends KubernetesObject {
     readonly key?: string;
     readonly object?: MomentObject;
     readonly user?: string;
+    readonly command?: string;
   };
   readonly status: { readonly holders: readonly string[]; readonly committed: boolean };
 }
@@ -50,6 +51,7 @@ const schema = addSchema(
               properties: { group: text, resource: text, namespace: text, name: text },
             },
             user: { ...text, description: 'Who asked for it, if that is known.' },
+            command: { ...text, description: 'The kubectl command that asked for it.' },
           },
         },
         status: {

@@ -12,7 +12,7 @@ const linksMax = 5;
 
 /** A message that a member has sent to another one. */
 export interface RaftMessage {
-  /** Counts the messages of all members. A viewer has seen those up to the highest number that it knows. */
+  /** Counts the messages of all members, so that a viewer knows their order. */
   readonly sequence: number;
   readonly to: string;
   readonly type: string;
@@ -52,7 +52,7 @@ export interface RaftMember extends KubernetesObject {
     readonly serving: boolean;
     /** The components of this control plane that hold their Lease. */
     readonly leases?: readonly ('kube-scheduler' | 'kube-controller-manager')[];
-    /** Only in watches: what it has sent since the last event. */
+    /** Only in a watch with raftMessagesSelector: what it has sent since the last event. */
     readonly messages?: readonly RaftMessage[];
   };
 }
@@ -86,7 +86,7 @@ const schema = addSchema(
     { group: 'lab.drydock.dev', version: 'v1alpha1', kind: 'RaftMember' },
     {
       description:
-        'RaftMember is a member of etcd. It also stands for its control plane: the API server, scheduler and controller manager next to it. Change the spec to break it. It is not stored in etcd, so you can read and change it without a quorum.',
+        'RaftMember is a member of etcd. It also stands for its control plane: the API server, scheduler and controller manager next to it. Change the spec to break it. It is not stored in etcd, so you can read and change it without a quorum. Its label role says its role: kubectl get raftmembers -l role=leader.',
       type: 'object',
       properties: {
         spec: {
@@ -123,7 +123,11 @@ const schema = addSchema(
             reachable: { ...flag, description: 'True if it runs and is in touch with a leader that has a quorum.' },
             serving: { ...flag, description: 'True if the load balancer sends requests to its API server.' },
             leases: { ...texts, description: 'Its components that hold their Lease, and so do the work.' },
-            messages: { type: 'array', items: message, description: 'Only in watches: what it has just sent.' },
+            messages: {
+              type: 'array',
+              items: message,
+              description: 'Only in a watch with the field selector status.sending=true: what it has just sent.',
+            },
           },
         },
       },
@@ -141,6 +145,7 @@ export const raftMembers = defineResource<RaftMember>({
   schema: schema.name,
   verbs: ['get', 'list', 'patch', 'update', 'watch'],
   computed: true,
+  selectableFields: { 'status.sending': ({ status }) => String(status.messages !== undefined) },
   columns: [
     nameColumn,
     column('State', 'string', 'Running, Stopped or Paused.', ({ spec }) => spec.state ?? 'Running'),

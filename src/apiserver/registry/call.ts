@@ -21,7 +21,7 @@ export interface RegistryDeps {
   readonly folderNotes: FolderNotes;
   readonly hooks: WriteHooks;
   readonly pastReads: PastReads;
-  readonly onWrite: ((key: string, modRevision: number, user: UserInfo) => void) | undefined;
+  readonly onWrite: ((key: string, modRevision: number, user: UserInfo, command?: string) => void) | undefined;
   /** Throws Forbidden if the user of an update or patch may not create objects. */
   readonly authorizeCreate: (call: Call, name: string) => void;
 }

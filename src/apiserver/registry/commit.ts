@@ -76,7 +76,7 @@ export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<Co
   const { cache } = call.endpoint;
   if (call.deadline?.expired === true) return Promise.reject(newExpired());
   const { isShared } = freshness;
-  deps.onWrite?.(key, modRevision, call.user);
+  deps.onWrite?.(key, modRevision, call.user, call.request.command);
   return (isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
     (result): CommitResult => {
       if (writeFailures.size > 0) writeFailures.delete(store);

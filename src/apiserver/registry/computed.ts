@@ -22,7 +22,7 @@ export interface ComputedResource {
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */
   delete?(name: string): Promise<void>;
   /** Calls listener for every later change, until disposed. If missing, the resource can't be watched. */
-  watch?(listener: (events: readonly WatchEvent[]) => void): Disposable;
+  watch?(listener: (events: readonly WatchEvent[]) => void, fieldSelector?: string): Disposable;
 }
 
 /** By resource.group, for example componentstatuses. */
@@ -59,7 +59,7 @@ export function watchComputed(deps: RegistryDeps, resource: ComputedResource, ca
     const seen = events.filter(({ object }) => selects(selection, object));
     if (seen.length > 0) sink.onEvents(seen);
   };
-  const watch = resource.watch?.(offer) ?? { dispose: () => undefined };
+  const watch = resource.watch?.(offer, call.query.fieldSelector) ?? { dispose: () => undefined };
   const first = resource.list().filter((object) => Number(object.metadata.resourceVersion ?? 0) > after);
   const end = bookmark(call, resource.revision);
   const start = deps.clock.schedule(0, () => {

@@ -3,7 +3,7 @@ import { formatTime, type RaftEntry } from '../../api/index.ts';
 import type { ComputedResource, UserInfo } from '../../apiserver/index.ts';
 import type { EntryView, Members } from '../../etcd/index.ts';
 import type { ControlPlanes } from './control-planes.ts';
-import { describeCommand, isPerson, writeName } from './entry-text.ts';
+import { type Author, describeCommand, isPerson, writeName } from './entry-text.ts';
 import type { EtcdWorld } from './etcd-home.ts';
 import { labObject, liveObjects } from './live-objects.ts';
 
@@ -20,6 +20,7 @@ const lookMin = 20;
 /** The log is read this long after a person's write, so that the entry is kept also if nobody watches. */
 const lookDelayMs = 250;
 const authorsMax = 1000;
+const commandLengthMax = 200;
 
 /** The resource raftentries. */
 export class EntryObjects {
@@ -27,7 +28,7 @@ export class EntryObjects {
   private readonly planes: ControlPlanes;
   private readonly world: EtcdWorld;
   /** Who has asked for the latest writes, by writeName. */
-  private readonly authors = new Map<string, string>();
+  private readonly authors = new Map<string, Author>();
   private members: Members | undefined;
   private kept: RaftEntry[] = [];
   /** The entries up to here were committed at the last look. */
@@ -42,9 +43,12 @@ export class EntryObjects {
   }
 
   /** Notes who writes. One member pays nothing for it. */
-  noteWrite(key: string, modRevision: number, { name }: UserInfo): void {
+  noteWrite(key: string, modRevision: number, { name }: UserInfo, command?: string): void {
     if (this.planes.planes.length === 1) return;
-    this.authors.set(writeName(key, modRevision), name);
+    this.authors.set(writeName(key, modRevision), {
+      user: name,
+      ...(command && { command: command.slice(0, commandLengthMax) }),
+    });
     if (this.authors.size > authorsMax) this.authors.delete(this.authors.keys().next().value as string);
     if (!isPerson(name)) return;
     this.timer ??= this.world.machineClock.schedule(lookDelayMs, () => {

@@ -4,16 +4,19 @@ import type { Command, Step } from '../../etcd/index.ts';
 
 type Description = Omit<RaftEntry['spec'], 'index' | 'term'>;
 
+/** Who has asked for a write, and with which command. */
+export type Author = Pick<Description, 'user' | 'command'>;
+
 /** Names one write of an API server: a key can go on from each of its states only once. */
 export const writeName = (key: string, modRevision: number) => `${modRevision} ${key}`;
 
 /** The components of Kubernetes have names that start with system:. */
 export const isPerson = (user: string) => !user.startsWith('system:');
 
-/** Says what the command of an entry does, and for whom. authors: the users by writeName. */
+/** Says what the command of an entry does, and for whom. authors: by writeName. */
 export function describeCommand(
   command: Command | undefined,
-  authors: ReadonlyMap<string, string>,
+  authors: ReadonlyMap<string, Author>,
   resources: readonly ResourceDefinition[],
 ): Description {
   if (command === undefined) return { origin: 'Raft' };
@@ -26,13 +29,13 @@ export function describeCommand(
   const condition = conditions.find((each) => each.key === key && each.target === 'modRevision');
   // An API server always compares. So this comes from etcdctl.
   if (object === undefined || condition === undefined) return { origin: 'Person', verb: write.type, ...what };
-  const user = authors.get(writeName(key, Number(condition.operand)));
+  const author = authors.get(writeName(key, Number(condition.operand)));
   const isHeartbeat = object.resource === 'leases';
   return {
-    origin: user !== undefined && isPerson(user) ? 'Person' : isHeartbeat ? 'Heartbeat' : 'Component',
+    origin: author?.user !== undefined && isPerson(author.user) ? 'Person' : isHeartbeat ? 'Heartbeat' : 'Component',
     verb: write.type === 'delete' ? 'delete' : condition.operand === 0 ? 'create' : 'update',
     ...what,
-    ...(user !== undefined && { user }),
+    ...author,
   };
 }
 

@@ -5,7 +5,7 @@ import type { Clock } from '../../world/index.ts';
 import { ShownObjects } from '../lab/shown-objects.ts';
 
 /** Watchers get changes at most this often. */
-const tellMs = 100;
+export const tellMs = 100;
 
 interface LiveOptions<T> {
   /** The machine's clock. */

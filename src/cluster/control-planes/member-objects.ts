@@ -5,61 +5,40 @@ import {
   notSupported,
   parseDuration,
   type RaftMember,
-  type RaftMessage,
+  raftMessagesSelector,
   forbidden,
 } from '../../api/index.ts';
 import type { ComputedResource } from '../../apiserver/index.ts';
-import type { Member, MemberTrouble, MessageView } from '../../etcd/index.ts';
+import type { Member, MemberTrouble } from '../../etcd/index.ts';
 import { leadingNames } from './components.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import type { EtcdWorld } from './etcd-home.ts';
 import { labObject, liveObjects } from './live-objects.ts';
+import { watchMessages } from './member-messages.ts';
 import type { Plane } from './plane.ts';
-
-/** One event has at most this many messages of a member: the latest. */
-const messagesMax = 40;
 
 /** The resource raftmembers. */
 export function memberObjects(planes: ControlPlanes, { clock, machineClock }: EtcdWorld): ComputedResource {
   /** What people have written. A new member begins without it. */
   const written = new WeakMap<Member, Omit<RaftMember, 'status'>>();
-  const sent = new Map<string, RaftMessage[]>();
-  let sequence = 0;
-
-  const noteMessage = ({ from, to, type, term, delayMs, isLost }: MessageView) => {
-    const messages = sent.get(from) ?? [];
-    const trouble = { ...(delayMs > 0 && { delayMilliseconds: Math.round(delayMs) }), ...(isLost && { lost: isLost }) };
-    if (messages.push({ sequence: ++sequence, to, type, term, ...trouble }) > messagesMax) messages.shift();
-    sent.set(from, messages);
-  };
   const make = (): readonly RaftMember[] => {
     const commit = Math.max(...planes.planes.map(({ member }) => member?.status().commitIndex ?? 0));
-    const objects = planes.planes.flatMap((plane) => {
+    return planes.planes.flatMap((plane) => {
       const { member } = plane;
       if (member === undefined) return [];
-      const own = written.get(member) ?? {
+      const own: Omit<RaftMember, 'status'> = written.get(member) ?? {
         ...labObject('RaftMember', member.name, formatTime(clock.nowMs())),
         spec: { state: 'Running' },
       };
       written.set(member, own);
       const status = statusOf(plane, member, own.spec, commit, planes.isServing(plane));
-      const messages = sent.get(member.name);
-      return { ...own, status: { ...status, ...(messages && { messages }) } };
+      const labels = { ...own.metadata.labels, role: status.role?.toLowerCase() ?? 'none' };
+      return { ...own, metadata: { ...own.metadata, labels }, status };
     });
-    sent.clear();
-    return objects;
   };
-  const live = liveObjects({
-    clock: machineClock,
-    make,
-    follow: (onChange) =>
-      planes.observe((message) => {
-        if (message !== undefined) noteMessage(message);
-        onChange();
-      }),
-  });
-  const list = () => live.list().map(({ status: { messages, ...status }, ...rest }) => ({ ...rest, status }));
-  const get = (name: string) => list().find(({ metadata }) => metadata.name === name);
+  const follow = (onChange: () => void) => planes.observe((message) => message ?? onChange());
+  const live = liveObjects({ clock: machineClock, make, follow });
+  const { list, get } = live;
 
   return {
     get revision() {
@@ -67,7 +46,10 @@ export function memberObjects(planes: ControlPlanes, { clock, machineClock }: Et
     },
     list,
     get,
-    watch: live.watch,
+    watch: (listener, fieldSelector) =>
+      fieldSelector === raftMessagesSelector
+        ? watchMessages(planes, machineClock, list, listener)
+        : live.watch(listener),
     async update(object, isDryRun) {
       const { status: _status, ...next } = object as RaftMember;
       const { name } = next.metadata;

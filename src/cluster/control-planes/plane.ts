@@ -7,6 +7,8 @@ import { type LeadingComponents, type LeadingName, leadingNames } from './compon
 
 /** The load balancer takes an API server out after so many failed checks. */
 const failedChecksMax = 2;
+/** A check fails if a read has been under way for so many checks. Kubernetes: --etcd-readycheck-timeout, 2 s. */
+const slowChecks = 2;
 /** If nobody waits to take over, a Lease is renewed five times more rarely than upstream: each renewal is a write. */
 const aloneRetryMs = 10_000;
 
@@ -47,6 +49,9 @@ export class Plane {
   private readonly deps: PlaneDeps;
   private readonly onChange: () => void;
   private failedChecks = 0;
+  /** For how many checks the read of `probe` has been under way. */
+  private probeChecks: number | undefined;
+  private isSlow = false;
   private powered: ApiServer | undefined;
   private readonly components = new Map<LeadingName, Disposable>();
   /** The request that each component has sent when it stopped. It gives the Lease back. */
@@ -85,8 +90,23 @@ export class Plane {
    */
   check(hasQuorum: boolean): boolean {
     const wasHealthy = this.isHealthy;
-    this.failedChecks = hasQuorum && !this.isReachable ? this.failedChecks + 1 : 0;
+    if (hasQuorum) this.probe();
+    else this.isSlow = false;
+    this.failedChecks = hasQuorum && (!this.isReachable || this.isSlow) ? this.failedChecks + 1 : 0;
     return this.isHealthy !== wasHealthy;
+  }
+
+  /** Keeps one consistent read under way, and notes if it takes too long. Kubernetes: /readyz/etcd. */
+  private probe(): void {
+    if (this.probeChecks !== undefined) {
+      if (++this.probeChecks >= slowChecks) this.isSlow = true;
+      return;
+    }
+    this.probeChecks = 0;
+    void Promise.allSettled([this.store.confirm?.()]).then(() => {
+      if ((this.probeChecks ?? 0) < slowChecks) this.isSlow = false;
+      this.probeChecks = undefined;
+    });
   }
 
   /** Starts the API server, which waits for a quorum. Also resolves if the power goes off meanwhile. */

@@ -32,7 +32,7 @@ export async function startControlPlanes({ world, store, count, checkStore, apiS
         records,
         labResources,
         components: () => new Map([...(apiServer.components?.() ?? []), ...healthOf(planes)]),
-        onWrite: (key, modRevision, user) => entries.noteWrite(key, modRevision, user),
+        onWrite: (...write) => entries.noteWrite(...write),
         onProblem: (line) => log.error(line),
       }),
   });

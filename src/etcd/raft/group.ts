@@ -70,7 +70,9 @@ export class Group implements Surroundings {
     if (from === undefined || to === undefined) return;
     const delaysMs = this.delaysMs(from, to, message);
     if (this.sent.hasListeners) {
-      const { type, term } = message;
+      const { term } = message;
+      const isRefusal = 'isGranted' in message && !message.isGranted;
+      const type = isRefusal ? message.type.replace('answer', 'refusal') : message.type;
       const isLost = delaysMs.length === 0 || to.replica === undefined;
       this.sent.fire({ from: from.name, to: to.name, type, term, delayMs: delaysMs[0] ?? 0, isLost });
     }

@@ -104,7 +104,7 @@ describe('three control planes', () => {
     await lab.configMaps.create({ metadata: { name: 'through-another' } });
   });
 
-  it("show messages only to watchers, and keep a person's entry among the heartbeats", async () => {
+  it("show messages only to watchers who ask, and keep a person's entry among the heartbeats", async () => {
     lab = await startLab(3);
     const slow = all.filter((name) => name !== 'etcd-1');
     await lab.set({ diskDelay: '500ms' }, ...slow);
@@ -120,12 +120,26 @@ describe('three control planes', () => {
     await lab.advance(60_000);
     expect(await mine()).toMatchObject([{ status: { holders: all, committed: true } }]);
 
-    const watch = lab.memberObjects.watch({ fieldSelector: `metadata.name=${await lab.leader()}` });
+    const watch = lab.memberObjects.watch({ fieldSelector: 'status.sending=true' });
+    const plain = lab.memberObjects.watch({});
     await lab.advance(1000);
-    expect(watch.events.length).toBeLessThanOrEqual(12);
+    expect(watch.events.length).toBeLessThanOrEqual(36);
+    expect(plain.events.filter(({ object }) => object['status'].messages !== undefined)).toEqual([]);
     const types = watch.events.flatMap(({ object }) => object['status'].messages ?? []).map(({ type }) => type);
     expect(types.filter((type) => type === 'heartbeat').length).toBeGreaterThanOrEqual(16);
     expect((await lab.members()).filter(({ status }) => status.messages !== undefined)).toEqual([]);
+  });
+
+  it('send no requests to a control plane whose member is too slow to read from', async () => {
+    lab = await startLab(3);
+    const serving = async () => (await lab.memberObjects.get('etcd-3'))['status'].serving;
+    await lab.set({ links: [{ delay: '3s' }] }, 'etcd-3');
+    for (let round = 0; round < 5; round++) {
+      await lab.advance(4000);
+      expect(await serving()).toBe(false);
+    }
+    await lab.set({ links: null }, 'etcd-3');
+    await lab.eventually('its return', serving);
   });
 
   it('refuse faults that make no sense', async () => {
