@@ -121,7 +121,7 @@ export function startReflector<T extends KubernetesObject>(options: ReflectorOpt
         closed = true;
         watch = undefined;
         if (hasReason(error, 'NotFound')) return waitUntilServed();
-        if (error !== undefined) options.onError?.(error);
+        if (error !== undefined && !isExpired(error)) options.onError?.(error);
         if (withInitialEvents && hasReason(error, 'Invalid', 'BadRequest')) {
           watchListWorks = false; // the server does not support watch-list
           return relist(resourceVersion);

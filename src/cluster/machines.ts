@@ -19,6 +19,8 @@ import { apiAddress, controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax 
 import { createSwitch, type Switch } from './switch.ts';
 import { drydockVersion, type RunningPlane, type SystemLogs, systemPods } from './system-pods.ts';
 
+const secondLookMs = 2000;
+
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
   /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
@@ -83,7 +85,7 @@ export interface Machines {
   remove(name: string): Promise<boolean>;
   /** Makes all machines as broken as the faults say. */
   applyDamage(next: Damage): void;
-  /** Shows the pods of the control planes that run now. Without a quorum this fails, so call it again later. */
+  /** Shows the pods of the control planes that run now. A write may fail during an election, so it looks again later. */
   showPlanes(): void;
   /** Kills a container of the pod as if its memory were full. Returns the container's name, if one was running. */
   fillMemory(pod: Pod): string | undefined;
@@ -105,6 +107,7 @@ export function createMachines(options: MachinesOptions): Machines {
   /** What faults have broken. */
   let damage = noDamage;
   let isStopping = false;
+  let secondLook: Disposable | undefined;
   const staticPodsOf = (name: string, index: number) => {
     const isStopped = (part: string) =>
       part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
@@ -200,6 +203,7 @@ export function createMachines(options: MachinesOptions): Machines {
     stop: stopNode,
     async stopAll() {
       isStopping = true;
+      secondLook?.dispose();
       await Promise.all([...machines.keys()].map(stopNode));
     },
     add(name, isNew) {
@@ -228,7 +232,12 @@ export function createMachines(options: MachinesOptions): Machines {
         breakNode(name);
       }
     },
-    showPlanes: () => showStaticPods(controlPlaneNode, options.planes().length > 1),
+    showPlanes() {
+      showStaticPods(controlPlaneNode, false);
+      secondLook?.dispose();
+      if (options.planes().length > 1 && !isStopping)
+        secondLook = machineClock.schedule(secondLookMs, () => showStaticPods(controlPlaneNode, true));
+    },
     fillMemory: ({ spec: { nodeName: name = '' }, metadata: { uid } }) => machines.get(name)?.running?.fillMemory(uid),
   };
 }

@@ -51,6 +51,7 @@ export interface Disk {
   openAppend(path: string): Promise<AppendFile>;
   /** The sorted names in a folder. Empty if the folder does not exist. */
   list(folder: string): Promise<readonly string[]>;
+  /** Removes a file, or a folder with all that is in it. */
   remove(path: string): Promise<void>;
   /** CRC-32 as in zip files, computed in the fastest way that this machine offers. */
   readonly crc32: Checksum;

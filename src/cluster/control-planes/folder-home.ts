@@ -104,7 +104,10 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
         return openOne(world);
       }
       await disk.remove(raftFolder);
-      const members = await openSeveral(world, count, contents);
+      const members = await openSeveral(world, count, contents).catch(async (error: unknown) => {
+        await disk.remove(raftFolder); // it may have filled the disk
+        throw error;
+      });
       await use(raftFolder).catch(async (error: unknown) => {
         await members.close();
         throw error;

@@ -106,7 +106,10 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
           if (path.startsWith(prefix)) names.add(path.slice(prefix.length).split('/')[0] as string);
         return [...names].sort();
       }),
-    remove: (path) => whileAlive(() => void files.delete(path)),
+    remove: (path) =>
+      whileAlive(() => {
+        if (!files.delete(path)) for (const name of files.keys()) if (name.startsWith(`${path}/`)) files.delete(name);
+      }),
     crc32,
     lock: () =>
       whileAlive(() => {

@@ -142,6 +142,21 @@ describe('three control planes', () => {
     await lab.eventually('its return', serving);
   });
 
+  it('tell in a trace who was notified, on whichever server', async () => {
+    lab = await startLab(3);
+    const configMaps = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' };
+    const watcher = { name: 'watcher', groups: ['system:masters'] };
+    for (const _ of all) lab.apiServer.connect?.().watch(watcher, configMaps, { onEvents() {}, onClose() {} });
+    await lab.advance(100);
+    await lab.configMaps.create({ metadata: { name: 'seen' } });
+    await lab.advance(100);
+    const traces = lab.resource('lab.drydock.dev/v1alpha1', 'requesttraces');
+    const [trace] = (await traces.list({ fieldSelector: 'spec.name=seen' })).items;
+    expect(trace?.['status'].notified).toContainEqual({ user: 'watcher', watches: 3 });
+    const moments = await lab.resource('lab.drydock.dev/v1alpha1', 'moments').list();
+    expect(moments.items.filter(({ spec }) => spec.object?.name === 'seen')).toHaveLength(1);
+  });
+
   it('refuse faults that make no sense', async () => {
     lab = await startLab(3);
     const refusal = (spec: object) => lab.set(spec, 'etcd-1').catch((error) => error.message.split('is invalid: ')[1]);

@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest';
+import { decodeText, encodeText } from '../../../src/base/index.ts';
+import { Ensemble } from '../../../src/cluster/control-planes/ensemble.ts';
+import { folderHome } from '../../../src/cluster/control-planes/index.ts';
+import type { Disk } from '../../../src/world/index.ts';
+import { createSimulatedWorld, type SimulatedDisk } from '../../../src/world/simulated/index.ts';
+
+function createLab() {
+  const { clock, random, disk } = createSimulatedWorld(1);
+  const world = { clock, machineClock: clock, random };
+  const lines: string[] = [];
+  const open = async (on: Disk, hadData = true) => {
+    const home = folderHome({ disk: on, hadData, salvage: false, log: (line) => lines.push(line) });
+    const ensemble = new Ensemble(home, world, await home.open(world));
+    return {
+      ensemble,
+      resize: (count: number) => ensemble.resize(count, async () => undefined),
+      put: async (value: string, lease?: bigint) =>
+        (
+          await ensemble
+            .newest()
+            .execute({ type: 'put', key: 'key', value: encodeText(value), ...(lease && { lease }) })
+        ).revision,
+      async read(revision = 0) {
+        const { items } = await ensemble.newest().range({ key: 'key', revision, past: true });
+        return decodeText(items[0]?.value.bytes() ?? new Uint8Array());
+      },
+    };
+  };
+  /** Lets time pass until the work is done. */
+  const finish = async <T>(work: Promise<T>) => {
+    let isDone = false;
+    const ended = work.finally(() => (isDone = true));
+    ended.catch(() => undefined);
+    await clock.advanceUntil(() => isDone, 60_000);
+    return ended;
+  };
+  return { clock, disk, lines, open, finish };
+}
+
+/** Loses its power before the change with this number, once it is armed. */
+function failing(disk: SimulatedDisk) {
+  const state = { changesLeft: Number.POSITIVE_INFINITY, after: undefined as SimulatedDisk | undefined };
+  const counted =
+    <A extends unknown[], R>(change: (...args: A) => R) =>
+    (...args: A) => {
+      if (state.changesLeft-- === 0) state.after = disk.crash();
+      return change(...args);
+    };
+  const { writeAtomic, remove, openAppend } = disk;
+  const changes = { writeAtomic: counted(writeAtomic), remove: counted(remove), openAppend: counted(openAppend) };
+  return { state, disk: { ...disk, ...changes } };
+}
+
+describe("the lab's folder", () => {
+  it.each([
+    [1, 3],
+    [3, 1],
+  ])('loses nothing if the power fails at any step from %i members to %i', async (from, to) => {
+    const counts = new Set<number>();
+    for (let step = 0, isComplete = false; !isComplete; step++) {
+      const lab = createLab();
+      const { state, disk } = failing(lab.disk);
+      const before = await lab.open(disk, false);
+      await before.put('old');
+      await lab.finish(before.resize(from));
+      const revision = await before.put('new');
+      state.changesLeft = step;
+      void before.resize(to).then(() => (isComplete = true));
+      await lab.clock.advanceUntil(() => isComplete || state.after !== undefined, 60_000);
+      const after = await lab.finish(lab.open(state.after ?? lab.disk.crash()));
+      counts.add(after.ensemble.members.list().length);
+      expect([step, await after.read(), await after.put('newer')]).toEqual([step, 'new', revision + 1]);
+      await lab.finish(after.resize(to));
+      expect(await after.read()).toBe('newer');
+    }
+    expect([...counts]).toEqual([from, to]);
+  });
+
+  it('keeps the old members if the disk is full', async () => {
+    const lab = createLab();
+    const etcd = await lab.open(lab.disk, false);
+    await etcd.put('x'.repeat(100_000));
+    lab.disk.capacityBytes = [...lab.disk.files.values()].reduce((sum, { bytes }) => sum + bytes.length, 150_000);
+    await expect(lab.finish(etcd.resize(3))).rejects.toThrow(/space/);
+    expect(etcd.ensemble.members.list()).toHaveLength(1);
+    expect(await lab.disk.list('raft')).toEqual([]);
+    expect(await etcd.read()).toHaveLength(100_000);
+  });
+
+  it('keeps the past and the leases while the number changes, also after a compaction and a restart', async () => {
+    const lab = createLab();
+    let etcd = await lab.open(lab.disk, false);
+    await etcd.ensemble.newest().execute({ type: 'grant', lease: 7n, ttlSeconds: 60 });
+    const revisions: number[] = [];
+    for (const count of [3, 1, 5]) {
+      revisions.push(await etcd.put(`before ${count}`, 7n));
+      await lab.finish(etcd.resize(count));
+    }
+    revisions.push(await etcd.put('under 5', 7n));
+    const last = await etcd.put('last', 7n);
+    await lab.clock.advance(1000);
+    await etcd.ensemble.newest().compact(last);
+    await lab.finish(etcd.ensemble.members.close());
+    etcd = await lab.finish(lab.open(lab.disk));
+    await lab.clock.advance(1000);
+    const past = await lab.finish(Promise.all(revisions.map(etcd.read)));
+    expect(past).toEqual(['before 3', 'before 1', 'before 5', 'under 5']);
+    expect(etcd.ensemble.newest().status().earliestRevision).toBe(1);
+    await lab.clock.advance(61_000);
+    expect(await etcd.read()).toBe('');
+    expect(lab.lines).toEqual([]);
+  });
+
+  it('starts with three members although the archive is damaged', async () => {
+    const lab = createLab();
+    const before = await lab.open(lab.disk, false);
+    await lab.finish(before.resize(3));
+    await before.put('kept');
+    await lab.finish(before.ensemble.members.close());
+    for (const [name, file] of lab.disk.files)
+      if (name.startsWith('etcd/')) file.bytes = file.bytes.map((byte) => ~byte);
+    const after = await lab.finish(lab.open(lab.disk));
+    await lab.clock.advance(1000);
+    const revision = await after.put('archived');
+    await after.put('last');
+    await lab.finish(after.resize(1));
+    expect([await lab.finish(after.read(revision)), await after.read()]).toEqual(['archived', 'last']);
+  });
+});
