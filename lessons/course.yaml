@@ -142,10 +142,6 @@ coming:
     title: { en: Backup and restore, ko: 백업과 복구 }
     needs: { en: Snapshots can't be saved and restored yet., ko: 스냅샷을 저장하고 복구하는 기능이 아직 없습니다. }
     covers: [backup-must, disk-write-ahead, etcd-data-risk]
-  raft:
-    title: { en: Electing and agreeing, ko: 리더를 뽑고 로그를 맞추고 }
-    needs: { en: etcd has only one member so far., ko: 아직 etcd 멤버가 하나뿐입니다. }
-    covers: [distributed-highly-available, same-masters, raft, election-votes-new, leader-writes-followers, rsm-consensus-safety]
   web-service:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
     needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }

@@ -55,6 +55,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
   };
 
   await step('one click makes three control planes, and the pods run on', async () => {
+    await status('3 nodes').waitFor({ timeout: 2 * waitMsMax }); // VS Code itself has to start first
     await closeWelcome(page);
     await apply('old.yaml');
     await page.locator('.codelens-decoration', { hasText: '4/4 ready' }).waitFor();

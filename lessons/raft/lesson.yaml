@@ -1,0 +1,74 @@
+id: raft
+minutes: 12
+namespace: raft
+usesWholeCluster: true
+controlPlanes: 3
+steps:
+  - id: guess
+    type: predict
+    options: [oldest, named, votes]
+    right: votes
+  - id: roles
+    type: observe
+    commands:
+      - kubectl get raftmembers
+    objects:
+      - { id: first, object: raftmembers.lab.drydock.dev -l role=leader }
+    checks:
+      - { id: leader, answer: raftmembers.lab.drydock.dev -l role=leader, path: metadata.name }
+    covers: [distributed-highly-available, raft]
+  - id: election
+    type: do
+    guess: guess
+    files: [files/stop.yaml]
+    commands:
+      - kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml
+      - { run: kubectl get raftmembers, shown: kubectl get ___ }
+    objects:
+      - { id: second, object: raftmembers.lab.drydock.dev -l role=leader }
+    options: [same, higher]
+    right: higher
+    checks:
+      - { id: stopped, object: "raftmembers.lab.drydock.dev/{{first}}", equals: { spec.state: Stopped } }
+      - { id: elected, object: raftmembers.lab.drydock.dev -l role=leader, equals: { status.reachable: true }, after: stopped }
+    covers: [election-votes-new]
+  - id: replicate
+    type: do
+    ask:
+      - { id: word, pattern: "[a-z]{2,12}" }
+    commands:
+      - kubectl create configmap note --from-literal=word={{word}}
+      - kubectl get raftentries --field-selector spec.origin=Person
+    options: [one, two, three]
+    right: two
+    checks:
+      - { id: written, object: configmaps/note, equals: { data.word: "{{word}}" } }
+    keeps:
+      - { id: down, object: "raftmembers.lab.drydock.dev/{{first}}", equals: { spec.state: Stopped } }
+    covers: [leader-writes-followers]
+  - id: back
+    type: do
+    commands:
+      - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", shown: "kubectl patch raftmember {{first}} ___ --patch-file=files/start.yaml" }
+      - { run: kubectl get configmap note -o yaml, hasButton: true }
+    options: [leader, follower]
+    right: follower
+    checks:
+      - { id: joined, object: "raftmembers.lab.drydock.dev/{{first}}", equals: { status.reachable: true, status.lag: 0 } }
+    covers: [same-masters]
+  - id: four-properties
+    type: do
+    files: [files/slow.yaml]
+    commands:
+      - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/slow.yaml", hasButton: true }
+      - kubectl label configmap note checked=yes
+    options: [waits, quick]
+    right: quick
+    checks:
+      - { id: slow, object: "raftmembers.lab.drydock.dev/{{first}}", has: [spec.links.0.delay] }
+      - { id: written, object: configmaps/note, equals: { metadata.labels.checked: "yes" }, after: slow }
+    covers: [rsm-consensus-safety]
+  - id: recap
+    type: recap
+    questions:
+      - { id: answer, options: [leader, majority, all], right: majority }
