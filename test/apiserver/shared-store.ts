@@ -52,9 +52,9 @@ export function sharedStore(store: Store = openMemoryStore()): { readonly store:
   return { store, connect };
 }
 
-/** Writes a key as etcdctl does. */
+/** Writes a key as etcdctl does. A text has one byte in each letter. */
 export async function putRaw(store: Store, key: string, value: string | object): Promise<void> {
-  const bytes = new TextEncoder().encode(typeof value === 'string' ? value : JSON.stringify(value));
+  const bytes = typeof value === 'string' ? Buffer.from(value, 'latin1') : Buffer.from(JSON.stringify(value));
   await store.txn({ compare: [], operations: [{ type: 'put', key, value: (at) => reviveStoredValue(bytes, at) }] });
 }
 
