@@ -44,7 +44,8 @@ export async function installNetwork(client: Client, dnsIp: string, clusterCidr:
     }),
   ];
   const ignoreExisting = (error: unknown) => {
-    if (!hasReason(error, 'AlreadyExists', 'Invalid')) throw error; // Invalid: another Service has the address
+    // Another Service may have the address. And etcdctl may have damaged the object or its namespace.
+    if (!hasReason(error, 'AlreadyExists', 'Invalid', 'StorageReadError', 'NotFound')) throw error;
   };
   await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
 }

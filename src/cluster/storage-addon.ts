@@ -28,7 +28,7 @@ export async function installStorage(client: Client): Promise<void> {
       .resource(ref)
       .create({ apiVersion: `${ref.group}/${ref.version}`, kind: ref.kind, metadata, ...rest })
       .catch((error: unknown) => {
-        if (!hasReason(error, 'AlreadyExists')) throw error;
+        if (!hasReason(error, 'AlreadyExists', 'StorageReadError', 'NotFound')) throw error; // see installNetwork
       });
   const { items } = await client.resource(csiDrivers).list({ fieldSelector: `metadata.name=${labDriver}` });
   if (items.length > 0) return;

@@ -14,7 +14,10 @@ const secret = { metadata: { name: 's' }, data: { a: btoa('open sesame') } };
 const keyOf = (name: string, byte: number) => ({ name, secret: Buffer.alloc(32, byte).toString('base64') });
 const provider = (type: string, ...keys: object[]) => ({ [type]: { keys } });
 const read = (...resources: object[]) =>
-  readEncryptionConfiguration({ apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources }, ciphers);
+  readEncryptionConfiguration(
+    { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources },
+    ciphers,
+  );
 const forSecrets = (...providers: object[]) => read({ resources: ['secrets'], providers });
 /** Made by OpenSSL and libsodium. */
 const samples = JSON.parse(readFileSync(new URL('testdata/encrypted.json', import.meta.url), 'utf8'));
@@ -58,9 +61,17 @@ it('no file has the plain text, and a missing key loses nothing', async () => {
 it('an update without a change writes a Secret with the first key, once', async () => {
   const store = openMemoryStore();
   await (await startServer({ store })).admin.create('secrets', secret);
-  const [key1, key2, identity] = [provider('aescbc', keyOf('key1', 1)), provider('aesgcm', keyOf('key2', 2)), { identity: {} }];
+  const [key1, key2, identity] = [
+    provider('aescbc', keyOf('key1', 1)),
+    provider('aesgcm', keyOf('key2', 2)),
+    { identity: {} },
+  ];
   const seen: string[] = [];
-  for (const providers of [[key1, identity], [key2, key1], [identity, key2]]) {
+  for (const providers of [
+    [key1, identity],
+    [key2, key1],
+    [identity, key2],
+  ]) {
     await putRaw(store, key, await getRaw(store, key)); // a new process has only the bytes
     const { admin, server } = await startServer({ store, encryption: forSecrets(...providers) });
     const written = await admin.update('secrets', { ...(await admin.get('secrets', 's')) });
@@ -72,18 +83,46 @@ it('an update without a change writes a Secret with the first key, once', async 
 });
 
 it('the first rule that names a resource counts', () => {
-  const rule = (name: string, ...resources: string[]) => ({ resources, providers: [provider('aesgcm', keyOf(name, 1))] });
-  const encryption = read({ resources: ['events'], providers: [{ identity: {} }] }, rule('named', 'nodes', 'cats.a.example'), rule('core', '*.'), rule('apps', '*.apps'), rule('rest', '*.*'));
-  const keys = ['events/a/b', 'minions/a', 'a.example/cats/b', 'services/specs/a/b', 'deployments/a/b', 'jobs/a/b', 'a.example/dogs/b'];
-  expect(keys.map((each) => Buffer.from(encryption.encrypt(`/registry/${each}`, Buffer.from('{}'))).toString().split(':')[4])).toEqual([undefined, 'named', 'named', 'core', 'apps', 'rest', 'rest']);
+  const rule = (name: string, ...resources: string[]) => ({
+    resources,
+    providers: [provider('aesgcm', keyOf(name, 1))],
+  });
+  const encryption = read(
+    { resources: ['events'], providers: [{ identity: {} }] },
+    rule('named', 'nodes', 'cats.a.example'),
+    rule('core', '*.'),
+    rule('apps', '*.apps'),
+    rule('rest', '*.*'),
+  );
+  const keys = [
+    'events/a/b',
+    'minions/a',
+    'a.example/cats/b',
+    'services/specs/a/b',
+    'deployments/a/b',
+    'jobs/a/b',
+    'a.example/dogs/b',
+  ];
+  expect(
+    keys.map(
+      (each) =>
+        Buffer.from(encryption.encrypt(`/registry/${each}`, Buffer.from('{}')))
+          .toString()
+          .split(':')[4],
+    ),
+  ).toEqual([undefined, 'named', 'named', 'core', 'apps', 'rest', 'rest']);
 });
 
 it('says what is wrong with a configuration', () => {
   const providers = [{ identity: {} }];
-  expect(() => forSecrets({ kms: {} })).toThrow("resources[0].providers[0].kms: Drydock can't call a key management service");
+  expect(() => forSecrets({ kms: {} })).toThrow(
+    "resources[0].providers[0].kms: Drydock can't call a key management service",
+  );
   expect(() => forSecrets(provider('aescbc', { name: 'a', secret: 'YWJj' }))).toThrow(
     'resources[0].providers[0].aescbc.keys[0].secret: Invalid value: "REDACTED": secret is not of the expected length, got 3, expected one of [16 24 32]',
   );
   expect(() => read({ resources: ['Secrets'], providers })).toThrow('should not contain capital letters');
-  expect(() => read({ resources: ['*.'], providers }, { resources: ['secrets'], providers })).toThrow('resource "secrets" is masked by earlier rule "*."');
+  expect(() => read({ resources: ['*.'], providers }, { resources: ['secrets'], providers })).toThrow(
+    'resource "secrets" is masked by earlier rule "*."',
+  );
 });

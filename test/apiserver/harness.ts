@@ -79,9 +79,12 @@ export function target(resource: string): Pick<ApiRequest, 'group' | 'version' |
   };
 }
 
+/** The store of a server that names none. A long test runs the suites on a real etcd with this. */
+export const defaults = { openStore: (): Store | Promise<Store> => openMemoryStore() };
+
 export async function startServer(options: Partial<ApiServerOptions> = {}): Promise<Harness> {
   const world = (options.world ?? createSimulatedWorld(1)) as SimulatedWorld;
-  const store = options.store ?? openMemoryStore();
+  const store = options.store ?? (await defaults.openStore());
   const server = createApiServer({ world, store, address: { ip: '192.168.1.1', port: 6443 }, ...options });
   await server.start();
   return {

@@ -7,10 +7,19 @@ const pod = { apiVersion: 'v1', kind: 'Pod' };
 
 it('an object that is put into etcd by hand gets its revision, its names and its defaults', async () => {
   const { admin, store } = await startServer();
-  await putRaw(store, '/registry/pods/default/web', { ...pod, ...simplePod('web', { resourceVersion: '1', labels: null }) });
+  await putRaw(store, '/registry/pods/default/web', {
+    ...pod,
+    ...simplePod('web', { resourceVersion: '1', labels: null }),
+  });
   const { metadata, spec } = await admin.get('pods', 'web');
   expect([metadata, spec.restartPolicy]).toEqual([
-    { name: 'web', namespace: 'default', resourceVersion: `${store.status().revision}`, uid: expect.any(String), creationTimestamp: '1970-01-01T00:00:00Z' },
+    {
+      name: 'web',
+      namespace: 'default',
+      resourceVersion: `${store.status().revision}`,
+      uid: expect.any(String),
+      creationTimestamp: '1970-01-01T00:00:00Z',
+    },
     'Always',
   ]);
   await admin.delete('pods', 'web');
@@ -36,7 +45,10 @@ it.each([
   const line = `the value of ${key} in etcd can't be read: ${why}. Mend it, or remove it with: etcdctl del ${key}`;
   expect([log, watch.summary()]).toEqual([[line], [`ADDED web@${revision - 1}`, `DELETED web@${revision}`]]);
   const refused = `500 StorageReadError: StorageError: corrupt object: ${line}`;
-  expect([await refusal(admin.get('pods', 'web')), await refusal(admin.create('pods', simplePod('web')))]).toEqual([refused, refused]);
+  expect([await refusal(admin.get('pods', 'web')), await refusal(admin.create('pods', simplePod('web')))]).toEqual([
+    refused,
+    refused,
+  ]);
   const list = await request({ verb: 'list', group: '', version: 'v1', resource: 'pods', namespace: 'default' });
   expect([(list.object as Loose).items, list.warnings]).toEqual([[], [line]]);
   await deleteRaw(store, key);
@@ -67,14 +79,21 @@ it("other keys don't count as a cluster, and their history is compacted when it 
 it("a key has the bytes of a name, and an older lab's objects move to today's keys", async () => {
   const store = openMemoryStore();
   const role = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role' };
-  for (const name of ['읽기', 'é']) await putRaw(store, `/registry/roles/default/${name}`, { ...role, metadata: { name } });
+  for (const name of ['읽기', 'é'])
+    await putRaw(store, `/registry/roles/default/${name}`, { ...role, metadata: { name } });
   const template = simplePod('', { labels: { a: 'b' } });
-  await putRaw(store, '/registry/replicationcontrollers/default/web', { apiVersion: 'v1', kind: 'ReplicationController', metadata: {}, spec: { template } });
+  await putRaw(store, '/registry/replicationcontrollers/default/web', {
+    apiVersion: 'v1',
+    kind: 'ReplicationController',
+    metadata: {},
+    spec: { template },
+  });
   (await startServer({ store })).server.stop();
   const { admin } = await startServer({ store });
   await admin.create('roles', { metadata: { name: '쓰기' } });
   expect((await admin.list('roles')).items.map(({ metadata }: Loose) => metadata.name)).toEqual(['é', '쓰기', '읽기']);
-  for (const name of ['é', '쓰기', '읽기']) await getRaw(store, Buffer.from(`/registry/roles/default/${name}`).toString('latin1'));
+  for (const name of ['é', '쓰기', '읽기'])
+    await getRaw(store, Buffer.from(`/registry/roles/default/${name}`).toString('latin1'));
   await getRaw(store, '/registry/controllers/default/web');
   await admin.get('replicationcontrollers', 'web');
 });

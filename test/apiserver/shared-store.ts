@@ -17,16 +17,16 @@ export function sharedStore(store: Store = openMemoryStore()): { readonly store:
   };
   const connect = (): Connection => {
     const held: { readonly revision: number; deliver(): void }[] = [];
-    const deliverSoon = (revision: number) =>
-      setImmediate(() => {
-        while (held[0] !== undefined && held[0].revision <= revision) held.shift()?.deliver();
-      });
+    const deliverSoon = async (revision: number) => {
+      for (let turn = 0; turn < 30; turn++) await Promise.resolve(); // it takes no time, so it suits a simulated clock
+      while (held[0] !== undefined && held[0].revision <= revision) held.shift()?.deliver();
+    };
     /** The answer comes before the watch has the write. */
     const ask = async <T>(work: () => Promise<T> | T): Promise<T> => {
       await Promise.resolve();
       if (!connection.hasQuorum) throw new StoreError('timed-out');
       const result = await work();
-      deliverSoon(store.status().revision);
+      void deliverSoon(store.status().revision);
       return result;
     };
     const connection: Connection = {
@@ -41,7 +41,7 @@ export function sharedStore(store: Store = openMemoryStore()): { readonly store:
           ...request,
           onEvents(events, revision) {
             held.push({ revision, deliver: () => request.onEvents(events, revision) });
-            if (!connection.isLate) deliverSoon(revision);
+            if (!connection.isLate) void deliverSoon(revision);
           },
         }),
       status: () => store.status(),

@@ -61,7 +61,8 @@ export async function startRealEtcd(count: number): Promise<RealEtcd> {
     if (child.kill(name) && name === 'SIGKILL') await once(child, 'exit');
   };
   const access = [`--endpoints=${urls}`, `--cacert=${file('ca')}`, `--cert=${file('cert')}`, `--key=${file('key')}`];
-  const etcdctl = (...args: string[]) => execFileSync('etcdctl', [...access, ...args], { encoding: 'latin1', stdio: 'pipe' });
+  const etcdctl = (...args: string[]) =>
+    execFileSync('etcdctl', [...access, ...args], { encoding: 'latin1', stdio: 'pipe' });
   for (const index of urls.keys()) start(index);
   while (spawnSync('etcdctl', [...access, 'endpoint', 'health']).status !== 0) await sleep(100);
   return {
@@ -69,7 +70,10 @@ export async function startRealEtcd(count: number): Promise<RealEtcd> {
     addresses: urls.map((endpoint) => ({ endpoint, ...pems })),
     flags: [`--etcd-servers=${urls}`, ...['ca', 'cert', 'key'].map((name) => `--etcd-${name}file=${file(name)}`)],
     etcdctl,
-    leader: () => etcdctl('endpoint', 'status').split('\n').findIndex((line) => line.split(', ')[4] === 'true'),
+    leader: () =>
+      etcdctl('endpoint', 'status')
+        .split('\n')
+        .findIndex((line) => line.split(', ')[4] === 'true'),
     signal,
     start,
     async stop() {

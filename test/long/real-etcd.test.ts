@@ -45,7 +45,10 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
       for (let index = 0; index < 100; index++) {
         if (writer === 0 && index === 30) await etcd.signal(leader, signal);
         const key = `/${writer}-${index}`;
-        await putNow(store, key, 'x').then(() => acknowledged.push(key), (error) => failures.add(messageOf(error)));
+        await putNow(store, key, 'x').then(
+          () => acknowledged.push(key),
+          (error) => failures.add(messageOf(error)),
+        );
       }
     };
     await Promise.all(Array.from({ length: 8 }, (_, writer) => write(writer)));
@@ -53,7 +56,9 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
     await etcd.signal(leader, 'SIGKILL');
     expect(revisions).toEqual(Array.from({ length: last - 1 }, (_, index) => index + 2));
     expect(new Set(versions)).toEqual(new Set([1])); // nothing was sent twice
-    expect(etcd.etcdctl('get', '/', '--prefix', '--keys-only').split('\n')).toEqual(expect.arrayContaining(acknowledged));
+    expect(etcd.etcdctl('get', '/', '--prefix', '--keys-only').split('\n')).toEqual(
+      expect.arrayContaining(acknowledged),
+    );
     expect(acknowledged.length).toBeGreaterThan(770);
     expect([...failures].filter((text) => text !== 'etcdserver: request timed out')).toEqual([]);
   });
@@ -86,12 +91,17 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
     const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx:1.27' }] } };
     const web = { metadata: { name: 'web' }, spec: { replicas: 6, selector: { matchLabels: labels }, template } };
     const whenReady = (lab: Awaited<ReturnType<typeof up>>, count: number) =>
-      vi.waitFor(async () => expect((await lab.send('GET', `${deployments}/web`)).status.readyReplicas).toBe(count), patience);
+      vi.waitFor(
+        async () => expect((await lab.send('GET', `${deployments}/web`)).status.readyReplicas).toBe(count),
+        patience,
+      );
 
     it('two API servers share it, the loss of one member is survived, and that of two is told', async () => {
       const etcd = await newEtcd(3);
       const lab = await up(etcd, 'a');
-      expect(await refusal(etcd, 'b')).toMatch(/runs the nodes of the cluster in this etcd. For one more API server, add --nodes 0/);
+      expect(await refusal(etcd, 'b')).toMatch(
+        /runs the nodes of the cluster in this etcd. For one more API server, add --nodes 0/,
+      );
       expect(await refusal(etcd, 'b', '--nodes=0')).toMatch(/Copy the folder pki from/);
       await cp(path.join(etcd.folder, 'a/pki'), path.join(etcd.folder, 'b/pki'), { recursive: true });
       const further = await up(etcd, 'b', '--nodes=0');
@@ -99,25 +109,39 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
       await etcd.signal(0, 'SIGKILL');
       await whenReady(lab, 6);
       await whenReady(further, 6);
-      const service = (index: number) => ({ metadata: { name: `s${index}` }, spec: { type: 'NodePort', ports: [{ port: 80 }] } });
+      const service = (index: number) => ({
+        metadata: { name: `s${index}` },
+        spec: { type: 'NodePort', ports: [{ port: 80 }] },
+      });
       const services = await Promise.all(
-        Array.from({ length: 200 }, (_, index) => (index % 2 ? lab : further).send('POST', '/api/v1/namespaces/default/services', service(index))),
+        Array.from({ length: 200 }, (_, index) =>
+          (index % 2 ? lab : further).send('POST', '/api/v1/namespaces/default/services', service(index)),
+        ),
       );
       expect(new Set(services.map(({ spec }) => spec.ports[0].nodePort)).size).toBe(200);
       for (let index = 0; index < 50; index++) {
         const created = await lab.send('POST', configMaps, { metadata: { name: `c${index}` } });
         expect(await further.send('GET', `${configMaps}/c${index}`)).toEqual(created);
       }
-      const health = async () => (await lab.send('GET', '/api/v1/componentstatuses')).items.map(({ metadata, conditions }: any) => `${metadata.name} ${conditions[0].status}`).filter((line: string) => line.startsWith('etcd'));
-      await vi.waitFor(async () => expect(await health()).toEqual(['etcd-0 False', 'etcd-1 True', 'etcd-2 True']), patience);
+      const health = async () =>
+        (await lab.send('GET', '/api/v1/componentstatuses')).items
+          .map(({ metadata, conditions }: any) => `${metadata.name} ${conditions[0].status}`)
+          .filter((line: string) => line.startsWith('etcd'));
+      await vi.waitFor(
+        async () => expect(await health()).toEqual(['etcd-0 False', 'etcd-1 True', 'etcd-2 True']),
+        patience,
+      );
 
       await etcd.signal(1, 'SIGKILL');
-      await expect(lab.send('POST', configMaps, { metadata: { name: 'no' } })).rejects.toThrow(/500 .*"etcdserver: request timed out"/);
+      await expect(lab.send('POST', configMaps, { metadata: { name: 'no' } })).rejects.toThrow(
+        /500 .*"etcdserver: request timed out"/,
+      );
       await expect(lab.text('GET', '/readyz')).rejects.toThrow('[-]etcd failed');
       await lab.send('GET', '/api/v1/pods?resourceVersion=0');
       await lab.send('GET', '/apis/apps/v1');
       etcd.start(0);
-      const scale = () => further.send('PATCH', `${deployments}/web`, { spec: { replicas: 2 } }, 'application/merge-patch+json');
+      const scale = () =>
+        further.send('PATCH', `${deployments}/web`, { spec: { replicas: 2 } }, 'application/merge-patch+json');
       await vi.waitFor(scale, patience);
       await whenReady(lab, 2);
     });
@@ -137,10 +161,17 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
       await etcd.signal(0, 'SIGKILL');
       expect(await refusal(etcd, 'a')).toMatch(/etcd can't be reached: https:.* \(no etcd listens there\)/);
       etcd.start(0);
-      expect(etcd.etcdctl('get', '/registry/secrets/default/s', '--print-value-only')).toMatch(/^k8s:enc:aesgcm:v1:key1:/);
-      expect(await refusal(etcd, 'a')).toMatch(/secrets\/default\/s can't be read: it is encrypted with the key "key1"/);
+      expect(etcd.etcdctl('get', '/registry/secrets/default/s', '--print-value-only')).toMatch(
+        /^k8s:enc:aesgcm:v1:key1:/,
+      );
+      expect(await refusal(etcd, 'a')).toMatch(
+        /secrets\/default\/s can't be read: it is encrypted with the key "key1"/,
+      );
       const second = await up(etcd, 'a', `--encryption-provider-config=${file}`);
-      expect([(await second.send('GET', `${deployments}/web`)).metadata.uid, await second.send('GET', `${secrets}/s`)]).toEqual([uid, secret]);
+      expect([
+        (await second.send('GET', `${deployments}/web`)).metadata.uid,
+        await second.send('GET', `${secrets}/s`),
+      ]).toEqual([uid, secret]);
       await whenReady(second, 6);
       expect(second.log()).not.toContain("can't be read");
     });

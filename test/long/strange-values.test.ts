@@ -4,6 +4,7 @@ import { startCluster } from '../../src/cluster/index.ts';
 import { openMemoryStore, type Store } from '../../src/etcd/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { deleteRaw, putRaw, sharedStore } from '../apiserver/shared-store.ts';
+import { tokenSigner } from '../simulation/lab.ts';
 
 // An error that nobody catches would end the real process. Here it fails the run.
 
@@ -27,15 +28,18 @@ async function startLab(store: Store, world = createSimulatedWorld(1)) {
     await world.clock.advanceUntil(() => isDone, 600_000);
     return work;
   };
-  const cluster = await pass(startCluster({ world, store, spec: { nodes: 2 } }));
+  const cluster = await pass(startCluster({ world, store, spec: { nodes: 2, tokenSigner } }));
   const send = (group: string, resource: string, request: object) =>
-    pass(cluster.adminTransport.request({ group, version: 'v1', resource, namespace: 'default', verb: 'get', ...request })) as Promise<any>;
+    pass(
+      cluster.adminTransport.request({ group, version: 'v1', resource, namespace: 'default', verb: 'get', ...request }),
+    ) as Promise<any>;
   return {
     world,
     stop: () => pass(cluster.stop()),
     /** Resolves with the number of ready pods of the Deployment. */
     async runWorkloads(name: string): Promise<number> {
-      for (const [group, resource, spec] of workloads) await send(group, resource, { verb: 'create', body: { metadata: { name }, spec: structuredClone(spec) } });
+      for (const [group, resource, spec] of workloads)
+        await send(group, resource, { verb: 'create', body: { metadata: { name }, spec: structuredClone(spec) } });
       await world.clock.advance(60_000);
       return (await send('apps', 'deployments', { name })).status.readyReplicas;
     },
@@ -72,7 +76,8 @@ it('a cluster and its next start survive an empty object of each kind, and any m
   const { items } = await store.range({ key: '/registry/', rangeEnd: '/registry0' });
   for (const each of builtinResources) {
     const key = `${each.storagePrefix ?? `/registry/${each.resource}`}/${each.namespaced ? 'default/' : ''}empty`;
-    if (each.conversion === undefined) await putRaw(store, key, { apiVersion: apiVersionOf(each), kind: each.kind, metadata: {} });
+    if (each.conversion === undefined)
+      await putRaw(store, key, { apiVersion: apiVersionOf(each), kind: each.kind, metadata: {} });
   }
   const ofEachKind = new Map(items.map(({ key, value }) => [(value.object as { kind: string }).kind, { key, value }]));
   for (const { key, value } of ofEachKind.values()) {

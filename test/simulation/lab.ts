@@ -17,7 +17,7 @@ import { Observer } from './observer.ts';
 import { StoreModel } from './store-model.ts';
 
 /** Tokens that anybody could forge, and that are the same in every run. */
-const tokenSigner: TokenSigner = {
+export const tokenSigner: TokenSigner = {
   issuer: 'https://kubernetes.default.svc.cluster.local',
   sign: (claims) => `simulated.${btoa(JSON.stringify(claims))}`,
   verify: (token) =>

@@ -83,9 +83,7 @@ export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<Co
       if (!result.succeeded) return { done: false, current: existingOf(cache, result.current[0]) };
       const { revision, puts } = result;
       if (type === 'delete') return { done: true, object: undefined, revision };
-      const stored = isShared
-        ? deepFreeze(withRevision(object, revision))
-        : (puts[0]?.value.object as KubernetesObject);
+      const stored = isShared ? cached(cache, object, revision) : (puts[0]?.value.object as KubernetesObject);
       return { done: true, object: stored, revision };
     },
     (error: unknown) => {
@@ -105,6 +103,12 @@ function sendShared(deps: RegistryDeps, call: Call, write: Write, request: TxnRe
   };
   const hook = write.type === 'put' ? hooks.get(call.endpoint.cache.prefix) : undefined;
   return hook?.sendShared?.(write.object, request, send) ?? send(request);
+}
+
+/** The cache's own object for a write, unless a later write has replaced it already. */
+function cached(cache: ResourceCache, object: KubernetesObject, revision: number): KubernetesObject {
+  const entry = cache.objects.get(object.metadata.namespace ?? '', object.metadata.name);
+  return entry?.modRevision === revision ? entry.object : deepFreeze(withRevision(object, revision));
 }
 
 function existingOf(cache: ResourceCache, keyValue: KeyValue | undefined): Existing | undefined {

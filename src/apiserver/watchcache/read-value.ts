@@ -2,6 +2,7 @@ import { crc32, deepFreeze, encodeText, messageOf } from '../../base/index.ts';
 import {
   apiVersionOf,
   decodeStrict,
+  fieldErrorBody,
   type KubernetesObject,
   newStatusError,
   type ResourceDefinition,
@@ -100,7 +101,8 @@ function uidOf({ key, createRevision }: KeyValue): string {
 
 /**
  * Throws if controllers can't work with the object: it has another kind or wrong types, or lacks a required field.
- * Other rules are not checked: some hold only for new objects.
+ * Some other rules hold only for new objects. They are checked only for workloads: with a selector that does not fit
+ * its template, a controller would make pods for ever.
  */
 function checked(definition: ResourceDefinition, object: KubernetesObject): KubernetesObject {
   const { kind, custom, strategy } = definition;
@@ -111,8 +113,9 @@ function checked(definition: ResourceDefinition, object: KubernetesObject): Kube
     return metadata === object.metadata ? object : { ...object, metadata };
   }
   const whole = strategy.defaults(typed(object, definition.schema));
-  const missing = strategy.validateCreate(whole).find(({ type }) => type === 'Required');
-  if (missing !== undefined) throw new Error(`${missing.field}: Required value`);
+  const isWorkload = definition.group === 'apps' || definition.group === 'batch' || kind === 'ReplicationController';
+  const wrong = strategy.validateCreate(whole).find(({ type }) => isWorkload || type === 'Required');
+  if (wrong !== undefined) throw new Error(`${wrong.field}: ${fieldErrorBody(wrong)}`);
   return whole;
 }
 

@@ -35,7 +35,9 @@ export const startClusterRoleAggregationController: StartController = (context) 
     const role = informer.lister.getByKey(name);
     if (role?.aggregationRule === undefined || role.metadata.deletionTimestamp !== undefined) return reconciled;
     const rules = aggregatedRules(role, informer.lister.list());
-    if (!jsonEqual(rules, role.rules ?? [])) await client.resource(clusterRoles).update({ ...role, rules });
+    // The order does not count. Roles that select each other would change it for ever.
+    const [wanted, present] = [rules, role.rules ?? []].map((each) => each.map(keyOf).sort());
+    if (!jsonEqual(wanted, present)) await client.resource(clusterRoles).update({ ...role, rules });
     return reconciled;
   }
 };

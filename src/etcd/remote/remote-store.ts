@@ -4,7 +4,7 @@ import { type KeyValue, type Store, StoreError } from '../store.ts';
 import { ConnectError, type EtcdAddress, keyToBytes } from '../wire/index.ts';
 import { type Claim, claimKey } from './claim.ts';
 import { Copy } from './copy.ts';
-import { answerMsMax, type Endpoint, Endpoints, headers } from './endpoints.ts';
+import { type Endpoint, Endpoints, headers, requestMsMax } from './endpoints.ts';
 import { readRange, revisionOf, sendTxn } from './requests.ts';
 
 /** How often each member is asked if it is well. */
@@ -105,7 +105,7 @@ async function connect(endpoints: Endpoints, { clock, onHealth }: RemoteStoreOpt
 /** Notes if a member is well. If so, returns the id of its cluster. */
 async function probe(endpoint: Endpoint): Promise<bigint | undefined> {
   try {
-    const { header } = await endpoint.client.range(healthRequest, { headers, timeoutMs: answerMsMax * 2 });
+    const { header } = await endpoint.client.range(healthRequest, { headers, timeoutMs: requestMsMax });
     endpoint.failure = undefined;
     return header?.clusterId;
   } catch (error) {

@@ -1,0 +1,49 @@
+import { afterAll, beforeAll, beforeEach, describe } from 'vitest';
+import { reviveStoredValue } from '../../src/apiserver/index.ts';
+import type { Store } from '../../src/etcd/index.ts';
+import { openRemoteStore } from '../../src/etcd/remote/index.ts';
+import { realClock } from '../../src/world/real/index.ts';
+import { defaults } from '../apiserver/harness.ts';
+import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
+
+const suites: string[] = [
+  'admission/resource-quota',
+  'authorization/rbac.property',
+  'authorization/rbac',
+  'behaviour',
+  'registry/access-explanations',
+  'registry/component-statuses',
+  'registry/create-update',
+  'registry/delete',
+  'registry/field-management',
+  'registry/list',
+  'registry/policy-parameters',
+  'registry/service-addresses',
+  'registry/services',
+  'registry/subresources',
+  'registry/volumes',
+];
+
+/** These expect that objects share their parts, or that a watch starts at once. */
+const onlyInProcess = /^keeps what is not the client's|^ends at timeoutSeconds/;
+
+describe.skipIf(!hasEtcd)('the API on a real etcd (skipped if etcd or etcdctl is not installed)', () => {
+  let etcd: RealEtcd;
+  let store: Store | undefined;
+  beforeAll(async () => {
+    etcd = await startRealEtcd(1);
+    defaults.openStore = async () => {
+      await store?.close();
+      etcd.etcdctl('del', '/', '--prefix');
+      store = await openRemoteStore({ addresses: etcd.addresses, revive: reviveStoredValue, clock: realClock });
+      return store;
+    };
+  });
+  beforeEach(({ task, skip }) => skip(onlyInProcess.test(task.name), 'it needs a store in this process'));
+  afterAll(async () => {
+    await store?.close();
+    await etcd.stop();
+  });
+
+  for (const name of suites) describe(name, () => import(/* @vite-ignore */ `../apiserver/${name}.test.ts`));
+});
