@@ -11,6 +11,7 @@ import {
 } from '../../src/etcd/index.ts';
 import { openMembers } from '../../src/etcd/raft/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
+import { measureEtcdOverGrpc } from './etcd-grpc.ts';
 import { atLeast, atMost, middleOf, type Row } from './row.ts';
 
 const rounds = 5;
@@ -29,6 +30,7 @@ export async function measureEtcd(folder: string): Promise<Row[]> {
     await list(),
     await deliveries(),
     await recovery(folder),
+    ...(await measureEtcdOverGrpc(folder)),
   ];
 }
 

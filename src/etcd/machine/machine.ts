@@ -198,6 +198,8 @@ function refused(error: unknown): Applied<never> {
   throw error;
 }
 
+/** Like etcd, the alarm overlooks a put in an inner transaction. The quota does not. */
 function mayPut(step: Step): boolean {
-  return step.type === 'transaction' ? step.success.some(mayPut) || step.failure.some(mayPut) : step.type === 'put';
+  const steps = step.type === 'transaction' ? [...step.success, ...step.failure] : [step];
+  return steps.some(({ type }) => type === 'put');
 }

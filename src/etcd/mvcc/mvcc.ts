@@ -145,6 +145,7 @@ export class Mvcc {
 
   /** The oldest revision that a watch can start at. The change that a snapshot ends with is not known. */
   get firstWatchable(): number {
+    if (this.compactedRevision === 1) return 1; // the empty store's revision has no change that could be missed
     return this.changes[0]?.revision === this.compactedRevision ? this.compactedRevision : this.compactedRevision + 1;
   }
 

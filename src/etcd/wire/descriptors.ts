@@ -25,6 +25,7 @@ const registry = createFileRegistry(
   }),
   () => undefined,
 );
+const schemas = new Map(Object.keys(messages).map((name) => [name, registry.getMessage(`${packageName}.${name}`)]));
 
 /** What protobuf's and gRPC's libraries need to know of a method. */
 export function describeMethod(name: MethodName): DescMethod {
@@ -43,7 +44,7 @@ export function decodeMessage<Name extends MessageName>(name: Name, bytes: Uint8
 }
 
 function schemaOf(name: MessageName): DescMessage {
-  return registry.getMessage(`${packageName}.${name}`) as DescMessage;
+  return schemas.get(name) as DescMessage;
 }
 
 function describeField(text: string) {

@@ -3,7 +3,7 @@ import { createCertificates } from '../../../src/apiserver/http/index.ts';
 import { onlyMember, openMemoryStore } from '../../../src/etcd/index.ts';
 import { openMembers } from '../../../src/etcd/raft/index.ts';
 import { readBackup } from '../../../src/etcd/backup/index.ts';
-import { keyToBytes as bytes, type EtcdClient } from '../../../src/etcd/wire/index.ts';
+import { keyFromBytes, keyToBytes as bytes, type EtcdClient } from '../../../src/etcd/wire/index.ts';
 import { createRealWorld, realClock, realRandom } from '../../../src/world/real/index.ts';
 import { connect, eventually, refusalOf, serveEtcd } from './served-etcd.ts';
 
@@ -59,6 +59,17 @@ describe("etcd's door", () => {
     for (const key of ['a', 'b']) await put(client, key, 1_400_000);
     const success = Array(128).fill({ range: { key: bytes('a'), rangeEnd: bytes('c') } });
     expect(await outcome(client.txn({ success }))).toMatch(/^8 etcdserver: the answer is too large for the lab/);
+  });
+
+  it('sends a long list in slices, and lets the host work in between', async () => {
+    const store = openMemoryStore();
+    const keys = Array.from({ length: 4500 }, (_, index) => `key-${10_000 + index}`);
+    for (const key of keys) void store.execute({ type: 'put', key, value: bytes(key) });
+    let turns = 0;
+    const clock = { ...realClock, sleep: (delayMs: number) => realClock.sleep(delayMs).then(() => void turns++) };
+    const client = (await serveEtcd(onlyMember(store), { clock })).connect();
+    const { kvs, count } = await client.range({ key: bytes('k'), rangeEnd: bytes('l') });
+    expect([kvs.map(({ value }) => keyFromBytes(value)), count, turns > 5]).toEqual([keys, 4500n, true]);
   });
 
   it('takes no more data while the host is short of memory', async () => {

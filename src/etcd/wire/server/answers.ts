@@ -2,13 +2,14 @@ import type { Answer, Delete, Put, Read, Step, Transaction } from '../../command
 import type { KeyValue, StoreEvent } from '../../store.ts';
 import { keyToBytes } from '../keys.ts';
 import { enums, type Received, type Sent } from '../messages.ts';
+import type { Weigh } from './served.ts';
 
 /* Turns the store's answers into responses. */
 
-type Header = Sent<'ResponseHeader'>;
+/** About how much memory an item of a response needs besides its key and its value. */
+export const itemBytes = 256;
 
-/** Called with the size of each key and value before it is converted. It may throw to stop an answer that is too large. */
-export type Weigh = (bytes: number) => void;
+type Header = Sent<'ResponseHeader'>;
 
 /** The response to a request for a range. */
 export function rangeResponse(
@@ -82,7 +83,7 @@ export function toEvent({ type, key, keyValue, previous }: StoreEvent, hasPrevio
 
 /** About how much memory a key and its value need on their way to a client. */
 export function weightOf({ key, value }: KeyValue, keysOnly = false): number {
-  return 256 + key.length + (keysOnly ? 0 : value.bytes().length);
+  return itemBytes + key.length + (keysOnly ? 0 : value.bytes().length);
 }
 
 function toKv(item: KeyValue, weigh?: Weigh, keysOnly = false): Sent<'KeyValue'> {

@@ -1,23 +1,23 @@
-import { Code, ConnectError } from '@connectrpc/connect';
 import type { Answer, Step } from '../../commands.ts';
 import { isInRange, prefixRangeEnd, StoreError } from '../../store.ts';
 import type { Received } from '../messages.ts';
-import { deleteResponse, putResponse, rangeResponse, txnResponse, type Weigh } from './answers.ts';
+import { deleteResponse, putResponse, rangeResponse, txnResponse } from './answers.ts';
 import { notTrusted } from './errors.ts';
 import { toDelete, toPut, toRead, toTransaction } from './requests.ts';
-import { type Room, smallBytes } from './room.ts';
-import { type Caller, type Handlers, headerOf, type Served } from './served.ts';
+import { type Call, type Handlers, headerOf, type Served } from './served.ts';
 
 /** A write here would go around admission, which notes the folder on each object. */
 const kubernetesKeys = { key: '/registry/', rangeEnd: prefixRangeEnd('/registry/') };
 
 /** About what the store needs for a put, besides its key and its value. */
 const putBytes = 512;
+/** The answer to a transaction is encoded without a pause, so it must be so many times smaller than others. */
+const txnWeight = 8;
 
 /** etcd's service KV. etcd: api/v3rpc/key.go. */
 export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRange' | 'txn' | 'compact'> {
   const { room, member } = served;
-  const execute = async <S extends Step>(step: S, { user }: Caller, isLocal = false): Promise<Answer<S>> => {
+  const execute = async <S extends Step>(step: S, { user }: Call, isLocal = false): Promise<Answer<S>> => {
     let isSlow = false;
     for (const part of partsOf(step)) {
       if (user === 'guest' && changesKubernetes(part)) throw notTrusted('change keys under /registry');
@@ -29,21 +29,21 @@ export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRan
     return member.etcd.execute(step, { isLocal });
   };
   return {
-    async range(request, caller) {
-      const answer = await execute(toRead(request), caller, request.serializable);
-      return rangeResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    async range(request, call) {
+      const answer = await execute(toRead(request), call, request.serializable);
+      return rangeResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
-    async put(request, caller) {
-      const answer = await execute(toPut(request), caller);
-      return putResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    async put(request, call) {
+      const answer = await execute(toPut(request), call);
+      return putResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
-    async deleteRange(request, caller) {
-      const answer = await execute(toDelete(request), caller);
-      return deleteResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    async deleteRange(request, call) {
+      const answer = await execute(toDelete(request), call);
+      return deleteResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
-    async txn(request, caller) {
-      const answer = await execute(toTransaction(request), caller, isSerializable(request));
-      return txnResponse(request, answer, headerOf(served, answer.revision), scaleOf(room));
+    async txn(request, call) {
+      const answer = await execute(toTransaction(request), call, isSerializable(request));
+      return txnResponse(request, answer, headerOf(served, answer.revision), (bytes) => call.weigh(txnWeight * bytes));
     },
     async compact({ revision }) {
       const answer = await member.etcd.execute({ type: 'compact', revision: Number(revision) });
@@ -68,17 +68,4 @@ function changesKubernetes(step: Step): boolean {
 
 function isSerializable({ success, failure }: Received<'TxnRequest'>): boolean {
   return [...success, ...failure].every(({ range }) => range?.serializable === true);
-}
-
-/** Stops an answer as soon as it has no room. */
-function scaleOf(room: Room): Weigh {
-  let total = 0;
-  return (bytes) => {
-    total += bytes;
-    if (total > smallBytes && !room.has('bytes', total))
-      throw new ConnectError(
-        'etcdserver: the answer is too large for the lab. Ask for fewer keys, e.g. with --limit. A write has been done anyway',
-        Code.ResourceExhausted,
-      );
-  };
 }

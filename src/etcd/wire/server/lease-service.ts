@@ -1,5 +1,6 @@
 import { StoreError } from '../../store.ts';
 import { keyToBytes } from '../keys.ts';
+import { itemBytes } from './answers.ts';
 import { notTrusted } from './errors.ts';
 import { type Handlers, headerOf, type Served } from './served.ts';
 
@@ -35,9 +36,10 @@ export function leaseService(
       for await (const { id } of requests)
         yield { header: headerOf(served), id, ttl: BigInt((await etcd.keepAlive(id)) ?? 0) };
     },
-    async leaseTimeToLive({ id, keys }) {
+    async leaseTimeToLive({ id, keys }, { weigh }) {
       await room.turn();
       const lease = await etcd.lease(id);
+      if (keys) for (const key of lease?.keys ?? []) weigh(itemBytes + key.length);
       return {
         header: headerOf(served),
         id,
@@ -46,9 +48,11 @@ export function leaseService(
         keys: keys ? lease?.keys.map(keyToBytes) : [],
       };
     },
-    async leaseLeases() {
+    async leaseLeases(_, { weigh }) {
       await room.turn();
-      return { header: headerOf(served), leases: (await etcd.leases()).map((id) => ({ id })) };
+      const ids = await etcd.leases();
+      weigh(ids.length * itemBytes);
+      return { header: headerOf(served), leases: ids.map((id) => ({ id })) };
     },
   };
 }

@@ -25,11 +25,11 @@ export function maintenanceService(
     async alarm(request, { user }) {
       const action = enums.alarmAction[request.action];
       const before = alarms();
-      if (action === 'get') return { header: headerOf(served), alarms: before };
-      if (request.alarm !== noSpace) return { header: headerOf(served) };
+      if (action === 'get') return { alarms: before };
+      if (request.alarm !== noSpace) return {};
       if (user === 'guest' && action === 'activate') throw notTrusted('raise an alarm');
       await etcd.execute({ type: 'alarm', isRaised: action === 'activate' });
-      return { header: headerOf(served), alarms: action === 'activate' ? alarms() : before };
+      return { alarms: action === 'activate' ? alarms() : before };
     },
     async status() {
       const { role, term, leader, commitIndex, appliedIndex } = member.status();

@@ -2,7 +2,7 @@ import { decodeText, etcdRequestMark, shortText } from '../../../base/index.ts';
 import { prefixRangeEnd } from '../../store.ts';
 import { keyFromBytes } from '../keys.ts';
 import type { Received } from '../messages.ts';
-import type { Caller, Handlers, Served } from './served.ts';
+import type { Call, Handlers, Served } from './served.ts';
 
 /** Enough for people who type. A busy client must not pay for the log, nor fill it. */
 const linesPerSecondMax = 20;
@@ -21,8 +21,8 @@ export function withRequestLog(handlers: Handlers, { clock, logRequest }: Served
   };
   const log = (text: string) => logRequest(etcdRequestMark + text);
   const logged =
-    <In, Out>(handle: (request: In, caller: Caller) => Promise<Out>, textOf: (request: In, answer: Out) => string) =>
-    (request: In, caller: Caller) => {
+    <In, Out>(handle: (request: In, caller: Call) => Promise<Out>, textOf: (request: In, answer: Out) => string) =>
+    (request: In, caller: Call) => {
       const answering = handle(request, caller);
       if (!takeLine()) return answering;
       return answering.then((answer) => {

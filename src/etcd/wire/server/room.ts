@@ -33,10 +33,6 @@ export class Room {
     this.memory = memory;
   }
 
-  has(what: keyof typeof limits, count: number): boolean {
-    return count <= this.left[what];
-  }
-
   /** False if waiting for room is of no use. */
   couldHave(what: keyof typeof limits, count: number): boolean {
     return count <= limits[what];
@@ -44,7 +40,7 @@ export class Room {
 
   /** Returns false if there is no room. Otherwise the caller must give it back. */
   take(what: keyof typeof limits, count = 1): boolean {
-    if (!this.has(what, count)) return false;
+    if (count > this.left[what]) return false;
     this.left[what] -= count;
     return true;
   }

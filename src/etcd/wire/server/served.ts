@@ -17,24 +17,24 @@ export interface Served {
   readonly logRequest: (line: string) => void;
 }
 
-export interface Caller {
-  readonly user: EtcdUser;
-}
+/** Takes room for a part of a message, until the call ends. Throws if there is none. */
+export type Weigh = (bytes: number) => void;
 
-export interface StreamCaller extends Caller {
-  /** Aborts when the stream has ended. */
-  readonly signal: AbortSignal;
+/** A call with one request and one response. */
+export interface Call {
+  readonly user: EtcdUser;
+  readonly weigh: Weigh;
 }
 
 /** What answers some of etcd's methods. They throw StoreError or ConnectError. */
 export type Handlers<Methods extends MethodName = MethodName> = {
   readonly [Method in Methods]: Streaming<Method> extends 'nobody'
-    ? (request: Received<RequestName<Method>>, caller: Caller) => Promise<Sent<ResponseName<Method>>>
+    ? (request: Received<RequestName<Method>>, call: Call) => Promise<Sent<ResponseName<Method>>>
     : (
         request: Streaming<Method> extends 'both'
           ? AsyncIterable<Received<RequestName<Method>>>
           : Received<RequestName<Method>>,
-        caller: StreamCaller,
+        ended: AbortSignal,
       ) => AsyncIterable<Sent<ResponseName<Method>>>;
 };
 

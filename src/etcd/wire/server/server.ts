@@ -10,6 +10,7 @@ import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { Code, ConnectError, type HandlerContext } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
+import type { EtcdUser } from '../../../base/index.ts';
 import { StoreError } from '../../store.ts';
 import { describeMethod } from '../descriptors.ts';
 import { type MethodName, methods } from '../messages.ts';
@@ -20,7 +21,7 @@ import { kvService } from './kv-service.ts';
 import { leaseService } from './lease-service.ts';
 import { maintenanceService } from './maintenance-service.ts';
 import { withRequestLog } from './request-log.ts';
-import type { Caller, Handlers, Served, StreamCaller } from './served.ts';
+import type { Call, Handlers, Served, Weigh } from './served.ts';
 import { answerUnary, refuse } from './unary.ts';
 import { WatchStream } from './watch-stream.ts';
 
@@ -59,30 +60,27 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
     ...clusterService(served),
     ...maintenanceService(served),
     ...authService(served),
-    watch: (requests, { signal }) => new WatchStream(served, signal).answer(requests),
+    watch: (requests, ended) => new WatchStream(served, ended).answer(requests),
   };
   const handlers = withRequestLog(services, served);
-  const streamServers = {
-    admin: streamServer(served, handlers, { user: 'admin' }),
-    guest: streamServer(served, handlers, { user: 'guest' }),
-  };
-  const answer = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, caller: Caller) => {
+  const answerStream = streamServer(served, handlers);
+  const answer = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, user: EtcdUser) => {
     const name = methodsByPath.get(headers[':path'] ?? '');
     if (name === undefined) return refuse(stream, unknownMethod(headers[':path']));
     if (needsLeader(headers['hasleader']) && member.status().leader === undefined)
       return refuse(stream, new StoreError('no-leader'));
     const [, requestName, responseName, streaming] = methods[name];
     if (streaming === undefined) {
-      const handler = handlers[name] as (request: never, caller: Caller) => Promise<object>;
-      const handle = async (request: never) => {
+      const handler = handlers[name] as (request: never, call: Call) => Promise<object>;
+      const handle = async (request: never, weigh: Weigh) => {
         while (member.state() === 'Paused' && !stream.destroyed) await clock.sleep(pausedCheckMs);
-        return handler(request, caller);
+        return handler(request, { user, weigh });
       };
       return void answerUnary(stream, { requestName, responseName, handle }, room);
     }
     if (!room.take('streams')) return refuse(stream, new StoreError('too-many-requests'));
     stream.on('close', () => room.give('streams'));
-    streamServers[caller.user](stream, headers);
+    answerStream(stream, headers);
   };
   const server = createSecureServer({
     ...tls,
@@ -93,11 +91,11 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
   });
   server.on('session', (session: ServerHttp2Session) => {
     const { subject } = (session.socket as TLSSocket).getPeerCertificate();
-    const caller: Caller = { user: subject.O === 'system:masters' ? 'admin' : 'guest' };
+    const user = subject.O === 'system:masters' ? 'admin' : 'guest';
     session.setLocalWindowSize(windowBytes);
     session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
       stream.on('error', ignore);
-      answer(stream, headers, caller);
+      answer(stream, headers, user);
     });
   });
   return (socket) => {
@@ -108,7 +106,7 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
 }
 
 /** Answers the methods that stream. Connect sends the next message only when the last one is on its way. */
-function streamServer(served: Served, handlers: Handlers, caller: Caller) {
+function streamServer(served: Served, handlers: Handlers) {
   const adapter = connectNodeAdapter({
     connect: false,
     grpcWeb: false,
@@ -116,14 +114,14 @@ function streamServer(served: Served, handlers: Handlers, caller: Caller) {
     readMaxBytes: streamedBytesMax,
     routes(router) {
       for (const name of ['watch', 'leaseKeepAlive', 'snapshot'] as const) {
-        const handler = handlers[name] as (request: unknown, caller: StreamCaller) => AsyncIterable<object>;
+        const handler = handlers[name] as (request: unknown, ended: AbortSignal) => AsyncIterable<object>;
         router.rpc(
           describeMethod(name) as never,
           async function* (request: unknown, context: HandlerContext) {
             const { signal: ended, requestHeader } = context;
             const signal = needsLeader(requestHeader.get('hasleader')) ? untilNoLeader(served, ended) : ended;
             try {
-              yield* handler(request, { ...caller, signal });
+              yield* handler(request, signal);
               signal.throwIfAborted();
             } catch (error) {
               throw toGrpcError(error);

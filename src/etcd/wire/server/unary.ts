@@ -6,6 +6,7 @@ import { decodeMessage, encodeMessage } from '../descriptors.ts';
 import type { MessageName } from '../messages.ts';
 import { toGrpcError } from './errors.ts';
 import { type Room, smallBytes } from './room.ts';
+import type { Weigh } from './served.ts';
 
 /*
  * gRPC calls with one request and one response, directly on HTTP/2. Connect's router needs several times as long for
@@ -21,27 +22,36 @@ const headers = { ':status': 200, 'content-type': 'application/grpc' };
 const responding = { waitForTrailers: true, sendDate: false };
 const succeeded = { 'grpc-status': '0' };
 
-export interface UnaryCall {
+/** A longer list is encoded in slices, each in a turn of its own. */
+const sliceLength = 1000;
+
+export interface UnaryMethod {
   readonly requestName: MessageName;
   readonly responseName: MessageName;
-  readonly handle: (request: never) => Promise<object>;
+  readonly handle: (request: never, weigh: Weigh) => Promise<object>;
 }
 
 /** Reads a call's request, and sends the response or the error. Never rejects. */
-export async function answerUnary(stream: ServerHttp2Stream, call: UnaryCall, room: Room): Promise<void> {
+export async function answerUnary(stream: ServerHttp2Stream, method: UnaryMethod, room: Room): Promise<void> {
   if (!room.take('calls')) return refuse(stream, new StoreError('too-many-requests'));
-  let heldBytes = 0;
-  const hold = (bytes: number) => {
-    if (bytes <= smallBytes) return;
-    if (!room.take('bytes', bytes)) throw new StoreError('too-many-requests');
-    heldBytes += bytes;
+  let [wantedBytes, heldBytes] = [0, 0];
+  const weigh = (bytes: number) => {
+    wantedBytes += bytes;
+    if (wantedBytes <= smallBytes) return;
+    if (!room.take('bytes', wantedBytes - heldBytes)) throw noRoom(room, wantedBytes);
+    heldBytes = wantedBytes;
   };
   try {
-    const bytes = await readMessage(stream, hold);
-    if (bytes.length > smallBytes) await room.turn();
-    const body = encodeMessage(call.responseName, await call.handle(decode(call.requestName, bytes) as never));
-    hold(body.length);
-    if (isOpen(stream)) send(stream, body);
+    const bytes = await readMessage(stream, weigh);
+    if (heldBytes > 0) await room.turn();
+    const response = await method.handle(decode(method.requestName, bytes) as never, weigh);
+    const parts: Uint8Array[] = [];
+    for (const slice of heldBytes > 0 ? slicesOf(response) : [response]) {
+      if (heldBytes > 0) await room.turn();
+      if (!isOpen(stream)) break;
+      parts.push(encodeMessage(method.responseName, slice));
+    }
+    if (isOpen(stream)) send(stream, parts);
   } catch (error) {
     refuse(stream, error);
   }
@@ -90,13 +100,33 @@ function readMessage(stream: ServerHttp2Stream, onLength: (bytes: number) => voi
   });
 }
 
-function send(stream: ServerHttp2Stream, body: Uint8Array): void {
-  const message = Buffer.allocUnsafe(prefixBytes + body.length);
-  message.writeUIntBE(body.length, 0, prefixBytes);
-  message.set(body, prefixBytes);
+function noRoom(room: Room, bytes: number): Error {
+  if (room.couldHave('bytes', bytes)) return new StoreError('too-many-requests');
+  return new ConnectError(
+    'etcdserver: the answer is too large for the lab. Ask for fewer keys, e.g. with --limit. If this was a write, it has been done',
+    Code.ResourceExhausted,
+  );
+}
+
+/** Protobuf joins messages that follow each other into one. */
+function* slicesOf(message: object): Iterable<object> {
+  const [name, list] = Object.entries(message).find(([, value]) => Array.isArray(value)) ?? [];
+  if (name === undefined) return yield message;
+  yield { ...message, [name]: [] };
+  for (let start = 0; start < list.length; start += sliceLength)
+    yield { [name]: list.slice(start, start + sliceLength) };
+}
+
+function send(stream: ServerHttp2Stream, [first = new Uint8Array(), ...others]: readonly Uint8Array[]): void {
+  const start = Buffer.allocUnsafe(prefixBytes + first.length);
+  const length = others.reduce((sum, part) => sum + part.length, first.length);
+  start.writeUIntBE(length, 0, prefixBytes);
+  start.set(first, prefixBytes);
   stream.respond(headers, responding);
   stream.on('wantTrailers', sendSuccess);
-  stream.end(message);
+  const parts = [start, ...others];
+  for (const part of parts.slice(0, -1)) stream.write(part);
+  stream.end(parts.at(-1));
 }
 
 function sendSuccess(this: ServerHttp2Stream): void {

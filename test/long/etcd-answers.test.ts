@@ -1,0 +1,45 @@
+import { writeFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { type Members, onlyMember, openDiskStore, reviveAsBytes } from '../../src/etcd/index.ts';
+import { openMembers } from '../../src/etcd/raft/index.ts';
+import { createRealWorld, realClock as clock, realRandom as random } from '../../src/world/real/index.ts';
+import { digestOf, Peer, recording } from '../etcd/wire/peer.ts';
+import { randomRequests } from '../etcd/wire/random-requests.ts';
+import { connect, serveEtcd } from '../etcd/wire/served-etcd.ts';
+import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
+
+/** Sends the same requests to ours and to a real etcd, and compares every answer. Returns the real one's. */
+async function compare(members: Members | undefined, seed: number, count: number): Promise<readonly string[]> {
+  const ours = new Peer((await serveEtcd(members)).connect());
+  const real = new Peer(connect({ endpoint: (await startEtcd(newFolder())).url }));
+  const answers: string[] = [];
+  const differences: string[] = [];
+  for (const [index, request] of randomRequests(seed, count).entries()) {
+    const { sent, answer, counts } = await ours.ask(request);
+    const expected = (await real.ask(request, counts)).answer;
+    answers.push(expected);
+    real.newsCount = ours.newsCount;
+    if (answer !== expected) differences.push(`request ${index}: ${sent}\nours ${answer}\nreal ${expected}`);
+    if (differences.length === 3) break;
+  }
+  expect(differences.length, differences.join('\n\n')).toBe(0);
+  return answers;
+}
+
+describe.skipIf(isMissing)('ours and a real etcd give the same answers (needs etcd and etcdctl)', () => {
+  const seed = Number(process.env['SEED'] ?? 2);
+
+  it('in memory, to the requests that npm test plays', async () => {
+    const digests = (await compare(undefined, recording.seed, recording.count)).map(digestOf);
+    if (process.env['UPDATE']) writeFileSync(recording.file, `${digests.join(' ').replace(/(.{119}) /g, '$1\n')}\n`);
+  });
+
+  it('on disk, to 10,000 requests', async () => {
+    const store = await openDiskStore({ disk: createRealWorld(newFolder()).disk, revive: reviveAsBytes });
+    await compare(onlyMember(store), seed, 10_000);
+  });
+
+  it('with three members, to 10,000 requests', async () => {
+    await compare(await openMembers({ count: 3, clock, random }), seed + 1, 10_000);
+  });
+});
