@@ -138,10 +138,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  etcd-backup:
-    title: { en: Backup and restore, ko: 백업과 복구 }
-    needs: { en: Snapshots can't be saved and restored yet., ko: 스냅샷을 저장하고 복구하는 기능이 아직 없습니다. }
-    covers: [backup-must, disk-write-ahead, etcd-data-risk]
   web-service:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
     needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }

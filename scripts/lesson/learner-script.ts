@@ -23,7 +23,9 @@ export type Action =
   /** Waits for a check. */
   | { readonly passed: string }
   /** Lets the cluster's clock run faster until the step is done. */
-  | { readonly speed: number };
+  | { readonly speed: number }
+  /** Kills the cluster's process, and starts it again. */
+  | { readonly kill: true };
 
 export interface StepScript {
   readonly values: ReadonlyMap<string, string>;
@@ -81,10 +83,11 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
     if (typeof action.value === 'string') return { run: action.value };
-    action.onlyHas(['run', 'file', 'replace', 'with', 'until', 'keepsRunning', 'copies', 'passed', 'speed']);
+    action.onlyHas(['run', 'file', 'replace', 'with', 'until', 'keepsRunning', 'copies', 'passed', 'speed', 'kill']);
     const edit = () => ({ replace: action.at('replace').text(), with: action.at('with').text() });
     if (action.has('passed')) return { passed: action.at('passed').text() };
     if (action.has('speed')) return { speed: Number(action.at('speed').value) };
+    if (action.has('kill')) return { kill: true };
     if (action.has('file')) return { file: action.at('file').text(), edit: edit() };
     return {
       run: action.at('run').text(),

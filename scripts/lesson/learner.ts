@@ -41,6 +41,7 @@ export interface Desk {
   readonly client: Client;
   readonly terminal: Terminal;
   readonly folder: string;
+  killAndRestart(): Promise<void>;
 }
 
 /** Takes the open step: first in each wrong way, and then in the right one. Rejects with what did not hold. */
@@ -121,6 +122,7 @@ async function act(desk: Desk, actions: readonly Action[], expected: readonly st
   for (const action of actions) {
     if ('run' in action) await run(desk, action, expected);
     else if ('speed' in action) await setSpeed(desk.client, action.speed);
+    else if ('kill' in action) await desk.killAndRestart();
     else if ('passed' in action)
       await waitFor(
         desk,

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -19,6 +20,7 @@ import { createTerminal } from './terminal.ts';
 /** A lesson mostly waits, so several are played at a time, each on a cluster of its own. */
 const clustersMax = 6;
 const readyMsMax = 30_000;
+const labOnDisk = 'lab-data';
 /** What a cluster writes down about itself, and images that were pulled. A reset leaves it. */
 const records = [
   'events',
@@ -30,6 +32,7 @@ const records = [
   'controlplanes',
   'raftmembers',
   'raftentries',
+  'restores',
   'packettraces',
   'csinodes',
   'dockerimages',
@@ -46,19 +49,27 @@ export interface PlayOptions {
 /** Plays the lessons in some folders. Resolves with a report for each that has failed. */
 export async function playLessons(folders: readonly string[], options: PlayOptions): Promise<readonly string[]> {
   const { program, start = startCluster, log } = options;
-  const waiting = [...folders];
+  const onDisk = folders.filter(killsTheCluster);
+  // They are taken first, so that each starts a cluster of its own.
+  const waiting = [...folders.filter((source) => !onDisk.includes(source)), ...onDisk];
   const failed: string[] = [];
   /** Stops at a lesson that fails, because that may leave the cluster broken. */
   const playOnNewCluster = async (first: string) => {
     const home = await mkdtemp(path.join(tmpdir(), 'drydock-learner-'));
-    const cluster = await start(program, home);
+    const flags = onDisk.includes(first) ? ['--data-dir', path.join(home, labOnDisk)] : undefined;
+    let cluster = await start(program, home, flags);
+    const killAndRestart = async () => {
+      cluster.process.kill('SIGKILL');
+      await cluster.exited;
+      cluster = await start(program, home, flags); // it takes its old port again
+    };
     const session = await connectSession(cluster.kubeconfig, readyMsMax, () => undefined);
     let source: string | undefined = first;
     try {
       const before = await restingContents(session);
       for (; source !== undefined; source = waiting.pop()) {
         const startedMs = performance.now();
-        await playLesson(source, path.join(home, path.basename(source)), session, options);
+        await playLesson(source, path.join(home, path.basename(source)), session, { ...options, killAndRestart });
         await assertContents(session, before);
         log(`  ✔ ${path.basename(source)} (${Math.round(performance.now() - startedMs)} ms)`);
       }
@@ -82,7 +93,7 @@ async function playLesson(
   source: string,
   folder: string,
   cluster: ClusterSession,
-  { program: { cliPath }, kubectl }: PlayOptions,
+  { program: { cliPath }, kubectl, killAndRestart }: PlayOptions & Pick<Desk, 'killAndRestart'>,
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
@@ -106,7 +117,15 @@ async function playLesson(
         schedule: (delayMs, run) => realClock.schedule(Math.min(delayMs, inquiryMs), run),
       }),
     );
-  const desk: Desk = { lesson, sessions: [open(lesson), open(korean)], scene, client, terminal, folder };
+  const desk: Desk = {
+    lesson,
+    sessions: [open(lesson), open(korean)],
+    scene,
+    client,
+    terminal,
+    folder,
+    killAndRestart,
+  };
   const [session] = desk.sessions;
   try {
     for (const script of scripts) {
@@ -133,7 +152,14 @@ async function playLesson(
 
 /** A cluster in memory keeps its certificates in a temporary folder. */
 async function labFolderIn(home: string): Promise<string> {
-  return path.join(home, (await readdir(home)).find((name) => name.startsWith('drydock-run-')) ?? '');
+  const names = await readdir(home);
+  const inMemory = names.find((name) => name.startsWith('drydock-run-')) ?? '';
+  return path.join(home, names.includes(labOnDisk) ? labOnDisk : inMemory);
+}
+
+function killsTheCluster(source: string): boolean {
+  const script = path.join(source, 'learner.yaml');
+  return existsSync(script) && readFileSync(script, 'utf8').includes('kill: true');
 }
 
 /** Every object of a cluster, with its labels and its spec. */

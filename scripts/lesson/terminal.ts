@@ -38,6 +38,7 @@ export function createTerminal(
     ['kubectl', kubectl === undefined ? builtIn('kubectl') : [kubectl]],
     ['docker', builtIn('docker')],
     ['etcdctl', builtIn('etcdctl')],
+    ['drydock', builtIn()],
     ['docker-compose', builtIn('docker', 'compose')],
   ]);
   const running = new Set<ChildProcess>();

@@ -9,6 +9,7 @@ import type { PacketTrace } from './lab/packet-trace.ts';
 import type { RaftEntry } from './lab/raft-entry.ts';
 import type { RaftMember } from './lab/raft-member.ts';
 import type { RequestTrace } from './lab/request-trace.ts';
+import type { Restore } from './lab/restore.ts';
 import type { SchedulingDecision } from './lab/scheduling-decision.ts';
 import type { TrafficFlow } from './lab/traffic-flow.ts';
 import type { KubernetesObject, ResourceRef } from './meta.ts';
@@ -77,6 +78,7 @@ export const resourceRefs = {
   ReplicaSet: ref<ReplicaSet>('apps/v1', 'ReplicaSet', 'replicasets'),
   ReplicationController: ref<ReplicationController>('v1', 'ReplicationController', 'replicationcontrollers'),
   RequestTrace: ref<RequestTrace>(lab, 'RequestTrace', 'requesttraces', false),
+  Restore: ref<Restore>(lab, 'Restore', 'restores', false),
   SchedulingDecision: ref<SchedulingDecision>(lab, 'SchedulingDecision', 'schedulingdecisions'),
   Secret: ref<Secret>('v1', 'Secret', 'secrets'),
   Service: ref<Service>('v1', 'Service', 'services'),

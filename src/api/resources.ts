@@ -61,6 +61,7 @@ import {
   controlPlanes,
   raftEntries,
   raftMembers,
+  restores,
 } from './lab/index.ts';
 import type { KubernetesObject } from './meta.ts';
 import { nodeMetrics, podMetrics } from './metrics/index.ts';
@@ -173,4 +174,5 @@ export const builtinResources: readonly ResourceDefinition[] = [
   untyped(controlPlanes),
   untyped(raftMembers),
   untyped(raftEntries),
+  untyped(restores),
 ];

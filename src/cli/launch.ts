@@ -8,6 +8,7 @@ import { runCached } from './run-cached.ts';
 const saveAfterMs = 20_000;
 
 if (process.argv[2] === 'docker-env') process.argv.splice(2, 1, 'docker', 'env');
+if (process.argv[2] === 'restore') process.argv.splice(2, 1, 'kubectl', '--drydock-restore');
 const verb = process.argv[2];
 
 if (verb === 'kubectl' || verb === 'docker' || verb === 'etcdctl') {

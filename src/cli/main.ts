@@ -2,6 +2,7 @@ import { messageOf } from '../base/index.ts';
 import { DamagedDataError, folderKubeconfig } from '../cluster/index.ts';
 import { createRealWorld } from '../world/real/index.ts';
 import { printEtcdVariables } from './etcd-env.ts';
+import { printFiles } from './files.ts';
 import { runUp } from './up.ts';
 import { parseKubeconfigOptions, parseUpOptions, usage, UsageError } from './up-options.ts';
 import { tellWindow } from './tell-window.ts';
@@ -10,7 +11,8 @@ const [verb, ...args] = process.argv.slice(2);
 if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOptions(args)));
 else if (verb === 'kubeconfig' && !args.includes('--help')) void orExit(printKubeconfig);
 else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
-else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'help', '--help'].includes(verb))
+else if (verb === 'files' && !args.includes('--help')) void orExit(() => printFiles(args));
+else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
   exit(verb === undefined ? 2 : 0, usage);
 else exit(2, `unknown command ${JSON.stringify(verb.slice(0, 80))}; try: drydock up`);
 

@@ -21,6 +21,8 @@ export interface UpOptions {
   readonly wait: boolean;
   /** If the data is damaged, start with everything that can be read. */
   readonly salvage: boolean;
+  /** A snapshot of etcd, or a data folder that was made from one. */
+  readonly restoreFrom: string | undefined;
   /** Whether packages and versions of Node.js may be fetched from the npm registry. */
   readonly downloads: boolean;
   readonly unknownImages: 'error' | 'placeholder';
@@ -51,7 +53,7 @@ interface EtcdFlags {
 export class UsageError extends Error {}
 
 export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
-           [--control-planes 1|3|5] [--wait] [--salvage] [--no-downloads]
+           [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
            [--unknown-images error|placeholder] [--bin-packing]
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
@@ -69,6 +71,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
   --wait              start as soon as no other process has the data folder
   --salvage           if the cluster's data is damaged, start with everything
                       that can be read, and keep a copy of the damaged file
+  --restore FILE      replace all objects by those of a snapshot: a file of etcdctl
+                      snapshot save, or a folder of etcdctl snapshot restore
   --no-downloads      fetch nothing from the npm registry: no Node.js for node:18,
                       no packages for npm install (or set DRYDOCK_DOWNLOADS=off)
   --unknown-images    what a pod with an image that the lab does not have gets:
@@ -98,6 +102,10 @@ drydock kubeconfig --folder NAME [--data-dir DIR]
 It prints a kubeconfig for a folder that is not trusted: an administrator's, but
 Node.js programs that come with it wait until the Folder NAME is trusted.
 
+drydock restore FILE | FOLDER | --revision N
+                      puts the running cluster back (see drydock restore --help)
+drydock files [--find TEXT] [--data-dir DIR]
+                      etcd's files on disk, and where they hold a text
 drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock docker …      docker, built in, for the same lab
 drydock etcdctl …     etcdctl, built in, for the same lab
@@ -128,6 +136,12 @@ export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: stri
   return { shell, dataFolder: path.resolve(dataFolder ?? defaultDataFolder()) };
 }
 
+/** Reads the flags after `files`. Throws UsageError. */
+export function parseFilesOptions(args: readonly string[]): { dataFolder: string; text: string | undefined } {
+  const { find, 'data-dir': dataFolder } = parse(args, { find: { type: 'string' }, 'data-dir': { type: 'string' } });
+  return { text: find, dataFolder: path.resolve(dataFolder ?? process.env['DRYDOCK_LAB'] ?? defaultDataFolder()) };
+}
+
 /** Reads the flags after `up`. Throws UsageError. */
 export function parseUpOptions(args: readonly string[]): UpOptions {
   const values = parse(args, {
@@ -146,6 +160,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     kubeconfig: { type: 'string' },
     wait: { type: 'boolean' },
     salvage: { type: 'boolean' },
+    restore: { type: 'string' },
     'no-downloads': { type: 'boolean' },
     'unknown-images': { type: 'string' },
     'bin-packing': { type: 'boolean' },
@@ -164,6 +179,8 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     throw new UsageError(`--control-planes takes 1, 3 or 5, not ${quote(planes)}`);
   if (planes !== undefined && values['etcd-servers'] !== undefined)
     throw new UsageError('--control-planes and --etcd-servers exclude each other');
+  if (values.restore !== undefined && values['etcd-servers'] !== undefined)
+    throw new UsageError('--restore and --etcd-servers exclude each other: restore that etcd with its own etcdctl');
   return {
     nodes: parseNumber('--nodes', values.nodes ?? '3', values['etcd-servers'] === undefined ? 1 : 0, nodesMax),
     controlPlanes: planes === undefined ? undefined : Number(planes),
@@ -172,6 +189,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     kubeconfigFile: fileOf(values.kubeconfig),
     wait: values.wait === true,
     salvage: values.salvage === true,
+    restoreFrom: fileOf(values.restore),
     downloads: values['no-downloads'] !== true && process.env['DRYDOCK_DOWNLOADS'] !== 'off',
     unknownImages,
     binPacking: values['bin-packing'] === true,

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -45,6 +45,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       folder,
       persistent: options.dataFolder !== undefined,
       salvage: options.salvage,
+      ...(options.restoreFrom === undefined ? {} : { snapshot: readSnapshot(options.restoreFrom) }),
       port: options.port,
       nodes: options.nodes,
       controlPlanes: options.controlPlanes,
@@ -108,6 +109,14 @@ async function whenFree(
     }
   }
   return undefined;
+}
+
+/** Reads a snapshot, or the database in a folder of `etcdctl snapshot restore`. Throws with one line for the user. */
+function readSnapshot(place: string): Uint8Array {
+  const isFolder = statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
+  const file = isFolder ? path.join(place, 'member', 'snap', 'db') : place;
+  if (!existsSync(file)) throw new Error(`--restore: there is no file ${file}`);
+  return readFileSync(file);
 }
 
 /** Reads who may log in besides the administrator. Rejects with one line for the user. */

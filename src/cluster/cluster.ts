@@ -1,4 +1,4 @@
-import { type Disposable, DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
+import { DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../apiserver/index.ts';
 import { type Client, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
 import { Disks } from '../containers/index.ts';
@@ -31,13 +31,14 @@ import { PacketTraces } from './lab/packet-traces.ts';
 import { createDockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import { createMachines } from './machines.ts';
+import { markControlPlane } from './mark-control-plane.ts';
 import { followNetworkSettings, installNetwork } from './network-addon.ts';
 import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
+import { createRestores, labFactsOf } from './restore/restores.ts';
 import { createSwitch } from './switch.ts';
 
 const serviceCidr = '10.96.0.0/12';
 const authenticated = 'system:authenticated';
-const controlPlaneLabel = 'node-role.kubernetes.io/control-plane';
 
 export interface Cluster {
   /** The time in the cluster. A Clock object can make it run faster. */
@@ -112,9 +113,21 @@ export async function startCluster({
   const decisions = new Decisions();
   const componentMetrics = new MetricsRegistry();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
+  const restores = createRestores(world, {
+    lab: labFactsOf(spec),
+    machineClock: machineWorld.clock,
+    planes: () => planes,
+    withoutNodes: (work) => machines.whileOff(work),
+    async onRestored(revision) {
+      moments.noteRestore(revision);
+      await installStorage(labClient); // the restored state may be older than the add-ons
+      await finishSetup();
+    },
+  });
   const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {
     componentMetrics,
     labResources: new Map<string, ComputedResource>([
+      ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
       ...Object.entries(spec.docker ?? createDockerLists()).map(
@@ -139,7 +152,11 @@ export async function startCluster({
     ...(spec.authorityPem === undefined ? {} : { clientCa: spec.authorityPem }),
   };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
-  const { planes, stop: stopPlanes } = await startControlPlanes({
+  const {
+    planes,
+    moments,
+    stop: stopPlanes,
+  } = await startControlPlanes({
     world: { clock, machineClock: machineWorld.clock, random: world.random },
     store,
     count: spec.controlPlanes,
@@ -233,8 +250,11 @@ export async function startCluster({
   };
   let isStopping = false;
   const adminTransport = apiServer.transportFor(admin);
-  components.add(markControlPlane(apiServer.transportFor(labUser), controlPlaneNode));
-  if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
+  const finishSetup = async () => {
+    components.add(markControlPlane(apiServer.transportFor(labUser), controlPlaneNode));
+    if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
+  };
+  await finishSetup();
   const ready = machines.ready();
   void ready.then(() => {
     if (isStopping) return;
@@ -271,27 +291,4 @@ export async function startCluster({
       await disks.close();
     },
   };
-}
-
-/**
- * Labels the node that runs the control plane. A kubelet may not set this label itself. Kubernetes: kubeadm's phase
- * mark-control-plane.
- */
-function markControlPlane(transport: Transport, name: string): Disposable {
-  const nodes = { group: '', version: 'v1', resource: 'nodes' } as const;
-  const watch: Disposable = transport.watch(
-    { ...nodes, query: { fieldSelector: `metadata.name=${name}`, resourceVersion: '0' } },
-    {
-      onEvents(events) {
-        if (!events.some(({ type }) => type === 'ADDED')) return;
-        queueMicrotask(() => watch.dispose());
-        const body = { metadata: { labels: { [controlPlaneLabel]: '' } } };
-        transport
-          .request({ ...nodes, verb: 'patch', name, patchType: 'application/merge-patch+json', body })
-          .catch(() => undefined); // the node was deleted
-      },
-      onClose: () => undefined,
-    },
-  );
-  return watch;
 }

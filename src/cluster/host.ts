@@ -20,6 +20,7 @@ import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { startLabDocker } from './lab-docker.ts';
 import { openOuterEtcd, type OuterEtcdOptions } from './outer-etcd.ts';
+import { labFactsOf } from './restore/restores.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
@@ -38,6 +39,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly persistent: boolean;
   /** If the store is damaged, opens it with everything that can be read, and logs what is lost. */
   readonly salvage?: boolean;
+  /** A snapshot of etcd that replaces what the store has. */
+  readonly snapshot?: Uint8Array;
   readonly port: number;
   readonly nodes: number;
   /** 1, 3 or 5. Default: as many as the last time, or one. */
@@ -149,7 +152,14 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       encryption: options.encryption,
       etcdHealth: outerEtcd?.health,
       controlPlanes: options.controlPlanes,
-      checkStore: (opened) => checkEncryption(opened, options),
+      async checkStore(opened) {
+        await checkEncryption(opened, options);
+        if (options.snapshot === undefined) return;
+        const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
+        const { restoreAtStart } = await import('./restore/restorer.ts');
+        const { revision, items } = await restoreAtStart(opened, options.snapshot, lab);
+        options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
+      },
       binPacking: options.binPacking === true,
       authorityPem: certificates.authority.certificatePem,
       tokenSigner: createTokenSigner(certificates.tokenKeyPem),

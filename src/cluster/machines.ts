@@ -76,6 +76,8 @@ export interface Machines {
   stop(name: string): Promise<void>;
   /** Stops all machines. None starts again. */
   stopAll(): Promise<void>;
+  /** Stops all machines, does some work, and starts them again, also if the work fails. */
+  whileOff(work: () => Promise<void>): Promise<void>;
   /**
    * Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it, because its Node may
    * have been deleted.
@@ -108,6 +110,7 @@ export function createMachines(options: MachinesOptions): Machines {
   let damage = noDamage;
   let isStopping = false;
   let secondLook: Disposable | undefined;
+  let isOff = false;
   const staticPodsOf = (name: string, index: number) => {
     const isStopped = (part: string) =>
       part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
@@ -122,7 +125,7 @@ export function createMachines(options: MachinesOptions): Machines {
   };
   const startNode = (name: string) => {
     const machine = machines.get(name);
-    if (machine === undefined || machine.running !== undefined || isStopping || damage.isStopped(name)) return;
+    if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
     const settings = nodeSettings(machine.index);
     const parts = new DisposableStore();
     const node = network.addNode(settings);
@@ -205,6 +208,16 @@ export function createMachines(options: MachinesOptions): Machines {
       isStopping = true;
       secondLook?.dispose();
       await Promise.all([...machines.keys()].map(stopNode));
+    },
+    async whileOff(work) {
+      isOff = true;
+      try {
+        await Promise.all([...machines.keys()].map(stopNode));
+        await work();
+      } finally {
+        isOff = false;
+        for (const name of machines.keys()) startNode(name);
+      }
     },
     add(name, isNew) {
       const number = nodeNumber(name) ?? 0;

@@ -146,6 +146,20 @@ export async function readFolderKubeconfig(cliPath: string, dataDir: string, fol
   return stdout;
 }
 
+/** Runs `drydock …` for a lab, as a terminal would. Resolves with its output, and rejects with its last error line. */
+export function runDrydock(
+  { cliPath, dataDir, kubeconfigPath }: Pick<ClusterProcessOptions, 'cliPath' | 'dataDir' | 'kubeconfigPath'>,
+  args: readonly string[],
+): Promise<string> {
+  const env = { ...childEnvironment(), DRYDOCK_LAB: dataDir, DRYDOCK_KUBECONFIG: kubeconfigPath };
+  return new Promise((resolve, reject) => {
+    execFile(process.execPath, [cliPath, ...args], { env, windowsHide: true }, (error, output, errors) => {
+      if (error === null) resolve(output);
+      else reject(new Error(errors.trim().split('\n').at(-1) || error.message));
+    });
+  });
+}
+
 /**
  * The extension host's environment, without the variables that VS Code has added. On Linux, MALLOC_MMAP_THRESHOLD_ gives
  * the memory of large buffers back to the system as soon as they are free. Other systems ignore it.

@@ -268,6 +268,11 @@ class GraphHost implements Disposable {
           return void vscode.commands.executeCommand('drydock.openLesson', message.lesson);
         case 'look':
           return this.ask((session) => this.sendPast(session, message.revision));
+        case 'restore':
+          return this.ask(async () => {
+            if (await vscode.commands.executeCommand('drydock.restoreRevision', message.revision))
+              this.post({ type: 'restored' });
+          });
         case 'follow':
           return this.ask(async (session) => this.post(await readStory(session, message.revision)));
         case 'openPast':

@@ -119,6 +119,8 @@ function sayChange(action: string, name: string): string {
     case 'run':
     case 'expose':
       return t('{0} created', name);
+    case 'restore':
+      return t('cluster restored');
     case 'scale':
       return t('{0} scaled', name);
     case 'delete':

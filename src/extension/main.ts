@@ -10,11 +10,13 @@ import { namespaceOfFile } from './file-namespace.ts';
 import { applyFix } from './apply-fix.ts';
 import { createApplyProblems } from './apply-problems.ts';
 import { type Answer, answerQuestionsWith, ask } from './ask.ts';
+import { backUp, restoreFile, restoreRevision, type RunDrydock } from './backup.ts';
 import { setControlPlanes } from './break-members.ts';
 import { showBreakMenu, showSpeedMenu } from './break-menu.ts';
 import { addNode, repairAll, setSpeed } from './break.ts';
 import type { TreeEntry } from './cluster-tree-model.ts';
 import { type ClusterTree, createClusterTree } from './cluster-tree.ts';
+import { runDrydock } from './cluster-process.ts';
 import { type Cluster, createCluster } from './cluster.ts';
 import type { CommandId } from './command-ids.ts';
 import { watchControlPlanes } from './control-planes.ts';
@@ -274,6 +276,8 @@ export function createMain(shell: Shell): Main {
       (event) => event.affectsConfiguration('drydock.controlPlanes') && followSetting(),
     ),
   );
+  const drydock: RunDrydock = (args) =>
+    withSession(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
   const doForGraph = (request: GraphRequest): Promise<unknown> =>
     withSession(async (session) => {
       switch (request.type) {
@@ -311,6 +315,10 @@ export function createMain(shell: Shell): Main {
         cluster.restart(),
       ),
     'drydock.resetCluster': () => resetAfterAsking(cluster),
+    'drydock.killCluster': () => cluster.pid !== undefined && process.kill(cluster.pid, 'SIGKILL'),
+    'drydock.backUp': ([file]) => backUp(drydock, asFile(file)),
+    'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file)),
+    'drydock.restoreRevision': ([revision]) => restoreRevision(drydock, String(revision)),
     'drydock.quickMenu': () => showQuickMenu(cluster, reasons, (ref) => graph.show(ref)),
     'drydock.welcome': () => {
       void context.globalState.update(welcomedKey, true);
@@ -481,6 +489,8 @@ export function createMain(shell: Shell): Main {
     shutDown: () => cluster.shutDown(),
   };
 }
+
+const asFile = (argument: unknown) => (argument instanceof vscode.Uri ? argument : undefined);
 
 /** Starts the cluster and shows this in the status bar. */
 function startWithProgress(cluster: Cluster): Promise<ClusterSession> {

@@ -13,6 +13,8 @@ import type {
 import type {
   GraphFollow,
   GraphLook,
+  GraphRestore,
+  GraphRestored,
   GraphMoments,
   GraphOpenPast,
   GraphPast,
@@ -152,6 +154,7 @@ export type GraphHostMessage =
   | GraphMoments
   | GraphPacket
   | GraphPast
+  | GraphRestored
   | GraphStory
   | GraphShowStory;
 
@@ -235,6 +238,7 @@ export type GraphPanelMessage =
   | GraphWatchRaft
   | GraphTakeOffer
   | GraphLook
+  | GraphRestore
   | GraphFollow
   | GraphOpenPast;
 
@@ -281,6 +285,7 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
     case 'takeOffer':
       return { type, what: parseOneOf(fields, 'what', ['three', 'repair'], 'offer') };
     case 'look':
+    case 'restore':
     case 'follow':
       return { type, revision: parseRevision(fields) };
     case 'openPast':

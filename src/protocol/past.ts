@@ -96,6 +96,17 @@ export interface GraphLook {
   readonly revision: string;
 }
 
+/** The user wants the cluster to be as it was at a revision. */
+export interface GraphRestore {
+  readonly type: 'restore';
+  readonly revision: string;
+}
+
+/** The cluster was restored. The past that the user has looked at is the present now. */
+export interface GraphRestored {
+  readonly type: 'restored';
+}
+
 /** The user wants to follow the request that led to a revision. */
 export interface GraphFollow {
   readonly type: 'follow';

@@ -12,6 +12,7 @@ import {
   runCommand,
   webviewWith,
 } from '../../scripts/browser.ts';
+import { backupWalk } from './backup.ts';
 import { courseWalk } from './course.ts';
 import { firstMinuteWalk } from './first-minute.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
@@ -28,7 +29,7 @@ import { root } from '../../scripts/root.ts';
 
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] takes only these walks.
+ * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -45,6 +46,7 @@ const walks = {
   course: courseWalk,
   windows: twoWindowsWalk,
   raft: raftWalk,
+  backup: backupWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))
@@ -183,7 +185,7 @@ async function walk(page: Page): Promise<void> {
     await page.keyboard.press('ArrowRight');
     await graph.locator('.past', { hasText: 'nginx-deployment.yaml applied' }).waitFor();
     await picture('07-past');
-    await graph.locator('.past .link').click();
+    await graph.locator('.past .link', { hasText: 'Back to now' }).click();
     await graph.locator('.past').waitFor({ state: 'hidden' });
   });
   await step('a lesson asks first, and says what is missing before the next step', async () => {

@@ -1,8 +1,10 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readBackup, statusOfBackup } from '../../src/etcd/backup/index.ts';
+import { buildProgram, startCluster } from '../kubectl/cluster.ts';
 import { fileOf, noPause, plain, sampleContents } from '../etcd/backup-samples.ts';
 import { etcdctl, isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
@@ -60,5 +62,53 @@ describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etc
     if (process.env.UPDATE !== '1') return;
     writeFileSync('test/etcd/testdata/real-snapshot.db.gz', gzipSync(bytes));
     writeFileSync('test/etcd/testdata/real-snapshot.json.gz', gzipSync(JSON.stringify(said)));
+  });
+
+  it('a lab is saved and restored with the real etcdctl: while it runs, and at the start of other labs', async () => {
+    const [folder, program] = [newFolder(), await buildProgram()];
+    onTestFinished(program.remove);
+    const [file, data] = [path.join(folder, 'lab.db'), path.join(folder, 'restored')];
+    const up = async (name: string, ...flags: string[]) => {
+      const lab = path.join(folder, name);
+      const cluster = await startCluster(program, folder, ['--data-dir', lab, ...flags]);
+      onTestFinished(async () => void (await cluster.stop()));
+      const env = { HOME: folder, DRYDOCK_KUBECONFIG: cluster.kubeconfig, DRYDOCK_LAB: lab };
+      return (words: string) =>
+        execFileSync(process.execPath, [program.cliPath, ...words.split(' ')], {
+          env,
+          encoding: 'utf8',
+          stdio: 'pipe',
+        });
+    };
+    const shop = async (drydock: (words: string) => string) => {
+      await vi.waitFor(() => drydock('kubectl wait pod/web --for=condition=Ready'), 60_000);
+      return drydock('kubectl get pod/web secret/key -o jsonpath={.items[*].metadata.uid}');
+    };
+    const first = await up('first');
+    first('kubectl run web --image=nginx');
+    first('kubectl create secret generic key');
+    // More than a usual request may have.
+    writeFileSync(path.join(folder, 'large'), 'x'.repeat(900_000));
+    for (const name of 'abcde') first(`kubectl create configmap ${name} --from-file=${path.join(folder, 'large')}`);
+    const uids = await shop(first);
+    const door = JSON.parse(first(`etcd-env --shell json --data-dir ${path.join(folder, 'first')}`));
+    execFileSync('etcdctl', ['snapshot', 'save', file], { env: { ...process.env, ...door }, stdio: 'pipe' });
+    etcdctl(['snapshot', 'restore', file, `--data-dir=${data}`]);
+
+    for (const count of [1, 3]) {
+      first(`kubectl scale controlplane lab --replicas=${count}`);
+      first(`kubectl wait controlplane/lab --for=jsonpath={.status.readyReplicas}=${count}`);
+      first('kubectl delete pod/web secret/key configmap/a configmap/b configmap/c');
+      expect(first(`restore ${count === 1 ? file : data}`)).toMatch(
+        /^created: 5\n[^]*To go back: drydock restore --revision \d+\n$/,
+      );
+      expect(await shop(first)).toBe(uids);
+    }
+    expect(await shop(await up('second', '--restore', file))).toBe(uids);
+    expect(await shop(await up('third', '--restore', data, '--control-planes', '3'))).toBe(uids);
+    await expect(up('fourth', '--restore', path.join(folder, 'large'))).rejects.toThrow(
+      /with 1: .*not a snapshot of etcd\n$/,
+    );
+    expect(await shop(await up('fourth', '--restore', file))).toBe(uids);
   });
 });

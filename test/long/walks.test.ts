@@ -11,6 +11,7 @@ it.each([
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
+  ['backup and restore', ['test/browser/run.ts', 'backup']],
   ['npm start', ['test/browser/start.ts']],
 ])('walks through %s', async (_, args) => {
   const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');

@@ -145,6 +145,7 @@ function showPast(shown: ShownPast | undefined): void {
     element('b', {}, translate('The past.')),
     element('span', {}, shown?.sentence ?? ''),
     element('button', { class: 'link', onclick: () => shown?.back() }, translate('Back to now')),
+    element('button', { class: 'link', onclick: () => shown?.restore() }, translate('Restore to here…')),
   );
   stage.showPast(census);
 }

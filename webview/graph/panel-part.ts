@@ -25,6 +25,8 @@ export interface ShownPast {
   readonly sentence: string;
   /** The user wants to go back to now. */
   back(): void;
+  /** The user wants the cluster to be like this. */
+  restore(): void;
 }
 
 /** A part of the panel with a module of its own. */

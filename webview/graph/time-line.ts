@@ -165,8 +165,12 @@ export function createTimeLine(context: PanelContext): PanelPart {
           items: past,
           sentence: message.problem ?? sentenceOf(chosen),
           back: () => look(undefined),
+          restore() {
+            stop();
+            context.post({ type: 'restore', revision: message.revision });
+          },
         });
-      }
+      } else if (message.type === 'restored') look(undefined);
     },
     key(key) {
       if (root.hidden) return false;

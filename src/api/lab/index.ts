@@ -13,12 +13,14 @@ export {
   controlPlaneName,
   nodeCountMax,
   nodeNumber,
+  restoreBytesMax,
 } from './node-names.ts';
 export * from './packet-parts.ts';
 export * from './packet-trace.ts';
 export * from './raft-entry.ts';
 export * from './raft-member.ts';
 export * from './request-trace.ts';
+export * from './restore.ts';
 export * from './scheduling-decision.ts';
 export * from './traffic-flow.ts';
 export * from './docker-objects.ts';

@@ -18,3 +18,6 @@ export const controlPlaneCounts: readonly number[] = [1, 3, 5];
 
 /** A watch of raftmembers with this field selector gets their messages. All other watches are spared them. */
 export const raftMessagesSelector = 'status.sending=true';
+
+/** The largest snapshot that a running lab takes. It arrives in one request, and is in memory several times. */
+export const restoreBytesMax = 64 * 2 ** 20;

@@ -11,6 +11,8 @@ import {
   strictErrorsInOrder,
   type ResourceDefinition,
   type StatusError,
+  restoreBytesMax,
+  restores,
 } from '../../api/index.ts';
 import type { ApiRequest, PatchType, RequestQuery, Verb } from '../../client/index.ts';
 import type { AuditRecord } from '../audit/index.ts';
@@ -100,7 +102,7 @@ export async function serveResource(
   }
 
   const pretty = negotiated.pretty || wantsPretty(exchange);
-  const { request: read, duplicates = [] } = await readRequest(exchange, definition, path, parameters, verb);
+  const { request: read, duplicates = [] } = await readRequest(exchange, definition, path, parameters, verb, user);
   const command = exchange.headers['kubectl-command'];
   const request = typeof command === 'string' ? { ...read, command } : read;
   const { audit } = exchange.answer;
@@ -210,6 +212,7 @@ async function readRequest(
   path: ResourcePath,
   parameters: QueryParameters,
   verb: Verb,
+  user: UserInfo,
 ): Promise<{ readonly request: ApiRequest; readonly duplicates?: readonly string[] }> {
   const base = target(path, definition);
   const contentType = exchange.headers['content-type'];
@@ -217,7 +220,9 @@ async function readRequest(
     case 'create':
     case 'update': {
       const query = requestQuery(parameters, verb === 'create' ? 'CreateOptions' : 'UpdateOptions');
-      const bytes = await readBody(exchange);
+      // An administrator may send a snapshot, which in base64 is a third longer than its file.
+      const isRestore = definition.schema === restores.schema && user.groups.includes('system:masters');
+      const bytes = await readBody(exchange, isRestore ? 1.5 * restoreBytesMax : undefined);
       const body = decodeObject(bytes, contentType, kindOf(definition, path.subresource));
       const duplicates = checkDuplicates(bytes, contentType, query, (text) => {
         const kind = kindOf(definition, path.subresource);

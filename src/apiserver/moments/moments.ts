@@ -110,6 +110,11 @@ export class Moments implements ComputedResource {
     void this.options.journal?.close();
   }
 
+  /** Notes that the whole cluster was put back, at the revision of that write. */
+  noteRestore(revision: number): void {
+    if (this.isStarted) this.add(revision, { type: 'Change', verb: 'restore' });
+  }
+
   /** Notes a request from outside. Only changes by people count. */
   noteRequest(note: RequestNote): void {
     const { user, verb, command, group, resource, subresource, namespace, name = '' } = note;

@@ -2,6 +2,7 @@ import type { Disposable } from '../../base/index.ts';
 import { annotationInitialEventsEnd, type KubernetesList, type KubernetesObject } from '../../api/index.ts';
 import type { WatchEvent, WatchSink } from '../../client/index.ts';
 import { newNotFound } from '../errors.ts';
+import type { UserInfo } from '../server.ts';
 import type { Selection } from '../watchcache/index.ts';
 import type { Call, RegistryDeps } from './call.ts';
 import { parseRevision } from './read.ts';
@@ -16,7 +17,7 @@ export interface ComputedResource {
   /** It may leave out the objects that are not selected. */
   list(selection?: Selection): readonly KubernetesObject[];
   /** Answers a valid object that was created or applied by the server. If missing, objects can't be created. */
-  create?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
+  create?(object: KubernetesObject, isDryRun: boolean, user: UserInfo): Promise<KubernetesObject>;
   /** Carries out a valid change, or rejects with a StatusError. If missing, objects can't be changed. */
   update?(object: KubernetesObject, isDryRun: boolean): Promise<KubernetesObject>;
   /** Removes the thing that an object stands for. If missing, objects can't be deleted. */

@@ -109,7 +109,7 @@ function handleComputed(
   if (verb === 'list') return listComputed(resource, call);
   const create = resource.create?.bind(resource);
   if ((verb === 'create' || (verb === 'patch' && isApply(call))) && create !== undefined)
-    return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun), call);
+    return handleRequest(deps, (_deps, _call, body) => create(body, call.dryRun, call.user), call);
   if ((verb === 'update' || verb === 'patch') && resource.update !== undefined)
     return updateComputed(resource, call, name);
   if (verb === 'delete' && resource.delete !== undefined) {

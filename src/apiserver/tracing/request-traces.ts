@@ -68,7 +68,7 @@ export class RequestTraces implements ComputedResource {
 
   /** Notes that the request has ended, with its code or error. */
   end(note: RequestNote, code: number, error?: unknown): void {
-    if (note.group === labGroup) return;
+    if (note.group === labGroup && note.resource !== 'restores') return;
     note.code = code;
     note.error = error;
     if (note.isTimed) note.endedMs = this.clock.elapsedMs();

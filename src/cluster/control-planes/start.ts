@@ -61,7 +61,7 @@ export async function startControlPlanes({ world, store, count, checkStore, apiS
     await stop();
     throw error;
   }
-  return { planes, stop };
+  return { planes, moments: records.moments, stop };
 }
 
 async function openEtcd(world: EtcdWorld, store: Store | EtcdHome, count: number | undefined) {

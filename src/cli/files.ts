@@ -1,0 +1,54 @@
+import { readdir, readFile, stat } from 'node:fs/promises';
+import path from 'node:path';
+import { parseFilesOptions } from './up-options.ts';
+
+/** So many bytes before and after the text are shown. */
+const around = { beforeBytes: 400, afterBytes: 40 };
+
+/** Lists etcd's files in a lab's folder, and shows where they hold a text. Rejects with one line for the user. */
+export async function printFiles(args: readonly string[]): Promise<void> {
+  const { dataFolder, text } = parseFilesOptions(args);
+  const files = await storeFilesIn(dataFolder);
+  if (files.length === 0) throw new Error(`etcd has no files in ${dataFolder}`);
+  const width = Math.max(...files.map(({ name }) => name.length));
+  const lines = [`In ${dataFolder}:`];
+  for (const { name, bytes } of files)
+    lines.push(`${name.padEnd(width)}  ${String(Math.ceil(bytes / 1024)).padStart(6)} KiB  ${purposeOf(name)}`);
+  if (text !== undefined) {
+    const found = [];
+    for (const { name } of files)
+      found.push(...placeOf(text, name, await readFile(path.join(dataFolder, name)).catch(() => undefined)));
+    lines.push(...(found.length > 0 ? found : ['', `No file holds ${JSON.stringify(text)}.`]));
+  }
+  process.stdout.write(`${lines.join('\n')}\n`);
+}
+
+/** The logs and snapshots of all members, without the past. */
+async function storeFilesIn(folder: string) {
+  const files: { readonly name: string; readonly bytes: number }[] = [];
+  for (const member of ['etcd', 'raft']) {
+    for (const inner of await readdir(path.join(folder, member), { recursive: true }).catch(() => [])) {
+      const name = `${member}/${inner.replaceAll(path.sep, '/')}`;
+      const facts = await stat(path.join(folder, name)).catch(() => undefined); // the lab goes on meanwhile
+      if (facts?.isFile() && !name.includes('/past/') && purposeOf(name) !== undefined)
+        files.push({ name, bytes: facts.size });
+    }
+  }
+  return files.sort((one, other) => (one.name < other.name ? -1 : 1));
+}
+
+function purposeOf(name: string): string | undefined {
+  if (name.includes('/log-')) return 'write-ahead log: every change, in order';
+  return name.includes('/snapshot-') ? 'snapshot: all keys at one revision' : undefined;
+}
+
+/** The last place of a text in a file. Bytes that are no ASCII letters are shown as dots. */
+function placeOf(text: string, name: string, bytes: Buffer | undefined): readonly string[] {
+  const at = bytes?.lastIndexOf(text) ?? -1;
+  if (bytes === undefined || at < 0) return [];
+  const end = at + Buffer.byteLength(text);
+  const shown = (from: number, to: number) => bytes.toString('latin1', from, to).replace(/[^ -~]/g, '.');
+  const key = bytes.lastIndexOf('/registry/', at);
+  const from = Math.max(0, key, at - around.beforeBytes);
+  return ['', `${name}, at byte ${at}:`, `${shown(from, at)}${text}${shown(end, end + around.afterBytes)}`];
+}

@@ -1,0 +1,42 @@
+import type { ConfigMap } from '../../api/index.ts';
+import { isProtobuf, reviveStoredValue } from '../../apiserver/index.ts';
+import { BackupError, type Pause, readBackup } from '../../etcd/backup/index.ts';
+import { type Store, StoreError } from '../../etcd/index.ts';
+import { objectIn, prefix } from './keys.ts';
+import type { LabFacts, Source } from './plan.ts';
+
+/** All keys of a store. */
+export const allKeys = { key: '', rangeEnd: '\uffff' } as const;
+
+/** The store as it was. Throws StoreError compacted or future-revision. */
+export async function sourceAt(store: Store, revision: number): Promise<Source> {
+  try {
+    return { revision, items: (await store.range({ ...allKeys, revision })).items, hasSecrets: true };
+  } catch (error) {
+    if (!(error instanceof StoreError && error.code === 'compacted')) throw error;
+    return { revision, items: (await store.range({ ...allKeys, revision, past: true })).items, hasSecrets: false };
+  }
+}
+
+/** What a snapshot holds. Throws BackupError. */
+export async function sourceIn(snapshot: Uint8Array, pause: Pause): Promise<Source> {
+  const { revision, items } = await readBackup(snapshot, pause);
+  if (items.some(({ key, value }) => key.startsWith(prefix.registry) && isProtobuf(value.bytes())))
+    throw new BackupError(
+      'this snapshot comes from a real Kubernetes cluster: its objects are protobuf, and Drydock stores JSON. Export what you need there with kubectl get -o yaml, and apply it here',
+    );
+  // A value that is a part of the file would keep the whole file in memory.
+  const own = items.map((item) => ({
+    ...item,
+    value: reviveStoredValue(new Uint8Array(item.value.bytes()), item.modRevision),
+  }));
+  return { revision, items: own, hasSecrets: true };
+}
+
+/** Each lab has its own certificate authority, which its API server publishes. */
+export function isFromAnotherLab({ items }: Source, lab: LabFacts): boolean {
+  const published = items.find(
+    ({ key }) => key === '/registry/configmaps/kube-system/extension-apiserver-authentication',
+  );
+  return ((objectIn(published?.value) as ConfigMap | undefined)?.data?.['client-ca-file'] ?? '') !== lab.authorityPem;
+}

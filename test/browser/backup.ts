@@ -1,0 +1,72 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { takeLesson } from './take-lesson.ts';
+import { partsOf, startVsCode, type Walk } from './walk.ts';
+
+/** A learner who reads Korean backs up and restores, in a folder that is not trusted. */
+export async function backupWalk(walk: Walk): Promise<void> {
+  const { scratch, step } = walk;
+  const workspace = path.join(scratch, 'backups');
+  const code = await startVsCode(walk, 'backup', {
+    settings: {
+      'drydock.language': 'ko',
+      'drydock.lessonButtons': 'all',
+      'security.workspace.trust.enabled': true,
+      'security.workspace.trust.startupPrompt': 'always',
+    },
+    asksForTrust: true,
+  });
+  try {
+    const page = await code.open(workspace);
+    const { picture } = partsOf(page);
+    const dialog = page.locator('.monaco-dialog-box');
+    const toast = (text: string) => page.locator('.notification-toast', { hasText: text }).first();
+    const agree = async (text: string, name: string) => {
+      await dialog.filter({ hasText: text }).waitFor();
+      await picture(name);
+      await dialog.locator('.monaco-button', { hasText: '복구' }).click();
+      await toast('클러스터를 복구했습니다').waitFor();
+    };
+    await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
+    await step('the lesson about backups can be taken', () => takeLesson(page, code.lab, 'etcd-backup', 'ko'));
+    await step('a moment of the time line is restored after a question, and that is undone', async () => {
+      await runCommand(page, 'Drydock: Open Graph');
+      const graph = await webviewWith(page, '[role=slider]');
+      await graph.locator('[role=slider]').focus();
+      const shop = graph.locator('[role=rowheader]', { hasText: 'web' });
+      const moment = graph.locator('.past', { hasText: '클러스터 복구됨' });
+      await page.keyboard.press('End');
+      while ((await moment.count()) === 0) {
+        await page.keyboard.press('ArrowLeft');
+        await graph.locator('.past', { hasText: await graph.locator('.when b').innerText() }).waitFor();
+        await page.waitForTimeout(300);
+      }
+      await picture('60-restore-to-here');
+      await graph.locator('.past .link', { hasText: '이 시점으로 복구' }).click();
+      await agree('Namespace bookshop', '61-restore-question');
+      await graph.locator('.past').waitFor({ state: 'hidden' });
+      await graph.locator('.pod.ready').nth(2).waitFor();
+      await picture('62-restored');
+      await toast('클러스터를 복구했습니다').locator('.monaco-button', { hasText: '되돌리기' }).click();
+      await agree('사라지는 것', '63-undo-question');
+      await shop.waitFor({ state: 'detached' });
+    });
+    await step('the cluster is saved to a file, and restored from it in the explorer', async () => {
+      await runCommand(page, 'Notifications: Clear All Notifications');
+      await runCommand(page, 'Drydock: Back Up Cluster to a File');
+      await page.locator('.quick-input-widget', { hasText: '시크릿도 들어갑니다' }).waitFor();
+      await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
+      await toast('cluster-backup.db').waitFor();
+      if (!existsSync(path.join(workspace, 'cluster-backup.db'))) throw new Error('the file is missing');
+      await runCommand(page, 'View: Show Explorer');
+      await partsOf(page).row('cluster-backup.db').click({ button: 'right' });
+      await page.locator('.action-label', { hasText: 'Restore Cluster from a File' }).hover();
+      await picture('64-explorer');
+      await page.keyboard.press('Enter');
+      await agree('오브젝트는 지금과 같습니다', '65-file-question');
+    });
+  } finally {
+    await code.stop();
+  }
+}
