@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createApiServer } from '../../src/apiserver/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
-import { type Harness, type Loose, refusal, settle, startServer } from './harness.ts';
+import { type Harness, type Loose, refusal, settle, simplePod, startServer } from './harness.ts';
 import { type Connection, deleteRaw, getRaw, sharedStore } from './shared-store.ts';
 
 type Server = Harness & { readonly store: Connection };
@@ -85,6 +85,23 @@ describe('two API servers on one store', () => {
     expect([items.length, new Set(items.map((item: Loose) => item.spec.clusterIP)).size]).toEqual([14, 14]);
     await servers[1].admin.list('services');
     expect((await servers[0].admin.list('ipaddresses')).items).toHaveLength(14);
+  });
+
+  it('tells watchers that a pod was deleted without a grace period', async () => {
+    const [a, b] = await startTwo();
+    await a.admin.create('serviceaccounts', named('default'));
+    const { metadata } = await a.admin.create('pods', simplePod('p'));
+    const watch = b.admin.watch('pods', { resourceVersion: metadata.resourceVersion });
+    await a.admin.delete('pods', 'p', {
+      gracePeriodSeconds: 0,
+      preconditions: { resourceVersion: metadata.resourceVersion },
+    });
+    await b.admin.list('pods');
+    await settle();
+    expect(watch.events.map(({ type, object }) => `${type} ${object.metadata.deletionGracePeriodSeconds}`)).toEqual([
+      'MODIFIED 0',
+      'DELETED 0',
+    ]);
   });
 
   it('keeps a quota', async () => {

@@ -20,3 +20,23 @@ describe('the flags of the audit log', () => {
     );
   });
 });
+
+describe('the flags of a real etcd', () => {
+  it('take a list of URLs, and then no nodes too', () => {
+    const { etcd, nodes } = parseUpOptions([
+      '--etcd-servers=https://a:1,http://[::1]:2',
+      '--etcd-cafile=ca',
+      '--nodes=0',
+    ]);
+    expect([etcd, nodes]).toEqual([{ servers: ['https://a:1', 'http://[::1]:2'], caFile: path.resolve('ca') }, 0]);
+  });
+
+  it.each([
+    ['--etcd-servers=a:2379', '--etcd-servers takes URLs such as https://127.0.0.1:2379, not "a:2379"'],
+    ['--etcd-cafile=ca', '--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers'],
+    ['--etcd-servers=https://a --etcd-keyfile=k', '--etcd-certfile and --etcd-keyfile need each other'],
+    ['--nodes=0', '--nodes takes a number from 1 to 5000, not "0"'],
+  ])('%s is refused', (flags, message) => {
+    expect(() => parseUpOptions(flags.split(' '))).toThrow(new UsageError(message));
+  });
+});

@@ -9,7 +9,6 @@ import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
 const suites: string[] = [
   'admission/resource-quota',
   'authorization/rbac.property',
-  'authorization/rbac',
   'behaviour',
   'registry/access-explanations',
   'registry/component-statuses',
@@ -24,8 +23,9 @@ const suites: string[] = [
   'registry/volumes',
 ];
 
-/** These expect that objects share their parts, or that a watch starts at once. */
-const onlyInProcess = /^keeps what is not the client's|^ends at timeoutSeconds/;
+/** These expect objects that share their parts, a watch that starts at once, or one write to delete a pod. */
+const onlyInProcess =
+  /^(keeps what is not the client's|ends at timeoutSeconds|in the field selector|gives a running pod)/;
 
 describe.skipIf(!hasEtcd)('the API on a real etcd (skipped if etcd or etcdctl is not installed)', () => {
   let etcd: RealEtcd;

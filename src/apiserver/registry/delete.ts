@@ -23,7 +23,7 @@ import {
 import { newBadRequest, newConflict, newNotFound } from '../errors.ts';
 import { admitted, validated } from './admit.ts';
 import { type Call, type RegistryDeps, warn } from './call.ts';
-import { commit, type Existing, noteStored } from './commit.ts';
+import { commit, type CommitResult, type Existing, noteStored } from './commit.ts';
 import { present } from './endpoint.ts';
 import { listNow } from './list.ts';
 import { compileSelection } from './selectors.ts';
@@ -131,8 +131,10 @@ export async function deleteExisting(
     const next = deletion.type === 'mark' ? deletion.next : deletion.last;
     if (call.dryRun) return deletion.type === 'mark' ? present(endpoint, deepFreeze(next)) : answer(call, object);
     call.note.validatedMs = deps.clock.elapsedMs();
-    const type = deletion.type === 'mark' ? 'put' : 'delete';
-    const result = await commit(deps, call, { type, key, modRevision, object: next });
+    const write = { key, modRevision, object: next };
+    const result = await (deletion.type === 'mark'
+      ? commit(deps, call, { ...write, type: 'put' })
+      : remove(deps, call, write, next !== object));
     if (result.done) {
       noteStored(deps, call, name, result.revision);
       if (deletion.type === 'mark') return present(endpoint, result.object as KubernetesObject);
@@ -144,6 +146,19 @@ export async function deleteExisting(
     if (result.current === undefined) throw newNotFound(endpoint.definition, name);
     current = result.current;
   }
+}
+
+/**
+ * Watchers of a shared store get only what was stored. So a last state that differs, such as a grace period of 0, is
+ * written first, as upstream does.
+ */
+function remove(deps: RegistryDeps, call: Call, last: Existing, isChanged: boolean): Promise<CommitResult> {
+  if (!isChanged || !deps.freshness.isShared) return commit(deps, call, { ...last, type: 'delete' });
+  return commit(deps, call, { ...last, type: 'put' }).then(async (marked) => {
+    if (!marked.done) return marked;
+    const removed = await commit(deps, call, { ...last, modRevision: marked.revision, type: 'delete' });
+    return removed.done || removed.current !== undefined ? removed : marked; // somebody else has removed it
+  });
 }
 
 /** Runs the admission plugins. A DELETE has no new object, so they get the old one. */
