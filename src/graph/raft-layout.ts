@@ -1,5 +1,4 @@
 import type { MemberState } from '../health/index.ts';
-import type { EntryItem } from './raft-items.ts';
 
 /** The wire between two members. It hangs below them like a U. */
 export interface Wire {
@@ -31,18 +30,4 @@ export function placeWires(members: readonly MemberState[]): readonly Wire[] {
       });
     }
   return wires;
-}
-
-/**
- * Cuts the log into rows, the newest first. Each of the user's entries has a row of its own, and all entries between
- * them share one. So rows move only when the user has done something.
- */
-export function logRows(entries: readonly EntryItem[]): readonly (readonly EntryItem[])[] {
-  const rows: EntryItem[][] = [];
-  for (const entry of entries) {
-    const last = rows.at(-1);
-    if (last === undefined || entry.command !== undefined || last[0]?.command !== undefined) rows.push([entry]);
-    else last.push(entry);
-  }
-  return rows.reverse();
 }

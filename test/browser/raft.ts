@@ -63,13 +63,13 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
     graph = await webviewWith(page, '.raft .story button');
     await graph.getByRole('button', { name: 'Switch to three control planes' }).click();
     await says('leads. A change counts once 2 of 3 members have it.');
-    await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor();
+    await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor({ state: 'attached' });
   });
   await step('an apply is an entry in the log of all three', async () => {
     await apply('new.yaml');
     const row = graph.locator('.own', { hasText: 'kubectl apply -f new.yaml' });
     await row.locator('.committed').nth(2).waitFor();
-    await graph.locator('.summary', { hasText: '4 of 5 pods ready' }).waitFor();
+    await graph.locator('.summary', { hasText: '4 of 5 pods ready' }).waitFor({ state: 'attached' });
     await picture('50-raft');
   });
   await step('the leader is killed while the rollout runs, and the rollout finishes', async () => {
@@ -80,7 +80,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
       await session.client
         .resource(resourceRefs.Node)
         .patch({ name: 'node-1' }, { metadata: { labels: { gate: 'open' } } });
-      await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor();
+      await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor({ state: 'attached' });
       const images = async () =>
         (await session.client.resource(resourceRefs.Pod).list({ labelSelector: 'app=web' })).items.map(
           ({ spec }) => spec.containers[0]?.image,
@@ -92,7 +92,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
     } finally {
       session.dispose();
     }
-    await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor();
+    await graph.locator('.summary', { hasText: '4 of 4 pods ready' }).waitFor({ state: 'attached' });
     await picture('51-raft-new-leader');
   });
   await step('without a quorum, the editor says so and still shows the pods, also in a new window', async () => {

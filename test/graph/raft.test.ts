@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { say } from '../../src/extension/say.ts';
-import { type EntryItem, logRows, type MessageItem, placeWires, RaftReplay, tellRaft } from '../../src/graph/index.ts';
+import { type EntryItem, type MessageItem, placeWires, RaftReplay, tellRaft } from '../../src/graph/index.ts';
 import type { MemberState } from '../../src/health/index.ts';
 import { inEnglish } from '../../src/language/index.ts';
 import { membersWith } from './members.ts';
@@ -100,11 +100,6 @@ describe('slow motion', () => {
 });
 
 describe('the picture', () => {
-  it('gives each entry of the user a row, and folds the others', () => {
-    const own = { command: 'kubectl apply' };
-    const rows = logRows([entry(1), entry(2), entry(3, own), entry(4, own), entry(5)]);
-    expect(rows.map((row) => row.map(({ index }) => index))).toEqual([[5], [4], [3], [1, 2]]);
-  });
   it('has a wire between each two of five members, and none lies on another', () => {
     const wires = placeWires(membersWith({}, {}, {}, {}, {}));
     expect(wires).toHaveLength(10);

@@ -3,16 +3,16 @@ import type { MemberState } from '../../src/health/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
-/** A row shows at most so many of its entries, the latest ones. */
+/** The cluster always lists so many of the latest entries without a gap. */
 const marksMax = 10;
-const rowsMax = 9;
+const ownMax = 8;
 
 type Copy = 'committed' | 'proposed' | 'absent';
 
-/** The log: a column for each member. It is a table for screen readers. */
+/** The log: for each member a bar of the latest entries, and below it the user's own. It is a table for screen readers. */
 export function createLog(): {
   readonly root: HTMLElement;
-  show(rows: readonly (readonly EntryItem[])[], members: readonly MemberState[]): void;
+  show(entries: readonly EntryItem[], members: readonly MemberState[]): void;
 } {
   const table = element('div', { role: 'table', 'aria-label': translate('Raft log') });
   const key = (copy: Copy, text: string) => element('span', {}, element('i', { class: copy }), text);
@@ -28,16 +28,17 @@ export function createLog(): {
   const seen: string[] = [];
   return {
     root: element('div', { class: 'log' }, legend, table, hint),
-    show(all, members) {
-      const rows = all.slice(0, rowsMax);
+    show(entries, members) {
+      const own = entries.filter(({ command }) => command !== undefined).slice(-ownMax);
+      const rows = entries.length === 0 ? [] : [entries.slice(-marksMax), ...own.toReversed().map((entry) => [entry])];
       const names = members.map(({ name }) => name);
-      hint.hidden = rows.some(([first]) => first?.command !== undefined);
+      hint.hidden = own.length > 0;
       while (table.children.length > rows.length) table.lastChild?.remove();
-      rows.forEach((entries, at) => {
-        const now = JSON.stringify([names, entries.slice(-marksMax)]);
+      rows.forEach((row, at) => {
+        const now = JSON.stringify([names, row]);
         const old = table.children[at];
-        if (old === undefined) table.append(rowOf(entries, names));
-        else if (seen[at] !== now) old.replaceWith(rowOf(entries, names));
+        if (old === undefined) table.append(rowOf(row, names, at > 0));
+        else if (seen[at] !== now) old.replaceWith(rowOf(row, names, at > 0));
         seen[at] = now;
       });
     },
@@ -50,22 +51,24 @@ const copyOf = ({ holders, isCommitted }: EntryItem, member: string): Copy =>
 const wordOf = (copy: Copy): string =>
   copy === 'absent' ? translate('not there') : copy === 'proposed' ? translate('proposed') : translate('committed');
 
-function rowOf(entries: readonly EntryItem[], members: readonly string[]): HTMLElement {
+function rowOf(entries: readonly EntryItem[], members: readonly string[], isOwn: boolean): HTMLElement {
   const last = entries.at(-1) as EntryItem;
-  const { command, index } = last;
-  const detail = `#${index} ${last.text === '' ? translate('Raft’s own entry') : last.text}`;
+  const title = isOwn ? (last.command ?? '') : translate('Latest entries');
+  const detail = `#${last.index} ${last.text === '' ? translate('Raft’s own entry') : last.text}`;
   const cells = members.map((member) => {
     const copy = copyOf(last, member);
     const cell = { role: 'cell', 'aria-label': `${member}: ${wordOf(copy)}` };
-    if (command !== undefined) return element('div', { ...cell, class: `copy ${copy}` }, wordOf(copy));
-    const marks = entries.slice(-marksMax).map((entry) => element('i', { class: copyOf(entry, member) }));
+    if (isOwn) return element('div', { ...cell, class: `copy ${copy}` }, wordOf(copy));
+    const marks = entries.map((entry) =>
+      element('i', { class: `${copyOf(entry, member)}${entry.command === undefined ? '' : ' mine'}` }),
+    );
     return element('div', { ...cell, class: 'marks' }, ...marks.reverse());
   });
   const about = element(
     'div',
-    { class: 'about', role: 'rowheader', title: `${command ?? ''} ${detail}`.trim() },
-    command === undefined ? element('span', {}, translate('Kubernetes itself')) : element('b', {}, command),
+    { class: 'about', role: 'rowheader', title: `${title} ${detail}` },
+    element(isOwn ? 'b' : 'span', {}, title),
     element('small', {}, detail),
   );
-  return element('div', { class: command === undefined ? 'tier' : 'tier own', role: 'row' }, about, ...cells);
+  return element('div', { class: isOwn ? 'tier own' : 'tier', role: 'row' }, about, ...cells);
 }

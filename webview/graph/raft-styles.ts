@@ -62,6 +62,7 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
 .log i { flex: none; width: 9px; height: 12px; border-radius: 2px; }
 .log .tier > .marks { margin-right: 14px; }
 .marks { display: flex; flex-flow: row-reverse wrap; justify-content: left; gap: 3px; height: 12px; overflow: hidden; }
+.log i.mine { width: 12px; border-radius: 50%; }
 .log .committed { border: 1px solid var(--raft); background: color-mix(in srgb, var(--raft) 55%, var(--page)); }
 .log .proposed { border: 2px solid var(--yellow); }
 .log .absent { border: 1px dotted var(--muted); color: var(--muted); }
@@ -76,7 +77,9 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
   .many .tier > * { grid-column: auto; }
   .many .tier > :is(.about, .balancer, .wires) { grid-column: 1 / -1; }
   .many .about { display: none; }
-  .many .log .about { display: flex; gap: 8px; margin: 2px 4px; }
+  .many .log .about { display: flex; }
+  .log .own > .about { display: flex; grid-column: 1 / -1; gap: 8px; margin: 3px 0; }
+  .raft:not(.many) .own > :nth-child(2) { grid-column: 2; }
   .many .tier .member { margin: 0 2px; padding: 5px 4px; }
 }
 .planes { flex: none; }

@@ -1,4 +1,4 @@
-import { logRows, RaftReplay, tellRaft } from '../../src/graph/index.ts';
+import { RaftReplay, tellRaft } from '../../src/graph/index.ts';
 import type { GraphMembers } from '../../src/protocol/index.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
@@ -43,7 +43,7 @@ export function createRaft({ post }: PanelContext): RaftPart {
     members.show(shown);
     wires.show(shown);
     log.root.hidden = shown.length === 1; // one member needs no Raft
-    log.show(logRows(open.replay.entriesAt(performance.now())), shown);
+    log.show(open.replay.entriesAt(performance.now()), shown);
   };
   return {
     root,
