@@ -226,7 +226,11 @@ function controlPlane(source: TreeSource): readonly TreeEntry[] {
     accessibleLabel: `${name} ${description}`,
     tooltip,
   });
+  const members = membersOf(source);
   const elected = (name: string): TreeEntry => {
+    const trouble = quorumReason(members);
+    if (trouble?.health === 'error')
+      return component(name, text('waits for a quorum'), 'warning', sayAll(trouble, text));
     const lease = leases.find((candidate) => candidate.metadata.name === name);
     if (lease === undefined)
       return component(name, text('Running'), 'ok', text('There is only one {0}, so no leader is elected.', name));
@@ -257,8 +261,7 @@ function controlPlane(source: TreeSource): readonly TreeEntry[] {
     context: 'stoppable',
     ref: { apiVersion: 'v1', kind: 'ComponentStatus', name },
   });
-  const members = membersOf(source);
-  const servingCount = members.filter(({ state }) => state === 'Running').length;
+  const servingCount = members.filter(({ isServing }) => isServing).length;
   const address = source.server.replace(/^https:\/\//, '');
   const servers =
     members.length === 0 ? address : `${text('{0}/{1} running', servingCount, members.length)} · ${address}`;

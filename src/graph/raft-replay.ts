@@ -12,7 +12,7 @@ const electionFlights = 4;
 /** A message that would have to wait for more flights than these is not shown. */
 const waitFlightsMax = 6;
 /** A wire shows one heartbeat in the time of so many flights. */
-const heartbeatFlights = 3;
+const heartbeatFlights = 2;
 const delayMsMax = 5000;
 
 /**

@@ -11,6 +11,8 @@ export interface MemberState {
   /** Who has voted for it, while it is a candidate. */
   readonly votes: readonly string[];
   readonly isReachable: boolean;
+  /** True if the load balancer sends requests to its API server. */
+  readonly isServing: boolean;
   readonly diskDelayMs: number;
   /** Its bad links, also those that stand in the spec of the peer. */
   readonly links: readonly { readonly peer: string; readonly delayMs: number; readonly lossPercent: number }[];
@@ -35,6 +37,7 @@ export function memberStates(objects: Iterable<RaftMember>): readonly MemberStat
       votedFor: status.votedFor,
       votes: status.votes ?? [],
       isReachable: status.reachable,
+      isServing: status.serving,
       diskDelayMs: msOf(spec.diskDelay),
       links,
     };

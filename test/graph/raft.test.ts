@@ -95,7 +95,7 @@ describe('slow motion', () => {
   it('shows one of many heartbeats', () => {
     const replay = replayOf();
     const shown = [0, 100, 200, 300, 400].filter((ms) => replay.fly([sent(1, 2, 'heartbeat')], ms).length > 0);
-    expect(shown).toEqual([0, 300]);
+    expect(shown).toEqual([0, 200, 400]);
   });
 });
 

@@ -15,7 +15,7 @@ export function createLog(): {
   show(entries: readonly EntryItem[], members: readonly MemberState[]): void;
 } {
   const table = element('div', { role: 'table', 'aria-label': translate('Raft log') });
-  const key = (copy: Copy, text: string) => element('span', {}, element('i', { class: copy }), text);
+  const key = (look: string, text: string) => element('span', {}, element('i', { class: look }), text);
   const legend = element(
     'div',
     { class: 'legend' },
@@ -23,6 +23,7 @@ export function createLog(): {
     key('proposed', translate('proposed: not safe yet')),
     key('committed', translate('committed: a majority has it')),
     key('absent', wordOf('absent')),
+    key('committed mine', translate('yours')),
   );
   const hint = element('p', { class: 'yours' }, translate('Change something with kubectl. It will appear here.'));
   const seen: string[] = [];

@@ -69,11 +69,16 @@ function createColumn(name: string, post: PanelContext['post'] | undefined) {
     const voters = isAsking ? member.votes : isLeader ? votersOf(member, members) : [];
     const hasVotes = isAsking || (members.length > 1 && voters.length > members.length / 2);
     const note = hasVotes ? translate('{0} of {1} votes', voters.length, members.length) : voteOf(member, members);
-    const now = JSON.stringify([roleWord(member), member.term, voters, note, member.diskDelayMs]);
+    const now = JSON.stringify([roleWord(member), member.term, voters, note, member.diskDelayMs, member.isServing]);
     if (now === seen) return;
     seen = now;
-    server.className = isRunning ? 'server' : 'server dark';
-    server.textContent = isRunning ? translate('API server') : roleWord(member);
+    server.className = !isRunning ? 'server dark' : member.isServing ? 'server' : 'server idle';
+    server.textContent = !isRunning
+      ? roleWord(member)
+      : member.isServing
+        ? translate('API server')
+        : translate('left out');
+    server.title = isRunning && !member.isServing ? translate('The load balancer sends it no requests.') : '';
     card.className = `member ${lookOf(member)}`;
     const ballots = members.map((each) => element('i', { class: voters.includes(each.name) ? 'given' : '' }));
     facts.replaceChildren(

@@ -24,7 +24,8 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
 .server::before, .server::after { content: ''; position: absolute; left: 50%; height: 10px; border-left: 1px solid var(--wire); }
 .server::before { bottom: 100%; }
 .server::after { top: 100%; }
-.server.dark::before, .server.dark::after, .tier:first-child > .server::before { display: none; }
+.server.idle { border: 1px dashed var(--yellow); }
+.server.idle::before, .server.dark::before, .server.dark::after, .tier:first-child > .server::before { display: none; }
 .member { position: relative; padding: 5px 8px; border: 1px solid var(--wire); border-radius: 3px; font-size: 12px; line-height: 18px; }
 .member .break { position: absolute; right: 2px; top: 2px; height: 24px; color: var(--vscode-textLink-foreground); }
 .member .role { margin-right: 3px; }

@@ -69,7 +69,7 @@ function lineOf({ ends, xs, delayMs, lossPercent }: Wire, depth: number): HTMLEl
     lossPercent === 100
       ? translate('cut')
       : [
-          ...(delayMs > 0 ? [translate('{0} ms late', delayMs)] : []),
+          ...(delayMs > 0 ? [translate('{0} s late', delayMs / 1000)] : []),
           ...(lossPercent > 0 ? [translate('{0}% lost', lossPercent)] : []),
         ].join(', ');
   const words = [element('span', { class: 'sr-only' }, `${ends.join(' – ')}: `), element('small', {}, trouble)];
