@@ -1,4 +1,4 @@
-import { type Disposable, toDisposable } from '../base/index.ts';
+import type { Disposable } from '../base/index.ts';
 import type { Clock } from './world.ts';
 
 /** A clock that can run faster than the clock below it, and be put forward. It never goes back. */
@@ -11,10 +11,38 @@ export interface AdjustableClock extends Clock {
   putForwardTo(timeMs: number): void;
 }
 
-interface Timer {
+/**
+ * The waiting timers form a ring. A Set would do, but V8 links each of its replaced tables to the next one, so that
+ * timers which have run stay until the next full garbage collection.
+ */
+class Timer implements Disposable {
   readonly dueMs: number;
   readonly run: () => void;
   wait: Disposable | undefined;
+  next: Timer = this;
+  private previous: Timer = this;
+
+  constructor(dueMs: number, run: () => void) {
+    this.dueMs = dueMs;
+    this.run = run;
+  }
+
+  insertBefore(other: Timer): void {
+    this.previous = other.previous;
+    this.next = other;
+    this.previous.next = other.previous = this;
+  }
+
+  leaveRing(): void {
+    this.previous.next = this.next;
+    this.next.previous = this.previous;
+    this.next = this.previous = this;
+  }
+
+  dispose(): void {
+    this.leaveRing();
+    this.wait?.dispose();
+  }
 }
 
 /** While time runs faster, the time that was gained is added up this often, in milliseconds of the clock below. */
@@ -27,7 +55,7 @@ const fastMsMax = 5 * stepMs;
 
 /** Makes a clock that shows the same time as base until it is changed. */
 export function createAdjustableClock(base: Clock): AdjustableClock {
-  const timers = new Set<Timer>();
+  const ring = new Timer(0, () => undefined);
   let speed = 1;
   /** The time that was gained before the current step, and when this step began. */
   let gainedMs = 0;
@@ -48,7 +76,7 @@ export function createAdjustableClock(base: Clock): AdjustableClock {
     timer.wait = base.schedule(delayMs / speed, () => {
       const leftMs = speed === 1 ? 0 : timer.dueMs - clock.elapsedMs();
       if (leftMs > 0.1) return wait(timer, leftMs);
-      timers.delete(timer);
+      timer.leaveRing();
       timer.run();
     });
   };
@@ -61,13 +89,10 @@ export function createAdjustableClock(base: Clock): AdjustableClock {
     holdFor: base.holdFor,
     schedule(delayMs, run) {
       if (delayMs <= 0) return base.schedule(0, run);
-      const timer: Timer = { dueMs: clock.elapsedMs() + delayMs, run, wait: undefined };
-      timers.add(timer);
+      const timer = new Timer(clock.elapsedMs() + delayMs, run);
+      timer.insertBefore(ring);
       wait(timer, delayMs);
-      return toDisposable(() => {
-        timers.delete(timer);
-        timer.wait?.dispose();
-      });
+      return timer;
     },
     sleep: (delayMs, signal) =>
       new Promise((resolve) => {
@@ -84,7 +109,7 @@ export function createAdjustableClock(base: Clock): AdjustableClock {
       if (next === speed) return;
       step?.dispose();
       startStep(next);
-      for (const timer of timers) {
+      for (let timer = ring.next; timer !== ring; timer = timer.next) {
         timer.wait?.dispose();
         wait(timer, timer.dueMs - clock.elapsedMs());
       }

@@ -2,10 +2,18 @@ import { Heap } from '../../base/index.ts';
 import type { Clock } from '../world.ts';
 
 interface Timer {
+  /** Undefined after it has run or was cancelled. */
+  run: (() => void) | undefined;
+}
+
+/** The timers that are due at the same time, in the order in which they were set. */
+interface Moment {
   readonly dueMs: number;
-  readonly sequence: number;
-  readonly run: () => void;
-  cancelled: boolean;
+  readonly timers: Timer[];
+  /** How many of them were taken. */
+  taken: number;
+  /** How many of them were there when the event loop last had a turn. */
+  turnLength: number;
 }
 
 /** A clock that moves only when advance() is called. It jumps from one timer to the next. */
@@ -25,11 +33,11 @@ export interface SimulatedClock extends Clock {
 
 /** A clock that stays at startMs (milliseconds since 1970) until advance() is called. */
 export function createSimulatedClock(startMs: number): SimulatedClock {
-  const timers = new Heap<Timer>((a, b) => a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.sequence < b.sequence));
+  const moments = new Heap<Moment>((a, b) => a.dueMs < b.dueMs);
+  const byTime = new Map<number, Moment>();
   let now = startMs;
   let jumpedMs = 0;
-  let sequence = 0;
-  let cancelledCount = 0;
+  let pendingCount = 0;
   let held: Promise<unknown>[] = [];
 
   /** Lets every promise settle that can: the microtask queue is empty when a macrotask runs. */
@@ -42,27 +50,54 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
       await nextTurn();
     }
   };
-  const nextTimer = (limitMs: number): Timer | undefined => {
-    for (let timer = timers.peek(); timer !== undefined && timer.dueMs <= limitMs; timer = timers.peek()) {
-      timers.pop();
-      if (!timer.cancelled) return timer;
-      cancelledCount--;
+  /** Takes a timer's function, so that it runs at most once. */
+  const take = (timer: Timer) => {
+    const { run } = timer;
+    if (run !== undefined) pendingCount--;
+    timer.run = undefined;
+    return run;
+  };
+  /** Runs the next timer that is due until limitMs. Returns its moment, or undefined if there is none. */
+  const runNext = (limitMs: number): Moment | undefined => {
+    for (let moment = moments.peek(); moment !== undefined && moment.dueMs <= limitMs; moment = moments.peek()) {
+      if (moment.taken >= moment.turnLength) moment.turnLength = moment.timers.length;
+      const run = take(moment.timers[moment.taken++] as Timer);
+      if (moment.taken === moment.timers.length) {
+        moments.pop();
+        byTime.delete(moment.dueMs);
+      }
+      if (run === undefined) continue;
+      now = Math.max(now, moment.dueMs);
+      run();
+      return moment;
     }
     return undefined;
+  };
+  /** Runs timers until the condition holds. Returns false if none is due until limitMs before that. */
+  const runUntil = async (condition: () => boolean, limitMs: number): Promise<boolean> => {
+    await settle();
+    while (!condition()) {
+      const moment = runNext(limitMs);
+      if (moment === undefined) return false;
+      // As in Node.js, timers that are due together share one turn of the event loop.
+      if (moment.taken < moment.turnLength) await endOfMicrotasks();
+      if (moment.taken >= moment.turnLength || held.length > 0) await settle();
+    }
+    return true;
   };
   const clock: SimulatedClock = {
     nowMs: () => now + jumpedMs,
     elapsedMs: () => now,
     schedule(delayMs, run) {
-      const timer: Timer = { dueMs: now + Math.max(0, delayMs), sequence: sequence++, run, cancelled: false };
-      timers.push(timer);
-      return {
-        dispose() {
-          if (timer.cancelled) return;
-          timer.cancelled = true;
-          cancelledCount++;
-        },
-      };
+      const dueMs = now + Math.max(0, delayMs);
+      const timer: Timer = { run };
+      pendingCount++;
+      if (byTime.get(dueMs)?.timers.push(timer) === undefined) {
+        const moment = { dueMs, timers: [timer], taken: 0, turnLength: 0 };
+        byTime.set(dueMs, moment);
+        moments.push(moment);
+      }
+      return { dispose: () => void take(timer) };
     },
     sleep: (delayMs, signal) =>
       new Promise((resolve) => {
@@ -76,36 +111,27 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
     holdFor: (work) => void held.push(work),
     async advance(durationMs) {
       const end = now + durationMs;
-      await settle();
-      for (let timer = nextTimer(end); timer !== undefined; timer = nextTimer(end)) {
-        now = Math.max(now, timer.dueMs);
-        timer.cancelled = true; // dispose() must not count a timer that runs or has run
-        timer.run();
-        await settle();
-      }
+      await runUntil(() => false, end);
       now = end;
     },
     async advanceUntil(condition, limitMs) {
-      const end = now + limitMs;
-      await settle();
-      while (!condition()) {
-        const timer = nextTimer(end);
-        if (timer === undefined) throw new Error(`the condition was still false after ${limitMs} ms of simulated time`);
-        now = Math.max(now, timer.dueMs);
-        timer.cancelled = true;
-        timer.run();
-        await settle();
-      }
+      if (!(await runUntil(condition, now + limitMs)))
+        throw new Error(`the condition was still false after ${limitMs} ms of simulated time`);
     },
     jump(durationMs, system = 'linux') {
       if (system === 'linux') jumpedMs += durationMs;
       else now += durationMs;
     },
     get pendingCount() {
-      return timers.size - cancelledCount;
+      return pendingCount;
     },
   };
   return clock;
+}
+
+/** Call this in a microtask. Node.js then runs all other microtasks before the next tick. */
+function endOfMicrotasks(): Promise<void> {
+  return new Promise((resolve) => process.nextTick(resolve));
 }
 
 function nextTurn(): Promise<void> {

@@ -22,7 +22,7 @@ export function createSeededRandom(seed: number): Random {
   };
   return {
     next: () => word() / 2 ** 32,
-    uuid: () => `${hex(8)}-${hex(4)}-4${hex(3)}-${((word() & 3) | 8).toString(16)}${hex(3)}-${hex(12)}`,
+    uuid: () => `${hex(8)}-${hex(4)}-4${hex(3)}-${((word() & 3) | 8).toString(16)}${hex(3)}-${hex(12)}`.toLowerCase(), // joins the pieces, see realRandom
     bytes: (length) => Uint8Array.from({ length }, () => word() & 255),
   };
 }
