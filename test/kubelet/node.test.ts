@@ -102,6 +102,15 @@ describe('A node', () => {
     );
   });
 
+  it('watches its Node instead of reading it every 10 s', async () => {
+    const lab = await new Harness().start();
+    const reads = () => lab.api.requests.filter(({ resource, verb }) => resource === 'nodes' && verb === 'get').length;
+    await lab.advance(11_000);
+    const before = reads();
+    await lab.advance(600_000);
+    expect(reads()).toBe(before);
+  });
+
   it('that comes back after its host tells of the reboot and is Ready again', async () => {
     const lab = await new Harness().start();
     await lab.settle();

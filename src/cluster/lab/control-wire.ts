@@ -22,13 +22,10 @@ export function overControlWire(
   const pass = async () => {
     if (!(await troubles.arrival(delayOf, dialMsMax))) throw timeout();
   };
+  const back = (answer: unknown) => (troubles.current === undefined ? answer : pass().then(() => answer));
+  const send: Transport['request'] = (request) => transport.request(request).then(back);
   return {
-    async request(request) {
-      if (troubles.current !== undefined) await pass();
-      const answer = await transport.request(request);
-      if (troubles.current !== undefined) await pass();
-      return answer;
-    },
+    request: (request) => (troubles.current === undefined ? send(request) : pass().then(() => send(request))),
     watch(request, sink) {
       const way = new Way(troubles, delayOf);
       let isOpen = true;

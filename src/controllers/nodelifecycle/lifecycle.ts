@@ -110,15 +110,16 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
   function noteHealth(node: Node): boolean {
     const { name } = node.metadata;
     const renewed = leaseInformer.lister.get('kube-node-lease', name)?.spec.renewTime;
-    if (!health.has(name))
+    const before = health.get(name);
+    if (before === undefined)
       recorder.event(
         objectReference(nodes, node),
         'Normal',
         'RegisteredNode',
         `Node ${name} event: Registered Node ${name} in Controller`,
       );
-    const now = updatedHealth(health.get(name), node, renewed, clock);
-    health.set(name, now);
+    const now = updatedHealth(before, node, renewed, clock);
+    if (now !== before) health.set(name, now);
     if (readyCondition(node)?.status !== 'True' || isSilent(now, node, clock.elapsedMs())) return false;
     markedNotReady.delete(name);
     return true;

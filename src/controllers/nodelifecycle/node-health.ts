@@ -28,6 +28,7 @@ export function updatedHealth(
     before === undefined ||
     before.heartbeat !== heartbeat ||
     (leaseRenewed !== undefined && before.leaseRenewed !== leaseRenewed);
+  if (!isNews && before.leaseRenewed === leaseRenewed) return before;
   const neverReported = before === undefined && ready === undefined;
   const createdMs = neverReported ? parseOptionalTime(node.metadata.creationTimestamp) : undefined;
   const sinceMs = clock.elapsedMs() - (createdMs === undefined ? 0 : clock.nowMs() - createdMs);

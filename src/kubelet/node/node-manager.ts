@@ -8,7 +8,7 @@ import {
   type NodeCondition,
   nodes,
 } from '../../api/index.ts';
-import type { Client, EventRecorder } from '../../client/index.ts';
+import type { Client, EventRecorder, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference } from './node-status.ts';
 
@@ -59,22 +59,29 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   let reportedMs = 0;
   let isDeleted = false;
   /** The last facts and status that were found to agree. They share their parts with the next, so comparing is cheap. */
-  let agreed: unknown;
+  let agreed: { readonly facts: NodeFacts; readonly status: Node['status'] } | undefined;
   let extraReport: Disposable | undefined;
   store.add({ dispose: () => extraReport?.dispose() });
+  /** While it is open, it keeps `node` up to date. */
+  let watch: Disposable | undefined;
+  const endWatch = () => {
+    watch?.dispose();
+    watch = undefined;
+  };
+  store.add({ dispose: endWatch });
 
   const tell = (reason: string, message: string) => recorder.event(nodeReference(name), 'Normal', reason, message);
   const every = (periodMs: number, run: () => Promise<void>) => {
     let timer: Disposable | undefined;
     store.add({ dispose: () => timer?.dispose() });
     const next = () => {
-      if (store.isDisposed) return;
-      timer = clock.schedule(periodMs, () => {
-        run()
-          .catch((error: unknown) => onError?.(error))
-          .finally(next);
-      });
+      if (!store.isDisposed) timer = clock.schedule(periodMs, tick);
     };
+    const failed = (error: unknown) => {
+      onError?.(error);
+      next();
+    };
+    const tick = () => void run().then(next, failed);
     next();
   };
 
@@ -118,17 +125,15 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     try {
       node = await nodeClient.updateStatus({ ...node, status: buildNodeStatus(facts(), node.status, clock.nowMs()) });
     } catch (error) {
+      endWatch(); // it may have missed something
       if (!hasReason(error, 'Conflict')) throw error;
       node = await nodeClient.get({ name });
       node = await nodeClient.updateStatus({ ...node, status: buildNodeStatus(facts(), node.status, clock.nowMs()) });
     }
     reportedMs = clock.elapsedMs();
   };
-  /**
-   * Runs every 10 s. Writes the status if something changed, and otherwise every 5 minutes. Reads the Node first,
-   * because others write conditions too.
-   */
-  const syncStatus = async () => {
+  /** Reads the Node and follows it from then on. Returns false if it was deleted. */
+  const follow = async (): Promise<boolean> => {
     try {
       node = await nodeClient.get({ name });
     } catch (error) {
@@ -138,12 +143,27 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
       if (!isDeleted)
         onError?.(new Error(`the Node ${name} was deleted; it comes back when this kubelet starts again`));
       isDeleted = true;
-      return;
+      return false;
     }
     isDeleted = false;
+    if (store.isDisposed) return false;
+    watch ??= nodeClient.watch({ fieldSelector: `metadata.name=${name}` }, { onEvents, onClose: endWatch });
+    return true;
+  };
+  const onEvents: WatchSink<Node>['onEvents'] = (events) => {
+    for (const { type, object } of events)
+      if (type === 'DELETED') endWatch();
+      else node = object;
+  };
+  /**
+   * Runs every 10 s. Writes the status if something changed, and otherwise every 5 minutes. Others write conditions
+   * too, so it looks at the watched Node. Kubernetes: tryUpdateNodeStatus, which asks its lister first.
+   */
+  const syncStatus = async () => {
+    if ((watch === undefined && !(await follow())) || node === undefined) return;
     if (clock.elapsedMs() - reportedMs >= reportPeriodMs) return writeStatus();
     const now = { facts: facts(), status: node.status };
-    if (jsonEqual(now, agreed)) return;
+    if (agreed !== undefined && agreed.status === now.status && hasSameNews(agreed.facts, now.facts)) return;
     const next = buildNodeStatus(now.facts, now.status, clock.nowMs());
     if (jsonEqual(withoutHeartbeats(next), withoutHeartbeats(now.status))) agreed = now;
     else await writeStatus();
@@ -203,6 +223,13 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     },
     dispose: () => store.dispose(),
   };
+}
+
+/** Compares the facts that can change while the kubelet runs. */
+function hasSameNews(a: NodeFacts, b: NodeFacts): boolean {
+  return (
+    jsonEqual(a.images, b.images) && jsonEqual(a.pressures, b.pressures) && jsonEqual(a.volumesInUse, b.volumesInUse)
+  );
 }
 
 function saysReady(node: Node): boolean {
