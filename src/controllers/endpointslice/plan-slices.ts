@@ -92,9 +92,10 @@ function planGroup(
     const kept: Endpoint[] = [];
     let differs = labelsWrong(slice);
     for (const old of slice.endpoints) {
-      const wanted = missing.get(endpointKey(old));
+      const key = endpointKey(old);
+      const wanted = missing.get(key);
       if (wanted === undefined) continue;
-      missing.delete(endpointKey(old));
+      missing.delete(key);
       const same = sameValue(wanted, old);
       kept.push(same ? old : wanted);
       if (!same) differs = true;
@@ -103,16 +104,13 @@ function planGroup(
     else if (differs || kept.length < slice.endpoints.length) changed.set(slice, kept);
     else unchanged.add(slice);
   }
+  const unplaced = [...missing.values()].reverse();
   const fill = (endpoints: Endpoint[]) => {
-    for (const [key, endpoint] of missing) {
-      if (endpoints.length >= endpointsPerSliceMax) return;
-      endpoints.push(endpoint);
-      missing.delete(key);
-    }
+    while (unplaced.length > 0 && endpoints.length < endpointsPerSliceMax) endpoints.push(unplaced.pop() as Endpoint);
   };
   for (const [, endpoints] of [...changed].sort(([, a], [, b]) => b.length - a.length)) fill(endpoints);
-  while (missing.size > 0) {
-    const target = missing.size < endpointsPerSliceMax ? fullestThatTakes(unchanged, missing.size) : undefined;
+  while (unplaced.length > 0) {
+    const target = unplaced.length < endpointsPerSliceMax ? fullestThatTakes(unchanged, unplaced.length) : undefined;
     const endpoints = target === undefined ? [] : [...target.endpoints];
     fill(endpoints);
     const reused = target ?? emptied.shift(); // a slice that would be deleted is reused before a new one is created

@@ -75,8 +75,6 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
       const service = serviceInformer.lister.getByKey(key);
       const slices = [...sliceInformer.lister.byIndex('service', key)];
       changes.set(key, service === undefined ? [] : compileService(service, slices, machineIp));
-      if (zones === undefined && slices.some(({ endpoints }) => endpoints?.some(({ hints }) => hints?.forZones)))
-        zones = store.add(watchZones(factory, (byNode) => publish({ ...table, zones: byNode })));
     }
     dirty.clear();
     publish(updateRuleTable(table, changes));
@@ -87,6 +85,11 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     if (scheduled) return;
     scheduled = true;
     queueMicrotask(compileDirty); // one new table for the whole batch
+  };
+  const touchSlice = (slice: EndpointSlice) => {
+    touch(serviceKeyOfSlice(slice));
+    if (zones === undefined && slice.endpoints?.some(({ hints }) => hints?.forZones))
+      zones = store.add(watchZones(factory, (byNode) => publish({ ...table, zones: byNode })));
   };
   const serviceKey = (service: Service) => `${service.metadata.namespace}/${service.metadata.name}`;
   store.add(
@@ -100,9 +103,9 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
   );
   store.add(
     sliceInformer.addEventHandler({
-      onAdd: (slice) => touch(serviceKeyOfSlice(slice)),
+      onAdd: touchSlice,
       onUpdate: (old, slice) => {
-        touch(serviceKeyOfSlice(slice));
+        touchSlice(slice);
         if (serviceKeyOfSlice(old) !== serviceKeyOfSlice(slice)) touch(serviceKeyOfSlice(old));
       },
       onDelete: (slice) => touch(serviceKeyOfSlice(slice)),

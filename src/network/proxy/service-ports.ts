@@ -30,7 +30,7 @@ export interface ProxiedPort {
   readonly isExternalLocal: boolean;
   /** How many seconds a client keeps its endpoint. 0: no affinity. */
   readonly affinitySeconds: number;
-  /** Sorted by the text of their addresses. */
+  /** Sorted by the text of their addresses. Found at the first look: in a rollout, most tables are never used. */
   readonly endpoints: readonly RuleEndpoint[];
 }
 
@@ -49,24 +49,29 @@ export function compileService(
   if (spec.type === 'ExternalName' || !isIpv4(clusterIp)) return [];
   if (metadata.labels?.['service.kubernetes.io/service-proxy-name'] !== undefined) return [];
   const serviceKey = `${metadata.namespace}/${metadata.name}`;
-  return (spec.ports ?? []).map((port) => ({
-    name: port.name ? `${serviceKey}:${port.name}` : serviceKey,
-    serviceKey,
-    portName: port.name ?? '',
-    protocol: port.protocol ?? 'TCP',
-    clusterIp,
-    port: port.port,
-    nodePort: port.nodePort || undefined,
-    externalIps: (spec.externalIPs ?? []).filter(isIpv4),
-    loadBalancerIps: loadBalancerIps(service, port, machineIp),
-    sourceRanges: sourceRangesOf(service),
-    healthCheckNodePort: spec.healthCheckNodePort || undefined,
-    isInternalLocal: spec.internalTrafficPolicy === 'Local',
-    isExternalLocal: spec.externalTrafficPolicy === 'Local',
-    affinitySeconds:
-      spec.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800) : 0,
-    endpoints: endpointsOf(port, slices),
-  }));
+  return (spec.ports ?? []).map((port) => {
+    let endpoints: readonly RuleEndpoint[] | undefined;
+    return {
+      name: port.name ? `${serviceKey}:${port.name}` : serviceKey,
+      serviceKey,
+      portName: port.name ?? '',
+      protocol: port.protocol ?? 'TCP',
+      clusterIp,
+      port: port.port,
+      nodePort: port.nodePort || undefined,
+      externalIps: (spec.externalIPs ?? []).filter(isIpv4),
+      loadBalancerIps: loadBalancerIps(service, port, machineIp),
+      sourceRanges: sourceRangesOf(service),
+      healthCheckNodePort: spec.healthCheckNodePort || undefined,
+      isInternalLocal: spec.internalTrafficPolicy === 'Local',
+      isExternalLocal: spec.externalTrafficPolicy === 'Local',
+      affinitySeconds:
+        spec.sessionAffinity === 'ClientIP' ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800) : 0,
+      get endpoints() {
+        return (endpoints ??= endpointsOf(port, slices));
+      },
+    };
+  });
 }
 
 /** True if an endpoint is ready or has no `ready` condition. Kubernetes: discovery/v1, EndpointConditions. */
