@@ -61,7 +61,7 @@ export class Decisions {
     remedies: Kept['remedies'],
   ): void {
     const { feasible, diagnosis } = evidence;
-    const free = freeOf(table, diagnosis.rows.length === 0 ? feasible : feasible.concat(diagnosis.rows));
+    const free = freeOf(table, feasible, diagnosis.rows);
     this.forget(info.key);
     const { namespace = '', name, uid = '' } = info.pod.metadata;
     const { requests } = info;
@@ -176,11 +176,11 @@ function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly Scheduling
 }
 
 /** Small whole numbers in a list that never grows: this runs for each pod and node. */
-function freeOf(table: NodeTable, rows: readonly number[]): readonly number[] {
+function freeOf(table: NodeTable, feasible: readonly number[], refused: readonly number[]): readonly number[] {
   const { allocatableCpuMilli, requestedCpuMilli, allocatableMemoryBytes, requestedMemoryBytes } = table;
-  const free = new Array<number>(2 * rows.length);
-  for (let index = 0; index < rows.length; index++) {
-    const at = rows[index] as number;
+  const free = new Array<number>(2 * (feasible.length + refused.length));
+  for (let index = 0; 2 * index < free.length; index++) {
+    const at = (index < feasible.length ? feasible[index] : refused[index - feasible.length]) as number;
     free[2 * index] = ((allocatableCpuMilli[at] as number) - (requestedCpuMilli[at] as number)) | 0;
     free[2 * index + 1] =
       mebibytesOf((allocatableMemoryBytes[at] as number) - (requestedMemoryBytes[at] as number)) | 0;

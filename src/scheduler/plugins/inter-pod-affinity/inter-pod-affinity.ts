@@ -23,8 +23,8 @@ interface Rules {
   readonly near: readonly Presence[];
   /** The first pod of a group may go anywhere, because no other pod of the group runs yet. */
   readonly isFirst: boolean;
+  /** Its own terms come first. */
   readonly far: readonly Presence[];
-  readonly repelling: readonly Presence[];
 }
 
 /**
@@ -51,8 +51,9 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
     return {
       near,
       isFirst: near.every(({ term, counts }) => matches(term, pod) && counts.every((count) => count === 0)),
-      far: own('far').map((term) => presenceOf(table, term, matching(table, [term]))),
-      repelling: aimedAt(pod, table, true),
+      far: own('far')
+        .map((term) => presenceOf(table, term, matching(table, [term])))
+        .concat(aimedAt(pod, table, true)),
     };
   };
 
@@ -70,7 +71,7 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
     prepareFilter(info, table) {
       if (info.affinityTerms.length === 0 && table.terms.size === 0) return undefined;
       const rules = rulesOf(info, table);
-      if (rules.near.length + rules.far.length + rules.repelling.length === 0) return undefined;
+      if (rules.near.length + rules.far.length === 0) return undefined;
       return (row) => {
         const broken = brokenRule(rules, row);
         return broken && rejectionFor(broken);
@@ -100,10 +101,10 @@ function countAt({ domainOfRow, counts }: Presence, row: number): number {
   return domain < 0 ? -1 : (counts[domain] as number);
 }
 
-function brokenRule({ near, isFirst, far, repelling }: Rules, row: number): Presence | undefined {
-  for (const one of near) if (countAt(one, row) < (isFirst ? 0 : 1)) return one;
-  for (const one of far) if (countAt(one, row) > 0) return one;
-  for (const one of repelling) if (countAt(one, row) > 0) return one;
+/** Runs for thousands of nodes for each pod, so its loops use no iterators. */
+function brokenRule({ near, isFirst, far }: Rules, row: number): Presence | undefined {
+  for (let at = 0; at < near.length; at++) if (countAt(near[at] as Presence, row) < (isFirst ? 0 : 1)) return near[at];
+  for (let at = 0; at < far.length; at++) if (countAt(far[at] as Presence, row) > 0) return far[at];
   return undefined;
 }
 
