@@ -30,6 +30,16 @@ export interface NodeSources {
   readonly slices: ResourceCache;
 }
 
+/** The groups of the resources for which the node matters. The others are in the core group. */
+const groupsOf: ReadonlyMap<string, string> = new Map([
+  ['resourceclaims', 'resource.k8s.io'],
+  ['resourceslices', 'resource.k8s.io'],
+  ['volumeattachments', 'storage.k8s.io'],
+  ['csinodes', 'storage.k8s.io'],
+  ['leases', 'coordination.k8s.io'],
+  ['podcertificaterequests', 'certificates.k8s.io'],
+]);
+
 /** The question of a kubelet, with all parts filled in. */
 type Asked = Required<
   Pick<AuthorizationAttributes, 'verb' | 'group' | 'resource' | 'subresource' | 'namespace' | 'name'>
@@ -73,31 +83,32 @@ export class NodeAuthorizer {
 
   /** Decides about resources for which the node matters. Returns undefined for all others. */
   private narrowed(node: string, asked: Asked): AuthorizationDecision | undefined {
-    switch (asked.group === '' ? asked.resource : `${asked.resource}.${asked.group}`) {
+    if (asked.group !== (groupsOf.get(asked.resource) ?? '')) return undefined;
+    switch (asked.resource) {
       case 'secrets':
       case 'configmaps':
         return this.readNamespaced(node, asked);
       case 'persistentvolumeclaims':
         return asked.subresource === 'status' ? this.updateStatus(node, asked) : this.getOne(node, asked);
       case 'persistentvolumes':
-      case 'resourceclaims.resource.k8s.io':
-      case 'volumeattachments.storage.k8s.io':
+      case 'resourceclaims':
+      case 'volumeattachments':
         return this.getOne(node, asked);
       case 'serviceaccounts':
         return asked.verb === 'get' && asked.subresource === ''
           ? this.readNamespaced(node, asked)
           : this.createToken(node, asked);
-      case 'leases.coordination.k8s.io':
+      case 'leases':
         return ofLease(node, asked);
-      case 'csinodes.storage.k8s.io':
+      case 'csinodes':
         return ofCsiNode(node, asked);
-      case 'resourceslices.resource.k8s.io':
+      case 'resourceslices':
         return this.ofSlice(node, asked);
       case 'nodes':
         return ofNode(node, asked);
       case 'pods':
         return this.ofPod(node, asked);
-      case 'podcertificaterequests.certificates.k8s.io':
+      case 'podcertificaterequests':
         return silent; // this is an alpha feature upstream
       default:
         return undefined;

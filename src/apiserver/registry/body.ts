@@ -88,16 +88,8 @@ export function decoded(
 /** Checks that apiVersion and kind are texts. null counts as missing. */
 function withTypeTexts(body: object, wanted: string): Partial<KubernetesObject> {
   const { apiVersion, kind } = body as { readonly apiVersion?: unknown; readonly kind?: unknown };
-  for (const [field, value] of [
-    ['apiVersion', apiVersion],
-    ['kind', kind],
-  ] as const) {
-    if (value === undefined || value === null || typeof value === 'string') continue;
-    const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
-    throw newBadRequest(
-      `the object provided is unrecognized (must be of type ${wanted}): couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go struct field TypeMeta.${field} of type string`,
-    );
-  }
+  checkTypeText('apiVersion', apiVersion, wanted);
+  checkTypeText('kind', kind, wanted);
   if (apiVersion !== null && kind !== null) return body;
   const { apiVersion: _apiVersion, kind: _kind, ...rest } = body as Partial<KubernetesObject>;
   return {
@@ -105,6 +97,14 @@ function withTypeTexts(body: object, wanted: string): Partial<KubernetesObject> 
     ...(typeof apiVersion === 'string' ? { apiVersion } : {}),
     ...(typeof kind === 'string' ? { kind } : {}),
   };
+}
+
+function checkTypeText(field: string, value: unknown, wanted: string): void {
+  if (value === undefined || value === null || typeof value === 'string') return;
+  const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
+  throw newBadRequest(
+    `the object provided is unrecognized (must be of type ${wanted}): couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go struct field TypeMeta.${field} of type string`,
+  );
 }
 
 /** The error for a custom resource of the wrong kind. Kubernetes: customResourceValidator.ValidateTypeMeta. */

@@ -91,7 +91,7 @@ export class ResourceCache {
     }
     const { key, keyValue } = change;
     if (keyValue.modRevision <= this.loadedRevision) return;
-    const [namespace, name] = this.keys.split(key);
+    const [namespace, name] = this.keys.nameOf(keyValue);
     const entry = this.objects.get(namespace, name);
     const previous = entry?.object;
     let object = change.type === 'put' ? this.keys.noteValue(keyValue, namespace, name) : this.keys.noteDeletion(key);

@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../api/index.ts';
 import type { KeyValue } from '../../etcd/index.ts';
 import { fromKeyText, toKeyText } from './keys.ts';
 import { type ValueReader, Unreadable } from './read-value.ts';
+import { ownObjectOf } from './stored-object.ts';
 
 /** The log names at most this many unreadable values of a resource. */
 const loggedMax = 20;
@@ -32,6 +33,12 @@ export class StoredKeys {
     const path = fromKeyText(key.slice(this.prefix.length));
     const slash = this.namespaced ? path.indexOf('/') : -1;
     return slash < 0 ? ['', path] : [path.slice(0, slash), path.slice(slash + 1)];
+  }
+
+  /** Like split, but with the object's own strings if possible. They need no memory, and maps find them at once. */
+  nameOf({ key, value }: KeyValue): readonly [namespace: string, name: string] {
+    const metadata = ownObjectOf(value)?.metadata;
+    return metadata === undefined ? this.split(key) : [metadata.namespace ?? '', metadata.name];
   }
 
   /** The frozen object of a value. */

@@ -25,6 +25,11 @@ class ObjectValue implements StoredValue {
   }
 }
 
+/** The object that toStoredValue has got. Undefined for any other value. */
+export function ownObjectOf(value: StoredValue): KubernetesObject | undefined {
+  return value instanceof ObjectValue ? value.object : undefined;
+}
+
 /**
  * Makes a stored value from bytes that were read or received. They are parsed when somebody first needs the object.
  * Its resourceVersion is modRevision, whatever the bytes say. It is undefined if the bytes are no object with metadata.

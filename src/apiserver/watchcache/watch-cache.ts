@@ -32,8 +32,7 @@ export class WatchCache implements CacheHost {
   private readonly clock: Clock;
   private readonly caches = new Map<string, ResourceCache>();
   private lastCache: ResourceCache | undefined;
-  private readonly awake = new Set<{ deliver(): void }>();
-  private deliveryQueued = false;
+  private awake: { deliver(): void }[] = [];
   private waiting: { readonly revision: number; readonly resolve: () => void }[] = [];
   private storeWatch: Disposable | undefined;
   private timer: Disposable | undefined;
@@ -116,10 +115,8 @@ export class WatchCache implements CacheHost {
   }
 
   wake(cache: { deliver(): void }): void {
-    this.awake.add(cache);
-    if (this.deliveryQueued) return;
-    this.deliveryQueued = true;
-    queueMicrotask(() => this.deliverAll());
+    if (this.awake.length === 0) void Promise.resolve().then(() => this.deliverAll()); // queueMicrotask is slower
+    if (!this.awake.includes(cache)) this.awake.push(cache);
   }
 
   notePast(revision: number, bytes: number): void {
@@ -134,9 +131,8 @@ export class WatchCache implements CacheHost {
   }
 
   private deliverAll(): void {
-    this.deliveryQueued = false;
-    const awake = [...this.awake];
-    this.awake.clear();
+    const { awake } = this;
+    this.awake = [];
     for (const cache of awake) cache.deliver();
   }
 

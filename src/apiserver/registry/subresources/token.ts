@@ -148,19 +148,28 @@ function tokenAnswer(
     apiVersion: `${group}/v1`,
     metadata,
     spec: { audiences, expirationSeconds: seconds, boundObjectRef: spec.boundObjectRef ?? null },
-    status: signedStatus(sources.signer, claims, formatTime((nowSeconds + seconds) * 1000)),
+    status: new SignedStatus(sources.signer, claims, formatTime((nowSeconds + seconds) * 1000)),
   };
 }
 
 /** The token is signed when it is first read. Every pod gets one, but few read it, and signing is slow. */
-function signedStatus(signer: TokenSigner, claims: TokenClaims, expirationTimestamp: string) {
-  let token: string | undefined;
-  return {
-    get token() {
-      return (token ??= signer.sign(claims));
+class SignedStatus {
+  /** All share one getter. With a getter of its own, an object needs five times the memory. */
+  static readonly #tokenProperty = {
+    enumerable: true,
+    get(this: SignedStatus) {
+      return (this.#token ??= this.#signer.sign(this.#claims));
     },
-    expirationTimestamp,
   };
+  readonly #signer: TokenSigner;
+  readonly #claims: TokenClaims;
+  #token: string | undefined;
+
+  constructor(signer: TokenSigner, claims: TokenClaims, expirationTimestamp: string) {
+    this.#signer = signer;
+    this.#claims = claims;
+    Object.assign(Object.defineProperty(this, 'token', SignedStatus.#tokenProperty), { expirationTimestamp });
+  }
 }
 
 function boundClaims(
