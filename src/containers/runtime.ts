@@ -185,7 +185,7 @@ class Runtime implements RuntimeService {
       config,
       network,
       kernel: new PodKernel(config),
-      containers: new Set(),
+      containers: [],
       processes: undefined,
       sharedFolders: undefined,
       hostsFile: undefined,
@@ -264,7 +264,7 @@ class Runtime implements RuntimeService {
     });
     if (this.waitsForTrust(container)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
-    sandbox.containers.add(container);
+    sandbox.containers = sandbox.containers.concat(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
     return id;
   }
@@ -335,7 +335,8 @@ class Runtime implements RuntimeService {
     container.signal('KILL');
     this.containers.delete(containerId);
     this.logFiles?.remove(containerId);
-    this.sandboxes.get(container.sandboxId)?.containers.delete(container);
+    const sandbox = this.sandboxes.get(container.sandboxId);
+    if (sandbox !== undefined) sandbox.containers = sandbox.containers.filter((other) => other !== container);
   }
 
   containerStatus(containerId: string): ContainerState | undefined {
@@ -354,13 +355,13 @@ class Runtime implements RuntimeService {
 
   listContainers(sandboxId: string): readonly ContainerState[] {
     const sandbox = this.sandboxes.get(sandboxId);
-    return sandbox === undefined ? [] : [...sandbox.containers].map((container) => container.state);
+    return sandbox === undefined ? [] : sandbox.containers.map((container) => container.state);
   }
 
   fillMemory(podUid: string): string | undefined {
     for (const { config, containers } of this.sandboxes.values()) {
       if (config.uid !== podUid) continue;
-      const container = [...containers].find(({ isRunning }) => isRunning);
+      const container = containers.find(({ isRunning }) => isRunning);
       container?.endForMemory();
       return container?.config.name;
     }

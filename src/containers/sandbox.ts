@@ -17,7 +17,7 @@ export interface Sandbox {
   readonly config: PodSandboxConfig;
   readonly network: PodNetwork;
   readonly kernel: PodKernel;
-  readonly containers: Set<Container>;
+  containers: readonly Container[];
   /** Only if the containers share their processes. */
   processes: ProcessTable | undefined;
   sharedFolders: Map<string, Volume> | undefined;

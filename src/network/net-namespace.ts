@@ -39,9 +39,10 @@ export class NetNamespace {
   readonly nodeName: string;
   /** The pod. Undefined for the namespace of a node. */
   readonly pod: PodIdentity | undefined;
+  // Each map is made when it is first needed, because even an empty one costs 200 bytes.
   private udp: Map<number, UdpSocket> | undefined;
-  private readonly listeners = new Map<number, Listener>();
-  private readonly connections = new Map<Connection, ConnectionEnd>();
+  private listeners: Map<number, Listener> | undefined;
+  private connections: Map<Connection, ConnectionEnd> | undefined;
   private nextEphemeralPort = ephemeralPortFirst;
 
   constructor(ip: string, nodeName: string, pod?: PodIdentity) {
@@ -64,26 +65,26 @@ export class NetNamespace {
   /** Listens on a port; 0 picks a free one. Throws EADDRINUSE. */
   listen(owner: string, port: number, onConnection: Listener['onConnection'], loopbackOnly: boolean): PodListener {
     const chosen = port === 0 ? this.ephemeralPort() : port;
-    if (this.listeners.has(chosen)) throw addressInUseError(loopbackOnly ? '127.0.0.1' : '0.0.0.0', chosen);
+    if (this.listeners?.has(chosen)) throw addressInUseError(loopbackOnly ? '127.0.0.1' : '0.0.0.0', chosen);
     const listener: Listener = { owner, loopbackOnly, onConnection };
-    this.listeners.set(chosen, listener);
+    (this.listeners ??= new Map()).set(chosen, listener);
     return {
       port: chosen,
       dispose: () => {
-        if (this.listeners.get(chosen) === listener) this.listeners.delete(chosen);
+        if (this.listeners?.get(chosen) === listener) this.listeners.delete(chosen);
       },
     };
   }
 
   /** The listener of a port. Returns undefined if nothing listens, so that the connection is refused. */
   listenerAt(port: number, viaLoopback: boolean): Listener | undefined {
-    const listener = this.listeners.get(port);
+    const listener = this.listeners?.get(port);
     return listener === undefined || (listener.loopbackOnly && !viaLoopback) ? undefined : listener;
   }
 
   /** The TCP ports that others can connect to. */
   get openPorts(): readonly number[] {
-    return [...this.listeners.keys()].filter((port) => this.accepts('TCP', port, false));
+    return [...(this.listeners?.keys() ?? [])].filter((port) => this.accepts('TCP', port, false));
   }
 
   /** True if something takes a packet for this port. */
@@ -97,31 +98,31 @@ export class NetNamespace {
     for (let tries = ephemeralPortFirst; tries <= ephemeralPortLast; tries++) {
       const port = this.nextEphemeralPort;
       this.nextEphemeralPort = port === ephemeralPortLast ? ephemeralPortFirst : port + 1;
-      if (!this.listeners.has(port) && this.udp?.has(port) !== true) return port;
+      if (this.listeners?.has(port) !== true && this.udp?.has(port) !== true) return port;
     }
     throw addressInUseError(this.ip, 0);
   }
 
   hold(connection: Connection, end: ConnectionEnd): void {
-    this.connections.set(connection, end);
+    (this.connections ??= new Map()).set(connection, end);
   }
 
   release(connection: Connection): void {
-    this.connections.delete(connection);
+    this.connections?.delete(connection);
   }
 
   /** Closes the listeners of one owner and resets its connections. */
   end(owner: string): void {
-    for (const [port, listener] of this.listeners) if (listener.owner === owner) this.listeners.delete(port);
+    for (const [port, listener] of this.listeners ?? []) if (listener.owner === owner) this.listeners?.delete(port);
     for (const socket of this.udp?.values() ?? []) if (socket.owner === owner) socket.dispose();
-    for (const [connection, end] of [...this.connections]) if (end.owner === owner) connection.reset();
+    for (const [connection, end] of [...(this.connections ?? [])]) if (end.owner === owner) connection.reset();
   }
 
   /** Closes all listeners and resets all connections. */
   endAll(): void {
-    this.listeners.clear();
+    this.listeners = undefined;
     for (const socket of this.udp?.values() ?? []) socket.dispose();
-    for (const connection of [...this.connections.keys()]) connection.reset();
+    for (const connection of [...(this.connections?.keys() ?? [])]) connection.reset();
   }
 
   /** A connection within the namespace is listed once, by its server's end. */
@@ -131,18 +132,18 @@ export class NetNamespace {
         protocol,
         local: `${loopbackOnly ? '127.0.0.1' : '0.0.0.0'}:${port}`,
       }));
-    const connected = [...this.connections.values()].map(({ packet, isClient }): SocketState => {
+    const connected = [...(this.connections?.values() ?? [])].map(({ packet, isClient }): SocketState => {
       const [from, to] = [
         `${packet.sourceIp}:${packet.sourcePort}`,
         `${packet.destinationIp}:${packet.destinationPort}`,
       ];
       return { protocol: 'TCP', local: isClient ? from : to, remote: isClient ? to : from };
     });
-    return [...bound('UDP', this.udp ?? []), ...bound('TCP', this.listeners), ...connected];
+    return [...bound('UDP', this.udp ?? []), ...bound('TCP', this.listeners ?? []), ...connected];
   }
 
   get connectionCount(): number {
-    return this.connections.size;
+    return this.connections?.size ?? 0;
   }
 }
 

@@ -86,7 +86,7 @@ export class Process {
   cpuMs = 0;
   private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
-  private handlers: Map<SignalName, (() => void) | 'ignore'> | undefined;
+  private handlers: { [Name in SignalName]?: (() => void) | 'ignore' | undefined } | undefined;
   private waiting: Set<() => void> | undefined;
   private exitListeners: ((code: number) => void)[] | undefined;
 
@@ -170,7 +170,7 @@ export class Process {
   signal(name: SignalName): void {
     if (this.exitCode !== undefined) return;
     if (name !== 'KILL' && name !== 'STOP') {
-      const handler = this.handlers?.get(name);
+      const handler = this.handlers?.[name];
       if (handler === 'ignore') return;
       if (handler !== undefined) {
         handler();
@@ -185,8 +185,7 @@ export class Process {
   /** Sets what a signal does. Undefined restores the default. */
   handle(name: SignalName, handler: (() => void) | 'ignore' | undefined): void {
     if (this.exitCode !== undefined) return;
-    if (handler === undefined) this.handlers?.delete(name);
-    else (this.handlers ??= new Map()).set(name, handler);
+    (this.handlers ??= {})[name] = handler;
   }
 
   // --- waiting

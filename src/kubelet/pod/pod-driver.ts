@@ -32,7 +32,7 @@ export class PodDriver implements DrivenPod {
   sandboxId: string | undefined;
   podIp = '';
   /** The kubelet sends events of these containers to this pod. */
-  readonly containerIds = new Set<string>();
+  containerIds: readonly string[] = [];
   private probers: Map<string, Disposable> | undefined;
   private timer: Disposable | undefined;
   private isDisposed = false;
@@ -81,8 +81,7 @@ export class PodDriver implements DrivenPod {
   }
 
   follow(containerId: string, isFollowed: boolean): void {
-    if (isFollowed) this.containerIds.add(containerId);
-    else this.containerIds.delete(containerId);
+    this.containerIds = this.containerIds.filter((id) => id !== containerId).concat(isFollowed ? containerId : []);
     this.context.onContainer(containerId, isFollowed ? this : undefined);
   }
 
