@@ -10,6 +10,8 @@ const limits = {
   watchers: 10_000,
   /** Of large requests that arrive, and of large answers that were not read yet. */
   bytes: 256 * 1024 * 1024,
+  /** The same for events. A watcher can hold them for a long time, so it must not take the room of the calls. */
+  eventBytes: 128 * 1024 * 1024,
 };
 
 /** Smaller messages always have room, so that clients that don't read can't lock out the others. */

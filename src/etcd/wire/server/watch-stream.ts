@@ -195,9 +195,9 @@ export class WatchStream {
     const parts = split(events, prevKv, fragment ? fragmentBytesMax : Number.POSITIVE_INFINITY);
     for (const part of parts) {
       const heldBytes = part.bytes > smallBytes ? part.bytes : 0;
-      if (!room.couldHave('bytes', heldBytes)) throw new StoreError('too-many-requests');
+      if (!room.couldHave('eventBytes', heldBytes)) throw new StoreError('too-many-requests');
       if (heldBytes > 0) await room.turn();
-      while (!room.take('bytes', heldBytes)) {
+      while (!room.take('eventBytes', heldBytes)) {
         await clock.sleep(retryMs, this.signal);
         if (this.isClosed) return;
       }
@@ -205,7 +205,7 @@ export class WatchStream {
         const converted = part.events.map((event) => toEvent(event, prevKv));
         yield { ...response, events: converted, fragment: part !== parts.at(-1) };
       } finally {
-        room.give('bytes', heldBytes);
+        room.give('eventBytes', heldBytes);
       }
     }
   }
