@@ -4,19 +4,18 @@ import { readFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectionOptions } from 'node:tls';
 import { etcdCertificatesFolder } from '../../src/base/index.ts';
 import { connectToPut } from './etcd-client.ts';
 import { atLeast, middleOf, type Row } from './row.ts';
 
 /*
- * Durable puts over gRPC with TLS: ours, the real etcd, and a server on Node.js's HTTP/2 that does nothing. Each has a
+ * Durable puts over gRPC with TLS: ours, the real etcd, and two servers on Node.js's HTTP/2 that do the least. Each has a
  * process of its own. They take turns under the same client.
  */
 
-const rounds = 5;
-const roundMs = 1000;
+const rounds = 7;
+const roundMs = 500;
 const clientsPerConnection = 64;
 const ratioMin = 2;
 const ticksPerSecond = 100;
@@ -37,17 +36,16 @@ export async function measureEtcdOverGrpc(folder: string): Promise<Row[]> {
   const pki = (name: string) => path.join(folder, etcdCertificatesFolder, name);
   const servers: Server[] = [];
   try {
-    for (const kind of ['ours', 'empty']) servers.push(await startOurs(kind, folder));
+    for (const kind of ['ours', 'empty', 'bare']) servers.push(await startOurs(kind, folder));
     if (spawnSync('etcd', ['--version']).error === undefined) servers.push(await startReal(folder, pki));
     const [ca, cert, key] = ['ca.crt', 'admin.crt', 'admin.key'].map((name) => readFileSync(pki(name)));
+    const tls = { ca, cert, key };
+    for (const server of [1, 2, 3, 4].flatMap(() => servers)) await load(server, clientsPerConnection, tls); // warms up
     const rows: Row[] = [];
     for (const clients of [1, 64, 512]) {
       const samples = servers.map((): Sample[] => []);
-      for (let round = 0; round <= rounds; round++)
-        for (const [index, server] of servers.entries()) {
-          const sample = await load(server, clients, { ca, cert, key });
-          if (round > 0) samples[index]?.push(sample); // the first round warms up
-        }
+      for (let round = 0; round < rounds; round++)
+        for (const [index, server] of servers.entries()) samples[index]?.push(await load(server, clients, tls));
       rows.push(...rowsOf(clients, samples));
     }
     return rows;
@@ -56,7 +54,7 @@ export async function measureEtcdOverGrpc(folder: string): Promise<Row[]> {
   }
 }
 
-function rowsOf(clients: number, [ours = [], empty = [], real]: readonly (readonly Sample[])[]): Row[] {
+function rowsOf(clients: number, [ours = [], empty = [], bare = [], real]: readonly (readonly Sample[])[]): Row[] {
   const of = (samples: readonly Sample[], name: keyof Sample) => middleOf(samples.map((sample) => sample[name]));
   const row = (id: string, samples: readonly Sample[], name: keyof Sample, unit: string): Row => ({
     ...atLeast(id, of(samples, name), 0, unit, real === undefined ? null : of(real, name)),
@@ -68,6 +66,7 @@ function rowsOf(clients: number, [ours = [], empty = [], real]: readonly (readon
     real === undefined ? speed : { ...speed, goal: `≥ ${ratioMin}× the peer`, met: (speed.ratio ?? 0) >= ratioMin },
     { ...cpu, ratio: cpu.ratio && 1 / cpu.ratio },
     row("  floor: Node.js's HTTP/2 answers, and nothing is stored", empty, 'perSecond', 'puts/s'),
+    row('  floor: the same after a bare append + fdatasync', bare, 'perSecond', 'puts/s'),
   ];
 }
 
@@ -114,7 +113,6 @@ async function startReal(folder: string, pki: (name: string) => string): Promise
   const child = spawn('etcd', args, { stdio: ['ignore', 'ignore', 'pipe'] });
   for await (const line of createInterface(child.stderr)) if (line.includes('serving client requests')) break;
   child.stderr.resume();
-  await sleep(100);
   return { process: child, endpoint };
 }
 

@@ -1,6 +1,8 @@
 import { once } from 'node:events';
-import { createSecureServer } from 'node:http2';
+import { fdatasyncSync, openSync, writeSync } from 'node:fs';
+import { createSecureServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
+import path from 'node:path';
 import { loadOrCreateEtcdCertificates } from '../../src/apiserver/http/index.ts';
 import { reviveStoredValue } from '../../src/apiserver/index.ts';
 import { etcdCertificatesFolder } from '../../src/base/index.ts';
@@ -9,12 +11,14 @@ import { onlyMember, openDiskStore } from '../../src/etcd/index.ts';
 import { subDisk } from '../../src/world/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
 
-/* etcd-server <ours|empty> <folder>: serves puts for etcd-grpc.ts, and prints its address. */
+/* etcd-server <ours|empty|bare> <folder>: serves puts for etcd-grpc.ts, and prints its address. */
 const [kind, folder = ''] = process.argv.slice(2);
 const world = createRealWorld(folder);
 const { ca, server } = await loadOrCreateEtcdCertificates(world.disk, etcdCertificatesFolder, world);
 const tls = { ca: ca.certificatePem, cert: server.certificatePem, key: server.keyPem };
-console.log(kind === 'ours' ? await serveStore() : await serveNothing());
+console.log(
+  kind === 'ours' ? await serveStore() : await serveFloor(kind === 'empty' ? (_, answer) => answer() : appendBare()),
+);
 
 async function serveStore(): Promise<string> {
   const store = await openDiskStore({ disk: subDisk(world.disk, 'our-etcd'), revive: reviveStoredValue });
@@ -22,14 +26,29 @@ async function serveStore(): Promise<string> {
   return (await door.serve(onlyMember(store))).join();
 }
 
-async function serveNothing(): Promise<string> {
+type Keep = (bytes: Buffer, answer: () => void) => void;
+
+async function serveFloor(keep: Keep): Promise<string> {
   const emptyMessage = Buffer.alloc(5);
-  const listener = createSecureServer({ ...tls, requestCert: true }).on('stream', (stream) => {
-    stream.once('data', () => {
+  const listener = createSecureServer({ ...tls, requestCert: true }).on('stream', (stream: ServerHttp2Stream) => {
+    const answer = () => {
       stream.respond({ 'content-type': 'application/grpc' }, { waitForTrailers: true });
       stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' })).end(emptyMessage);
-    });
+    };
+    stream.once('data', (bytes: Buffer) => keep(bytes, answer));
   });
   await once(listener.listen(0, '127.0.0.1'), 'listening');
   return `https://127.0.0.1:${(listener.address() as AddressInfo).port}`;
+}
+
+/** The least that makes bytes durable: one append and one fdatasync for all that wait, while the process stands still. */
+function appendBare(): Keep {
+  const file = openSync(path.join(folder, 'bare-log'), 'a');
+  const waiting: Parameters<Keep>[] = [];
+  const flush = () => {
+    writeSync(file, Buffer.concat(waiting.map(([bytes]) => bytes)));
+    fdatasyncSync(file);
+    for (const [, answer] of waiting.splice(0)) answer();
+  };
+  return (...put) => void (waiting.push(put) === 1 && setImmediate(flush));
 }

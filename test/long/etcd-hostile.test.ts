@@ -29,7 +29,12 @@ it("clients of etcd that never read, never finish or never stop can't fill the h
       await client.put({ key: bytes(`big/${index % 20}`), value: new Uint8Array(1_000_000) });
   };
   /** Opens calls, and reads nothing. When the host has taken what it can, it must be well. */
-  const attack = async (method: string, [count, takenMax]: [number, number], body: Buffer, meanwhile: () => Promise<unknown>) => {
+  const attack = async (
+    method: string,
+    [count, takenMax]: [number, number],
+    body: Buffer,
+    meanwhile: () => Promise<unknown>,
+  ) => {
     const sessions = Array.from({ length: 10 }, () => connectHttp2(endpoint, { ...tls, maxSessionMemory: 4000 }));
     for (const session of sessions) session.on('error', () => undefined);
     const headers = { ':method': 'POST', ':path': `/etcdserverpb.${method}`, 'content-type': 'application/grpc' };
@@ -41,7 +46,6 @@ it("clients of etcd that never read, never finish or never stop can't fill the h
     }
     await eventually(() => expect(refusals, method).toBeGreaterThanOrEqual(count - takenMax));
     await meanwhile();
-console.log(method, refusals, await lab.client.residentMebibytes(), performance.now());
     expect(await lab.client.residentMebibytes(), method).toBeLessThan(residentMebibytesMax);
     await lab.client.send('POST', '/api/v1/namespaces/default/configmaps', { metadata: { generateName: 'well-' } });
     await client.put({ key: bytes('small') });

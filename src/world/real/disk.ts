@@ -1,3 +1,4 @@
+import { writeSync } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import * as zlib from 'node:zlib';
@@ -12,6 +13,11 @@ const quickCrc32 = (zlib as { readonly crc32?: Checksum }).crc32;
 
 /** A long file is flushed each time so many bytes were written. One large flush at the end would delay other files. */
 const unsyncedBytesMax = 4 * 1024 * 1024;
+/**
+ * A short append only copies into the system's cache, which is much faster than a trip to another thread. So it is done
+ * at once. If that was slow, as on a busy disk or a network drive, the next ones take the trip for some time.
+ */
+const atOnce = { bytesMax: 64 * 1024, msMax: 2, pauseMs: 2000 };
 
 /** Files below rootFolder. The first write creates this folder, with mode 0700. */
 export function createRealDisk(rootFolder: string, system: System = thisSystem): RootDisk {
@@ -104,13 +110,22 @@ async function writeWhole(file: FileHandle, bytes: Uint8Array): Promise<void> {
 
 function createAppendFile(file: FileHandle, sizeBytes: number, change: typeof mapErrors): AppendFile {
   let lengthBytes = sizeBytes;
+  let slowUntilMs = 0;
+  const writeAtOnce = (bytes: Uint8Array): number => {
+    const startMs = performance.now();
+    if (bytes.length > atOnce.bytesMax || startMs < slowUntilMs) return 0;
+    const writtenBytes = writeSync(file.fd, bytes);
+    if (performance.now() - startMs > atOnce.msMax) slowUntilMs = startMs + atOnce.pauseMs;
+    return writtenBytes;
+  };
   return {
     get lengthBytes() {
       return lengthBytes;
     },
     append: (bytes) =>
       change(async () => {
-        await writeWhole(file, bytes);
+        const writtenBytes = writeAtOnce(bytes);
+        if (writtenBytes < bytes.length) await writeWhole(file, bytes.subarray(writtenBytes));
         lengthBytes += bytes.length;
       }),
     sync: () => mapErrors(() => file.datasync()),

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createCertificates } from '../../../src/apiserver/http/index.ts';
 import { onlyMember, openMemoryStore } from '../../../src/etcd/index.ts';
 import { openMembers } from '../../../src/etcd/raft/index.ts';
@@ -41,10 +41,12 @@ describe("etcd's door", () => {
 
   it('keeps its port and its certificates over a restart', async () => {
     const etcd = await serveEtcd();
-    const before = etcd.address();
-    await etcd.reopen();
-    // Another test may take the port in between. Then the file names a new one.
-    await eventually(() => connect({ ...before, endpoint: etcd.address().endpoint }).status({}));
+    // If another test takes the port in between, it is tried again.
+    await eventually(async () => {
+      const before = etcd.address();
+      await etcd.reopen();
+      await vi.waitFor(() => connect(before).status({}), 10_000);
+    });
   });
 
   it('refuses requests that are too large, in the words of etcd', async () => {
