@@ -162,8 +162,6 @@ function createEventEncoder(form: WatchForm, clock: Clock): EventEncoder {
       : ({ type, object }) => protobufFrame(type, toPartialObject(object, asVersion));
   if (as === 'Table') {
     let withoutColumns = false;
-    // A member of etcd changes with each message that it sends. People need not see the same row again and again.
-    const lastRows = form.definition.kind === 'RaftMember' ? new Map<string, string>() : undefined;
     return ({ type, object }) => {
       if (type === 'BOOKMARK') return frame(type, json(toBookmarkTable(object, asVersion)));
       const table = toTable(object, form.definition, {
@@ -173,11 +171,6 @@ function createEventEncoder(form: WatchForm, clock: Clock): EventEncoder {
         withoutColumns,
       });
       withoutColumns = true;
-      if (lastRows !== undefined) {
-        const row = JSON.stringify(form.definition.columns.map((column) => column.cell(object, 0)));
-        if (type === 'MODIFIED' && lastRows.get(object.metadata.name) === row) return new Uint8Array();
-        lastRows.set(object.metadata.name, row);
-      }
       return frame(type, json(table));
     };
   }
