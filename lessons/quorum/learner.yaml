@@ -2,6 +2,7 @@ three:
   wrong:
     - { do: [kubectl scale controlplane lab --replicas=2], meets: three }
     - { do: [kubectl scale controlplane lab --replicas=5], meets: five }
+  first: [kubectl scale controlplane lab --replicas=3, { passed: three }]
   sees: [kube-apiserver-3-node-1]
 one-down:
   values: { word: anchor }

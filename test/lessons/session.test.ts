@@ -6,6 +6,8 @@ import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { playLessons } from '../../scripts/lesson/play-lessons.ts';
 import { createTerminal } from '../../scripts/lesson/terminal.ts';
 import { root } from '../../scripts/root.ts';
+import { resourceRefs } from '../../src/api/index.ts';
+import { setControlPlanes } from '../../src/extension/break-members.ts';
 import { copyLessonFiles, lessonKubeconfig } from '../../src/extension/lesson-files.ts';
 import { createLessonReach } from '../../src/extension/lesson-reach.ts';
 import { createLessonScene, SceneError } from '../../src/extension/lesson-scene.ts';
@@ -131,4 +133,25 @@ it('plays a teacher’s lesson, and says what is wrong with one', { timeout }, a
     'early: step scale: the step passes before the learner does anything',
     'typo: step scale: "kubectl scael deployment/web --replicas=3" fails',
   ]);
+});
+
+it('keeps the outage of a lesson about control planes, and heals etcd for any other', { timeout }, async () => {
+  const { client } = cluster;
+  const [members, planes] = [client.resource(resourceRefs.RaftMember), client.resource(resourceRefs.ControlPlane)];
+  const status = async () => (await planes.get({ name: 'lab' })).status;
+  const loseQuorum = async () => {
+    await setControlPlanes(client, 3);
+    await expect.poll(status, { timeout }).toMatchObject({ readyReplicas: 3 });
+    for (const name of ['etcd-2', 'etcd-3']) await members.patch({ name }, { spec: { state: 'Stopped' } });
+  };
+  await open('quorum');
+  await loseQuorum();
+  const reopened = await open('quorum');
+  expect([reopened.session.state.scene, (await status()).hasQuorum]).toEqual(['set', false]);
+  await reopened.session.cleanUp();
+  expect(await status()).toMatchObject({ replicas: 1, hasQuorum: true });
+
+  await loseQuorum();
+  expect((await open('first-app')).session.state.scene).toBe('set');
+  expect(await status()).toMatchObject({ replicas: 3, hasQuorum: true });
 });
