@@ -4,6 +4,10 @@ import { dnsPodIp } from '../network/index.ts';
 import type { ComponentLog } from './component-log.ts';
 import type { PlaneLogs } from './control-planes/index.ts';
 
+/** Tutorials run etcdctl inside etcd's pod. */
+const etcdHint =
+  'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates';
+
 /** The version of Drydock. Kubelets report it as the version of their container runtime. */
 export const drydockVersion = '0.1.0';
 
@@ -30,7 +34,8 @@ export function systemPods(
     const name = number === 1 ? component : `${component}-${number}`;
     const image = `drydock/${component}:${drydockVersion}`;
     const readLog = (options: LogOptions) => log.read(options);
-    return isStopped(component) ? [] : [{ name, image, command: [component], labels, readLog }];
+    const execHint = component === 'etcd' ? etcdHint : undefined;
+    return isStopped(component) ? [] : [{ name, image, command: [component], labels, execHint, readLog }];
   };
   const proxy = pod('kube-proxy', logs.proxy, { 'k8s-app': 'kube-proxy' });
   if (index > 0) return proxy;

@@ -1,5 +1,7 @@
-import type { Machine } from '../kubectl/index.ts';
+import { type Machine, parseFlags } from '../kubectl/index.ts';
+import { type GlobalValues, globalFlags } from './command.ts';
 import { howToRestore } from './commands/snapshot.ts';
+import { createConnection } from './connection.ts';
 import { labHint, targetFlags, type TargetValues, withLab } from './target.ts';
 
 /** Commands that ask no member, so that they work while the lab is not running. */
@@ -13,8 +15,9 @@ export async function runInstalledEtcdctl(machine: Machine, command: string, arg
     if (!offline.test(line)) throw error;
     return given;
   });
-  // It saves a snapshot only from one endpoint, and it refuses a variable if the flag is given too.
-  const values = line.includes('snapshot save') ? { ...found, endpoints: found.endpoints.replace(/,.*/, '') } : found;
+  const needsOne = line.includes('snapshot save') && given.endpoints === '' && found.endpoints.includes(',');
+  const values = needsOne ? { ...found, endpoints: await firstToAnswer(machine) } : found;
+  // It refuses a variable if the flag is given too.
   const environment = Object.fromEntries(
     targetFlags
       .filter((name) => given[name] === '' && values[name] !== '')
@@ -26,6 +29,18 @@ export async function runInstalledEtcdctl(machine: Machine, command: string, arg
   if (exitCode === 0 && line.includes('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
   if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line)) await machine.errors.write(`${labHint}\n`);
   return exitCode;
+}
+
+/** The address of one of the lab's members. */
+async function firstToAnswer(machine: Machine): Promise<string> {
+  const etcd = createConnection(machine, parseFlags(globalFlags, []).values as GlobalValues);
+  try {
+    const endpoints = await etcd.endpoints();
+    const asked = endpoints.map((endpoint) => etcd.ask(async () => endpoint, [endpoint]));
+    return await Promise.any(asked).catch(() => asked[0] ?? '');
+  } finally {
+    etcd.dispose();
+  }
 }
 
 /** The value of a flag, written as --name=value or as --name value. Empty: the flag is not there. */

@@ -16,6 +16,8 @@ export interface StaticPod {
   readonly labels?: Readonly<Record<string, string>>;
   /** Its address in the pod network. Default: it uses the node's network. */
   readonly podIp?: string;
+  /** What to do instead of `kubectl exec`. */
+  readonly execHint?: string | undefined;
   /** Reads the component's own log. Follows options such as follow and tailLines as far as it can. */
   readonly readLog: (options: LogOptions) => ByteReader;
 }

@@ -134,8 +134,9 @@ function badRequest(message: string): StatusError {
 }
 
 function refuseStatic(pod: StaticPod | undefined, what: string): void {
-  if (pod !== undefined)
-    throw badRequest(`cannot ${what} ${pod.name}: it is a part of the lab's own process, not a container`);
+  if (pod === undefined) return;
+  const refusal = `cannot ${what} ${pod.name}: it is a part of the lab's own process, not a container`;
+  throw badRequest(pod.execHint === undefined ? refusal : `${refusal}. ${pod.execHint}`);
 }
 
 /**
