@@ -24,7 +24,7 @@ ttl:
     - { do: [etcdctl get note, "etcdctl put note hi --lease={{lease}}"], meets: tied }
     - { do: [etcdctl put note hi, etcdctl get note], meets: forever }
   instead:
-    - { run: etcdctl lease grant 60, copies: lease }
+    - { run: etcdctl lease grant 90, copies: lease }
     - "etcdctl put note hi --lease={{lease}}"
     - { speed: 20 }
     - { run: "etcdctl lease timetolive {{lease}}", until: already expired }

@@ -51,7 +51,7 @@ steps:
     ask:
       - { id: lease, pattern: "[0-9a-f]{16}" }
     commands:
-      - etcdctl lease grant 60
+      - etcdctl lease grant 90
       - "etcdctl put note hi --lease={{lease}}"
       - "etcdctl lease timetolive {{lease}}"
       - etcdctl get note

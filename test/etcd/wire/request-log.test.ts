@@ -8,9 +8,9 @@ it('logs what clients ask without values, one line each, and not more than 20 li
   const served = { clock: { elapsedMs: () => nowMs }, logRequest: (line: string) => lines.push(line) };
   const { put, range } = withRequestLog({ put: async () => ({}), range: async () => ({}) } as never, served as never);
   const write = (key: string) =>
-    put({ key: encodeText(key), value: encodeText('secret'), lease: 7n } as never, { user: 'guest' });
+    put({ key: encodeText(key), value: encodeText('secret'), lease: 7n } as never, {} as never);
   await write('a\nb\u001b');
-  await range({ key: encodeText('/a'), rangeEnd: encodeText('/b') } as never, { user: 'guest' });
+  await range({ key: encodeText('/a'), rangeEnd: encodeText('/b') } as never, {} as never);
   expect(lines).toEqual(['client request: put --lease a\\nb\\u001b', 'client request: get --prefix /a (not found)']);
   for (let count = 0; count < 100; count++) await write('busy');
   nowMs = 1000;
