@@ -1,9 +1,10 @@
-import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { ConfigMap } from '../../src/api/index.ts';
 import { buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
+import { configMaps, connectTo } from './lab.ts';
 
 /** KILLS=20 npm run test:long kills */
 const kills = Number(process.env['KILLS'] ?? 200);
@@ -12,7 +13,6 @@ const writerCount = 8;
 const names = 20;
 /** A life lasts for so many acknowledged writes at most. */
 const writesMax = 300;
-const namespace = 'default';
 
 let program: Program;
 let folder: string;
@@ -39,13 +39,9 @@ it.each([1, 3])(`keeps every acknowledged write over ${kills} kills, with %i of 
   let acknowledgedWrites = 0;
   for (let round = 1; round <= kills; round++) {
     const cluster = await startCluster(program, folder, flags);
-    const core = coreOf(cluster.kubeconfig);
-    const found = new Map(
-      (await core.listNamespacedConfigMap({ namespace })).items.map((item) => [
-        item.metadata?.name as string,
-        Number(item.data?.['turn']),
-      ]),
-    );
+    const client = await connectTo(cluster.kubeconfig);
+    const { items } = (await client.send('GET', configMaps)) as { items: readonly ConfigMap[] };
+    const found = new Map(items.map(({ metadata, data }) => [metadata.name, Number(data?.['turn'])]));
     for (const [name, { acknowledged, asked }] of expected) {
       const now = found.get(name) ?? 0;
       expect([acknowledged, asked], `round ${round}: ${name} is at turn ${now}`).toContain(now);
@@ -59,9 +55,9 @@ it.each([1, 3])(`keeps every acknowledged write over ${kills} kills, with %i of 
       const next = acknowledged > 0 && Math.random() < 0.25 ? 0 : ++turn;
       const body = { metadata: { name }, data: { turn: String(next), padding: 'x'.repeat(1 + (turn % 50) * 400) } };
       expected.set(name, { acknowledged, asked: next });
-      if (next === 0) await core.deleteNamespacedConfigMap({ namespace, name });
-      else if (acknowledged === 0) await core.createNamespacedConfigMap({ namespace, body });
-      else await core.replaceNamespacedConfigMap({ namespace, name, body });
+      if (next === 0) await client.send('DELETE', `${configMaps}/${name}`);
+      else if (acknowledged === 0) await client.send('POST', configMaps, body);
+      else await client.send('PUT', `${configMaps}/${name}`, body);
       expected.set(name, { acknowledged: next, asked: next });
       if (++acknowledgedWrites < killAt) return;
       isKilled = true;
@@ -77,13 +73,8 @@ it.each([1, 3])(`keeps every acknowledged write over ${kills} kills, with %i of 
       }
     });
     await Promise.all(writers);
+    client.close();
     expect(await cluster.exited).toBe(null);
   }
   console.log(`${acknowledgedWrites} acknowledged writes, none lost`);
 });
-
-function coreOf(kubeconfig: string): CoreV1Api {
-  const config = new KubeConfig();
-  config.loadFromFile(kubeconfig);
-  return config.makeApiClient(CoreV1Api);
-}

@@ -34,6 +34,7 @@ export async function connectTo(kubeconfig: string): Promise<LoadClient> {
     cert: pem(user['client-certificate-data']),
     key: pem(user['client-key-data']),
   });
+  session.on('error', () => undefined); // each request that is under way gets the error too
   const text = async (method: string, path: string, body?: object, contentType = 'application/json') => {
     const stream = session.request(
       { ':method': method, ':path': path, ...(body === undefined ? {} : { 'content-type': contentType }) },
