@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parseFilesOptions } from './up-options.ts';
 
 /** So many bytes before and after the text are shown. */
-const around = { beforeBytes: 400, afterBytes: 40 };
+const around = { beforeBytes: 40, afterBytes: 3 };
 
 /** Lists etcd's files in a lab's folder, and shows where they hold a text. Rejects with one line for the user. */
 export async function printFiles(args: readonly string[]): Promise<void> {
@@ -42,13 +42,15 @@ function purposeOf(name: string): string | undefined {
   return name.includes('/snapshot-') ? 'snapshot: all keys at one revision' : undefined;
 }
 
-/** The last place of a text in a file. Bytes that are no ASCII letters are shown as dots. */
+/** The last place of a text in a file. Bytes that are not printable are shown as dots. */
 function placeOf(text: string, name: string, bytes: Buffer | undefined): readonly string[] {
   const at = bytes?.lastIndexOf(text) ?? -1;
   if (bytes === undefined || at < 0) return [];
   const end = at + Buffer.byteLength(text);
   const shown = (from: number, to: number) => bytes.toString('latin1', from, to).replace(/[^ -~]/g, '.');
-  const key = bytes.lastIndexOf('/registry/', at);
-  const from = Math.max(0, key, at - around.beforeBytes);
-  return ['', `${name}, at byte ${at}:`, `${shown(from, at)}${text}${shown(end, end + around.afterBytes)}`];
+  // The log has each key shortly before its value.
+  const keyAt = bytes.lastIndexOf('/registry/', at);
+  const key = keyAt < 0 ? [] : [`  …${shown(keyAt, Math.min(keyAt + 70, at))}…`];
+  const line = `  …${shown(Math.max(0, at - around.beforeBytes), at)}${text}${shown(end, end + around.afterBytes)}…`;
+  return ['', `${name}, at byte ${at}:`, ...key, line];
 }

@@ -12,6 +12,7 @@ export async function backupWalk(walk: Walk): Promise<void> {
     settings: {
       'drydock.language': 'ko',
       'drydock.lessonButtons': 'all',
+      'terminal.integrated.allowInUntrustedWorkspace': true,
       'security.workspace.trust.enabled': true,
       'security.workspace.trust.startupPrompt': 'always',
     },
@@ -34,7 +35,6 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await runCommand(page, 'Drydock: Open Graph');
       const graph = await webviewWith(page, '[role=slider]');
       await graph.locator('[role=slider]').focus();
-      const shop = graph.locator('[role=rowheader]', { hasText: 'web' });
       const moment = graph.locator('.past', { hasText: '클러스터 복구됨' });
       await page.keyboard.press('End');
       while ((await moment.count()) === 0) {
@@ -46,11 +46,11 @@ export async function backupWalk(walk: Walk): Promise<void> {
       await graph.locator('.past .link', { hasText: '이 시점으로 복구' }).click();
       await agree('Namespace bookshop', '61-restore-question');
       await graph.locator('.past').waitFor({ state: 'hidden' });
-      await graph.locator('.pod.ready').nth(2).waitFor();
+      await graph.locator('.summary', { hasText: '3개 중 3개' }).waitFor();
       await picture('62-restored');
       await toast('클러스터를 복구했습니다').locator('.monaco-button', { hasText: '되돌리기' }).click();
       await agree('사라지는 것', '63-undo-question');
-      await shop.waitFor({ state: 'detached' });
+      await graph.locator('.summary', { hasText: '3개 중' }).waitFor({ state: 'detached' });
     });
     await step('the cluster is saved to a file, and restored from it in the explorer', async () => {
       await runCommand(page, 'Notifications: Clear All Notifications');

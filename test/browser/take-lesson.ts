@@ -41,7 +41,10 @@ export async function takeLesson(page: Page, lab: string, id: string, language: 
   const cluster = await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined);
   const act = async (action: Action) => {
     if ('speed' in action) await setSpeed(cluster.client, action.speed);
-    if ('kill' in action) await runCommand(page, 'Drydock: Kill Cluster Process');
+    if ('kill' in action) {
+      await page.locator('.xterm-rows', { hasText: ' created' }).first().waitFor(); // only an answered write is safe
+      await runCommand(page, 'Drydock: Kill Cluster Process');
+    }
     if ('file' in action) {
       const file = path.join(lab, '..', 'lessons', id, action.file);
       await panel.locator('.link', { hasText: path.basename(file) }).click();
