@@ -35,7 +35,8 @@ export class RaftReplay {
   setMembers(members: readonly MemberState[], nowMs: number): void {
     const leader = leaderOf(members);
     if (leader !== undefined && leader.term !== this.election?.term) {
-      const isSeen = this.members.length > 1 && votersOf(leader, members).length >= quorumOf(members);
+      const isSeen =
+        Math.min(this.members.length, members.length) > 1 && votersOf(leader, members).length >= quorumOf(members);
       this.election = { term: leader.term, endMs: isSeen ? nowMs + (electionFlights + 1) * this.flightMs : 0 };
     }
     this.members = members;

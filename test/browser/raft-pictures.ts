@@ -35,6 +35,8 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
     { width: 440, height: 640, theme: 'high-contrast', language: 'en' },
   ] as const) {
     const { page, post, show, sent, problems } = await openGraphPage(browser, look);
+    const isStill = look.theme === 'high-contrast';
+    if (isStill) await page.emulateMedia({ reducedMotion: 'reduce' });
     await show({ items: [] });
     await post({ type: 'select', ref: memberRef('etcd-1') });
     for (const [name, changes] of Object.entries(scenes)) {
@@ -43,6 +45,7 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
       if (changes.length > 1) await post({ type: 'raft', entries, messages });
       if (changes.length > 1) await page.locator('.raft .own').waitFor();
       await page.screenshot({ path: path.join(screens, 'raft', `${name}-${look.theme}.png`) });
+      if (isStill) assert.equal(await page.locator('.raft .message').count(), 0);
       const tooWide = await page.evaluate(
         "[...document.querySelectorAll('.raft :is(.member, .server, .copy, .tiers)')].filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent)",
       );

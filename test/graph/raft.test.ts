@@ -67,6 +67,11 @@ describe('slow motion', () => {
       [entry(1), entry(2)],
     ]);
   });
+  it('plays no election for a member that is left alone', () => {
+    const [replay, one] = [replayOf(), membersWith({ role: 'Leader', term: 1, votedFor: 'etcd-1' })];
+    replay.setMembers(one, 1000);
+    expect(replay.membersAt(1000)).toEqual(one);
+  });
   it('is never ahead of the cluster', () => {
     const replay = replayOf();
     const stuck = entry(2, { holders: ['etcd-1'], isCommitted: false });

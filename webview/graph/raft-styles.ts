@@ -78,7 +78,7 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
   .many .tier > * { grid-column: auto; }
   .many .tier > :is(.about, .balancer, .wires) { grid-column: 1 / -1; }
   .many .about { display: none; }
-  .many .log .about { display: flex; }
+  .many .log .about { display: flex; gap: 8px; margin: 3px 0; }
   .log .own > .about { display: flex; grid-column: 1 / -1; gap: 8px; margin: 3px 0; }
   .raft:not(.many) .own > :nth-child(2) { grid-column: 2; }
   .many .tier .member { margin: 0 2px; padding: 5px 4px; }
