@@ -5,17 +5,19 @@ import { openMembers } from '../../src/etcd/raft/index.ts';
 import { createRealWorld, realClock as clock, realRandom as random } from '../../src/world/real/index.ts';
 import { digestOf, Peer, recording } from '../etcd/wire/peer.ts';
 import { randomRequests } from '../etcd/wire/random-requests.ts';
-import { connect, serveEtcd } from '../etcd/wire/served-etcd.ts';
+import { connect, eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
 import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 /** Sends the same requests to ours and to a real etcd, and compares every answer. Returns the real one's. */
 async function compare(members: Members | undefined, seed: number, count: number): Promise<readonly string[]> {
   const ours = new Peer((await serveEtcd(members)).connect());
-  const real = new Peer(connect({ endpoint: (await startEtcd(newFolder())).url }));
+  const { url } = await startEtcd(newFolder());
+  const real = new Peer(connect({ endpoint: url }));
   const answers: string[] = [];
   const differences: string[] = [];
   for (const [index, request] of randomRequests(seed, count).entries()) {
     const { sent, answer, counts } = await ours.ask(request);
+    if (request.method === 'compact') await watchersHaveCaughtUp(url);
     const expected = (await real.ask(request, counts)).answer;
     answers.push(expected);
     real.newsCount = ours.newsCount;
@@ -25,6 +27,12 @@ async function compare(members: Members | undefined, seed: number, count: number
   expect(differences.length, differences.join('\n\n')).toBe(0);
   return answers;
 }
+
+/** The real etcd needs up to 100 ms for a watch from the past. A compaction in that time would cancel it. */
+const watchersHaveCaughtUp = (url: string) =>
+  eventually(async () =>
+    expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_slow_watcher_total 0$/m),
+  );
 
 describe.skipIf(isMissing)('ours and a real etcd give the same answers (needs etcd and etcdctl)', () => {
   const seed = Number(process.env['SEED'] ?? 2);
