@@ -87,7 +87,10 @@ export async function measureRollout(rollout: Rollout): Promise<Sample> {
   const started = await start(rollout.nodes);
   if (rollout.deployments === 1) stop = startStopwatch();
   await rollOut(started, rollout);
-  const sample = stop();
+  return withMemory(stop());
+}
+
+function withMemory(sample: Sample): Sample {
   globalThis.gc?.();
   return { ...sample, heapBytes: process.memoryUsage().heapUsed, peakBytes: process.resourceUsage().maxRSS * 1024 };
 }
@@ -115,7 +118,7 @@ export async function measureWrites(podCount: number): Promise<Sample> {
         reason,
       } as never);
   });
-  return stop();
+  return withMemory(stop());
 }
 
 /** Hours of a cluster with 100 nodes and 3,000 running pods, in simulated time. */

@@ -14,6 +14,10 @@ const measurements: Readonly<Record<string, () => Promise<Sample>>> = {
     keepMemorySmall(); // as `drydock up` does
     return measureRollout({ nodes: first, pods: second, deployments: third, hasServices: false });
   },
+  largestWrites() {
+    keepMemorySmall();
+    return measureWrites(first);
+  },
   writes: () => measureWrites(first),
   day: () => measureDay(first),
   leases: () => measureLeases(first),

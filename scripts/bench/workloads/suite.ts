@@ -78,10 +78,23 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
 
 /** Builds the largest cluster that Kubernetes supports. It takes minutes, and several GB. */
 export async function measureLargestCluster(folder: string): Promise<readonly Row[]> {
-  const built = await sample(path.join(folder, 'workloads', 'sample.js'), 'largest', 5000, 150_000, 150);
+  const take = sample.bind(undefined, path.join(folder, 'workloads', 'sample.js'));
+  const [built, floor] = [await take('largest', 5000, 150_000, 150), await take('largestWrites', 150_000)];
   const heap = `living objects: ${((built.heapBytes ?? 0) / megabyte).toFixed(0)} MB`;
   return [
-    atMost(`5,000 nodes with 150,000 running pods (${cpuOf(built)})`, built.wallMs / 1000, 60, 's'),
-    atMost(`the most memory meanwhile (${heap})`, (built.peakBytes ?? 0) / megabyte, 1200, 'MB'),
+    atMost(
+      `5,000 nodes with 150,000 running pods; floor: their writes alone (${cpuOf(built)})`,
+      built.wallMs / 1000,
+      60,
+      's',
+      floor.wallMs / 1000,
+    ),
+    atMost(
+      `the most memory meanwhile (${heap})`,
+      (built.peakBytes ?? 0) / megabyte,
+      1200,
+      'MB',
+      (floor.peakBytes ?? 0) / megabyte,
+    ),
   ];
 }

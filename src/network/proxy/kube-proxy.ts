@@ -3,6 +3,7 @@ import { createClient, createEventRecorder, type Transport } from '../../client/
 import type { World } from '../../world/index.ts';
 import type { Network } from '../network.ts';
 import type { NetworkNode } from '../network-node.ts';
+import type { RuleTable } from './rule-table.ts';
 import { createServiceCatalog, type ServiceCatalog } from './service-catalog.ts';
 import { serveHealthCheck, serveProxyMode } from './status-servers.ts';
 
@@ -74,8 +75,11 @@ function keepRules(
   };
   const modeServer = tryToServe('FailedToStartMetricsServer', () => serveProxyMode(node));
   const healthChecks = new Map<number, Disposable | undefined>();
+  let served: RuleTable['byHealthCheckPort'] | undefined;
   const following = catalog.onTable((table) => {
     node.setRules(table);
+    if (served === table.byHealthCheckPort) return;
+    served = table.byHealthCheckPort;
     for (const [port, server] of healthChecks)
       if (!table.byHealthCheckPort.has(port) && healthChecks.delete(port)) server?.dispose();
     for (const port of table.byHealthCheckPort.keys())
