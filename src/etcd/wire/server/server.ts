@@ -90,8 +90,8 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
     settings: { maxConcurrentStreams: 1000, initialWindowSize: windowBytes },
   });
   server.on('session', (session: ServerHttp2Session) => {
-    const { subject } = (session.socket as TLSSocket).getPeerCertificate();
-    const user = subject.O === 'system:masters' ? 'admin' : 'guest';
+    const subject = (session.socket as TLSSocket).getPeerX509Certificate()?.subject ?? '';
+    const user = subject.split('\n').includes('O=system:masters') ? 'admin' : 'guest';
     session.setLocalWindowSize(windowBytes);
     session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
       stream.on('error', ignore);
