@@ -15,7 +15,8 @@ export function createTabs(current: View, show: (view: View) => void): readonly 
     element(
       'button',
       { class: 'tab', 'aria-pressed': String(view === current), onclick: () => show(view) },
-      titles[view],
+      element('span', { class: 'long' }, titles[view]),
+      element('span', { class: 'short' }, view === 'request' ? translate('Request') : titles[view]),
     ),
   );
 }
