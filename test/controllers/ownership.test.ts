@@ -65,6 +65,23 @@ describe('the garbage collector', () => {
     expect([all(api), errors]).toEqual([[], []]);
   });
 
+  it('keeps the dependents of an owner that a restore of etcd has brought back', async () => {
+    const { api, settle } = setUp();
+    const { deployment, replicaSet, pod } = family(api);
+    await settle(1000);
+    api.remove('deployments', 'web', 'default');
+    await settle(1000);
+    expect(all(api)).toEqual([]);
+    // Each kind has a watch of its own, so a dependent may show before its owner.
+    api.put('pods', pod);
+    api.put('deployments', deployment);
+    api.put('replicasets', replicaSet);
+    await settle(1000);
+    api.put('replicasets', { ...replicaSet, metadata: structuredClone(replicaSet.metadata) });
+    await settle(1000);
+    expect(all(api)).toEqual(['web', 'rs', 'pod']);
+  });
+
   it('in the foreground keeps the owner until its dependents are gone', async () => {
     const { api, settle, client } = setUp();
     const { pod } = family(api);

@@ -42,7 +42,7 @@ export interface GraphWork {
 export class OwnerGraph {
   private readonly nodes = new Map<string, GraphNode>();
   private readonly work: GraphWork;
-  /** Uids of owners that no longer exist. A uid never comes back. The number is limited. */
+  /** Uids of owners that no longer exist. A uid comes back only if etcd is restored. The number is limited. */
   private readonly absent = new Set<string>();
 
   constructor(work: GraphWork) {
@@ -73,6 +73,7 @@ export class OwnerGraph {
     const owners = metadata.ownerReferences ?? noOwners;
     let node: GraphNode;
     if (known === undefined || known.isVirtual) {
+      this.absent.delete(metadata.uid);
       node = this.insert(resource, object, known);
       this.link(node, owners);
     } else {
