@@ -8,7 +8,7 @@ import { notTrusted } from './errors.ts';
 import { type Handlers, headerOf, type Served } from './served.ts';
 
 /** The version of etcd whose answers these are. */
-const version = '3.4.23';
+export const version = '3.4.23';
 const noSpace = enums.alarmType.indexOf('NOSPACE');
 /** About what a snapshot or a hash holds for each key while it is made. */
 const bytesPerKey = 128;

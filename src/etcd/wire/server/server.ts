@@ -17,6 +17,7 @@ import { type MethodName, methods } from '../messages.ts';
 import { authIsNotEnabled, authService } from './auth-service.ts';
 import { clusterService } from './cluster-service.ts';
 import { toGrpcError } from './errors.ts';
+import { answerHttp } from './http.ts';
 import { kvService } from './kv-service.ts';
 import { leaseService } from './lease-service.ts';
 import { maintenanceService } from './maintenance-service.ts';
@@ -65,6 +66,7 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
   const handlers = withRequestLog(services, served);
   const answerStream = streamServer(served, handlers);
   const answer = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, user: EtcdUser) => {
+    if (!headers['content-type']?.startsWith('application/grpc')) return answerHttp(stream, headers[':path'], member);
     const name = methodsByPath.get(headers[':path'] ?? '');
     if (name === undefined) return refuse(stream, unknownMethod(headers[':path']));
     if (needsLeader(headers['hasleader']) && member.status().leader === undefined)
