@@ -4,6 +4,8 @@ import { parseFilesOptions } from './up-options.ts';
 
 /** So many bytes before and after the text are shown. */
 const around = { beforeBytes: 40, afterBytes: 3 };
+/** A shorter piece of base64 would be found by chance. */
+const formLengthMin = 6;
 
 /** Lists etcd's files in a lab's folder, and shows where they hold a text. Rejects with one line for the user. */
 export async function printFiles(args: readonly string[]): Promise<void> {
@@ -17,8 +19,10 @@ export async function printFiles(args: readonly string[]): Promise<void> {
   if (text !== undefined) {
     const found = [];
     for (const { name } of files)
-      found.push(...placeOf(text, name, await readFile(path.join(dataFolder, name)).catch(() => undefined)));
-    lines.push(...(found.length > 0 ? found : ['', `No file holds ${JSON.stringify(text)}.`]));
+      found.push(...placesOf(text, name, await readFile(path.join(dataFolder, name)).catch(() => undefined)));
+    lines.push(
+      ...(found.length > 0 ? found : ['', `No file holds ${JSON.stringify(text)}, neither as it is nor in base64.`]),
+    );
   }
   process.stdout.write(`${lines.join('\n')}\n`);
 }
@@ -42,15 +46,32 @@ function purposeOf(name: string): string | undefined {
   return name.includes('/snapshot-') ? 'snapshot: all keys at one revision' : undefined;
 }
 
+/** Shows where a file holds a text: as it is, and in base64, as in a Secret. */
+export function placesOf(text: string, name: string, bytes: Buffer | undefined): readonly string[] {
+  if (bytes === undefined) return [];
+  const encoded = base64FormsOf(text).find((form) => bytes.includes(form));
+  const note = ', in base64 (which is no encryption: anybody can decode it)';
+  return [...placeOf(text, name, bytes), ...(encoded === undefined ? [] : placeOf(encoded, name, bytes, note))];
+}
+
+/** The text as a whole value, and inside a longer one. There its letters depend on the number of bytes before it. */
+function base64FormsOf(text: string): readonly string[] {
+  const inside = [0, 1, 2].map((before) => {
+    const bytes = Buffer.from(' '.repeat(before) + text);
+    return bytes.toString('base64').slice(Math.ceil((before * 4) / 3), Math.floor((bytes.length * 4) / 3));
+  });
+  return [Buffer.from(text).toString('base64'), ...inside.filter((form) => form.length >= formLengthMin)];
+}
+
 /** The last place of a text in a file. Bytes that are not printable are shown as dots. */
-function placeOf(text: string, name: string, bytes: Buffer | undefined): readonly string[] {
-  const at = bytes?.lastIndexOf(text) ?? -1;
-  if (bytes === undefined || at < 0) return [];
+function placeOf(text: string, name: string, bytes: Buffer, note = ''): readonly string[] {
+  const at = bytes.lastIndexOf(text);
+  if (at < 0) return [];
   const end = at + Buffer.byteLength(text);
   const shown = (from: number, to: number) => bytes.toString('latin1', from, to).replace(/[^ -~]/g, '.');
   // The log has each key shortly before its value.
   const keyAt = bytes.lastIndexOf('/registry/', at);
   const key = keyAt < 0 ? [] : [`  …${shown(keyAt, Math.min(keyAt + 70, at))}…`];
   const line = `  …${shown(Math.max(0, at - around.beforeBytes), at)}${text}${shown(end, end + around.afterBytes)}…`;
-  return ['', `${name}, at byte ${at}:`, ...key, line];
+  return ['', `${name}, at byte ${at}${note}:`, ...key, line];
 }

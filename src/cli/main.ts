@@ -14,6 +14,8 @@ else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => prin
 else if (verb === 'files' && !args.includes('--help')) void orExit(() => printFiles(args));
 else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
   exit(verb === undefined ? 2 : 0, usage);
+else if (verb === 'etcdutl')
+  exit(2, "Drydock has no etcdutl. As in etcd 3.4, 'snapshot status' and 'snapshot restore' are in: drydock etcdctl");
 else exit(2, `unknown command ${JSON.stringify(verb.slice(0, 80))}; try: drydock up`);
 
 async function printKubeconfig(): Promise<void> {

@@ -144,6 +144,11 @@ export function parseFilesOptions(args: readonly string[]): { dataFolder: string
 
 /** Reads the flags after `up`. Throws UsageError. */
 export function parseUpOptions(args: readonly string[]): UpOptions {
+  const reload = '--encryption-provider-config-automatic-reload';
+  if (args.some((word) => word.startsWith(reload)))
+    throw new UsageError(
+      `${reload} is not supported: the file is read at the start. Start the lab again after a change`,
+    );
   const values = parse(args, {
     nodes: { type: 'string' },
     'control-planes': { type: 'string' },

@@ -35,6 +35,10 @@ describe('the flags of a real etcd', () => {
     ['--etcd-servers=a:2379', '--etcd-servers takes URLs such as https://127.0.0.1:2379, not "a:2379"'],
     ['--etcd-cafile=ca', '--etcd-cafile, --etcd-certfile and --etcd-keyfile need --etcd-servers'],
     ['--etcd-servers=https://a --etcd-keyfile=k', '--etcd-certfile and --etcd-keyfile need each other'],
+    [
+      '--encryption-provider-config-automatic-reload=true',
+      '--encryption-provider-config-automatic-reload is not supported: the file is read at the start. Start the lab again after a change',
+    ],
     ['--nodes=0', '--nodes takes a number from 1 to 5000, not "0"'],
   ])('%s is refused', (flags, message) => {
     expect(() => parseUpOptions(flags.split(' '))).toThrow(new UsageError(message));
