@@ -74,6 +74,15 @@ const stored = (key: string, value: object | string): KeyValue => {
 };
 
 describe('a restore', () => {
+  it('names the way that works without a quorum', async () => {
+    const own = await startLab(1, { controlPlanes: 3 });
+    const revision = own.revision();
+    for (const name of ['etcd-2', 'etcd-3'])
+      await own.settled(own.resource(lab, 'raftmembers').patch(name, { spec: { state: 'Stopped' } }, merge));
+    await own.advance(5000);
+    await expect(own.restore({ revision })).rejects.toThrow(/has no quorum.*drydock up --restore FILE$/s);
+  });
+
   it.each([1, 3])('brings objects back with their uids, and can be undone (control planes: %i)', async (count) => {
     const own = await startLab(2, { controlPlanes: count });
     await own.openShop();

@@ -36,7 +36,10 @@ export function createRestorer({ lab, machineClock, planes, withoutNodes, onRest
   };
   const restore: Restorer = async (spec, folders, isDryRun) => {
     const refusal = planes().refusal();
-    if (refusal !== undefined) throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}`);
+    if (refusal !== undefined) {
+      const way = refusal.includes('no quorum') ? '\nOr stop the lab, and run: drydock up --restore FILE' : '';
+      throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}${way}`);
+    }
     const source = await sourceOf(spec);
     // The cluster's own past has its notes already.
     const job = { source, lab, pause, folders: spec.revision ? [] : folders };
