@@ -19,7 +19,7 @@ two-down:
       undo:
         - kubectl patch raftmember etcd-1 --type=merge --patch-file=files/start.yaml
         - { run: kubectl get controlplane lab, until: 2/3 }
-  sees: ["etcdserver: request timed out", Welcome to nginx]
+  sees: ["error: no objects passed to scale etcdserver: request timed out", Welcome to nginx]
 heal:
   instead:
     - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml
