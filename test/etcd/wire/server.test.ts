@@ -39,6 +39,18 @@ describe("etcd's door", () => {
     expect([await put(guest, 'note'), (await guest.range({ key })).count]).toEqual(['done', 1n]);
   });
 
+  it('does not let a guest change the members, compact or raise the alarm', async () => {
+    const guest = (await serveEtcd()).connect('guest');
+    for (const call of [
+      () => guest.memberAdd({}),
+      () => guest.memberRemove({ id: 1n }),
+      () => guest.memberPromote({ id: 1n }),
+      () => guest.compact({ revision: 1n }),
+      () => guest.alarm({ action: 1, alarm: 1 }),
+    ])
+      expect(await outcome(call())).toMatch(/^7 etcdserver: permission denied: a folder that is not trusted may not/);
+  });
+
   it('keeps its port and its certificates over a restart', async () => {
     const etcd = await serveEtcd();
     // If another test takes the port in between, it is tried again.

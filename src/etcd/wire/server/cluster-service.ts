@@ -2,7 +2,8 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import type { Member } from '../../members.ts';
 import { StoreError } from '../../store.ts';
 import type { Sent } from '../messages.ts';
-import { type Handlers, headerOf, type Served } from './served.ts';
+import { notTrusted } from './errors.ts';
+import { type Call, type Handlers, headerOf, type Served } from './served.ts';
 
 /** etcd's service Cluster, and moving the leader. etcd: api/v3rpc/member.go. */
 export function clusterService(
@@ -29,16 +30,19 @@ export function clusterService(
   return {
     memberList: async () => list(),
     /** The lab names and starts the new member itself. A program outside of it can't join. */
-    async memberAdd({ isLearner }) {
+    async memberAdd({ isLearner }, call) {
+      refuseGuest(call);
       const added = await members.add();
       if (!isLearner) await members.promote(added.name);
       return { ...list(), member: describe(added) };
     },
-    async memberRemove({ id }) {
+    async memberRemove({ id }, call) {
+      refuseGuest(call);
       await members.remove(nameOf(id));
       return list();
     },
-    async memberPromote({ id }) {
+    async memberPromote({ id }, call) {
+      refuseGuest(call);
       await members.promote(nameOf(id));
       return list();
     },
@@ -53,4 +57,8 @@ export function clusterService(
       return {};
     },
   };
+}
+
+function refuseGuest({ user }: Call): void {
+  if (user === 'guest') throw notTrusted('change the members');
 }

@@ -45,7 +45,8 @@ export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRan
       const answer = await execute(toTransaction(request), call, isSerializable(request));
       return txnResponse(request, answer, headerOf(served, answer.revision), (bytes) => call.weigh(txnWeight * bytes));
     },
-    async compact({ revision }) {
+    async compact({ revision }, { user }) {
+      if (user === 'guest') throw notTrusted('compact');
       const answer = await member.etcd.execute({ type: 'compact', revision: Number(revision) });
       return { header: headerOf(served, answer.revision) };
     },
