@@ -1,21 +1,24 @@
 import { type Machine, parseFlags } from '../kubectl/index.ts';
-import { type GlobalValues, globalFlags } from './command.ts';
+import { type GlobalValues, globalFlags, wordPlaces } from './command.ts';
 import { howToRestore } from './commands/snapshot.ts';
 import { createConnection } from './connection.ts';
 import { labHint, targetFlags, type TargetValues, withLab } from './target.ts';
 
 /** Commands that ask no member, so that they work while the lab is not running. */
-const offline = /(^| )(version|help|--help|-h|completion|snapshot (status|restore))( |$)|^$/;
+const offline = /^(version|help|completion|snapshot (status|restore))( |$)|^$/;
 
 /** Runs the user's own etcdctl against the lab. Returns its exit code. */
 export async function runInstalledEtcdctl(machine: Machine, command: string, args: readonly string[]): Promise<number> {
   const line = args.join(' ');
+  const words = wordPlaces(args)
+    .map((at) => args[at])
+    .join(' ');
   const given = Object.fromEntries(targetFlags.map((name) => [name, valueIn(args, `--${name}`)])) as TargetValues;
   const found = await withLab(machine, given).catch((error: unknown) => {
-    if (!offline.test(line)) throw error;
+    if (!offline.test(words) && !asksForHelp(args)) throw error;
     return given;
   });
-  const needsOne = line.includes('snapshot save') && given.endpoints === '' && found.endpoints.includes(',');
+  const needsOne = words.startsWith('snapshot save') && given.endpoints === '' && found.endpoints.includes(',');
   const values = needsOne ? { ...found, endpoints: await firstToAnswer(machine) } : found;
   // It refuses a variable if the flag is given too.
   const environment = Object.fromEntries(
@@ -26,9 +29,15 @@ export async function runInstalledEtcdctl(machine: Machine, command: string, arg
   // The terminal sends Ctrl-C to the other program too, which decides when to end.
   const interrupts = machine.onInterrupt(() => undefined);
   const { exitCode } = await machine.run({ command, args, environment }).finally(() => interrupts.dispose());
-  if (exitCode === 0 && line.includes('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
+  if (exitCode === 0 && words.startsWith('snapshot restore')) await machine.errors.write(`${howToRestore('FILE')}\n`);
   if (exitCode !== 0 && /\/etc\/kubernetes|:2379\b/.test(line)) await machine.errors.write(`${labHint}\n`);
   return exitCode;
+}
+
+/** After `--`, nothing is a flag. */
+function asksForHelp(args: readonly string[]): boolean {
+  const first = args.find((word) => ['--help', '-h', '--'].includes(word));
+  return first !== undefined && first !== '--';
 }
 
 /** The address of one of the lab's members. */

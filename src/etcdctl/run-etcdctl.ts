@@ -1,6 +1,6 @@
 import { closest, concatBytes, encodeText, ownValue } from '../base/index.ts';
 import { FlagError, type Machine, type Output, parseFlags } from '../kubectl/index.ts';
-import { type Call, EtcdctlExit, globalFlags, lacking, type Lines, problemOf } from './command.ts';
+import { type Call, EtcdctlExit, globalFlags, lacking, type Lines, problemOf, wordPlaces } from './command.ts';
 import { allCommands, lackingCommands, lackingFlags } from './command-list.ts';
 import { createConnection } from './connection.ts';
 import { helpLines } from './help.ts';
@@ -42,9 +42,7 @@ async function dispatch(machine: Machine, args: readonly string[]): Promise<void
 
 /** Finds the name of a command or a group, or ''. Flags may stand before each of its words. */
 function findName(args: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {
-  const takesValue = (word = '') =>
-    Object.entries(globalFlags).some(([name, { short, bare }]) => !bare && [`--${name}`, `-${short}`].includes(word));
-  const [first, second] = [...args.keys()].filter((at) => !args[at]?.startsWith('-') && !takesValue(args[at - 1]));
+  const [first, second] = wordPlaces(args);
   if (first === undefined) return { name: '', rest: args };
   const word = args[first] as string;
   const words = new Set(Object.keys(allCommands).map((name) => name.replace(/ .*/, '')));

@@ -139,6 +139,14 @@ describe('our etcdctl on our etcd', () => {
       expect(readFileSync(path.join(folder, 'seen'), 'utf8')).toBe(
         `get a ${endpoint} ${key}\nget --endpoints ${endpoint}  ${key}\nget --endpoints=other:1  \n`,
       );
+
+      // Without the lab, it would ask whatever listens on etcd's usual port.
+      const runsWithoutLab = async (line: string) =>
+        (await run(line, { DRYDOCK_ETCDCTL: program, DRYDOCK_LAB: path.join(folder, 'none') })) === '[exit 3]';
+      for (const line of ['version', '-w json snapshot status s.db', 'put --help', 'help put'])
+        expect([line, await runsWithoutLab(line)]).toEqual([line, true]);
+      for (const line of ['put version 2', 'del help', 'put -- a -h', 'put snapshot status'])
+        expect([line, await runsWithoutLab(line)]).toEqual([line, false]);
     },
   );
 });
