@@ -38,6 +38,8 @@ export interface MemberStatus {
   readonly appliedIndex: number;
   /** True if it runs, and it and a leader with a quorum hear each other. */
   readonly isReachable: boolean;
+  /** Why it has stopped by itself, as when its disk fails. Absent again once it has started. */
+  readonly failure?: string;
 }
 
 /** What is wrong with a member, on purpose. */

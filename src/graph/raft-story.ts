@@ -6,6 +6,7 @@ import {
   quorumOf,
   quorumReason,
   votersOf,
+  votingCountOf,
 } from '../health/index.ts';
 
 /** What is going on between the members, in plain words. */
@@ -66,7 +67,7 @@ function tellElection(members: readonly MemberState[]): RaftStory {
       name,
       term,
       votes.length,
-      members.length,
+      votingCountOf(members),
     ),
     more: [
       message('It needs {0}. A member votes once in a term, and only for a log as new as its own.', quorumOf(members)),
@@ -75,7 +76,7 @@ function tellElection(members: readonly MemberState[]): RaftStory {
 }
 
 function tellLeader(leader: MemberState, members: readonly MemberState[], trouble: Message | undefined): RaftStory {
-  const [count, quorum] = [members.length, quorumOf(members)];
+  const [count, quorum] = [votingCountOf(members), quorumOf(members)];
   const voters = votersOf(leader, members);
   const won = message('It won the election of term {0} with {1} of {2} votes.', leader.term, voters.length, count);
   return {

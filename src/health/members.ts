@@ -1,4 +1,4 @@
-import { type ObjectRef, parseDuration, type RaftLink, type RaftMember } from '../api/index.ts';
+import { type ObjectRef, parseDuration, quorumAmong, type RaftLink, type RaftMember } from '../api/index.ts';
 import { type Message, message } from './message.ts';
 
 /** A member of etcd, with what is wrong with it. */
@@ -13,6 +13,8 @@ export interface MemberState {
   readonly isReachable: boolean;
   /** True if the load balancer sends requests to its API server. */
   readonly isServing: boolean;
+  /** Why it has stopped by itself. */
+  readonly failure: string | undefined;
   readonly diskDelayMs: number;
   /** Its bad links, also those that stand in the spec of the peer. */
   readonly links: readonly { readonly peer: string; readonly delayMs: number; readonly lossPercent: number }[];
@@ -38,6 +40,7 @@ export function memberStates(objects: Iterable<RaftMember>): readonly MemberStat
       votes: status.votes ?? [],
       isReachable: status.reachable,
       isServing: status.serving,
+      failure: status.failure,
       diskDelayMs: msOf(spec.diskDelay),
       links,
     };
@@ -62,9 +65,12 @@ export function memberOf({ kind, namespace, name }: ObjectRef): string | undefin
   return match === null ? undefined : `etcd${match[1] ?? '-1'}`;
 }
 
-/** How many members must agree: more than half of those that vote. */
-export const quorumOf = (members: readonly MemberState[]): number =>
-  Math.floor(members.filter(({ role }) => role !== 'Learner').length / 2) + 1;
+/** How many members may vote: all but the learners. */
+export const votingCountOf = (members: readonly MemberState[]): number =>
+  members.filter(({ role }) => role !== 'Learner').length;
+
+/** How many members must agree. */
+export const quorumOf = (members: readonly MemberState[]): number => quorumAmong(votingCountOf(members));
 
 /** The member that leads a quorum. One that is cut off or paused may still take itself for the leader. */
 export const leaderOf = (members: readonly MemberState[]): MemberState | undefined =>

@@ -37,6 +37,16 @@ describe('the sentence of the Raft view', () => {
       'It won the election of term 3 with 2 of 3 votes.',
       'etcd works without etcd-1.',
     ]));
+  it('does not count a learner', () => {
+    const voted = { votedFor: 'etcd-1' };
+    expect(told(membersWith({ role: 'Leader', ...voted }, voted, {}, { role: 'Learner' }), 4)).toEqual([
+      'etcd-1 leads. A change counts once 2 of 3 members have it.',
+      'It won the election of term 2 with 2 of 3 votes.',
+    ]);
+    expect(told(membersWith({ role: 'Candidate', votes: ['etcd-1'] }, {}, {}, { role: 'Learner' }))[0]).toBe(
+      'etcd-1 wants to lead in term 2. It has 1 of 3 votes.',
+    );
+  });
   it('offers three control planes to a member that is alone, until they are asked for', () => {
     const one = membersWith({ role: 'Leader' });
     expect(told(one).at(-1)).toBe('Switch to three control planes');

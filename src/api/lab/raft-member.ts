@@ -10,6 +10,9 @@ const states = ['Running', 'Stopped', 'Paused'] as const;
 const delayMsMax = 60_000;
 const linksMax = 5;
 
+/** How many members must agree: more than half of those that vote. */
+export const quorumAmong = (voters: number): number => Math.floor(voters / 2) + 1;
+
 /** A message that a member has sent to another one. */
 export interface RaftMessage {
   /** Counts the messages of all members, so that a viewer knows their order. */
@@ -50,6 +53,8 @@ export interface RaftMember extends KubernetesObject {
     readonly reachable: boolean;
     /** Whether the load balancer sends requests to the API server of this control plane. */
     readonly serving: boolean;
+    /** Why it has stopped by itself. Its spec says Stopped then. */
+    readonly failure?: string;
     /** The components of this control plane that hold their Lease. */
     readonly leases?: readonly ('kube-scheduler' | 'kube-controller-manager')[];
     /** Only in a watch with raftMessagesSelector: what it has sent since the last event. */
@@ -122,6 +127,10 @@ const schema = addSchema(
             lag: { ...count, description: 'How many committed entries it has not carried out yet.' },
             reachable: { ...flag, description: 'True if it runs and is in touch with a leader that has a quorum.' },
             serving: { ...flag, description: 'True if the load balancer sends requests to its API server.' },
+            failure: {
+              ...text,
+              description: 'Why it has stopped by itself. Remove the cause, and set spec.state to Running.',
+            },
             leases: { ...texts, description: 'Its components that hold their Lease, and so do the work.' },
             messages: {
               type: 'array',

@@ -6,6 +6,7 @@ import {
   type Operation,
   type Store,
   StoreError,
+  storeErrorOf,
   type TxnRequest,
   type TxnResult,
 } from '../../etcd/index.ts';
@@ -152,6 +153,8 @@ export function storeFailure(error: unknown): StatusError | unknown {
   if (error.code === 'future-revision')
     return newStatusError(504, 'Timeout', 'etcdserver: mvcc: required revision is a future revision');
   if (error.code === 'unavailable') {
+    // A member of several has stopped. It does not serve reads either, but the others go on.
+    if (storeErrorOf(error.message) !== undefined) return newStatusError(503, 'ServiceUnavailable', error.message);
     const text = `etcdserver: ${error.message}: nothing can be written until the cause is gone and the cluster is started again; all that was acknowledged is safe and can be read`;
     return newStatusError(503, 'ServiceUnavailable', text, { causes: [{ message: error.message }] });
   }

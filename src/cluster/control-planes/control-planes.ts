@@ -1,4 +1,5 @@
 import { createTurns, type Disposable, DisposableStore, Emitter, messageOf } from '../../base/index.ts';
+import { quorumAmong } from '../../api/index.ts';
 import type { ApiServer } from '../../apiserver/index.ts';
 import type { Etcd, Member, Members, MemberTrouble, MessageView, Store } from '../../etcd/index.ts';
 import type { Clock } from '../../world/index.ts';
@@ -55,7 +56,7 @@ export class ControlPlanes {
 
   /** How many members must agree. */
   get quorum(): number {
-    return Math.floor(this.planes.filter((plane) => plane.isVoter).length / 2) + 1;
+    return quorumAmong(this.planes.filter((plane) => plane.isVoter).length);
   }
 
   get hasQuorum(): boolean {

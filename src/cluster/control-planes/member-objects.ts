@@ -31,9 +31,10 @@ export function memberObjects(planes: ControlPlanes, { clock, machineClock }: Et
         spec: { state: 'Running' },
       };
       written.set(member, own);
-      const status = statusOf(plane, member, own.spec, commit, planes.isServing(plane));
+      const spec = member.state() === 'Stopped' ? { ...own.spec, state: 'Stopped' as const } : own.spec;
+      const status = statusOf(plane, member, spec, commit, planes.isServing(plane));
       const labels = { ...own.metadata.labels, role: status.role?.toLowerCase() ?? 'none' };
-      return { ...own, metadata: { ...own.metadata, labels }, status };
+      return { ...own, metadata: { ...own.metadata, labels }, spec, status };
     });
   };
   const follow = (onChange: () => void) => planes.observe((message) => message ?? onChange());
@@ -78,7 +79,8 @@ function statusOf(
   commit: number,
   serving: boolean,
 ): RaftMember['status'] {
-  const { role, term, leader, votedFor, votes, lastIndex, commitIndex, appliedIndex, isReachable } = member.status();
+  const { role, term, leader, votedFor, votes, lastIndex, commitIndex, appliedIndex, isReachable, failure } =
+    member.status();
   const leases = leadingNames.filter((name) => plane.leases.has(name));
   return {
     ...(state !== 'Stopped' && { role }),
@@ -92,6 +94,7 @@ function statusOf(
     lag: Math.max(0, commit - appliedIndex),
     reachable: isReachable,
     serving,
+    ...(failure !== undefined && { failure }),
     ...(leases.length > 0 && { leases }),
   };
 }

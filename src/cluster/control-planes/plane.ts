@@ -38,7 +38,7 @@ export class Plane {
   /** Undefined if the lab uses an etcd outside of itself. */
   readonly member: Member | undefined;
   readonly logs: PlaneLogs;
-  /** True while its member is stopped or paused on purpose. */
+  /** True while its member is stopped or paused. */
   isSwitchedOff = false;
   /** True while its member is being removed. */
   isLeaving = false;
@@ -89,6 +89,10 @@ export class Plane {
    * another, so all stay in: their errors say what is wrong.
    */
   check(hasQuorum: boolean): boolean {
+    if (!this.isSwitchedOff && this.member?.status().failure !== undefined) {
+      this.isSwitchedOff = true;
+      return true;
+    }
     const wasHealthy = this.isHealthy;
     if (hasQuorum) this.probe();
     else this.isSlow = false;

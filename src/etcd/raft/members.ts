@@ -28,7 +28,7 @@ export async function openMembers({ contents, ...options }: MembersOptions): Pro
   const memberOf = (seat: Seat): Member => {
     const { id, name } = seat;
     const status = () => viewMember(group, seat);
-    const state = () => seat.trouble.state;
+    const state = () => (seat.failure === undefined ? seat.trouble.state : 'Stopped');
     const member = members.get(seat) ?? { id: numberOf(id), name, etcd: memberEtcd(group, seat), status, state };
     members.set(seat, member);
     return member;

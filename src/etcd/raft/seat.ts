@@ -18,6 +18,8 @@ export class Seat {
   /** Undefined: it is stopped. */
   replica: Replica | undefined;
   trouble: MemberTrouble = {};
+  /** See MemberStatus.failure. */
+  failure: string | undefined;
   isClosed = false;
   /** What people could see of it when it stopped. */
   last: { readonly trace: Trace; readonly store: StoreStatus } | undefined;
@@ -88,6 +90,7 @@ export class Seat {
       const folder = await Folder.open(disk, clock, recovered);
       if (!isWanted()) return folder.close();
       this.used = { disk };
+      this.failure = undefined;
       this.replica = new Replica(recovered, folder, clock, this.around, (error) => this.fail(error));
     });
   }
@@ -102,9 +105,10 @@ export class Seat {
 
   private fail(error: unknown): void {
     const { onFailure } = this.around.options;
+    this.failure = messageOf(error);
     this.stop();
     this.around.onWorked();
-    if (onFailure !== undefined) onFailure(this.name, messageOf(error));
+    if (onFailure !== undefined) onFailure(this.name, this.failure);
     else if (!(error instanceof DiskError)) throw error;
   }
 

@@ -10,9 +10,9 @@ import { statusOf, traceOf } from './trace.ts';
 
 /** See Member.status. */
 export function viewMember(group: Group, seat: Seat): MemberStatus {
-  const { replica, last } = seat;
+  const { replica, last, failure } = seat;
   const status = replica === undefined ? assertDefined(last, 'the last status').trace.status : statusOf(replica.raft);
-  return { ...status, isReachable: group.isReachable(seat) };
+  return { ...status, isReachable: group.isReachable(seat), ...(failure !== undefined && { failure }) };
 }
 
 /** See Members.entries. */

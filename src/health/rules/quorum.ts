@@ -16,6 +16,8 @@ export function quorumReason(members: readonly MemberState[]): Reason | undefine
     largestCircle(started).length >= Math.max(quorum, inTouch.length + 1)
       ? { kind: 'repair', title: message('Start {0} again', first.name), member: first.name }
       : { kind: 'repair', title: message('Repair all members') };
+  const failed = out.find(({ failure }) => failure !== undefined);
+  const cause = failed?.failure && { label: message('{0} says', failed.name), parts: [{ text: failed.failure }] };
   if (inTouch.length >= quorum)
     return {
       id: 'member-out',
@@ -24,6 +26,7 @@ export function quorumReason(members: readonly MemberState[]): Reason | undefine
       sentence: message('etcd works without {0}.', names),
       more: message('{0} of {1} members are in touch, and {2} are needed.', inTouch.length, count, quorum),
       short: message('member is out'),
+      ...(cause && { proof: cause }),
       fixes: [fix],
     };
   return {
@@ -38,7 +41,7 @@ export function quorumReason(members: readonly MemberState[]): Reason | undefine
       inTouch.length,
     ),
     short: message('no quorum'),
-    proof: { label: message('Out of touch'), parts: [{ text: names }] },
+    proof: cause || { label: message('Out of touch'), parts: [{ text: names }] },
     fixes: [fix],
   };
 }

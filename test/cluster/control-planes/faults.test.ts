@@ -1,5 +1,10 @@
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { storeFailure } from '../../../src/apiserver/registry/commit.ts';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
+import type { Member } from '../../../src/etcd/index.ts';
+import { Folder } from '../../../src/etcd/raft/files/folder.ts';
+import { memberStates, quorumReason } from '../../../src/health/index.ts';
+import { DiskError } from '../../../src/world/index.ts';
 import { startLab } from './lab.ts';
 
 const all = ['etcd-1', 'etcd-2', 'etcd-3'];
@@ -31,6 +36,25 @@ describe('three control planes', () => {
     await lab.ready(3);
     expect((await lab.members()).map(({ status }) => status.lag)).toEqual([0, 0, 0]);
     expect(await systemPods()).toEqual(['etcd-2-node-1', 'etcd-3-node-1', 'etcd-node-1']);
+  });
+
+  it('show a member whose disk has failed as stopped, with the cause, until it is started', async () => {
+    lab = await startLab(3);
+    const [name, cause] = [await lab.leader(), 'no space left on device'];
+    const { etcd } = lab.cluster.controlPlanes.members?.list().find((member) => member.name === name) as Member;
+    // The leader is the first to write.
+    const write = vi.spyOn(Folder.prototype, 'write').mockRejectedValueOnce(new DiskError('ENOSPC', cause));
+    const { error } = await lab.outcome(etcd.execute({ type: 'delete', key: 'any' }));
+    write.mockRestore();
+    expect(storeFailure(error)).toMatchObject({ code: 503, message: 'etcdserver: server stopped' });
+    await lab.advance(1000);
+    const { spec, status } = await lab.memberObjects.get(name);
+    expect([spec.state, status.role, status.serving, status.leases]).toEqual(['Stopped', undefined, false, undefined]);
+    expect(status.failure).toBe(cause);
+    expect(quorumReason(memberStates(await lab.members()))?.proof?.parts).toEqual([{ text: cause }]);
+    await lab.set(running, name);
+    await lab.ready(3);
+    expect((await lab.memberObjects.get(name))['status'].failure).toBeUndefined();
   });
 
   it('refuse writes and reads without a quorum, while pods serve; after ten minutes nothing is lost', async () => {
