@@ -34,7 +34,7 @@ import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { followNetworkSettings, installNetwork } from './network-addon.ts';
 import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
-import { createRestores, labFactsOf } from './restore/restores.ts';
+import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
 import { createSwitch } from './switch.ts';
 
 const serviceCidr = '10.96.0.0/12';
@@ -113,7 +113,7 @@ export async function startCluster({
   const decisions = new Decisions();
   const componentMetrics = new MetricsRegistry();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
-  const restores = createRestores(world, {
+  const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
     machineClock: machineWorld.clock,
     planes: () => planes,

@@ -20,7 +20,7 @@ import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { startLabDocker } from './lab-docker.ts';
 import { openOuterEtcd, type OuterEtcdOptions } from './outer-etcd.ts';
-import { labFactsOf } from './restore/restores.ts';
+import { labFactsOf } from './restore/restore-objects.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
@@ -153,12 +153,13 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       etcdHealth: outerEtcd?.health,
       controlPlanes: options.controlPlanes,
       async checkStore(opened) {
+        if (options.snapshot !== undefined) {
+          const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
+          const { restoreAtStart } = await import('./restore/restorer.ts');
+          const { revision, items } = await restoreAtStart(opened, options.snapshot, lab);
+          options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
+        }
         await checkEncryption(opened, options);
-        if (options.snapshot === undefined) return;
-        const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
-        const { restoreAtStart } = await import('./restore/restorer.ts');
-        const { revision, items } = await restoreAtStart(opened, options.snapshot, lab);
-        options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
       },
       binPacking: options.binPacking === true,
       authorityPem: certificates.authority.certificatePem,

@@ -1,9 +1,8 @@
 import type { Command, Step } from './commands.ts';
 import type { EntryView, Etcd, Member, Members } from './members.ts';
-import { afterAllKeys, StoreError, type StoreEvent } from './store.ts';
+import { allKeys, StoreError, type StoreEvent } from './store.ts';
 
 const name = 'etcd-1';
-const allKeys = { key: '', rangeEnd: afterAllKeys };
 
 /**
  * Shows a store without Raft as an etcd of one member. That member always leads, in term 1. It needs no Raft log, so its

@@ -79,9 +79,15 @@ export interface Compare {
 export type Operation =
   /**
    * `value` is called once, when the write gets its revision, so that the object can contain it as its resourceVersion.
-   * A store that can't know the revision yet gives 0.
+   * A store that can't know the revision yet gives 0. `lease` is for a store without Raft that copies another one: it is
+   * only noted, and need not exist.
    */
-  | { readonly type: 'put'; readonly key: string; readonly value: (revision: number) => StoredValue }
+  | {
+      readonly type: 'put';
+      readonly key: string;
+      readonly value: (revision: number) => StoredValue;
+      readonly lease?: bigint | undefined;
+    }
   /** `previous` replaces the last state that watchers get. It may contain the revision of the deletion. */
   | { readonly type: 'delete'; readonly key: string; readonly previous?: (revision: number) => StoredValue };
 
@@ -177,6 +183,9 @@ export function storeErrorOf(message: string): StoreError | undefined {
 
 /** As the end of a range, it takes in all keys from the start on. etcd: a range_end of one zero byte. */
 export const afterAllKeys = '\uffff';
+
+/** The range of all keys. */
+export const allKeys = { key: '', rangeEnd: afterAllKeys } as const;
 
 /** The end of the range of all keys that start with a prefix. Kubernetes and etcd: clientv3.GetPrefixRangeEnd. */
 export function prefixRangeEnd(prefix: string): string {

@@ -4,7 +4,7 @@ import { ciphers } from '../../src/apiserver/http/index.ts';
 import { readEncryptionConfiguration, type UserInfo } from '../../src/apiserver/index.ts';
 import { decodeText, encodeBase64, encodeText } from '../../src/base/index.ts';
 import type { ClusterSpec } from '../../src/cluster/cluster-spec.ts';
-import { type KeyValue, StoreError } from '../../src/etcd/index.ts';
+import { allKeys, type Command, type Etcd, type KeyValue, StoreError } from '../../src/etcd/index.ts';
 import { admin, type Loose, merge, namesOf, refusal, startConformanceCluster } from '../conformance/cluster.ts';
 import { fileOf } from '../etcd/backup-samples.ts';
 
@@ -23,7 +23,7 @@ async function startLab(nodes = 2, spec: Partial<ClusterSpec> = {}) {
   };
   onTestFinished(() => settled(fixture.stop()));
   const store = () => cluster.controlPlanes.store;
-  const keys = async () => (await settled(store().range({ key: '', rangeEnd: '\uffff' }))).items;
+  const keys = async () => (await settled(store().range(allKeys))).items;
   const pods = async () => (await settled(resource('v1', 'pods', 'shop').list())).items;
   const create = (groupVersion: string, plural: string, body: object, namespace?: string, user = admin) =>
     settled(resource(groupVersion, plural, namespace, user).create(body));
@@ -34,6 +34,11 @@ async function startLab(nodes = 2, spec: Partial<ClusterSpec> = {}) {
     keys,
     pods,
     create,
+    execute: (command: Command) => settled((store() as Etcd).execute(command)),
+    textAt: async (key: string) => {
+      const item = (await keys()).find((each) => each.key === key);
+      return item && decodeText(item.value.bytes());
+    },
     revision: () => String(store().status().revision),
     snapshot: async (more: readonly KeyValue[] = []) =>
       encodeBase64(
@@ -73,6 +78,12 @@ const stored = (key: string, value: object | string): KeyValue => {
   return { key, value: { object: undefined, bytes: () => bytes }, createRevision: 2, modRevision: 2, version: 1 };
 };
 
+function encryptionBy(provider: string) {
+  const providers = [{ [provider]: { keys: [{ name: 'one', secret: btoa('k'.repeat(32)) }] } }];
+  const file = { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration' };
+  return readEncryptionConfiguration({ ...file, resources: [{ resources: ['secrets'], providers }] }, ciphers);
+}
+
 describe('a restore', () => {
   it('names the way that works without a quorum', async () => {
     const own = await startLab(1, { controlPlanes: 3 });
@@ -98,6 +109,9 @@ describe('a restore', () => {
     expect(await own.pods()).toEqual([]);
 
     const { undoRevision, fromAnotherLab } = await own.restore({ snapshot });
+    const entries = (await own.resource(lab, 'raftentries').list({ fieldSelector: 'spec.origin=Person' })).items;
+    const { verb, key } = entries.at(-1)?.spec ?? {};
+    expect([verb, key]).toEqual([count === 1 ? undefined : 'txn', undefined]);
     await own.advance(15_000);
     expect([running(await own.pods()), await secrets(), fromAnotherLab]).toEqual([before, ['web'], false]);
     const [slice] = (await own.settled(own.resource('discovery.k8s.io/v1', 'endpointslices', 'shop').list())).items;
@@ -216,13 +230,7 @@ describe('a restore', () => {
   });
 
   it('keeps Secrets encrypted, and is refused without their key', async () => {
-    const providers = [{ aesgcm: { keys: [{ name: 'one', secret: btoa('k'.repeat(32)) }] } }];
-    const file = { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration' };
-    const encryption = readEncryptionConfiguration(
-      { ...file, resources: [{ resources: ['secrets'], providers }] },
-      ciphers,
-    );
-    const own = await startLab(1, { encryption });
+    const own = await startLab(1, { encryption: encryptionBy('aesgcm') });
     await own.openShop(0);
     const [revision, snapshot] = [own.revision(), await own.snapshot()];
     for (const spec of [{ revision }, { snapshot }]) {
@@ -233,6 +241,38 @@ describe('a restore', () => {
       expect((await own.resource('v1', 'secrets', 'shop').get('web')).data).toEqual({ key: btoa('hidden') });
     }
     expect(await refusal((await startLab(1)).restore({ snapshot }))).toMatch(/^400 .*encrypted with the key "one"/);
+  });
+
+  it('does not encrypt what is no object, since the next start could not open it', async () => {
+    const own = await startLab(1, { encryption: encryptionBy('aescbc') });
+    const key = '/registry/secrets/default/z';
+    await own.restore({ snapshot: await own.snapshot([stored(key, 'hello')]) });
+    expect(await own.textAt(key)).toBe('hello');
+  });
+
+  it('removes a value of today that no key opens, and can still be undone', async () => {
+    const own = await startLab(1);
+    const [key, snapshot] = ['/registry/secrets/default/y', await own.snapshot()];
+    await own.execute({ type: 'put', key, value: encodeText('k8s:enc:aescbc:v1:lost:xxxx') });
+    const { undoRevision } = await own.restore({ snapshot });
+    expect(await own.textAt(key)).toBeUndefined();
+    await own.restore({ revision: undoRevision });
+    expect(await own.textAt(key)).toBeUndefined();
+  });
+
+  it('leaves keys with a lease as they are now', async () => {
+    const own = await startLab(1);
+    const put = (key: string, value: string, lease?: bigint) =>
+      own.execute({ type: 'put', key, value: encodeText(value), ...(lease && { lease }) });
+    for (const lease of [1n, 2n]) await own.execute({ type: 'grant', lease, ttlSeconds: 600 });
+    await put('ended', 'old', 1n);
+    await put('taken', 'old');
+    const revision = own.revision();
+    await own.execute({ type: 'revoke', lease: 1n });
+    for (const key of ['taken', 'added']) await put(key, 'new', 2n);
+    await own.restore({ revision });
+    const texts = [await own.textAt('ended'), await own.textAt('taken'), await own.textAt('added')];
+    expect(texts).toEqual([undefined, 'new', 'new']);
   });
 
   it('is refused with a reason before anything stops', async () => {

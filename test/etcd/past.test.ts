@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openDiskStore, prefixRangeEnd, type Store } from '../../src/etcd/index.ts';
+import { type Etcd, openDiskStore, prefixRangeEnd, type Store } from '../../src/etcd/index.ts';
 import { countToRemove } from '../../src/etcd/past/segment.ts';
 import { DiskError, subDisk } from '../../src/world/index.ts';
 import { createSimulatedWorld, type SimulatedDisk, type SimulatedWorld } from '../../src/world/simulated/index.ts';
@@ -10,7 +10,7 @@ const contentsAt = async (store: Store, revision: number) =>
   (await store.range({ ...all, revision, past: true })).items.map(show);
 
 /** Opens a store whose past is in a folder beside it. The log is short, so that snapshots replace files often. */
-function openOn(disk: SimulatedDisk, world: SimulatedWorld, problems: string[], bytesMax?: number): Promise<Store> {
+function openOn(disk: SimulatedDisk, world: SimulatedWorld, problems: string[], bytesMax?: number): Promise<Etcd> {
   return openDiskStore({
     disk: subDisk(disk, 'etcd'),
     revive: (bytes) => ({ object: undefined, bytes: () => bytes }),
@@ -62,6 +62,17 @@ describe('the past', () => {
       }
       expect(problems).toEqual([]);
     }
+  });
+
+  it('knows which keys had a lease', async () => {
+    const world = createSimulatedWorld(1);
+    const store = await openOn(world.disk, world, []);
+    await store.execute({ type: 'grant', lease: 7n, ttlSeconds: 60 });
+    const { revision } = await store.execute({ type: 'put', key: '/lock', value: new Uint8Array(1), lease: 7n });
+    for (let index = 0; index < 100; index++) await putNow(store, '/leases/a', 'x'.repeat(100));
+    await world.clock.advance(quietMs);
+    await compact(store);
+    expect((await store.range({ ...all, revision, past: true })).items.map(({ lease }) => lease)).toEqual([7n]);
   });
 
   it('removes the oldest revisions when it has grown to its limit, and says which is the earliest', async () => {

@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/index.ts';
-import { prefixRangeEnd, type Store, type StoreError, type StoreEvent } from '../../etcd/index.ts';
+import { allKeys, prefixRangeEnd, type Store, type StoreError, type StoreEvent } from '../../etcd/index.ts';
 import type { Clock } from '../../world/index.ts';
 import { History } from './event-history.ts';
 import type { CacheHost, CacheShape } from './cache-types.ts';
@@ -12,7 +12,6 @@ const bookmarkIntervalMs = 60_000;
 /** If the store was not available, the caches are loaded again after this time. */
 const retryMs = 1000;
 /** All keys of etcd. So the caches' revision also follows writes of others. */
-const allKeys = { key: '', rangeEnd: '\uffff' } as const;
 const ownKeys = { key: registryPrefix, rangeEnd: prefixRangeEnd(registryPrefix) };
 /** The memory for a change in the store's history, without its key and value. */
 const changeBytes = 200;

@@ -1,6 +1,6 @@
 import type { Disposable } from '../../base/index.ts';
 import {
-  afterAllKeys,
+  allKeys,
   type Change,
   type Contents,
   type Etcd,
@@ -13,7 +13,6 @@ import type { Clock } from '../../world/index.ts';
 
 /** The archive gets the latest changes this often. */
 const copyMs = 500;
-const allKeys = { key: '', rangeEnd: afterAllKeys };
 
 interface ArchiveOptions {
   readonly clock: Clock;
@@ -136,5 +135,5 @@ export function newestOf(members: Members): Etcd | undefined {
 
 const operationsOf = ({ events }: Change): readonly Operation[] =>
   events.map(({ type, key, keyValue }) =>
-    type === 'put' ? { type, key, value: () => keyValue.value } : { type, key },
+    type === 'put' ? { type, key, value: () => keyValue.value, lease: keyValue.lease } : { type, key },
   );

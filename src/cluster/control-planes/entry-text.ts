@@ -7,7 +7,7 @@ type Description = Omit<RaftEntry['spec'], 'index' | 'term'>;
 /** Who has asked for a write, and with which command. */
 export type Author = Pick<Description, 'user' | 'command'>;
 
-/** Names one write of an API server: a key can go on from each of its states only once. */
+/** Names a write of an API server by its key and the revision that it replaces. Only one such write can succeed. */
 export const writeName = (key: string, modRevision: number) => `${modRevision} ${key}`;
 
 /** The components of Kubernetes have names that start with system:. */
@@ -20,14 +20,16 @@ export function describeCommand(
   resources: readonly ResourceDefinition[],
 ): Description {
   if (command === undefined) return { origin: 'Raft' };
-  const write = firstWrite(command);
+  const writes = writesOf(command);
+  const [write] = writes;
   if (write === undefined) return { origin: 'Raft', verb: command.type };
   const { key } = write;
   const object = objectAt(key, resources);
   const what = { key: fromKeyText(key), ...(object && { object }) };
   const conditions = command.type === 'transaction' ? command.conditions : [];
   const condition = conditions.find((each) => each.key === key && each.target === 'modRevision');
-  // An API server always compares. So this comes from etcdctl.
+  // An API server always compares. So these come from etcdctl or from a restore.
+  if (condition === undefined && writes.length > 1) return { origin: 'Person', verb: 'txn' };
   if (object === undefined || condition === undefined) return { origin: 'Person', verb: write.type, ...what };
   const author = authors.get(writeName(key, Number(condition.operand)));
   const isHeartbeat = object.resource === 'leases';
@@ -39,10 +41,10 @@ export function describeCommand(
   };
 }
 
-function firstWrite(command: Command): Extract<Step, { type: 'put' | 'delete' }> | undefined {
-  if (command.type === 'put' || command.type === 'delete') return command;
-  if (command.type !== 'transaction') return undefined;
-  return [...command.success, ...command.failure].map(firstWrite).find((write) => write !== undefined);
+function writesOf(command: Command): readonly Extract<Step, { type: 'put' | 'delete' }>[] {
+  if (command.type === 'put' || command.type === 'delete') return [command];
+  if (command.type !== 'transaction') return [];
+  return [...command.success, ...command.failure].flatMap(writesOf);
 }
 
 function objectAt(key: string, resources: readonly ResourceDefinition[]): MomentObject | undefined {

@@ -49,10 +49,11 @@ export function* changesOf(source: Source, now: readonly KeyValue[], lab: LabFac
   for (const item of withMachines(source.items, lab)) {
     const { key } = item;
     if (key.startsWith(prefix.namespaces)) namespaces.add(key.slice(prefix.namespaces.length));
-    const today = unseen.get(key)?.value;
-    const isMachineOfToday = today !== undefined && key.startsWith(prefix.machines);
-    if (isOfToday(item) || isMachineOfToday || key.startsWith(prefix.faults)) continue;
+    const current = unseen.get(key);
+    const stays = current !== undefined && (isOfToday(current) || key.startsWith(prefix.machines));
+    if (isOfToday(item) || stays || key.startsWith(prefix.faults)) continue;
     unseen.delete(key);
+    const today = current?.value;
     const next = restored(item, today, lab);
     yield isEqual(next, today) ? undefined : { key, next, today };
   }

@@ -1,12 +1,9 @@
 import type { ConfigMap } from '../../api/index.ts';
 import { isProtobuf, reviveStoredValue } from '../../apiserver/index.ts';
 import { BackupError, type Pause, readBackup } from '../../etcd/backup/index.ts';
-import { type Store, StoreError } from '../../etcd/index.ts';
+import { allKeys, type Store, StoreError } from '../../etcd/index.ts';
 import { objectIn, prefix } from './keys.ts';
 import type { LabFacts, Source } from './plan.ts';
-
-/** All keys of a store. */
-export const allKeys = { key: '', rangeEnd: '\uffff' } as const;
 
 /** The store as it was. Throws StoreError compacted or future-revision. */
 export async function sourceAt(store: Store, revision: number): Promise<Source> {

@@ -1,10 +1,9 @@
 import { messageOf } from '../../base/index.ts';
 import { reviveStoredValue } from '../../apiserver/index.ts';
 import { BackupError, type Pause } from '../../etcd/backup/index.ts';
-import type { KeyValue, Operation, Store } from '../../etcd/index.ts';
-import { prefix } from './keys.ts';
+import { allKeys, type KeyValue, type Operation, type Store } from '../../etcd/index.ts';
+import { objectIn, prefix } from './keys.ts';
 import { changesOf, type KeyChange, type LabFacts, type Source } from './plan.ts';
-import { allKeys } from './sources.ts';
 import { notedChanges } from './trust.ts';
 
 /** What is restored, and where. */
@@ -23,18 +22,28 @@ const sliceKeys = 100;
 /** Compares the store with the source. Returns the store's state too, as the way back. */
 export async function planRestore({ store, source, lab, folders, pause }: Job) {
   const { revision, items } = await store.range(allKeys);
-  const before: Source = { revision, items, hasSecrets: true };
   let count = 0;
   const pace = () => (++count % sliceKeys === 0 ? pause() : undefined);
-  const plain = async (all: readonly KeyValue[]) => {
+  const plain = async (all: readonly KeyValue[], open: typeof decrypted) => {
     const done: KeyValue[] = [];
     for (const item of all) {
-      done.push(decrypted(item, lab));
+      done.push(open(item, lab));
       await pace();
     }
     return done;
   };
-  const [wanted, now] = [{ ...source, items: await plain(source.items) }, await plain(items)];
+  const wanted = { ...source, items: await plain(source.items, decrypted) };
+  // A value of today that no key opens is replaced or deleted like any other. The way back leaves it out.
+  const unreadable = new Set<KeyValue>();
+  const now = await plain(items, (item) => {
+    try {
+      return decrypted(item, lab);
+    } catch {
+      unreadable.add(item);
+      return item;
+    }
+  });
+  const before: Source = { revision, items: items.filter((item) => !unreadable.has(item)), hasSecrets: true };
   try {
     const changes: KeyChange[] = [];
     for (const change of changesOf(wanted, now, lab)) {
@@ -53,7 +62,9 @@ export async function planRestore({ store, source, lab, folders, pause }: Job) {
 export async function writeChanges({ store, lab }: Job, changes: readonly KeyChange[]): Promise<number> {
   const operations = changes.map(({ key, next }): Operation => {
     if (next === undefined) return { type: 'delete', key };
-    const bytes = key.startsWith(prefix.registry) ? lab.encryption.encrypt(key, next.bytes()) : next.bytes();
+    // Decrypting accepts only objects. Anything else would keep the lab from starting.
+    const isObject = key.startsWith(prefix.registry) && objectIn(next) !== undefined;
+    const bytes = isObject ? lab.encryption.encrypt(key, next.bytes()) : next.bytes();
     return { type: 'put', key, value: (revision) => reviveStoredValue(bytes, revision) };
   });
   return (await store.txn({ compare: [], operations })).revision;

@@ -77,7 +77,8 @@ export class Mvcc {
     const revision = this.headRevision + 1;
     const all = operations.map((operation) => {
       const previous = this.head(operation.key);
-      if (operation.type === 'put') return putEvent(operation.key, operation.value(revision), revision, previous);
+      if (operation.type === 'put')
+        return putEvent(operation.key, operation.value(revision), revision, previous, operation.lease);
       return previous && deleteEvent(previous, revision, operation.previous?.(revision));
     });
     const events = all.includes(undefined) ? all.filter((event) => event !== undefined) : (all as StoreEvent[]);

@@ -49,10 +49,18 @@ export function* thinned(
 
 function keptEvents({ revision, operations }: ChangeRecord, isKept: (key: string) => boolean): readonly StoreEvent[] {
   const events: StoreEvent[] = [];
-  for (const { key, value } of operations) {
+  for (const { key, value, lease } of operations) {
     if (!isKept(key)) continue;
-    const keyValue = { key, value: valueOf(value ?? noBytes), createRevision: 0, modRevision: revision, version: 0 };
-    events.push({ type: value === undefined ? 'delete' : 'put', key, keyValue }); // the log has only key and value
+    // The log has only key, value and lease.
+    const keyValue = {
+      key,
+      value: valueOf(value ?? noBytes),
+      createRevision: 0,
+      modRevision: revision,
+      version: 0,
+      ...(lease !== undefined && { lease }),
+    };
+    events.push({ type: value === undefined ? 'delete' : 'put', key, keyValue });
   }
   return events;
 }

@@ -77,6 +77,19 @@ describe("the lab's folder", () => {
     expect([...counts]).toEqual([from, to]);
   });
 
+  it('lets a control plane leave before its member is removed', async () => {
+    const lab = createLab();
+    const { ensemble, resize } = await lab.open(lab.disk, false);
+    await lab.finish(resize(5));
+    const left: string[] = [];
+    const leave = async ({ name }: { name: string }) => {
+      await lab.clock.sleep(1000);
+      left.push(`${name} of ${ensemble.members.list().length}`);
+    };
+    await lab.finish(ensemble.resize(3, leave));
+    expect(left).toEqual(['etcd-5 of 5', 'etcd-4 of 4']);
+  });
+
   it('keeps the old members if the disk is full', async () => {
     const lab = createLab();
     const etcd = await lab.open(lab.disk, false);
@@ -106,6 +119,10 @@ describe("the lab's folder", () => {
     await lab.clock.advance(1000);
     const past = await lab.finish(Promise.all(revisions.map(etcd.read)));
     expect(past).toEqual(['before 3', 'before 1', 'before 5', 'under 5']);
+    for (const revision of revisions) {
+      const { items } = await lab.finish(etcd.ensemble.newest().range({ key: 'key', revision, past: true }));
+      expect([revision, items[0]?.lease]).toEqual([revision, 7n]);
+    }
     expect(etcd.ensemble.newest().status().earliestRevision).toBe(1);
     await lab.clock.advance(61_000);
     expect(await etcd.read()).toBe('');

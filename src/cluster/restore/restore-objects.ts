@@ -10,7 +10,7 @@ import type { Restorer, RestorerOptions } from './restorer.ts';
 const listedMax = 100;
 
 /** The resource restores.lab.drydock.dev. Creating one restores the cluster, and answers when it runs again. */
-export function createRestores(world: Pick<World, 'clock' | 'random'>, options: RestorerOptions): ComputedResource {
+export function restoreObjects(world: Pick<World, 'clock' | 'random'>, options: RestorerOptions): ComputedResource {
   const changes = new Emitter<readonly WatchEvent[]>();
   const done: Restore[] = [];
   let revision = 1;
