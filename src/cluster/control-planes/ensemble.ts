@@ -43,7 +43,8 @@ export class Ensemble {
 
   /** True if resize() replaces all members. No API server may run then. */
   needsMove(count: number): boolean {
-    return this.hasRaft === (count === 1);
+    const needsRaft = count > 1;
+    return needsRaft !== this.hasRaft;
   }
 
   /** Changes the number of members. Under Raft, they come and go one by one, and `leave` is called before each goes. */

@@ -71,7 +71,7 @@ export class EntryObjects {
     const views = members.entries(Math.min(lookMax, lookMin + Math.max(0, lastIndex - this.settledIndex)));
     this.settledIndex = views.findLast(({ isCommitted }) => isCommitted)?.index ?? this.settledIndex;
     const known = new Map(this.kept.map((entry) => [entry.metadata.name, entry]));
-    // A member that has committed so far has every committed entry before.
+    // These entries were not read again. A member holds one if its commit index has reached it.
     const older = this.kept
       .filter(({ spec, status }) => status.committed && spec.index < (views[0]?.index ?? Number.POSITIVE_INFINITY))
       .map((entry) => {

@@ -89,7 +89,7 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
   return {
     async open(world) {
       const inUse = await disk.read(inUseFile);
-      // Only etcd/ has no such file. Guessing after it was damaged could bring old data back.
+      // A lab that has always had one member lacks the file. A damaged one is refused: a guess could pick old data.
       const folder = inUse === undefined ? storeFolder : decodeText(inUse);
       if (folder === storeFolder) return openOne(world);
       if (folder !== raftFolder)

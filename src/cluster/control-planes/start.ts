@@ -2,7 +2,7 @@ import type { ComponentHealth } from '../../api/index.ts';
 import { type ApiServerOptions, createApiServer, createRecords } from '../../apiserver/index.ts';
 import type { Etcd, Store } from '../../etcd/index.ts';
 import { ControlPlanes } from './control-planes.ts';
-import { countObject } from './count-object.ts';
+import { controlPlaneObject } from './control-plane-object.ts';
 import { Ensemble } from './ensemble.ts';
 import { EntryObjects } from './entry-objects.ts';
 import { type EtcdHome, type EtcdWorld, memoryHome } from './etcd-home.ts';
@@ -45,7 +45,7 @@ export async function startControlPlanes({ world, store, count, checkStore, apiS
   const entries = new EntryObjects(planes, world);
   const labResources = new Map([
     ...(apiServer.labResources ?? []),
-    ['controlplanes.lab.drydock.dev', countObject(planes, world)],
+    ['controlplanes.lab.drydock.dev', controlPlaneObject(planes, world)],
     ['raftmembers.lab.drydock.dev', memberObjects(planes, world)],
     ['raftentries.lab.drydock.dev', entries.resource],
   ]);

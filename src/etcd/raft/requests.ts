@@ -43,7 +43,10 @@ export class Requests {
   private readonly raft: Raft;
   /** A large random number. It makes ids and tickets differ from those of other members and other starts. */
   private readonly base: number;
-  /** Each waiting write has a run of its own, so that writes may overtake each other. These runs are free again. */
+  /**
+   * The leader drops a write that arrives after a later one with the same `run` in its Ticket. So no two waiting writes
+   * share a run. These are the runs of writes that have ended, for the next ones to use.
+   */
   private readonly freeRuns: number[] = [];
   private count = 0;
   private ticks = 0;

@@ -6,7 +6,7 @@ import type { EtcdWorld } from './etcd-home.ts';
 import { labObject, liveObjects } from './live-objects.ts';
 
 /** The resource controlplanes. It answers at once, and then changes the number. */
-export function countObject(planes: ControlPlanes, { clock, machineClock }: EtcdWorld): ComputedResource {
+export function controlPlaneObject(planes: ControlPlanes, { clock, machineClock }: EtcdWorld): ComputedResource {
   let written: Pick<ControlPlane, 'apiVersion' | 'kind' | 'metadata'> = labObject(
     'ControlPlane',
     controlPlaneName,
