@@ -49,9 +49,10 @@ export class Endpoints implements ResourceTable {
    */
   async replace(
     old: readonly Endpoint[],
-    resources: readonly CustomEndpoint[],
+    wanted: readonly CustomEndpoint[],
     keepsWatches = false,
   ): Promise<readonly Endpoint[]> {
+    const resources = wanted.filter(({ definition }) => !this.hasBuiltInKeys(definition));
     const first = resources[0]?.definition;
     // The cache must be filled before the first request.
     if (first !== undefined) await this.watchCache.add(shapeOf(first), valueReader(first, this.cipher));
@@ -64,6 +65,13 @@ export class Endpoints implements ResourceTable {
     }
     this.changed();
     return endpoints;
+  }
+
+  /** Such a custom resource is never served: its objects would become built-in ones without their checks. */
+  private hasBuiltInKeys(definition: ResourceDefinition): boolean {
+    const own = prefixOf(definition);
+    const overlaps = (prefix: string) => own.startsWith(prefix) || prefix.startsWith(own);
+    return this.definitions.some((other) => other.custom === undefined && !other.computed && overlaps(prefixOf(other)));
   }
 
   private newEndpoint(definition: ResourceDefinition, ownConversion?: Conversion): Endpoint {

@@ -66,6 +66,36 @@ it('a server starts although an object that it needs is garbage, and makes it ag
   await admin.create('configmaps', { metadata: { name: 'c' } });
 });
 
+it.each([
+  ['folders', 'xs'],
+  ['apiextensions.k8s.io', 'customresourcedefinitions'],
+  ['apiregistration.k8s.io', 'apiservices'],
+])(
+  'a custom resource %s/%s is not served, because it would write the keys of a built-in one',
+  async (group, plural) => {
+    const { store, server } = await startServer();
+    const define = (group: string) => {
+      const schema = { openAPIV3Schema: { type: 'object' } };
+      const versions = [{ name: 'v2', served: true, storage: true, schema }];
+      return putRaw(store, `/registry/apiextensions.k8s.io/customresourcedefinitions/${plural}.${group}`, {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        kind: 'CustomResourceDefinition',
+        metadata: { annotations: { 'api-approved.kubernetes.io': 'unapproved' } },
+        spec: { group, scope: 'Cluster', names: { plural, kind: 'X' }, versions },
+        status: {
+          acceptedNames: { plural, kind: 'X' },
+          storedVersions: ['v2'],
+          conditions: [{ type: 'Established', status: 'True' }],
+        },
+      });
+    };
+    await define(group);
+    await define('example.com');
+    await expect.poll(() => server.resources.get('example.com', 'v2', plural)).toBeDefined();
+    expect(server.resources.get(group, 'v2', plural)).toBeUndefined();
+  },
+);
+
 it("other keys don't count as a cluster, and their history is compacted when it gets large", async () => {
   const store = openMemoryStore();
   await putRaw(store, '/mine', 'x');

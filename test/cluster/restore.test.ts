@@ -215,6 +215,14 @@ describe('a restore', () => {
     const hook = { kind: 'MutatingWebhookConfiguration', metadata: { name: 'mine' } };
     const snapshot = await other.snapshot([stored('/registry/mutatingwebhookconfigurations/mine', hook)]);
     expect(await refusal(own.restore({ snapshot }, forFolder))).toMatch(/^403 .*mine: what comes from a folder may/);
+    const escaping = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'c', namespace: 'shop' },
+      data: { '../a': '' },
+    };
+    const invalid = await other.snapshot([stored('/registry/configmaps/shop/c', escaping)]);
+    expect(await refusal(own.restore({ snapshot: invalid }, forFolder))).toMatch(/^403 .*not valid: data\[\.\.\/a\]/);
 
     await own.restore({ snapshot: await other.snapshot() }, forFolder);
     expect((await own.resource(lab, 'folders').get('downloads')).spec.trusted).toBe(false);

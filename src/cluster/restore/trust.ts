@@ -1,4 +1,12 @@
-import { type Folder, newStatusError, withFolders } from '../../api/index.ts';
+import {
+  apiVersionOf,
+  builtinResources,
+  fieldErrorBody,
+  type Folder,
+  type KubernetesObject,
+  newStatusError,
+  withFolders,
+} from '../../api/index.ts';
 import type { KeyValue } from '../../etcd/index.ts';
 import { meansTheSame, objectIn, prefix, valueFor } from './keys.ts';
 import type { KeyChange } from './plan.ts';
@@ -31,8 +39,19 @@ export function notedChanges(changes: readonly KeyChange[], now: readonly KeyVal
         'Forbidden',
         `the snapshot has ${change.key}: what comes from a folder may change other people's objects only after you trust the folder`,
       );
+    const mistake = areTrusted ? undefined : mistakeOf(object);
+    if (mistake !== undefined)
+      throw newStatusError(403, 'Forbidden', `the snapshot has ${change.key}, which is not valid: ${mistake}`);
     return { ...change, next: valueFor(withFolders(object, folders)) };
   });
+}
+
+/** What the API would say to the object in a manifest. Forbidden fields don't count: a stored object may have them. */
+function mistakeOf(object: KubernetesObject): string | undefined {
+  const { strategy } =
+    builtinResources.find((each) => each.kind === object.kind && apiVersionOf(each) === object.apiVersion) ?? {};
+  const mistake = strategy?.validateCreate(strategy.defaults(object)).find(({ type }) => type !== 'Forbidden');
+  return mistake && `${mistake.field}: ${fieldErrorBody(mistake)}`;
 }
 
 function bringsSomething({ key, next, today }: KeyChange): boolean {
