@@ -1,4 +1,5 @@
-import { type Command, command } from './command.ts';
+import type { Flags } from '../kubectl/index.ts';
+import { type Command, command, globalFlags } from './command.ts';
 import { alarmDisarm, alarmList, defrag, endpointHashKv, endpointHealth, endpointStatus } from './commands/endpoint.ts';
 import { compaction, del, get, put } from './commands/keys.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from './commands/lease.ts';
@@ -50,3 +51,11 @@ export const lackingFlags =
   'debug discovery-srv discovery-srv-name insecure-discovery insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout password user'.split(
     ' ',
   );
+
+/** Where the words stand that are neither flags nor their values. The first ones name the command. */
+export function wordPlaces(args: readonly string[]): readonly number[] {
+  const withValue = [globalFlags, ...Object.values(allCommands).map(({ flags }) => flags ?? {})]
+    .flatMap((flags: Flags) => Object.entries(flags))
+    .flatMap(([name, { short, bare }]) => (bare ? [] : [`--${name}`, `-${short}`]));
+  return [...args.keys()].filter((at) => !args[at]?.startsWith('-') && !withValue.includes(args[at - 1] ?? ''));
+}

@@ -104,10 +104,3 @@ export const lacking = (what: string) =>
     `Drydock's built-in etcdctl does not have ${what}`,
     'Install the real etcdctl. The terminal "Drydock" then uses it for the lab. Elsewhere, see: drydock etcd-env',
   );
-
-/** Where the words stand that are neither flags nor values of global flags. The first ones name the command. */
-export function wordPlaces(args: readonly string[]): readonly number[] {
-  const takesValue = (word = '') =>
-    Object.entries(globalFlags).some(([name, { short, bare }]) => !bare && [`--${name}`, `-${short}`].includes(word));
-  return [...args.keys()].filter((at) => !args[at]?.startsWith('-') && !takesValue(args[at - 1]));
-}

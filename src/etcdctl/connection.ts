@@ -4,6 +4,9 @@ import type { Machine } from '../kubectl/index.ts';
 import { EtcdctlExit, type GlobalValues, problemOf } from './command.ts';
 import { findTarget, labHint, type Target } from './target.ts';
 
+/** Many tutorials write https://[127.0.0.1]:2379. Go takes that, but it is not a URL. */
+const bracketedIpv4 = /\[([\d.]+)\]/;
+
 /** The time between two tries to connect. */
 const retryMs = 200;
 /** A member without a leader is chosen only if no better one answers within this time. */
@@ -37,7 +40,7 @@ export function createConnection(machine: Machine, flags: GlobalValues): Connect
   const probe = async (endpoint: string, signal: AbortSignal, isAlone: boolean) => {
     const { tls } = await find();
     const url = endpoint.includes('://') ? endpoint : `${tls.ca || tls.cert ? 'https' : 'http'}://${endpoint}`;
-    const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url, ...tls });
+    const client = clients.get(endpoint) ?? connectEtcd({ endpoint: url.replace(bracketedIpv4, '$1'), ...tls });
     clients.set(endpoint, client);
     const { leader } = await client.status({}, { signal });
     if (leader === 0n && !isAlone) await clock.sleep(leaderlessMs);

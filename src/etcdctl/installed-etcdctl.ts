@@ -1,5 +1,6 @@
 import { type Machine, parseFlags } from '../kubectl/index.ts';
-import { type GlobalValues, globalFlags, wordPlaces } from './command.ts';
+import { type GlobalValues, globalFlags } from './command.ts';
+import { wordPlaces } from './command-list.ts';
 import { howToRestore } from './commands/snapshot.ts';
 import { createConnection } from './connection.ts';
 import { labHint, targetFlags, type TargetValues, withLab } from './target.ts';

@@ -1,7 +1,7 @@
 import { closest, concatBytes, encodeText, ownValue } from '../base/index.ts';
 import { FlagError, type Machine, type Output, parseFlags } from '../kubectl/index.ts';
-import { type Call, EtcdctlExit, globalFlags, lacking, type Lines, problemOf, wordPlaces } from './command.ts';
-import { allCommands, lackingCommands, lackingFlags } from './command-list.ts';
+import { type Call, EtcdctlExit, globalFlags, lacking, type Lines, problemOf } from './command.ts';
+import { allCommands, lackingCommands, lackingFlags, wordPlaces } from './command-list.ts';
 import { createConnection } from './connection.ts';
 import { helpLines } from './help.ts';
 import { runInstalledEtcdctl } from './installed-etcdctl.ts';
@@ -44,8 +44,9 @@ async function dispatch(machine: Machine, args: readonly string[]): Promise<void
 function findName(args: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {
   const [first, second] = wordPlaces(args);
   if (first === undefined) return { name: '', rest: args };
-  const word = args[first] as string;
-  const words = new Set(Object.keys(allCommands).map((name) => name.replace(/ .*/, '')));
+  const names = Object.keys(allCommands);
+  const words = new Set(names.map((name) => name.replace(/ .*/, '')));
+  const word = completed(args[first] as string, [...words, ...lackingCommands]);
   if (lackingCommands.includes(word)) throw lacking(`'etcdctl ${word}'`);
   if (!words.has(word)) {
     const meant = closest(word, words);
@@ -56,9 +57,15 @@ function findName(args: readonly string[]): { readonly name: string; readonly re
       "Run 'etcdctl --help' for usage.",
     );
   }
-  const both = `${word} ${args[second ?? -1]}`;
+  const both = second === undefined ? '' : completed(`${word} ${args[second]}`, names);
   const hasTwo = Object.hasOwn(allCommands, both);
   return { name: hasTwo ? both : word, rest: args.filter((_, at) => at !== first && !(hasTwo && at === second)) };
+}
+
+/** The only name that starts with a text, or else the text. Cobra: EnablePrefixMatching. */
+function completed(text: string, names: readonly string[]): string {
+  const [only, ...more] = names.filter((name) => name.startsWith(text));
+  return only !== undefined && more.length === 0 ? only : text;
 }
 
 /** Reads the flags. A variable counts for a global flag that is not given. */

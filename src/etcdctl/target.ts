@@ -58,4 +58,4 @@ export async function findTarget(machine: Machine, given: TargetValues): Promise
 }
 
 const portsOnThisMachine = (endpoints: string) =>
-  Array.from(endpoints.matchAll(/(?:127\.0\.0\.1|localhost):(\d+)/g), ([, port]) => port);
+  Array.from(endpoints.matchAll(/(?:127\.0\.0\.1|localhost)\]?:(\d+)/g), ([, port]) => port);

@@ -91,6 +91,26 @@ describe('our etcdctl on our etcd', () => {
     );
   });
 
+  it("takes a command's own flags before its name, and unique beginnings of names", async () => {
+    const { run, variables } = await openLab();
+    await run('snapshot save s.db');
+    for (const line of ['--data-dir d1 snapshot restore s.db', 'snapshot --data-dir d2 restore s.db'])
+      expect(await run(line)).toMatch(/ d\d\n\[exit 0\]$/);
+    const bracketed = variables().ETCDCTL_ENDPOINTS.replace('127.0.0.1', '[127.0.0.1]');
+    expect(await run(`put a 1 --endpoints=${bracketed}`)).toBe('OK\n[exit 0]');
+    expect(await run('compact 2')).toBe('compacted revision 2\n[exit 0]');
+    expect(await run('endpoint --cluster stat')).toMatch(/^https:.*, true, false, /);
+    expect(await run('m list')).toMatch(/^Error: unknown command "m"/);
+  });
+
+  it('says that the lab has started a new member itself', async () => {
+    const { run } = await openLab(await openMembers({ count: 3, clock: realClock, random: realRandom }));
+    await eventually(async () => expect(await run('put k 0')).toBe('OK\n[exit 0]'));
+    expect(await run('member add new --learner --peer-urls=https://10.0.0.4:2380')).toContain(
+      'The lab has started this member itself, as etcd-4.',
+    );
+  });
+
   it('takes a flag before its variable', async () => {
     const { run } = await openLab();
     expect(await run('alarm list', { ETCDCTL_WRITE_OUT: 'json' })).toBe('{}\n[exit 0]');
