@@ -95,8 +95,11 @@ function withMemory(sample: Sample): Sample {
   return { ...sample, heapBytes: process.memoryUsage().heapUsed, peakBytes: process.resourceUsage().maxRSS * 1024 };
 }
 
-/** The floor of a rollout: only the writes that each pod needs, to an API server that nobody watches. */
-export async function measureWrites(podCount: number): Promise<Sample> {
+/**
+ * The floor of a rollout: only the writes that each pod needs, to an API server that nobody watches. With hasTurns its
+ * timers run meanwhile, so that it forgets its history and old Events.
+ */
+export async function measureWrites(podCount: number, hasTurns = false): Promise<Sample> {
   const { client } = await startBareServer(createRealWorld('/nonexistent'));
   const podClient = client.resource(pods);
   const { template } = pauseDeployment(0, image).spec;
@@ -111,12 +114,14 @@ export async function measureWrites(podCount: number): Promise<Sample> {
       { status },
       { type: 'application/strategic-merge-patch+json', subresource: 'status' },
     );
-    for (const reason of ['SuccessfulCreate', 'Scheduled', 'Pulled', 'Created', 'Started'])
+    for (const reason of ['SuccessfulCreate', 'Scheduled', 'Pulled', 'Created', 'Started']) {
+      if (hasTurns) await new Promise((go) => setImmediate(go));
       await client.resource(events).create({
         metadata: { namespace: 'default', name: `${metadata.name}.${reason.toLowerCase()}` },
         involvedObject: objectReference(pods, pod),
         reason,
       } as never);
+    }
   });
   return withMemory(stop());
 }

@@ -16,7 +16,7 @@ const measurements: Readonly<Record<string, () => Promise<Sample>>> = {
   },
   largestWrites() {
     keepMemorySmall();
-    return measureWrites(first);
+    return measureWrites(first, true);
   },
   writes: () => measureWrites(first),
   day: () => measureDay(first),
