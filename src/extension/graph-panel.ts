@@ -20,7 +20,7 @@ import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
 import { askForPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-past.ts';
-import { sendRaft } from './graph-raft.ts';
+import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
 import { currentLanguage, t } from './l10n.ts';
 import type { ManifestPlaces } from './manifest-places.ts';
@@ -151,7 +151,7 @@ class GraphHost implements Disposable {
   private readonly disposables = new DisposableStore();
   private feed = new DisposableStore();
   /** Sends entries and messages while the Raft view is open and in sight. */
-  private raft: Disposable | undefined;
+  private raft: RaftFeed | undefined;
   private isRaftOpen = false;
   private isReady = false;
   private wanted: ObjectRef | undefined;
@@ -290,6 +290,8 @@ class GraphHost implements Disposable {
         case 'watchRaft':
           this.isRaftOpen = message.isOpen;
           return this.followRaft();
+        case 'raftDrawn':
+          return this.raft?.drawn();
         case 'askChoices':
           return this.ask(async (session) => this.post(await findChoices(session, message.ref)));
         case 'choose':
@@ -322,6 +324,8 @@ class GraphHost implements Disposable {
 
   private begin(): void {
     this.isReady = true;
+    this.isRaftOpen = false; // a new page begins with the cluster's tab
+    this.followRaft();
     const { language, strings } = currentLanguage();
     this.post({
       type: 'init',

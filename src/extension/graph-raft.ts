@@ -1,7 +1,7 @@
 import { type RaftEntry, type RaftMessage, raftMessagesSelector, resourceRefs } from '../api/index.ts';
-import { type Disposable, toDisposable } from '../base/index.ts';
+import type { Disposable } from '../base/index.ts';
 import { type Client, createInformerFactory, startReflector } from '../client/index.ts';
-import type { EntryItem, MessageItem } from '../graph/index.ts';
+import { type EntryItem, type MessageItem, RaftSieve } from '../graph/index.ts';
 import type { GraphRaft } from '../protocol/index.ts';
 import type { Clock } from '../world/index.ts';
 import { refreshMs } from './object-store.ts';
@@ -16,25 +16,36 @@ const topics: ReadonlyMap<string, MessageItem['topic']> = new Map([
   ['vote', 'vote'],
 ]);
 
-/** Sends the Raft log and the messages between the members to the graph. Its watches end when it is disposed. */
-export function sendRaft(client: Client, clock: Clock, post: (message: GraphRaft) => void): Disposable {
+/** Feeds the Raft view. Its watches end when it is disposed. */
+export interface RaftFeed extends Disposable {
+  /** Call this when the panel has drawn what it got. Until then it gets nothing, so that a slow one never falls behind. */
+  drawn(): void;
+}
+
+/** Sends the Raft log and the messages between the members to the graph. */
+export function sendRaft(client: Client, clock: Clock, post: (message: GraphRaft) => void): RaftFeed {
   const informers = createInformerFactory({ client, clock });
   const log = informers.informer(resourceRefs.RaftEntry);
-  let sent: (RaftMessage & { readonly from: string })[] = [];
+  const sieve = new RaftSieve();
   let isLogNew = false;
+  let isDrawing = false;
   let timer: Disposable | undefined;
+  const flushSoon = () => {
+    if (!isDrawing) timer ??= clock.schedule(refreshMs, flush);
+  };
   const flush = () => {
-    const messages = sent.sort((a, b) => a.sequence - b.sequence).flatMap((each) => toMessageItem(each.from, each));
     const entries = isLogNew
       ? [...log.lister.list()].map(toEntryItem).sort((a, b) => a.index - b.index || a.term - b.term)
       : undefined;
-    [timer, sent, isLogNew] = [undefined, [], false];
-    post({ type: 'raft', messages, ...(entries && { entries }) });
+    const messages = sieve.take(entries, clock.elapsedMs());
+    [timer, isLogNew] = [undefined, false];
+    isDrawing = entries !== undefined || messages.length > 0;
+    if (isDrawing) post({ type: 'raft', messages, ...(entries && { entries }) });
   };
   log.addEventHandler({
     onBatchEnd() {
       isLogNew = true;
-      timer ??= clock.schedule(refreshMs, flush);
+      flushSoon();
     },
   });
   const messages = startReflector({
@@ -45,17 +56,25 @@ export function sendRaft(client: Client, clock: Clock, post: (message: GraphRaft
       replace: () => undefined, // a list has no messages
       apply(events) {
         for (const { metadata, status } of events.map(({ object }) => object))
-          for (const message of status.messages ?? []) sent.push({ ...message, from: metadata.name });
-        timer ??= clock.schedule(refreshMs, flush);
+          for (const message of status.messages ?? [])
+            for (const item of toMessageItem(metadata.name, message))
+              sieve.add(item, message.sequence, clock.elapsedMs());
+        flushSoon();
       },
     },
   });
   informers.start();
-  return toDisposable(() => {
-    timer?.dispose();
-    informers.dispose();
-    messages.dispose();
-  });
+  return {
+    drawn() {
+      isDrawing = false;
+      flushSoon();
+    },
+    dispose() {
+      timer?.dispose();
+      informers.dispose();
+      messages.dispose();
+    },
+  };
 }
 
 function toEntryItem({ spec, status }: RaftEntry): EntryItem {

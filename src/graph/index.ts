@@ -15,4 +15,5 @@ export { kindsInGraph, labResourcesInGraph, toGraphItem } from './to-graph-item.
 export * from './raft-items.ts';
 export * from './raft-layout.ts';
 export * from './raft-replay.ts';
+export * from './raft-sieve.ts';
 export * from './raft-story.ts';

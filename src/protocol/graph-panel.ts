@@ -31,7 +31,7 @@ import {
   parseText,
   ProtocolError,
 } from './parse.ts';
-import type { GraphMembers, GraphRaft, GraphTakeOffer, GraphWatchRaft } from './raft.ts';
+import type { GraphMembers, GraphRaft, GraphRaftDrawn, GraphTakeOffer, GraphWatchRaft } from './raft.ts';
 
 /** Changes to the set of objects, in the order in which they happened. Batches hold at most graphBatchMax objects. */
 export interface GraphObjects {
@@ -236,6 +236,7 @@ export type GraphPanelMessage =
   | GraphAskPacket
   | GraphAskPacketAgain
   | GraphWatchRaft
+  | GraphRaftDrawn
   | GraphTakeOffer
   | GraphLook
   | GraphRestore
@@ -251,6 +252,7 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
     case 'startCluster':
     case 'trustFolder':
     case 'askPacketAgain':
+    case 'raftDrawn':
       return { type };
     case 'begin':
       return { type, with: parseOneOf(fields, 'with', graphBeginnings, 'beginning') };

@@ -9,13 +9,18 @@ export interface GraphMembers {
   readonly wanted: number;
 }
 
-/** What the members do. Sent only while the Raft view is open. */
+/** What the members do. Sent only while the Raft view is open, and when it has drawn the one before. */
 export interface GraphRaft {
   readonly type: 'raft';
   /** The latest entries, oldest first. Undefined: they are as before. */
   readonly entries?: readonly EntryItem[];
-  /** The messages since the last time. */
+  /** Some of the messages since the last time. */
   readonly messages: readonly MessageItem[];
+}
+
+/** The panel has drawn a GraphRaft, and can take the next. */
+export interface GraphRaftDrawn {
+  readonly type: 'raftDrawn';
 }
 
 /** The user has opened or closed the Raft view. */

@@ -55,7 +55,9 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
     await page.locator('.tabs .tab').first().click();
     await page.locator('.planes .story.error').waitFor();
     await page.screenshot({ path: path.join(screens, 'raft', `graph-${look.theme}.png`) });
-    assert.deepEqual((await sent()).slice(1), [
+    const all = await sent();
+    assert.ok(all.some(({ type }) => type === 'raftDrawn'));
+    assert.deepEqual(all.filter(({ type }) => type !== 'raftDrawn').slice(1), [
       { type: 'watchRaft', isOpen: true },
       { type: 'takeOffer', what: 'repair' },
       { type: 'watchRaft', isOpen: false },

@@ -46,7 +46,10 @@ it('mends a wire from either end, and repairs everything also without a quorum',
 
 it("sends the Raft view an election, lost messages and the user's command, and nothing after it is closed", async () => {
   const posted: GraphRaft[] = [];
-  const feed = sendRaft(client, lab.world.clock, (message) => posted.push(message));
+  const feed = sendRaft(client, lab.world.clock, (message) => {
+    posted.push(message);
+    feed.drawn();
+  });
   await lab.advance(500);
   await pick('etcd-1', 'Stop etcd-1');
   await lab.leader();
@@ -64,6 +67,18 @@ it("sends the Raft view an election, lost messages and the user's command, and n
   posted.length = 0;
   await lab.advance(3000);
   expect(posted).toEqual([]);
+});
+
+it('sends a slow Raft view nothing until it has drawn, and then only what is new', async () => {
+  const posted: GraphRaft[] = [];
+  const feed = sendRaft(client, lab.world.clock, (message) => posted.push(message));
+  await lab.advance(10_000);
+  expect(posted).toHaveLength(1);
+  feed.drawn();
+  await lab.advance(1000);
+  feed.dispose();
+  expect(posted).toHaveLength(2);
+  expect(posted[1]?.messages.filter(({ topic }) => topic === 'heartbeat')).toHaveLength(4);
 });
 
 it('applies the setting once for each change, so that it does not undo kubectl', async () => {

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { say } from '../../src/extension/say.ts';
-import { type EntryItem, type MessageItem, placeWires, RaftReplay, tellRaft } from '../../src/graph/index.ts';
+import {
+  type EntryItem,
+  type MessageItem,
+  placeWires,
+  RaftReplay,
+  RaftSieve,
+  tellRaft,
+} from '../../src/graph/index.ts';
 import type { MemberState } from '../../src/health/index.ts';
 import { inEnglish } from '../../src/language/index.ts';
 import { membersWith } from './members.ts';
@@ -111,6 +118,23 @@ describe('slow motion', () => {
     const replay = replayOf();
     const shown = [0, 100, 200, 300, 400].filter((ms) => replay.fly([sent(1, 2, 'heartbeat')], ms).length > 0);
     expect(shown).toEqual([0, 200, 400]);
+  });
+});
+
+describe('the sieve', () => {
+  it('lets the page rest while nothing happens, and wakes for a change of the user', () => {
+    const sieve = new RaftSieve();
+    const isShown = (ms: number) => {
+      sieve.add(sent(1, 2, 'append'), ms, ms);
+      return sieve.take([entry(ms, ms === 6000 ? { command: 'kubectl create' } : {})], ms).length > 0;
+    };
+    expect([0, 1000, 3000, 4000, 5000, 6000, 7000].filter(isShown)).toEqual([0, 4000, 6000, 7000]);
+  });
+  it('drops an old heartbeat, but no vote', () => {
+    const sieve = new RaftSieve();
+    sieve.add(sent(1, 2, 'heartbeat'), 1, 0);
+    sieve.add(sent(2, 3, 'vote'), 2, 0);
+    expect(sieve.take(undefined, 2000)).toEqual([sent(2, 3, 'vote')]);
   });
 });
 

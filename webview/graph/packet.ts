@@ -1,5 +1,6 @@
 import type { GraphPacket, GraphPacketStop } from '../../src/protocol/index.ts';
 import { addStyles, element } from '../shared/dom.ts';
+import { isStill } from '../shared/motion.ts';
 import { translate } from '../shared/translate.ts';
 import { stopMark } from './packet-line.ts';
 import type { PanelContext, PanelPart } from './panel-part.ts';
@@ -102,7 +103,7 @@ export function createPacket(context: PanelContext): PanelPart {
     root.replaceChildren(head, element('ol', { 'aria-label': translate('Stops of the packet') }, ...items));
     root.hidden = false;
     context.show('cluster');
-    if (window.matchMedia('(prefers-reduced-motion: reduce)').matches) goTo(items.length - 1);
+    if (isStill()) goTo(items.length - 1);
     else play(0);
     head.focus({ preventScroll: true }); // a screen reader then tells the result
   };

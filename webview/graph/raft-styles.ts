@@ -43,12 +43,12 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
 .votes { min-height: 18px; }
 .votes i { display: inline-block; width: 8px; height: 8px; margin-right: 3px; border: 1px solid var(--muted); border-radius: 50%; }
 .votes i.given { border-color: var(--raft); background: var(--raft); }
-.wires { position: relative; }
+.wires { position: relative; container-type: inline-size; }
 .wire { position: absolute; top: 0; border: 1px solid var(--wire); border-top: 0; border-radius: 0 0 6px 6px; }
 .wire small { position: absolute; z-index: 1; left: 50%; top: 100%; translate: -50% -50%; padding: 0 4px; white-space: nowrap; color: inherit; background: var(--page); }
 .wire.weak { border-color: var(--yellow); color: var(--yellow); }
 .wire.severed { border-style: dashed; border-top: 0; border-color: var(--red); color: var(--red); }
-.message { position: absolute; z-index: 2; translate: -50% -50%; opacity: 0; padding: 0 6px; border: 1px solid var(--raft); border-radius: 9px; font-size: 11px; line-height: 15px; white-space: nowrap; background: var(--page); }
+.message { position: absolute; left: 0; top: 0; z-index: 2; translate: -50% -50%; opacity: 0; padding: 0 6px; border: 1px solid var(--raft); border-radius: 9px; font-size: 11px; line-height: 15px; white-space: nowrap; background: var(--page); }
 .message.vote, .message.preVote { z-index: 3; border-color: var(--yellow); font-weight: 600; }
 .message.heartbeat { z-index: 0; padding: 2px; border-color: var(--muted); }
 .message.heartbeat.asks { background: var(--muted); }

@@ -10,6 +10,8 @@ const lanesDepth = 26;
 const laneDepthMin = 12;
 /** A lost message stays as a cross for so long. */
 const lostMs = 600;
+/** A message moves on so often. Drawing each frame would keep a computer without a graphics card busy. */
+const frameMs = 50;
 
 /** The wires between the members, and the messages on them. */
 export function createWires(): {
@@ -38,23 +40,30 @@ export function createWires(): {
       const wire = wires.find(({ ends }) => ends.includes(flight.from) && ends.includes(flight.to));
       if (wire === undefined || document.hidden) return;
       const [from, to] = wire.ends[0] === flight.from ? wire.xs : ([wire.xs[1], wire.xs[0]] as const);
-      const at = (x: number, y: number, offset: number) => ({ left: `${x * 100}%`, top: `${y}px`, offset, opacity: 1 });
       const depth = depthOf(wire.lane);
       const way = flight.isLost
         ? [at(from, 0, 0), at(from, depth, 0.3), at(from + (to - from) / 3, depth, 1)]
         : [at(from, 0, 0), at(from, depth, 0.2), at(to, depth, 0.8), at(to, 0, 1)];
       const note = element('span', { class: `message ${flight.topic} ${flight.answer ?? 'asks'}` }, wordOf(flight));
       air.append(note);
-      note.animate(way, { delay: flight.startMs - nowMs, duration: flight.durationMs, fill: 'forwards' }).onfinish =
-        () => {
-          if (!flight.isLost) return note.remove();
-          note.className = `message lost ${flight.topic}`;
-          note.textContent = '✕';
-          note.animate({ opacity: [1, 0] }, lostMs).onfinish = () => note.remove();
-        };
+      const { startMs, durationMs: duration } = flight;
+      const easing = `steps(${Math.ceil(duration / frameMs)})`;
+      note.animate(way, { delay: startMs - nowMs, duration, easing, fill: 'forwards' }).onfinish = () => {
+        if (!flight.isLost) return note.remove();
+        note.className = `message lost ${flight.topic}`;
+        note.textContent = '✕';
+        setTimeout(() => note.remove(), lostMs);
+      };
     },
   };
 }
+
+/** A point of a way. A transform needs no layout. x: a share of the width of the wires. */
+const at = (x: number, y: number, offset: number): Keyframe => ({
+  transform: `translate(${x * 100}cqw, ${y}px)`,
+  offset,
+  opacity: 1,
+});
 
 function wordOf({ topic, answer }: Flight): string {
   if (topic === 'heartbeat') return '';

@@ -1,6 +1,7 @@
 import { RaftReplay, tellRaft } from '../../src/graph/index.ts';
 import type { GraphMembers } from '../../src/protocol/index.ts';
 import { addStyles, element } from '../shared/dom.ts';
+import { isStill } from '../shared/motion.ts';
 import { translate } from '../shared/translate.ts';
 import type { PanelContext, PanelPart } from './panel-part.ts';
 import { createLog } from './raft-log.ts';
@@ -23,7 +24,6 @@ export interface RaftPart extends PanelPart {
 /** Makes the tab. It is closed. */
 export function createRaft({ post }: PanelContext): RaftPart {
   addStyles(raftStyles);
-  const isStill = window.matchMedia('(prefers-reduced-motion: reduce)');
   const [sentence, members, wires, log] = [createSentence(post), createMembers(post), createWires(), createLog()];
   const root = element(
     'section',
@@ -52,7 +52,7 @@ export function createRaft({ post }: PanelContext): RaftPart {
       root.hidden = !isOpen;
       clearInterval(open?.timer);
       open = isOpen
-        ? { replay: new RaftReplay(isStill.matches ? 0 : flightMs), timer: setInterval(draw, stepMs) }
+        ? { replay: new RaftReplay(isStill() ? 0 : flightMs), timer: setInterval(draw, stepMs) }
         : undefined;
       open?.replay.setMembers(known?.members ?? [], performance.now());
       post({ type: 'watchRaft', isOpen });
@@ -60,12 +60,13 @@ export function createRaft({ post }: PanelContext): RaftPart {
     },
     receive(message) {
       const nowMs = performance.now();
+      if (message.type === 'raft') requestAnimationFrame(() => post({ type: 'raftDrawn' }));
       if (message.type === 'members') {
         known = message;
         open?.replay.setMembers(message.members, nowMs);
       } else if (message.type === 'raft' && open !== undefined) {
         if (message.entries !== undefined) open.replay.setEntries(message.entries, nowMs);
-        if (!isStill.matches) for (const flight of open.replay.fly(message.messages, nowMs)) wires.fly(flight, nowMs);
+        if (!isStill()) for (const flight of open.replay.fly(message.messages, nowMs)) wires.fly(flight, nowMs);
       }
     },
   };

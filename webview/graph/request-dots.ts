@@ -1,5 +1,6 @@
 import { type PlacedPod, type PlannedRow, wayTo } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
+import { isStill } from '../shared/motion.ts';
 import type { Scene } from './scene.ts';
 
 /** A request needs this long from the Service to its pod. The pod then lights up. */
@@ -25,7 +26,6 @@ export interface Requests {
 
 /** Creates it. Nothing flies if the user wants less motion. */
 export function createRequests(): Requests {
-  const isStill = window.matchMedia('(prefers-reduced-motion: reduce)');
   /** How many requests of each flow are known. Those from before the panel was opened are not drawn. */
   let known: ReadonlyMap<string, number> | undefined;
   /** For each Service: the pods whose requests are not drawn yet. */
@@ -41,7 +41,7 @@ export function createRequests(): Requests {
         if (pods.length > 0) waiting.set(service, pods);
       }
       known = new Map(flows.map(({ uid, count }) => [uid, count]));
-      for (const { row, root, placed } of isStill.matches || document.hidden ? [] : rows) {
+      for (const { row, root, placed } of isStill() || document.hidden ? [] : rows) {
         const { railY } = row.shape;
         for (const { namespace, name } of row.app.services) {
           const next = waiting.get(`${namespace}/${name}`)?.[0];

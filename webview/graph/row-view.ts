@@ -7,6 +7,7 @@ import {
   railStart,
 } from '../../src/graph/index.ts';
 import { element, svg } from '../shared/dom.ts';
+import { isStill } from '../shared/motion.ts';
 import { translate } from '../shared/translate.ts';
 import { createCells, drawCells } from './cells.ts';
 import { createPodView, type PodView } from './pod-view.ts';
@@ -23,7 +24,6 @@ const spotsMax = 30;
 const arriveMs = 200;
 const leaveMs = 200;
 const arrival = [{ opacity: 0, scale: 0.8 }, {}];
-const isStill = window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** One app's row on the screen. */
 export interface RowView {
@@ -100,7 +100,7 @@ export function createRowView(): RowView {
       if (view === undefined) {
         pods.set(uid, (view = createPodView(uid)));
         root.append(view.root);
-        if (!isFirst && !before.has(uid) && !isStill.matches) view.root.animate(arrival, arriveMs);
+        if (!isFirst && !before.has(uid) && !isStill()) view.root.animate(arrival, arriveMs);
       }
       view.update(place, row.shape.level, open === uid, scene);
     }

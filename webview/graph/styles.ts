@@ -209,4 +209,5 @@ mark { color: var(--red); background: none; font-weight: 700; text-decoration: u
 .vscode-high-contrast .pod.notReady:not(.mark), .vscode-high-contrast .pod.waiting:not(.mark), .vscode-high-contrast-light .pod.notReady:not(.mark), .vscode-high-contrast-light .pod.waiting:not(.mark) { border-color: var(--yellow); }
 .vscode-high-contrast .pod.mark:not(.broken), .vscode-high-contrast-light .pod.mark:not(.broken) { border-color: var(--app); }
 @media (prefers-reduced-motion: reduce) { * { transition: none !important; animation: none !important; } }
+.vscode-reduce-motion * { transition: none !important; animation: none !important; }
 `;
