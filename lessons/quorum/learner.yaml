@@ -14,6 +14,10 @@ two-down:
   wrong:
     - do: [kubectl scale deployment/shop --replicas=2]
       meets: lost
+    # A restart of the cluster does the same.
+    - do: [kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml]
+      meets: third
+      undo: [kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml]
     - do: [kubectl patch raftmember etcd-1 --type=merge --patch-file=files/stop.yaml]
       meets: all
       undo:

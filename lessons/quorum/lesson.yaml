@@ -31,6 +31,8 @@ steps:
       - run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
         hasButton: true
       - { run: "kubectl create configmap order --from-literal=item={{word}}", hasButton: true }
+    objects:
+      - { id: member, object: raftmembers.lab.drydock.dev/etcd-3 }
     checks:
       - { id: stopped, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Stopped } }
       - { id: written, object: configmaps/order, equals: { data.item: "{{word}}" }, after: stopped }
@@ -52,6 +54,8 @@ steps:
       - { id: lost, object: controlplanes.lab.drydock.dev/lab, equals: { status.hasQuorum: false } }
       - { id: failed, request: { command: kubectl scale, resource: deployments, code: 500 }, after: lost }
       - { id: answers, http: "http://localhost:{{shop.spec.ports.0.nodePort}}", contains: nginx, after: failed }
+    keeps:
+      - { id: third, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Stopped } }
     mistakes:
       - { id: all, object: raftmembers.lab.drydock.dev/etcd-1, equals: { spec.state: Stopped } }
     covers: [master-lost]
@@ -63,6 +67,7 @@ steps:
       - { run: kubectl get configmap order -o yaml, shown: kubectl get configmap order ___ }
       - { run: kubectl scale deployment/shop --replicas=4, shown: "" }
     checks:
+      - { id: started, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Running } }
       - { id: back, object: controlplanes.lab.drydock.dev/lab, equals: { status.hasQuorum: true } }
       - { id: scaled, pods: app=shop, ready: 4, after: back }
     keeps:

@@ -169,6 +169,8 @@ function evaluateObject(check: Of<'object'>, view: ClusterView): CheckResult {
     if (path.startsWith('status.') && isStatusOld) return { passed: false };
     if (String(value ?? false) === String(wanted)) continue; // Kubernetes leaves out what is false
     if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted));
+    if (object.kind === 'ControlPlane') return otherControlPlanes(object, path, String(wanted));
+    if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
     if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
     return value === undefined
       ? missing('{0} has no {1} yet. It should be {2}.', object.metadata.name, path, String(wanted))
@@ -198,6 +200,18 @@ function otherContainer(object: KubernetesObject, path: string, wanted: string):
   return path === 'status.state' || path === 'status.exitCode'
     ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before a new try: docker rm {0}', name)
     : missing('“{0}” was started in another way. Before a new try: docker rm -f {0}', name);
+}
+
+function otherControlPlanes(object: KubernetesObject, path: string, wanted: string): CheckResult {
+  if (path === 'status.hasQuorum')
+    return wanted === 'true' ? missing('etcd has no quorum yet.') : missing('etcd still has a quorum.');
+  const ready = Number(valueAt(object, 'status.readyReplicas') ?? 0);
+  return missing('Control planes that are ready: {0}. There should be {1}.', ready, wanted);
+}
+
+function otherMember({ metadata: { name } }: KubernetesObject, path: string, wanted: string): CheckResult {
+  if (path !== 'spec.state') return missing('The status of {0} does not show this yet.', name);
+  return wanted === 'Running' ? missing('{0} does not run.', name) : missing('{0} has not been stopped.', name);
 }
 
 function notThere({ resource, name, labelSelector }: LessonResource, namespace: string): CheckResult {
