@@ -2,6 +2,7 @@ id: cluster-tour
 minutes: 12
 namespace: cluster-tour
 usesWholeCluster: true
+controlPlanes: 1
 start: [start/kubia.yaml]
 steps:
   - id: guess

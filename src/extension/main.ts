@@ -286,7 +286,7 @@ export function createMain(shell: Shell): Main {
         case 'hurry':
           return setSpeed(session.client, request.speed);
         case 'takeOffer':
-          if (request.what === 'three') return setControlPlanes(session.client, 3);
+          if (request.what !== 'repair') return setControlPlanes(session.client, request.what === 'one' ? 1 : 3);
           return planes.reason?.fixes[0] && reasons.apply(planes.reason.fixes[0]);
       }
     });

@@ -14,8 +14,8 @@ export interface RaftStory {
   readonly health: 'ok' | 'warning' | 'error';
   readonly sentence: Message;
   readonly more: readonly Message[];
-  /** The one thing to do now. */
-  readonly offer?: { readonly title: Message; readonly what: 'three' | 'repair' };
+  /** The one thing to do now. `one` is only the way back. */
+  readonly offer?: { readonly title: Message; readonly what: 'one' | 'three' | 'repair' };
 }
 
 /** Tells what the members do. wanted: how many control planes the user has asked for. */
@@ -84,5 +84,6 @@ function tellLeader(leader: MemberState, members: readonly MemberState[], troubl
     sentence: message('{0} leads. A change counts once {1} of {2} members have it.', leader.name, quorum, count),
     // A leader that was elected before the others joined has no such votes.
     more: [...(voters.length >= quorum ? [won] : []), ...(trouble === undefined ? [] : [trouble])],
+    ...(trouble === undefined && { offer: { title: message('Back to one control plane'), what: 'one' } }),
   };
 }

@@ -285,7 +285,7 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
     case 'watchRaft':
       return { type, isOpen: fields['isOpen'] === true };
     case 'takeOffer':
-      return { type, what: parseOneOf(fields, 'what', ['three', 'repair'], 'offer') };
+      return { type, what: parseOneOf(fields, 'what', ['one', 'three', 'repair'], 'offer') };
     case 'look':
     case 'restore':
     case 'follow':

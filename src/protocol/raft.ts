@@ -29,8 +29,8 @@ export interface GraphWatchRaft {
   readonly isOpen: boolean;
 }
 
-/** The user takes what the Raft view offers: three control planes, or the way back to a quorum. */
+/** The user takes what the Raft view offers: one or three control planes, or the way back to a quorum. */
 export interface GraphTakeOffer {
   readonly type: 'takeOffer';
-  readonly what: 'three' | 'repair';
+  readonly what: 'one' | 'three' | 'repair';
 }

@@ -120,4 +120,9 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
     await graph.locator('.planes .member.dark').first().waitFor({ state: 'detached' });
     assert.equal(await page.locator('.notification-toast', { hasText: 'unexpectedly' }).count(), 0);
   });
+  await step('one click goes back to one control plane', async () => {
+    await graph.locator('.tabs .tab', { hasText: 'etcd' }).click();
+    await graph.getByRole('button', { name: 'Back to one control plane' }).click();
+    await says('It has one member, which decides alone.');
+  });
 }

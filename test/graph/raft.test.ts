@@ -49,6 +49,7 @@ describe('the sentence of the Raft view', () => {
     expect(told(membersWith({ role: 'Leader', ...voted }, voted, {}, { role: 'Learner' }), 4)).toEqual([
       'etcd-1 leads. A change counts once 2 of 3 members have it.',
       'It won the election of term 2 with 2 of 3 votes.',
+      'Back to one control plane',
     ]);
     expect(told(membersWith({ role: 'Candidate', votes: ['etcd-1'] }, {}, {}, { role: 'Learner' }))[0]).toBe(
       'etcd-1 wants to lead in term 2. It has 1 of 3 votes.',

@@ -24,8 +24,9 @@ export function createSentence(post: PanelContext['post']): {
       root.className = `story ${health}`;
       words.replaceChildren(element('b', {}, say(sentence)), ' ', element('span', {}, more.map(say).join(' ')));
       root.querySelector('button')?.remove();
-      if (offer !== undefined)
-        root.append(actionButton('primary', say(offer.title), () => post({ type: 'takeOffer', what: offer.what })));
+      if (offer === undefined) return;
+      const look = offer.what === 'one' ? 'secondary' : 'primary';
+      root.append(actionButton(look, say(offer.title), () => post({ type: 'takeOffer', what: offer.what })));
     },
   };
 }
