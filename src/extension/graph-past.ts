@@ -23,7 +23,7 @@ import { gatherRecords, type Story, tellStory } from '../stories/index.ts';
 import { resourcesInGraph } from './graph-objects.ts';
 import { t } from './l10n.ts';
 import { refreshMs } from './object-store.ts';
-import { byLesson } from './send-manifest.ts';
+import { byLesson, lessonCleanUp } from './send-manifest.ts';
 import type { ClusterSession } from './session.ts';
 
 /** The graph shows at most so many objects of a resource from the past. */
@@ -83,11 +83,13 @@ export function toGraphMoment({ spec }: Moment): GraphMoment {
     timeMs: parseTime(spec.time),
     type: isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']),
     readyPods: spec.readyPods,
-    text: isByLesson(spec) ? t('the lesson set up its objects') : textOf(spec),
+    text: textOf(spec),
   };
 }
 
 function textOf({ type, command, verb = '', reason, object }: Moment['spec']): string {
+  if (command === lessonCleanUp) return t('the lesson cleaned up');
+  if (command?.startsWith(byLesson)) return t('the lesson set up its objects');
   const name = object?.name ?? '';
   if (type === 'Change') {
     const [action = '', file = name] = readable(command ?? verb)

@@ -11,6 +11,7 @@ import {
   resourceRefs,
 } from '../api/index.ts';
 import type { Disposable } from '../base/index.ts';
+import { type Client, createClient } from '../client/index.ts';
 import { withLastApplied } from '../kubectl/index.ts';
 import { type Lesson, type LessonKind, type LessonResource, type LessonScene, valueAt } from '../lessons/index.ts';
 import { realClock } from '../world/real/index.ts';
@@ -19,7 +20,7 @@ import { repairMembers } from './break-members.ts';
 import type { ServedResource } from './discovery.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-planes.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
-import { byLesson, sendManifest } from './send-manifest.ts';
+import { byLesson, lessonCleanUp, sendManifest } from './send-manifest.ts';
 import type { ClusterSession } from './session.ts';
 
 /** A label of every namespace that a lesson has made. One without it is the user's, and is never used or deleted. */
@@ -180,11 +181,18 @@ async function isReady(
   return (valueAt(object, 'spec.replicas') ?? 0) === (valueAt(object, 'status.readyReplicas') ?? 0);
 }
 
+/** A client whose changes are not shown as the user's own. */
+const cleanerOf = ({ transport }: ClusterSession): Client =>
+  createClient({
+    request: (request) => transport.request({ ...request, command: lessonCleanUp }),
+    watch: (request, sink) => transport.watch(request, sink),
+  });
+
 async function clearScene(
   session: ClusterSession,
   { id, namespace, resources, usesWholeCluster, nodeLabels }: Lesson,
 ): Promise<void> {
-  const { client } = session;
+  const client = cleanerOf(session);
   if (usesWholeCluster) await healControlPlanes(session);
   const room = await namespaceOf(session, namespace);
   const isOurs = room?.metadata.labels?.[lessonLabel] === id;
@@ -209,7 +217,7 @@ async function clearScene(
 async function remove(session: ClusterSession, { name, labelSelector = '', ...kind }: LessonResource): Promise<void> {
   const served = servedAs(session, kind);
   if (served === undefined) return; // a custom kind that is not defined now
-  const objects = session.client.resource(served);
+  const objects = cleanerOf(session).resource(served);
   const place = served.namespaced ? { namespace: 'default' } : {};
   const names =
     name === undefined

@@ -48,7 +48,8 @@ export interface ApplyOptions {
 
 export type ApplyOutcome =
   | { readonly name: string; readonly result: 'created' | 'configured' | 'unchanged' }
-  | { readonly name: string; readonly result: 'failed'; readonly message: string };
+  /** Without a message, the user has been told already. */
+  | { readonly name: string; readonly result: 'failed'; readonly message?: string };
 
 interface NamedTarget extends Target {
   /** As kubectl names it: deployment.apps/web. */
@@ -106,11 +107,9 @@ export function createManifestActions(
       if (error instanceof vscode.CancellationError)
         return { name: fallback, result: 'failed', message: t('cancelled') };
       if (warnOfOutage()) {
-        const message = t(
-          '{0}. etcd has no quorum. The change may still happen when the quorum is back.',
-          messageOf(error),
-        );
-        return { name: fallback, result: 'failed', message };
+        // A request that no API server has taken is lost for good, and the warning says all.
+        if (hasReason(error, 'ServiceUnavailable')) return { name: fallback, result: 'failed' };
+        return { name: fallback, result: 'failed', message: t('It may still be applied when the quorum is back.') };
       }
       const found = await problems.report(file.uri, file.text, file.manifest.index, error);
       if (file.manifest.header.name !== undefined) refused.add(session, refOf(file, session), file, found);
@@ -256,7 +255,7 @@ function tellOutcomes(outcomes: readonly ApplyOutcome[]): void {
   const lines = outcomes.flatMap((outcome) =>
     outcome.result === 'failed' ? [] : [`${outcome.name} ${resultText(outcome.result)}`],
   );
-  const failed = outcomes.filter((outcome) => outcome.result === 'failed');
+  const failed = outcomes.filter((outcome) => outcome.result === 'failed').filter(({ message }) => message);
   if (lines.length > 0) tell(lines.length <= 5 ? lines.join(' · ') : t('{0} objects applied', lines.length));
   for (const outcome of failed.slice(0, 3)) void vscode.window.showErrorMessage(`${outcome.name}: ${outcome.message}`);
 }

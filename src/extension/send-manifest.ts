@@ -7,6 +7,8 @@ const fieldManager = 'drydock';
 
 /** Stands before the command of a change that a lesson makes, and not the user. */
 export const byLesson = 'lesson: ';
+/** The command of each change that a lesson's clean-up makes. */
+export const lessonCleanUp = `${byLesson}clean up`;
 
 /** An object with the place in the API where it belongs. */
 export interface Target {

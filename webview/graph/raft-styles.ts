@@ -32,7 +32,9 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
 .member small { display: inline-block; }
 .member.leader { border-color: var(--raft); box-shadow: inset 0 0 0 1px var(--raft); background: color-mix(in srgb, var(--raft) 12%, var(--page)); }
 .member.candidate, .member.precandidate { border-color: var(--yellow); box-shadow: inset 0 0 0 1px var(--yellow); }
-.member.dark, .server.dark { border: 1px dashed var(--muted); color: var(--muted); background: repeating-linear-gradient(135deg, transparent 0 5px, color-mix(in srgb, var(--muted) 18%, transparent) 5px 6px); }
+.member.dark, .server.dark { border: 1px dashed var(--muted); color: var(--muted); }
+.tier .member.dark { background: repeating-linear-gradient(135deg, transparent 0 5px, color-mix(in srgb, var(--muted) 18%, transparent) 5px 6px); }
+.member.dark .role { color: var(--vscode-foreground); background: var(--page); }
 .role { white-space: nowrap; }
 .role::before { content: '○ '; }
 .leader .role { font-weight: 600; }
@@ -50,6 +52,7 @@ body:has(> .raft:not([hidden])) > :is(.time, .packet, .docker, .past, .planes), 
 .wire.severed { border-style: dashed; border-top: 0; border-color: var(--red); color: var(--red); }
 .message { position: absolute; left: 0; top: 0; z-index: 2; translate: -50% -50%; opacity: 0; padding: 0 6px; border: 1px solid var(--raft); border-radius: 9px; font-size: 11px; line-height: 15px; white-space: nowrap; background: var(--page); }
 .message.vote, .message.preVote { z-index: 3; border-color: var(--yellow); font-weight: 600; }
+.message.short { z-index: 2; }
 .message.heartbeat { z-index: 0; padding: 2px; border-color: var(--muted); }
 .message.heartbeat.asks { background: var(--muted); }
 .message.lost { padding: 0; border: 0; color: var(--red); background: none; font-size: 14px; font-weight: 700; }

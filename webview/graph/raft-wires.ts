@@ -8,6 +8,8 @@ import { tier } from './raft-members.ts';
 const firstDepth = 20;
 const lanesDepth = 26;
 const laneDepthMin = 12;
+/** A lost message ends so far above the words on its wire. */
+const labelRoom = 13;
 /** A lost message stays as a cross for so long. */
 const lostMs = 600;
 /** A message moves on so often. Drawing each frame would keep a computer without a graphics card busy. */
@@ -41,10 +43,17 @@ export function createWires(): {
       if (wire === undefined || document.hidden) return;
       const [from, to] = wire.ends[0] === flight.from ? wire.xs : ([wire.xs[1], wire.xs[0]] as const);
       const depth = depthOf(wire.lane);
-      const way = flight.isLost
-        ? [at(from, 0, 0), at(from, depth, 0.3), at(from + (to - from) / 3, depth, 1)]
-        : [at(from, 0, 0), at(from, depth, 0.2), at(to, depth, 0.8), at(to, 0, 1)];
-      const note = element('span', { class: `message ${flight.topic} ${flight.answer ?? 'asks'}` }, wordOf(flight));
+      const hasLabel = wire.lossPercent > 0 || wire.delayMs > 0;
+      const way = !flight.isLost
+        ? [at(from, 0, 0), at(from, depth, 0.2), at(to, depth, 0.8), at(to, 0, 1)]
+        : hasLabel
+          ? [at(from, 0, 0), at(from, depth - labelRoom, 1)]
+          : [at(from, 0, 0), at(from, depth, 0.3), at(from + (to - from) / 3, depth, 1)];
+      // A candidate asks everybody at once. There is room for the words of one question.
+      const isAsking = flight.answer === undefined && (flight.topic === 'vote' || flight.topic === 'preVote');
+      const isShort = isAsking && (flight.isLost || air.querySelector(`.${flight.topic}.asks:not(.short)`) !== null);
+      const look = `message ${flight.topic} ${flight.answer ?? 'asks'}${isShort ? ' short' : ''}`;
+      const note = element('span', { class: look }, isShort ? '?' : wordOf(flight));
       air.append(note);
       const { startMs, durationMs: duration } = flight;
       const easing = `steps(${Math.ceil(duration / frameMs)})`;
