@@ -43,7 +43,7 @@ steps:
     type: do
     commands:
       - { run: kubectl create configmap later, shown: "" }
-      - { run: kubectl delete namespace bookshop, shown: "kubectl delete ___ bookshop" }
+      - { run: kubectl delete namespace bookshop, shown: "" }
     checks:
       - { id: later, object: configmaps/later }
       - { id: gone, absent: namespaces/bookshop }

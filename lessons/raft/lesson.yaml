@@ -22,7 +22,7 @@ steps:
     guess: guess
     files: [files/stop.yaml]
     commands:
-      - kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml
+      - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml", hasButton: true }
       - { run: kubectl get raftmembers, shown: kubectl get ___ }
     objects:
       - { id: second, object: raftmembers.lab.drydock.dev -l role=leader }
@@ -37,7 +37,7 @@ steps:
     ask:
       - { id: word, pattern: "[a-z]{2,12}" }
     commands:
-      - kubectl create configmap note --from-literal=word={{word}}
+      - { run: "kubectl create configmap note --from-literal=word={{word}}", hasButton: true }
       - kubectl get raftentries --field-selector spec.origin=Person
     options: [one, two, three]
     right: two
@@ -49,8 +49,8 @@ steps:
   - id: back
     type: do
     commands:
-      - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", shown: "kubectl patch raftmember {{first}} ___ --patch-file=files/start.yaml" }
-      - { run: kubectl get configmap note -o yaml, hasButton: true }
+      - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", hasButton: true }
+      - { run: kubectl get configmap note -o yaml, shown: kubectl get ___ note -o yaml }
     options: [leader, follower]
     right: follower
     checks:
@@ -61,7 +61,7 @@ steps:
     files: [files/slow.yaml]
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/slow.yaml", hasButton: true }
-      - kubectl label configmap note checked=yes
+      - { run: kubectl label configmap note checked=yes, shown: kubectl ___ configmap note checked=yes }
     options: [waits, quick]
     right: quick
     checks:
