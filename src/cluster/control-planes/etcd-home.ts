@@ -39,15 +39,20 @@ export function memoryHome(first?: Etcd): EtcdHome {
   };
 }
 
-/** Opens members that agree by Raft. Its code is loaded only now. */
+/** The code of Raft is loaded only when it is needed. */
+export function loadRaft(machineClock: Clock) {
+  const loading = import('../../etcd/raft/index.ts');
+  machineClock.holdFor?.(loading);
+  return loading;
+}
+
+/** Opens members that agree by Raft. */
 export async function openRaft(
   { clock, machineClock, random }: EtcdWorld,
   count: number,
   options: Partial<MembersOptions>,
 ): Promise<Members> {
-  const loading = import('../../etcd/raft/index.ts');
-  machineClock.holdFor?.(loading);
-  const { openMembers } = await loading;
+  const { openMembers } = await loadRaft(machineClock);
   const own = { clock: machineClock, leaseClock: clock, random, revive: reviveStoredValue };
   return openMembers({ ...own, ...options, count: count as MembersOptions['count'] });
 }

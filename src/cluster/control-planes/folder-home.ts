@@ -10,10 +10,11 @@ import {
 } from '../../etcd/index.ts';
 import { type Clock, type Disk, subDisk } from '../../world/index.ts';
 import { Archive } from './archive.ts';
-import { type EtcdHome, type EtcdWorld, openRaft } from './etcd-home.ts';
+import { type EtcdHome, type EtcdWorld, loadRaft, openRaft } from './etcd-home.ts';
 
 const storeFolder = 'etcd';
 const raftFolder = 'raft';
+const asideFolder = 'damaged';
 /** The old revisions and their moments. */
 export const pastFolder = `${storeFolder}/past`;
 /** This file names the folder that has the cluster's data. Writing it is the one step that moves the data. */
@@ -31,7 +32,7 @@ interface FolderHomeOptions {
 
 /**
  * Keeps one member in etcd/, and several in raft/etcd-1, raft/etcd-2, …. Then etcd/ is only the archive for the time
- * line. Opening throws StoreError corrupt with a report that starts with the damaged file.
+ * line. Opening throws StoreError corrupt with a report that names the damaged file.
  */
 export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): EtcdHome {
   let isFullSaid = false;
@@ -58,10 +59,10 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
         `${storeFolder}: nothing can be written any more: ${cause}. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
       );
     const onSalvage = (report: string) =>
-      log(`${storeFolder}/${report}. A copy of the damaged file is in ${storeFolder}/damaged.`);
-    const onFlaw = (report: string) => log(`${storeFolder}/${report}`);
+      log(`${inStore(report)}. A copy of the damaged file is in ${storeFolder}/damaged.`);
+    const onFlaw = (report: string) => log(inStore(report));
     const options = { clock, hadData, onFull, onFailure, onFlaw, ...(salvage && { onSalvage }) };
-    return onlyMember(await openStore(machineClock, options).catch(inFolder(storeFolder)));
+    return onlyMember(await openStore(machineClock, options).catch(withPaths(inStore)));
   };
   /** Writes etcd/ anew. Its past stays if it leads up to the contents. */
   const writeStore = async (contents: Contents, keepsPast: boolean) => {
@@ -75,8 +76,8 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
       ...(contents === undefined ? { hadData: true } : { contents }),
       onFull,
       onFailure: (name, cause) => log(`${raftFolder}/${name}: the member has stopped: ${cause}`),
-      ...(salvage && { onSalvage: (report) => log(`${raftFolder}/${report}`) }),
-    }).catch(inFolder(raftFolder));
+      ...(salvage && { onSalvage: (report) => log(inRaft(report)) }),
+    }).catch(withPaths(inRaft));
   const archived = ({ machineClock: clock }: EtcdWorld) =>
     (archive = new Archive({
       clock,
@@ -86,23 +87,62 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
     }));
   const use = (folder: string) => disk.writeAtomic(inUseFile, encodeText(folder));
 
+  /** The member that knows the most, unless etcd/ is whole and knows more. */
+  const findSurvivor = async ({ machineClock }: EtcdWorld) => {
+    const { readSurvivor } = await loadRaft(machineClock);
+    const survivor = await readSurvivor(subDisk(disk, raftFolder), reviveStoredValue);
+    const store = await openStore(machineClock, { hadData: true }).catch(ifDamaged(() => undefined));
+    const revision = store?.status().revision ?? 1;
+    await store?.close();
+    if (survivor === undefined || survivor.contents.revision < revision) return undefined;
+    return { ...survivor, keepsPast: survivor.contents.revision === revision };
+  };
+  /** Goes on with one member. After a crash at any step, it can be done again. */
+  const giveUpRaft = async (world: EtcdWorld, report: string) => {
+    const survivor = await findSurvivor(world);
+    const aside = await copyAside(disk);
+    if (survivor !== undefined) await writeStore(survivor.contents, survivor.keepsPast);
+    const source = survivor === undefined ? `the archive ${storeFolder}/` : `${raftFolder}/${survivor.name}`;
+    const members = await leaveRaft(world);
+    const kept = aside === undefined ? '' : ` A copy of the members' files is in ${aside}.`;
+    const revision = members.list()[0]?.etcd.status().revision;
+    log(
+      `${report}. The cluster goes on with one control plane, from ${source}. Changes after revision ${revision} may be lost.${kept} For three again: kubectl scale controlplane lab --replicas=3`,
+    );
+    return members;
+  };
+  const leaveRaft = async (world: EtcdWorld) => {
+    await use(storeFolder);
+    await disk.remove(raftFolder).catch(() => undefined); // the next move tries again
+    return openOne(world);
+  };
+  const openOrGiveUp = (world: EtcdWorld) =>
+    openSeveral(world, 3).then(
+      (members) => archived(world).follow(members),
+      salvage ? ifDamaged((report) => giveUpRaft(world, report)) : undefined,
+    );
+
   return {
     async open(world) {
       const inUse = await disk.read(inUseFile);
-      // A lab that has always had one member lacks the file. A damaged one is refused: a guess could pick old data.
-      const folder = inUse === undefined ? storeFolder : decodeText(inUse);
+      // A lab that never had Raft has no such file.
+      if (inUse === undefined && (await disk.list(raftFolder)).length === 0) return openOne(world);
+      const folder = inUse && decodeText(inUse).trim();
       if (folder === storeFolder) return openOne(world);
-      if (folder !== raftFolder)
-        throw new StoreError('corrupt', `${inUseFile} must say ${storeFolder} or ${raftFolder}`);
-      return archived(world).follow(await openSeveral(world, 3));
+      if (folder === raftFolder) return openOrGiveUp(world);
+      const report = `the file ${inUseFile} ${folder === undefined ? 'is missing' : `must say ${storeFolder} or ${raftFolder}`}`;
+      if (!salvage) throw new StoreError('corrupt', report);
+      if ((await findSurvivor(world)) === undefined) return giveUpRaft(world, report);
+      await use(raftFolder);
+      log(`${report}. It says ${raftFolder} now, because that folder has the newest data.`);
+      return openOrGiveUp(world);
     },
     async move(world, contents, count) {
       if (count === 1) {
         await writeStore(contents, archive?.revision === contents.revision);
-        await use(storeFolder);
-        await disk.remove(raftFolder).catch(() => undefined); // the next move tries again
-        return openOne(world);
+        return leaveRaft(world);
       }
+      await use(storeFolder); // from now on, raft/ without this file is damage
       await disk.remove(raftFolder);
       const members = await openSeveral(world, count, contents).catch(async (error: unknown) => {
         await disk.remove(raftFolder); // it may have filled the disk
@@ -117,10 +157,32 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
   };
 }
 
-/** Puts the folder before the report of a damaged file. */
-const inFolder =
-  (folder: string) =>
-  (error: unknown): never => {
-    const isDamage = error instanceof StoreError && error.code === 'corrupt';
-    throw isDamage ? new StoreError('corrupt', `${folder}/${error.message}`) : error;
+/** Copies the files of the members to a new folder, and returns its name. Undefined: there are none. */
+async function copyAside(disk: Disk): Promise<string | undefined> {
+  const taken = await disk.list(asideFolder);
+  let number = 1;
+  while (taken.includes(`${raftFolder}-${number}`)) number++;
+  const aside = `${asideFolder}/${raftFolder}-${number}`;
+  for (const member of (await disk.list(raftFolder)).filter((name) => /^etcd-\d$/.test(name)))
+    for (const file of await disk.list(`${raftFolder}/${member}`)) {
+      const bytes = await disk.read(`${raftFolder}/${member}/${file}`);
+      if (bytes !== undefined) await disk.writeAtomic(`${aside}/${member}/${file}`, bytes);
+    }
+  return (await disk.list(aside)).length > 0 ? aside : undefined;
+}
+
+/** Handles the report of damaged files, and throws any other error. */
+const ifDamaged =
+  <T>(handle: (report: string) => T) =>
+  (error: unknown): T => {
+    if (error instanceof StoreError && error.code === 'corrupt') return handle(error.message);
+    throw error;
   };
+
+/** Throws the report of damaged files again, with their paths in the lab's folder. */
+const withPaths = (complete: (report: string) => string) =>
+  ifDamaged((report): never => {
+    throw new StoreError('corrupt', complete(report));
+  });
+const inStore = (report: string) => `${storeFolder}/${report}`;
+const inRaft = (report: string) => report.replaceAll(/etcd-\d\//g, `${raftFolder}/$&`);

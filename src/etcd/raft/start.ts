@@ -1,6 +1,8 @@
 import { assertDefined } from '../../base/index.ts';
-import type { Contents } from '../commands.ts';
-import { reviveAsBytes } from '../machine/machine.ts';
+import { type Disk, subDisk } from '../../world/index.ts';
+import type { Contents, ReviveValue } from '../commands.ts';
+import { Machine, reviveAsBytes } from '../machine/machine.ts';
+import { quotaBytes } from '../quota.ts';
 import { StoreError } from '../store.ts';
 import { isQuorum, type Membership, type Position } from './core/index.ts';
 import { createFolder, emptyFolder } from './files/folder.ts';
@@ -9,6 +11,7 @@ import { type Recovered, recover } from './files/recovery.ts';
 import { snapshotName } from './files/snapshot-file.ts';
 import type { Group } from './group.ts';
 import { memberNames, nameOf, newId } from './names.ts';
+import { Proposal } from './proposal.ts';
 import { addLearner, dismissStrangers, noContents, promote, remove, settledMembership } from './reconfigure.ts';
 
 /** Even a very slow disk has elected a leader and replayed its log by then. */
@@ -17,14 +20,13 @@ const startMs = 120_000;
 /** Starts all members from their folders, which it makes if they are new. Resolves when they have a leader. */
 export async function startGroup(group: Group, contents: Contents = noContents): Promise<void> {
   const { onSalvage, hadData } = group.options;
-  let { whole, damages } = await readFolders(group);
+  let { whole, damages } = await readFolders(group.diskOf, group.options.revive);
   // Nothing is acknowledged before the first term. So folders without one are from a start that was interrupted.
   if (whole.every(({ hardState }) => hardState.term === 0)) {
     if (damages.size > 0) throw new StoreError('corrupt', [...damages.values()].join('; '));
     if (hadData) throw damaged('etcd-1', snapshotName);
     whole = await createFolders(group, contents);
   }
-  whole.sort((a, b) => lastOf(b).term - lastOf(a).term || lastOf(b).index - lastOf(a).index);
   const membership = membershipOf(assertDefined(whole[0], 'a folder'));
   const isWhole = (id: string) => whole.some((folder) => folder.id === id);
   const lost = [...membership.voters, ...membership.learners].filter((id) => !isWhole(id));
@@ -41,18 +43,32 @@ export async function startGroup(group: Group, contents: Contents = noContents):
   }
 }
 
-async function readFolders({ diskOf, options }: Group) {
+/**
+ * The keys of the whole folder with the newest log, or undefined if none is whole. etcd: --force-new-cluster. But here
+ * all of its entries count: the others may have committed them without its knowledge.
+ */
+export async function readSurvivor(disk: Disk, revive: ReviveValue) {
+  const [best] = (await readFolders((name) => subDisk(disk, name), revive)).whole;
+  if (best === undefined) return undefined;
+  const machine = Machine.from(best.snapshot.data as Contents, { revive, quotaBytes });
+  for (const { data } of best.entries) if (data instanceof Proposal) machine.apply(data.command);
+  return { name: nameOf(best.id), contents: machine.contents() };
+}
+
+/** The whole folder with the newest log comes first. */
+async function readFolders(diskOf: (name: string) => Disk, revive = reviveAsBytes) {
   const whole: Recovered[] = [];
   const damages = new Map<string, string>();
   for (const name of memberNames) {
     try {
-      const recovered = await recover(name, diskOf(name), options.revive ?? reviveAsBytes);
+      const recovered = await recover(name, diskOf(name), revive);
       if (recovered !== undefined) whole.push(recovered);
     } catch (error) {
       if (!(error instanceof StoreError)) throw error;
       damages.set(name, error.message);
     }
   }
+  whole.sort((a, b) => lastOf(b).term - lastOf(a).term || lastOf(b).index - lastOf(a).index);
   return { whole, damages };
 }
 

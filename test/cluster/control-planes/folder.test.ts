@@ -9,8 +9,8 @@ function createLab() {
   const { clock, random, disk } = createSimulatedWorld(1);
   const world = { clock, machineClock: clock, random };
   const lines: string[] = [];
-  const open = async (on: Disk, hadData = true) => {
-    const home = folderHome({ disk: on, hadData, salvage: false, log: (line) => lines.push(line) });
+  const open = async (on: Disk, hadData = true, salvage = false) => {
+    const home = folderHome({ disk: on, hadData, salvage, log: (line) => lines.push(line) });
     const ensemble = new Ensemble(home, world, await home.open(world));
     return {
       ensemble,
@@ -143,5 +143,73 @@ describe("the lab's folder", () => {
     await after.put('last');
     await lab.finish(after.resize(1));
     expect([await lab.finish(after.read(revision)), await after.read()]).toEqual(['archived', 'last']);
+  });
+});
+
+describe('a damaged folder of three members', () => {
+  /** The archive has "archived". Only the members have "last". Then the process dies, and these files are removed. */
+  async function damagedLab(removed: RegExp, inUse?: string, isThirdBehind = false) {
+    const lab = createLab();
+    const before = await lab.open(lab.disk, false);
+    await before.put('old');
+    await lab.finish(before.resize(3));
+    if (isThirdBehind) await before.ensemble.members.setTrouble('etcd-3', { state: 'Stopped' });
+    await before.put('archived');
+    await lab.clock.advance(1000);
+    await before.put('last');
+    await lab.clock.advance(1);
+    const disk = lab.disk.crash();
+    void before.ensemble.members.close(); // its disk never answers
+    for (const name of disk.files.keys()) if (removed.test(name)) disk.files.delete(name);
+    if (inUse !== undefined) await disk.writeAtomic('in-use', encodeText(inUse));
+    lab.lines.length = 0;
+    return { ...lab, disk, start: (salvage: boolean, on: Disk = disk) => lab.finish(lab.open(on, true, salvage)) };
+  }
+  const twoMembers = /^raft\/etcd-[12]/;
+
+  it.each([
+    [twoMembers, undefined, 'the file raft/etcd-1/snapshot is missing; the file raft/etcd-2/', 'last', 1],
+    [/^raft.etcd-1/, undefined, 'the file raft/etcd-1/snapshot is missing', 'last', 3],
+    [/^raft.*log-/, undefined, 'the file raft/etcd-1/log-', 'archived', 1],
+    [/^raft/, undefined, 'the file raft/etcd-1/snapshot is missing', 'archived', 1],
+    [/^raft|^etcd/, undefined, 'the file raft/etcd-1/snapshot is missing', '', 1],
+    [/^in-use/, undefined, 'the file in-use is missing', 'last', 3],
+    [/^in-use/, '', 'the file in-use must say etcd or raft', 'last', 3],
+    [/^raft/, 'junk', 'the file in-use must say etcd or raft', 'archived', 1],
+  ])('is refused without %s (in-use: %j), and salvaged', async (removed, inUse, report, value, count) => {
+    const lab = await damagedLab(removed, inUse);
+    await expect(lab.start(false)).rejects.toThrow(new RegExp(`^${report}`));
+    const salvaged = await lab.start(true);
+    expect([await salvaged.read(), salvaged.ensemble.members.list().length]).toEqual([value, count]);
+    expect(lab.lines.join()).toContain(report);
+    await salvaged.put('newer');
+    await lab.finish(salvaged.ensemble.members.close());
+    expect(await (await lab.start(false)).read()).toBe('newer');
+  });
+
+  it('takes the archive if the survivor is behind it, says what may be lost, and keeps the files', async () => {
+    const lab = await damagedLab(twoMembers, undefined, true);
+    const snapshot = await lab.disk.read('raft/etcd-3/snapshot');
+    const salvaged = await lab.start(true);
+    await lab.finish(salvaged.resize(3));
+    expect(await salvaged.read()).toBe('archived');
+    expect(lab.lines.join()).toMatch(/from the archive etcd\/.* after revision 3 may be lost.* damaged\/raft-1/);
+    expect(await lab.disk.read('damaged/raft-1/etcd-3/snapshot')).toEqual(snapshot);
+  });
+
+  it('loses nothing more if the power fails at any step of the salvage', async () => {
+    for (let step = 0, isComplete = false; !isComplete; step++) {
+      const lab = await damagedLab(twoMembers);
+      const { state, disk } = failing(lab.disk);
+      state.changesLeft = step;
+      void lab.open(disk, true, true).then(() => (isComplete = true));
+      await lab.clock.advanceUntil(() => isComplete || state.after !== undefined, 60_000);
+      expect([step, await (await lab.start(true, state.after ?? lab.disk.crash())).read()]).toEqual([step, 'last']);
+    }
+  });
+
+  it('does not mind a newline in in-use', async () => {
+    const lab = await damagedLab(/^in-use/, 'raft\r\n');
+    expect(await (await lab.start(false)).read()).toBe('last');
   });
 });
