@@ -1,5 +1,5 @@
-import { type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { nodeNumber, type Pod } from '../api/index.ts';
+import { createDeferred, type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
+import { hasReason, nodeNumber, type Pod } from '../api/index.ts';
 import type { KubeletConnector, Transport } from '../client/index.ts';
 import {
   createImageStore,
@@ -42,6 +42,8 @@ interface Machine {
 
 interface RunningMachine {
   readonly kubelet: Kubelet;
+  /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
+  readonly settled: Promise<void>;
   readonly proxy: Switch;
   readonly parts: DisposableStore;
   readonly fillMemory: (podUid: string) => string | undefined;
@@ -70,7 +72,7 @@ export interface MachinesOptions {
 /** The machines behind the nodes. */
 export interface Machines {
   readonly kubelets: KubeletConnector;
-  /** Resolves when the nodes that are on now are Ready. */
+  /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read. */
   ready(): Promise<void>;
   start(name: string): void;
   stop(name: string): Promise<void>;
@@ -150,6 +152,7 @@ export function createMachines(options: MachinesOptions): Machines {
       options: spec.runtime ?? {},
     });
     const staticPods = staticPodsOf(name, machine.index);
+    const unreadable = createDeferred<void>();
     const kubelet = parts.add(
       startKubelet({
         transport: overControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
@@ -162,11 +165,16 @@ export function createMachines(options: MachinesOptions): Machines {
         dialer: node.dialer,
         runtimeVersion: drydockVersion,
         staticPods,
-        onError: (error) => spec.log?.(`kubelet ${name}: ${String(error)}`),
+        onError(error) {
+          if (hasReason(error, 'StorageReadError')) unreadable.resolve();
+          if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
+        },
       }),
     );
     parts.add(proxy);
-    machine.running = { kubelet, proxy, parts, fillMemory, isHeadless: false, staticPodNames: namesOf(staticPods) };
+    const settled = Promise.race([kubelet.ready, unreadable.promise]);
+    const staticPodNames = namesOf(staticPods);
+    machine.running = { kubelet, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -201,7 +209,7 @@ export function createMachines(options: MachinesOptions): Machines {
           : running?.kubelet.connection;
       },
     },
-    ready: () => Promise.all([...machines.values()].map(({ running }) => running?.kubelet.ready)).then(() => undefined),
+    ready: () => Promise.all([...machines.values()].map(({ running }) => running?.settled)).then(() => undefined),
     start: startNode,
     stop: stopNode,
     async stopAll() {

@@ -31,30 +31,36 @@ interface Options {
 /** The controller manager and the scheduler, with the same settings on each control plane. */
 export function leadingComponents({ world, metrics, controllers, scheduler }: Options): LeadingComponents {
   return {
-    'kube-controller-manager'({ log, ...context }) {
-      const started = startControllers({
+    'kube-controller-manager'({ log, candidate, ...context }) {
+      return startControllers({
         ...controllers,
         ...context,
+        candidate: announcing(candidate, () => log.info('controllers started')),
         world,
         metrics,
         // Another writer was quicker. This is normal: the controller tries again.
         onError: (controller, key, error) =>
           log[hasReason(error, 'Conflict') ? 'info' : 'error'](`${controller} ${key}: ${String(error)}`),
       });
-      log.info('controllers started');
-      return started;
     },
     'kube-scheduler'({ log, transportFor, candidate }) {
-      const started = startScheduler({
+      return startScheduler({
         ...scheduler,
         transport: transportFor({ name: 'system:kube-scheduler', groups: ['system:authenticated'] }),
-        candidate,
+        candidate: announcing(candidate, () => log.info('scheduler started')),
         world,
         metrics,
         onError: (error) => log.error(String(error)),
       });
-      log.info('scheduler started');
-      return started;
     },
   };
 }
+
+/** A component starts to work only when it has its Lease. */
+const announcing = (candidate: Candidate, announce: () => void): Candidate => ({
+  ...candidate,
+  onLeading(isLeading) {
+    candidate.onLeading?.(isLeading);
+    if (isLeading) announce();
+  },
+});

@@ -33,6 +33,7 @@ export class ControlPlanes {
   private readonly deps: PlaneDeps;
   /** Changes run one after the other. */
   private readonly inTurn = createTurns();
+  private readonly troublesInTurn = createTurns();
   private components: Partial<LeadingComponents> = {};
   /** What runs only with Raft. */
   private checking: DisposableStore | undefined;
@@ -96,14 +97,18 @@ export class ControlPlanes {
 
   /** Replaces a member's trouble. If it stops or pauses, its whole control plane does. Rejects with a StoreError. */
   setTrouble(name: string, trouble: MemberTrouble): Promise<void> {
-    return this.inTurn(async () => {
-      const plane = this.planes.find(({ member }) => member?.name === name);
+    const find = () => this.planes.find(({ member }) => member?.name === name);
+    const set = async () => {
+      const plane = find();
       if (plane !== undefined && trouble.state !== undefined && this.ensemble?.hasRaft) plane.isSwitchedOff = true;
       this.update();
       await this.members?.setTrouble(name, trouble);
       if (plane !== undefined && trouble.state === undefined) plane.isSwitchedOff = false;
       this.update();
-    });
+    };
+    // What stops and starts nothing does not wait for a change of etcd, which may itself wait for this repair.
+    const staysOn = () => this.phase === 'up' && trouble.state === undefined && find()?.isSwitchedOff === false;
+    return this.troublesInTurn(() => (staysOn() ? set() : this.inTurn(set)));
   }
 
   /**

@@ -49,3 +49,15 @@ it.each([1, 3])('with %i, requests wait while etcd is changed behind stopped API
   expect(watch.closed).toHaveLength(1);
   await lab.stop();
 });
+
+it('a slow disk is repaired at once, although a change of the number waits for it', async () => {
+  const lab = await startLab(3);
+  const names = ['etcd-1', 'etcd-2', 'etcd-3'];
+  await lab.set({ diskDelay: '60s' }, ...names);
+  await lab.count.sub('scale').patch('lab', { spec: { replicas: 5 } });
+  await lab.advance(100);
+  const { error, ms } = await lab.outcome(lab.set({ diskDelay: null }, ...names));
+  expect([error, ms]).toEqual([undefined, 0]);
+  await lab.ready(5);
+  await lab.stop();
+});
