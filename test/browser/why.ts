@@ -163,7 +163,10 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     await lens('not in the cluster').waitFor();
     await lens('Apply').click();
     await lens('Running').waitFor();
-    const graph = await webviewWith(page, '.dot');
+    const graph = await webviewWith(page, '.grid');
+    // The walks set workbench.reduceMotion, and then no dot moves.
+    await graph.locator('body').evaluate((body) => body.classList.remove('vscode-reduce-motion'));
+    await graph.locator('.dot').first().waitFor();
     await graph.locator('.tab', { hasText: 'Slow' }).click();
     await graph.locator('.dot').nth(1).waitFor(); // two are on their way at once
     await picture('40-requests');
