@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { fdatasyncSync, openSync, writeSync } from 'node:fs';
+import { fdatasync, openSync, writeSync } from 'node:fs';
 import { createSecureServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
@@ -41,14 +41,26 @@ async function serveFloor(keep: Keep): Promise<string> {
   return `https://127.0.0.1:${(listener.address() as AddressInfo).port}`;
 }
 
-/** The least that makes bytes durable: one append and one fdatasync for all that wait, while the process stands still. */
+/**
+ * The least that makes bytes durable: one append and one fdatasync for all that wait. Like the store, it waits for the
+ * disk in another thread, because the host must not stand still.
+ */
 function appendBare(): Keep {
   const file = openSync(path.join(folder, 'bare-log'), 'a');
   const waiting: Parameters<Keep>[] = [];
+  let isFlushing = false;
   const flush = () => {
-    writeSync(file, Buffer.concat(waiting.map(([bytes]) => bytes)));
-    fdatasyncSync(file);
-    for (const [, answer] of waiting.splice(0)) answer();
+    const group = waiting.splice(0);
+    isFlushing = group.length > 0;
+    if (!isFlushing) return;
+    writeSync(file, Buffer.concat(group.map(([bytes]) => bytes)));
+    fdatasync(file, () => {
+      flush();
+      for (const [, answer] of group) answer();
+    });
   };
-  return (...put) => void (waiting.push(put) === 1 && setImmediate(flush));
+  return (...put) => {
+    waiting.push(put);
+    if (!isFlushing) flush();
+  };
 }
