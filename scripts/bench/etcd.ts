@@ -119,11 +119,17 @@ async function deliveries(): Promise<Row> {
 
 async function recovery(folder: string): Promise<Row> {
   const place = path.join(folder, 'recovery');
-  const written = await openOnDisk(place);
-  await putMany(written, 150_000, new Uint8Array(2000).fill(120));
-  await written.close();
+  const diskBytes = await fill(place);
   const ms = await middleMs(() => msOf(async () => (await openOnDisk(place)).close()), 3);
-  return atMost(`recovery of ${Math.round(written.status().diskBytes / 1e6)} MB in 150,000 keys`, ms, 2000, 'ms');
+  return atMost(`recovery of ${Math.round(diskBytes / 1e6)} MB in 150,000 keys`, ms, 2000, 'ms');
+}
+
+/** In a function of its own, so that the written store does not stay in memory beside the recovered one. */
+async function fill(place: string): Promise<number> {
+  const store = await openOnDisk(place);
+  await putMany(store, 150_000, new Uint8Array(2000).fill(120));
+  await store.close();
+  return store.status().diskBytes;
 }
 
 const openOnDisk = (place: string) => openDiskStore({ disk: createRealWorld(place).disk, revive: reviveStoredValue });
