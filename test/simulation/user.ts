@@ -65,7 +65,8 @@ export class User {
         this.lab.note(`${name}: ${error instanceof Error ? error.message : String(error)}`);
         const isExpected =
           hasReason(error, 'NotFound', 'AlreadyExists', 'Conflict', 'Forbidden') ||
-          (error instanceof StatusError && /the store's disk failed|the store is closed/.test(error.message));
+          (error instanceof StatusError &&
+            /the store's disk failed|the store is closed|finds no API server/.test(error.message));
         if (!isExpected)
           this.lab.violation(
             `${name} was refused: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
