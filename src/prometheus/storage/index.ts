@@ -1,0 +1,5 @@
+export { type SampleValue, type Samples, stale } from './chunk.ts';
+export * from './labels.ts';
+export * from './matcher.ts';
+export * from './storage.ts';
+export * from './work.ts';

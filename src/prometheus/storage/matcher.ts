@@ -1,0 +1,46 @@
+import { type Regex, compileRegex } from '../../base/index.ts';
+import type { Work } from './work.ts';
+
+/** One condition on a label, such as `job="web"`. */
+export interface Matcher {
+  readonly name: string;
+  readonly operator: '=' | '!=' | '=~' | '!~';
+  readonly value: string;
+}
+
+/** So many steps of a pattern take less than a millisecond. */
+const stepsPerPart = 4000;
+
+/** Compiles a pattern that must match a whole text. Throws RegexError. */
+export function wholePattern(pattern: string): Regex {
+  compileRegex(pattern); // `a)|(b` must not become valid by the parentheses around it
+  return compileRegex(`^(?s:${pattern})$`);
+}
+
+/** Matches a pattern of `wholePattern`. Returns the places of the match and its groups. */
+function* matchWhole(regex: Regex, text: string): Work<readonly number[] | undefined> {
+  const search = regex.searchLongest(text, 0);
+  while (!search.run(stepsPerPart)) yield;
+  yield;
+  return search.match;
+}
+
+/** Keeps the items whose label fits the matcher. A pattern runs once for each different value. */
+export function* keepMatching<T>(items: readonly T[], matcher: Matcher, labelOf: (item: T) => string): Work<T[]> {
+  const regex = matcher.operator.endsWith('~') ? wholePattern(matcher.value) : undefined;
+  const isWanted = matcher.operator.startsWith('=');
+  const known = new Map<string, boolean>();
+  const kept: T[] = [];
+  for (let index = 0; index < items.length; index++) {
+    if (index % 1000 === 999) yield;
+    const item = items[index] as T;
+    const value = labelOf(item);
+    let fits = regex === undefined ? value === matcher.value : known.get(value);
+    if (fits === undefined) {
+      fits = (yield* matchWhole(regex as Regex, value)) !== undefined;
+      known.set(value, fits);
+    }
+    if (fits === isWanted) kept.push(item);
+  }
+  return kept;
+}
