@@ -48,3 +48,6 @@ export const commandIds = [
 ] as const;
 
 export type CommandId = (typeof commandIds)[number];
+
+/** What each command does with its arguments. */
+export type Commands = Readonly<Record<CommandId, (args: readonly unknown[]) => unknown>>;
