@@ -69,6 +69,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { cli: 'src/cli/launch.ts', drydock: 'src/cli/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { kubectl: 'src/kubectl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/docker/cli/node/docker-main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { workflow: 'src/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/etcdctl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },

@@ -110,6 +110,8 @@ drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock docker …      docker, built in, for the same lab
 drydock etcdctl …     etcdctl, built in, for the same lab
 drydock docker-env    the variables that point other Docker tools at that lab
+drydock workflow run [FILE]
+                      runs a workflow of .github/workflows in that lab
 drydock etcd-env [--data-dir DIR] [--shell sh|powershell|cmd|json]
                       the variables that point etcdctl at the lab's etcd`;
 

@@ -10,3 +10,4 @@ export * from './welcome-panel.ts';
 export * from './course-panel.ts';
 export type * from './packet.ts';
 export type * from './raft.ts';
+export * from './workflow.ts';

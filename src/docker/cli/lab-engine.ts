@@ -12,7 +12,8 @@ const notRunning = (reason: string) =>
   new Error(`Cannot connect to the Docker daemon of Drydock (${reason}). Is the cluster running?`);
 
 /** Reads the lab's own cluster and user from KUBECONFIG. The current context does not count: lessons change it. */
-export async function findLabAccess(machine: Machine): Promise<LabAccess> {
+export async function findLabAccess(machine: Machine & { readonly labAccess?: LabAccess }): Promise<LabAccess> {
+  if (machine.labAccess !== undefined) return machine.labAccess; // a step of a workflow has no kubeconfig
   const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
   for (const { path, config } of (await loadKubeconfig(machine, '')).files) {
     const cluster = config?.clusters.find(({ name }) => name === 'drydock')?.cluster;

@@ -1,0 +1,8 @@
+import { createDockerMachine } from '../docker/cli/index.ts';
+import { runWorkflowCommand } from './command.ts';
+
+/** Runs `drydock workflow` as a program. */
+void runWorkflowCommand(createDockerMachine(), process.argv.slice(2)).then((exitCode) => {
+  // Keep-alive connections would keep the process running.
+  process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)));
+});

@@ -1,0 +1,4 @@
+FROM node:lts-alpine
+WORKDIR /app
+COPY app.js .
+CMD ["node", "app.js"]
