@@ -10,6 +10,7 @@ export { FlagError, parseFlags } from './command/parse-flags.ts';
 export { loadKubeconfig } from './config/load-kubeconfig.ts';
 export * from './machine.ts';
 export { createNodeMachine, toByteStream } from './node/node-machine.ts';
+export { toYaml } from './printers/go-yaml.ts';
 export { TabWriter } from './printers/tab-writer.ts';
-export { createTarReader, tarEnd, type TarEntry, writeEntry } from './resources/tar.ts';
+export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from './resources/tar.ts';
 export { yamlProblem } from './resources/yaml-problem.ts';

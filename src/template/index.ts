@@ -2,5 +2,5 @@ export { TemplateError } from './error.ts';
 export { characterName, unescapeText } from './format/quote.ts';
 export { formatText } from './format/printf.ts';
 export { printText } from './format/value-text.ts';
-export { type TemplateOptions, Templates } from './templates.ts';
+export { type Piece, type TemplateOptions, Templates } from './templates.ts';
 export * from './values.ts';

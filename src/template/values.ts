@@ -55,6 +55,29 @@ export class GoObject {
   }
 }
 
+/** The type of a list or map that is not a plain `[]interface {}` or `map[string]interface {}`. */
+export interface GoType {
+  readonly name: string;
+  readonly methods?: Readonly<Record<string, GoFunction>>;
+  /** What a map gives for a key that it does not have. */
+  readonly zero?: GoValue;
+  /** True for an empty list or map that is nil. */
+  readonly isNil?: boolean;
+}
+
+const types = new WeakMap<object, GoType>();
+
+/** Gives a list or map a type, such as `[]string`, and returns it. */
+export function withType<T extends readonly GoValue[] | GoMap>(value: T, type: GoType): T {
+  types.set(value, type);
+  return value;
+}
+
+/** The type that `withType` gave to a value. */
+export function typeOf(value: GoValue): GoType | undefined {
+  return types.get(value as object);
+}
+
 /** The parameter types of functions. `value` accepts everything, and keeps missing and nil values apart. */
 export type ParameterType = 'any' | 'value' | 'string' | 'bool' | 'int' | 'int64' | 'float64' | 'list' | 'map';
 
@@ -185,7 +208,7 @@ export function typeName(value: Operand): string {
   if (value instanceof GoInteger || value instanceof GoObject) return value.type;
   if (value instanceof GoComplex) return 'complex128';
   if (value instanceof GoFunction) return functionType(value);
-  return Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
+  return typeOf(value)?.name ?? (Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}');
 }
 
 function functionType(value: GoFunction): string {

@@ -75,6 +75,7 @@ const mayUseNode = [
   'src/docker/engine/http/',
   'src/workflow/git/',
   'src/cli/',
+  'src/helm/node/',
   'src/kubectl/node/',
   'src/kubectl/main.ts',
   'src/extension/',

@@ -60,6 +60,16 @@ function paxLine(key: string, value: string): string {
 
 /** Reads an archive that arrives in pieces. Calls onEntry for each entry in turn. Rejects if the data is no archive. */
 export function createTarReader(onEntry: (entry: TarEntry) => Promise<void>) {
+  const parse = createTarParser();
+  return {
+    async write(chunk: Uint8Array): Promise<void> {
+      for (const entry of parse(chunk)) await onEntry(entry);
+    },
+  };
+}
+
+/** Returns a function that takes the next piece of an archive and yields the entries that it completes. */
+export function createTarParser(): (chunk: Uint8Array) => Iterable<TarEntry> {
   let parts: Uint8Array[] = [];
   let length = 0;
   let needed = block;
@@ -75,7 +85,7 @@ export function createTarReader(onEntry: (entry: TarEntry) => Promise<void>) {
   const text = (bytes: Uint8Array, start: number, size: number) =>
     decodeText(bytes.subarray(start, start + size)).replace(/\0[^]*/, '');
 
-  const finish = async (head: Uint8Array, data: Uint8Array) => {
+  function* finish(head: Uint8Array, data: Uint8Array): Iterable<TarEntry> {
     const flag = String.fromCharCode(head[156] ?? 0);
     if (flag === 'x')
       longer = Object.fromEntries(
@@ -91,33 +101,31 @@ export function createTarReader(onEntry: (entry: TarEntry) => Promise<void>) {
       longer = {};
       if (type === undefined) return;
       const mode = Number.parseInt(text(head, 100, 8), 8);
-      await onEntry({ name, type, mode, modifiedMs: Number.parseInt(text(head, 136, 12), 8) * 1000, data, target });
+      yield { name, type, mode, modifiedMs: Number.parseInt(text(head, 136, 12), 8) * 1000, data, target };
     }
-  };
+  }
 
-  return {
-    async write(chunk: Uint8Array): Promise<void> {
-      parts.push(chunk);
-      length += chunk.length;
-      while (!isOver && length >= needed) {
-        const bytes = take(needed);
-        if (header === undefined) {
-          if (bytes.every((byte) => byte === 0)) {
-            isOver = true;
-            return;
-          }
-          const size = Number.parseInt(text(bytes, 124, 12).trim(), 8);
-          if (Number.isNaN(size)) throw new Error('archive/tar: invalid tar header');
-          header = bytes.slice();
-          needed = Math.ceil(size / block) * block;
-          if (needed > 0) continue;
+  return function* (chunk) {
+    parts.push(chunk);
+    length += chunk.length;
+    while (!isOver && length >= needed) {
+      const bytes = take(needed);
+      if (header === undefined) {
+        if (bytes.every((byte) => byte === 0)) {
+          isOver = true;
+          return;
         }
-        const size = Number.parseInt(text(header, 124, 12).trim(), 8);
-        const head = header;
-        header = undefined;
-        needed = block;
-        await finish(head, size === 0 ? new Uint8Array() : bytes.subarray(0, size));
+        const size = Number.parseInt(text(bytes, 124, 12).trim(), 8);
+        if (Number.isNaN(size)) throw new Error('archive/tar: invalid tar header');
+        header = bytes.slice();
+        needed = Math.ceil(size / block) * block;
+        if (needed > 0) continue;
       }
-    },
+      const size = Number.parseInt(text(header, 124, 12).trim(), 8);
+      const head = header;
+      header = undefined;
+      needed = block;
+      yield* finish(head, size === 0 ? new Uint8Array() : bytes.subarray(0, size));
+    }
   };
 }

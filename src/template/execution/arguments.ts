@@ -5,10 +5,12 @@ import {
   GoComplex,
   goInt,
   type GoValue,
+  mapOf,
   type Operand,
   type ParameterType,
   parameterTypeName,
   typeName,
+  typeOf,
   valueOf,
   wholeNumberOf,
 } from '../values.ts';
@@ -27,7 +29,10 @@ export function toParameter(operand: Operand, type: ParameterType, fail: Fail): 
   }
   const expected = parameterTypeName(type);
   const given = value === undefined ? 'interface {}' : typeName(value);
-  if (given !== expected) fail(`wrong type for value; expected ${expected}; got ${given}`);
+  // A map whose type only has a name of its own fits too.
+  const isNamedMap = type === 'map' && mapOf(value) === value && typeOf(value)?.zero === undefined;
+  if (given !== expected && !(isNamedMap && value !== undefined))
+    fail(`wrong type for value; expected ${expected}; got ${given}`);
   return wholeNumberOf(value) ?? value;
 }
 

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { messageOf, ownValue } from '../../base/index.ts';
 import { TemplateError } from '../error.ts';
 import { quoteText } from '../format/quote.ts';
 import { builtins, callValue } from '../functions/builtins.ts';
@@ -14,6 +14,7 @@ import {
   type Operand,
   type ParameterType,
   typeName,
+  typeOf,
   valueOf,
 } from '../values.ts';
 import { constantOf, constantToParameter, fromResult, toParameter } from './arguments.ts';
@@ -152,20 +153,20 @@ export class Evaluator {
     const value = valueOf(receiver);
     if (value === undefined) this.fail(`nil pointer evaluating interface {}.${name}`);
     const hasArguments = args.length > 0 || piped !== nothing;
-    if (value instanceof GoObject) {
-      const method = Object.hasOwn(value.methods, name) ? value.methods[name] : undefined;
-      if (method !== undefined) return this.call(dot, method, node, name, args, piped);
-      if (value.kind === 'struct' && Object.hasOwn(value.fields, name)) {
-        if (hasArguments) this.fail(`${name} has arguments but cannot be invoked as function`);
-        return new Element(value.fields[name]);
-      }
+    const type = typeOf(value);
+    const methods = value instanceof GoObject ? value.methods : type?.methods;
+    const method = methods && ownValue(methods, name);
+    if (method !== undefined) return this.call(dot, method, node, name, args, piped);
+    if (value instanceof GoObject && value.kind === 'struct' && Object.hasOwn(value.fields, name)) {
+      if (hasArguments) this.fail(`${name} has arguments but cannot be invoked as function`);
+      return value.fields[name];
     }
     const map = mapOf(value);
     if (map === undefined) return this.fail(`can't evaluate field ${name} in type ${typeName(receiver)}`);
     if (hasArguments) this.fail(`${name} is not a method but has arguments`);
     if (Object.hasOwn(map, name)) return new Element(map[name]);
     if (missingKey === 'error') this.fail(`map has no entry for key ${quoteText(name)}`);
-    return missingKey === 'zero' ? new Element(null) : undefined;
+    return missingKey === 'zero' ? (type?.zero ?? new Element(null)) : undefined;
   }
 
   private evaluateFunction(

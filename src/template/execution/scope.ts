@@ -1,4 +1,5 @@
 import type { Tree } from '../syntax/parser.ts';
+import type { ActionNode } from '../syntax/syntax-tree.ts';
 import type { GoFunction } from '../values.ts';
 import type { Budget } from './budget.ts';
 
@@ -11,5 +12,5 @@ export interface Scope {
   readonly budget: Budget;
   readonly findTemplate: (name: string) => Tree | undefined;
   readonly findFunction: (name: string) => GoFunction | undefined;
-  readonly write: (text: string) => void;
+  readonly write: (text: string, tree: Tree, node: ActionNode) => void;
 }

@@ -43,14 +43,14 @@ function walkList(evaluator: Evaluator, dot: Operand, list: ListNode): Ending {
 function walkNode(evaluator: Evaluator, dot: Operand, node: ActionNode): Ending {
   switch (node.kind) {
     case 'text':
-      write(evaluator, node.text);
+      write(evaluator, node, node.text);
       return undefined;
     case 'print': {
       const value = evaluator.evaluate(dot, node.pipe);
       if (node.pipe.declarations.length > 0) return undefined;
       evaluator.at(node);
       if (value instanceof GoFunction) evaluator.fail(`can't print ${nodeText(node)} of type ${typeName(value)}`);
-      write(evaluator, value === undefined ? '<no value>' : printText([value]));
+      write(evaluator, node, value === undefined ? '<no value>' : printText([value]));
       return undefined;
     }
     case 'if':
@@ -66,9 +66,9 @@ function walkNode(evaluator: Evaluator, dot: Operand, node: ActionNode): Ending 
   }
 }
 
-function write(evaluator: Evaluator, text: string): void {
+function write(evaluator: Evaluator, node: ActionNode, text: string): void {
   evaluator.check(evaluator.scope.budget.make(text));
-  evaluator.scope.write(text);
+  evaluator.scope.write(text, evaluator.tree, node);
 }
 
 /** Runs a block, then removes the variables that it declared. */

@@ -26,6 +26,8 @@ function nestedText(value: GoValue, verb: Verb): string {
   if (value === undefined || value === null) return verb.asSource ? 'interface {}(nil)' : '<nil>';
   if (typeof value === 'object' && !(value instanceof GoInteger) && !(value instanceof GoComplex)) {
     if (value instanceof GoFunction) return wrongVerb(value, verb);
+    const text = value instanceof GoObject && !verb.asSource ? value.methods.String?.call([]) : undefined;
+    if (typeof text === 'string') return stringText(text, verb) ?? wrongVerb(value, verb);
     if (Array.isArray(value)) return listText(value as readonly GoValue[], verb);
     return mapText(value as GoMap | GoObject, verb);
   }
@@ -68,7 +70,7 @@ function bytesText(text: string, verb: Verb): string {
 
 function listText(list: readonly GoValue[], verb: Verb): string {
   const items = list.map((item) => nestedText(item, verb));
-  return verb.asSource ? `[]interface {}{${items.join(', ')}}` : `[${items.join(' ')}]`;
+  return verb.asSource ? `${typeName(list)}{${items.join(', ')}}` : `[${items.join(' ')}]`;
 }
 
 function mapText(value: GoMap | GoObject, verb: Verb): string {

@@ -8,6 +8,7 @@ import {
   mapOf,
   type Operand,
   typeName,
+  typeOf,
   valueOf,
   wholeNumberOf,
 } from '../values.ts';
@@ -34,7 +35,7 @@ function elementOf(value: GoValue, index: GoValue): Operand {
   if (map === undefined) throw new Error(`can't index item of type ${typeName(value)}`);
   if (index === undefined) throw new Error('value is nil; should be of type string');
   if (typeof index !== 'string') throw new Error(`value has type ${typeName(index)}; should be string`);
-  return new Element(Object.hasOwn(map, index) ? map[index] : null);
+  return new Element(Object.hasOwn(map, index) ? map[index] : (typeOf(value)?.zero ?? null));
 }
 
 function at<T>(list: ArrayLike<T>, index: number, kind: 'slice' | 'string'): T {

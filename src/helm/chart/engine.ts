@@ -1,0 +1,125 @@
+import { decodeText, messageOf } from '../../base/index.ts';
+import { compareText, type GoValue, type Piece, TemplateError, Templates } from '../../template/index.ts';
+import { type ChartFunctionOptions, chartFunctions } from '../functions/chart-functions.ts';
+import { createMeter } from '../functions/meter.ts';
+import { type Capabilities, capabilitiesObject } from './capabilities.ts';
+import type { Chart, Values } from './chart.ts';
+import { ChartError, type Place } from './error.ts';
+import { chartObject, filesObject, type ReleaseInfo, releaseObject, valuesObject } from './objects.ts';
+import { baseName } from './paths.ts';
+import { isTable } from './tables.ts';
+import { executionError, parseError } from './template-error.ts';
+
+/** The output of one template. */
+export interface RenderedFile {
+  /** As after `# Source:`, for example `web/templates/service.yaml`. */
+  readonly name: string;
+  /** The template's path in the top chart's folder. */
+  readonly file: string;
+  readonly text: string;
+  /** The place in the templates that wrote a line of the text. Lines count from 1. */
+  readonly placeOf: (line: number) => Place;
+}
+
+export interface EngineOptions extends ChartFunctionOptions {
+  readonly release: ReleaseInfo;
+  readonly capabilities: Capabilities;
+}
+
+interface Source {
+  readonly name: string;
+  readonly file: string;
+  readonly text: string;
+  readonly basePath: string;
+  /** The dot of the template. All templates of a chart share it. */
+  readonly top: Values;
+}
+
+/** Runs all templates of a chart with its final values. The templates may change these. Helm: pkg/engine. */
+export function runTemplates(chart: Chart, values: Values, options: EngineOptions): RenderedFile[] {
+  const spend = createMeter();
+  const shared = { Release: releaseObject(options.release), Capabilities: capabilitiesObject(options.capabilities) };
+  const sources = new Map<string, Source>();
+  const collect = (part: Chart, own: GoValue, path: string): Values => {
+    const table = isTable(own) ? own : {};
+    const subcharts = part.subcharts.map((subchart) => {
+      const { name } = subchart.metadata;
+      return [name, collect(subchart, table[name], `${path}/charts/${name}`)];
+    });
+    const top = {
+      ...shared,
+      Chart: chartObject(part),
+      Files: filesObject(part.files, spend),
+      Values: valuesObject(table),
+      Subcharts: Object.fromEntries(subcharts),
+    };
+    for (const { name: file, data } of part.templates) {
+      if (part.metadata.type === 'library' && !isPartial(file)) continue;
+      const name = `${path}/${file}`;
+      spend(data.length);
+      sources.set(name, { name, file: part.folder + file, text: decodeText(data), basePath: `${path}/templates`, top });
+    }
+    return top;
+  };
+  collect(chart, values, chart.metadata.name);
+
+  // A later definition of a name wins. So the deepest come first, and the parent's replace those of its subcharts.
+  const depthOf = ({ name }: Source) => name.split('/').length;
+  const ordered = [...sources.values()].sort((a, b) => depthOf(b) - depthOf(a) || compareText(b.name, a.name));
+  const fileOf = (name: string) => sources.get(name)?.file;
+  const templates: Templates = new Templates({
+    name: 'gotpl',
+    missingKey: 'zero',
+    functions: chartFunctions(() => templates, spend, options),
+  });
+  for (const { name, file, text } of ordered)
+    attempt(
+      file,
+      () => templates.parse(name, text),
+      (message) => parseError(message, fileOf),
+    );
+  const files = templates.together(() =>
+    ordered
+      .filter(({ name }) => !isPartial(name))
+      .map(({ name, file, basePath, top }) => {
+        top.Template = valuesObject({ Name: name, BasePath: basePath });
+        const pieces: Piece[] = [];
+        const output = attempt(
+          file,
+          () => templates.execute(name, top, pieces),
+          (message) => executionError(message, fileOf),
+        );
+        const placeOf = (line: number) => placeOfLine(output, pieces, line, fileOf) ?? { file };
+        return { name, file, text: output.replaceAll('<no value>', ''), placeOf };
+      }),
+  );
+  return files.sort((one, other) => compareText(one.name, other.name));
+}
+
+const isPartial = (name: string): boolean => baseName(name).startsWith('_');
+
+function attempt<T>(file: string, step: () => T, explain: (message: string) => ChartError): T {
+  try {
+    return step();
+  } catch (error) {
+    if (error instanceof TemplateError) throw explain(error.message);
+    throw new ChartError(`rendering template failed: ${messageOf(error)}`, { file });
+  }
+}
+
+/** The place that wrote the first visible character of a line. */
+function placeOfLine(
+  output: string,
+  pieces: readonly Piece[],
+  line: number,
+  fileOf: (name: string) => string | undefined,
+): Place | undefined {
+  let at = 0;
+  for (let count = 1; count < line && output.includes('\n', at); count++) at = output.indexOf('\n', at) + 1;
+  while (output[at] === ' ') at++;
+  const piece = pieces.findLast(({ offset }) => offset <= at);
+  const file = piece && fileOf(piece.tree.parseName);
+  if (piece === undefined || file === undefined) return undefined;
+  const before = piece.tree.text.slice(0, piece.position + (piece.isText ? at - piece.offset : 0)).split('\n');
+  return { file, line: before.length, column: (before.at(-1) as string).length + 1 };
+}

@@ -1,0 +1,117 @@
+import { encodeBase64 } from '../../base/index.ts';
+import { GoObject, type GoValue, goFunction, goInt, withType } from '../../template/index.ts';
+import { textOf } from '../functions/bytes.ts';
+import { byteList, textList, textTable } from '../functions/convert.ts';
+import { yamlText } from '../functions/write.ts';
+import type { Chart, ChartFile, Values } from './chart.ts';
+import type { Shape } from './decode.ts';
+import { compileGlob } from './glob.ts';
+import { metadataShape } from './metadata.ts';
+import { baseName } from './paths.ts';
+import { isTable, valueAt } from './tables.ts';
+
+export interface ReleaseInfo {
+  readonly name: string;
+  readonly namespace: string;
+  /** Default: 1. */
+  readonly revision?: number;
+  /** Default: false, which means an install. */
+  readonly isUpgrade?: boolean;
+}
+
+/** `.Release` */
+export function releaseObject({ name, namespace, revision = 1, isUpgrade = false }: ReleaseInfo): Values {
+  return {
+    Name: name,
+    Namespace: namespace,
+    IsUpgrade: isUpgrade,
+    IsInstall: !isUpgrade,
+    Revision: goInt(revision),
+    Service: 'Helm',
+  };
+}
+
+/** `.Chart` */
+export function chartObject({ metadata, folder }: Chart): Values {
+  return { ...(withGoNames(metadata as unknown as Values, metadataShape) as Values), IsRoot: folder === '' };
+}
+
+const goNames: Readonly<Record<string, string>> = {
+  apiVersion: 'APIVersion',
+  url: 'URL',
+  'import-values': 'ImportValues',
+};
+
+/** Gives a part of Chart.yaml all its fields, with their names in Go. */
+function withGoNames(value: GoValue, shape: Shape): GoValue {
+  if (typeof shape === 'string') return value ?? (shape === 'bool' ? false : '');
+  if ('items' in shape) return ((value ?? []) as GoValue[]).map((item) => withGoNames(item, shape.items));
+  if ('values' in shape) return textTable({ ...(value as Values) }, value === undefined);
+  return Object.fromEntries(
+    Object.entries(shape.fields).map(([name, field]) => [
+      goNames[name] ?? name.replace(/^./, (letter) => letter.toUpperCase()),
+      withGoNames((value as Values)[name], field),
+    ]),
+  );
+}
+
+/** Makes a table the `.Values` of a chart, which has methods. */
+export function valuesObject(values: Values): Values {
+  const methods = {
+    AsMap: goFunction([], () => values),
+    YAML: goFunction([], () => `${yamlText(values)}\n`),
+    Table: goFunction(['string'], (path) => {
+      const table = valueAt(values, path);
+      if (isTable(table)) return table;
+      throw new Error(`"${path.split('.').at(-1)}" is not a table`);
+    }),
+    PathValue: goFunction(['string'], (path) => {
+      const value = valueAt(values, path);
+      if (value !== undefined && !isTable(value)) return value;
+      throw new Error(`"${path.split('.').at(-1)}" is not a value`);
+    }),
+  };
+  return withType(values, { name: 'common.Values', methods });
+}
+
+/** `.Files`. spend is told how much work each method does. */
+export function filesObject(files: readonly ChartFile[], spend: (work: number) => void): GoValue {
+  const read = (data: Uint8Array = new Uint8Array()) => {
+    spend(data.length / 8);
+    return data;
+  };
+  const byName = new Map(files.map(({ name, data }) => [name, data]));
+  const asYaml = (write: (data: Uint8Array) => string) =>
+    goFunction([], () =>
+      yamlText(Object.fromEntries(files.map(({ name, data }) => [baseName(name), write(read(data))]))),
+    );
+  const contents = {};
+  // Few templates look at the bytes, so the lists are made when they do.
+  for (const [name, data] of byName) {
+    let list: GoValue;
+    Object.defineProperty(contents, name, { enumerable: true, get: () => (list ??= byteList(read(data))) });
+  }
+  return new GoObject('engine.files', 'map', contents, {
+    Get: goFunction(['string'], (name) => textOf(read(byName.get(name)))),
+    GetBytes: goFunction(['string'], (name) => byteList(read(byName.get(name)))),
+    Lines: goFunction(['string'], (name) =>
+      textList(
+        byName.has(name)
+          ? textOf(read(byName.get(name)))
+              .replace(/\n$/, '')
+              .split('\n')
+          : [],
+      ),
+    ),
+    Glob: goFunction(['string'], (pattern) => {
+      spend(files.length * (pattern.length + 20));
+      const matches = compileGlob(pattern, 'files') ?? (() => true);
+      return filesObject(
+        files.filter(({ name }) => matches(name)),
+        spend,
+      );
+    }),
+    AsConfig: asYaml(textOf),
+    AsSecrets: asYaml(encodeBase64),
+  });
+}

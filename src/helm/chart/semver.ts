@@ -1,0 +1,126 @@
+import { compareText } from '../../template/index.ts';
+
+/** A semantic version. Helm: Masterminds/semver. */
+export interface Version {
+  /** Major, minor and patch. */
+  readonly numbers: readonly [bigint, bigint, bigint];
+  readonly prerelease: string;
+  readonly metadata: string;
+}
+
+/** One comparison of a range, such as `>=1.2`. */
+interface Bound {
+  readonly operator: string;
+  readonly version: Version;
+  /** How many of the three numbers are given. The others are left out or wildcards. */
+  readonly given: number;
+}
+
+const labels = String.raw`[0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*`;
+const pattern = (number: string) =>
+  String.raw`v?(${number})(?:\.(${number}))?(?:\.(${number}))?(?:-(${labels}))?(?:\+(${labels}))?`;
+const versionPattern = new RegExp(`^${pattern(String.raw`\d+`)}$`);
+const loose = pattern(String.raw`[\dxX*|]+`);
+const boundPattern = new RegExp(String.raw`(!=|>=|=>|<=|=<|~>|[=><~^]|)\s*${loose}(?:\s*$|\s*,\s*(?=\S)|\s+)`, 'y');
+const spanPattern = new RegExp(String.raw`(?<from>${loose})\s+-\s+(?<to>${loose})`, 'g');
+
+/** Reads a version. `v1.2` is 1.2.0. Throws if it is none. */
+export function parseVersion(text: string): Version {
+  if (text.length > 256) throw new Error('version string is too long (max 256 bytes)');
+  const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] = versionPattern.exec(text) ?? [];
+  if (major === undefined) throw new Error('invalid semantic version');
+  if (prerelease.split('.').some((label) => /^0\d+$/.test(label))) throw new Error('version segment starts with 0');
+  return { numbers: [BigInt(major), BigInt(minor), BigInt(patch)], prerelease, metadata };
+}
+
+/** The version in full, without a `v`. */
+export function versionText({ numbers, prerelease, metadata }: Version): string {
+  return `${numbers.join('.')}${prerelease && `-${prerelease}`}${metadata && `+${metadata}`}`;
+}
+
+/** Returns -1 if the first version is older, 1 if it is newer, else 0. */
+export function compareVersions(first: Version, second: Version): number {
+  const order = compareNumbers(first, second, 3);
+  if (order !== 0 || first.prerelease === second.prerelease) return order;
+  if (first.prerelease === '' || second.prerelease === '') return first.prerelease === '' ? 1 : -1;
+  const [ones, others] = [first.prerelease.split('.'), second.prerelease.split('.')];
+  const at = ones.findIndex((label, index) => label !== others[index]);
+  const [one, other] = [ones[at], others[at]];
+  if (one === undefined || other === undefined) return Math.sign(ones.length - others.length);
+  const [isNumber, isOtherNumber] = [/^\d+$/.test(one), /^\d+$/.test(other)];
+  if (isNumber !== isOtherNumber) return isNumber ? -1 : 1;
+  return Math.sign((isNumber ? one.length - other.length : 0) || compareText(one, other));
+}
+
+function compareNumbers({ numbers: ones }: Version, { numbers: others }: Version, count: number): number {
+  const at = ones.findIndex((number, index) => number !== others[index]);
+  return at < 0 || at >= count ? 0 : (ones[at] as bigint) < (others[at] as bigint) ? -1 : 1;
+}
+
+/** Reads a range such as `^1.2 || >=2.1.0-0, <3` and returns its test. Throws if it is none. */
+export function parseRange(text: string): (version: Version) => boolean {
+  if (text.length > 512) throw new Error('constraint string is too long (max 512 bytes)');
+  const groups = text.replace(spanPattern, '>= $<from>, <= $<to> ').split('||').map(parseBounds);
+  // A prerelease counts only where the range itself names one.
+  return (version) =>
+    groups.some(
+      (bounds) =>
+        (version.prerelease === '' || bounds.some((bound) => bound.version.prerelease !== '')) &&
+        bounds.every((bound) => isWithin(version, bound)),
+    );
+}
+
+/** True if a version is in a range. False also if one of them can't be read. */
+export function isInRange(range: string, version: string): boolean {
+  try {
+    return parseRange(range)(parseVersion(version));
+  } catch {
+    return false;
+  }
+}
+
+function parseBounds(group: string): Bound[] {
+  const text = group.trim();
+  const bounds: Bound[] = [];
+  boundPattern.lastIndex = 0;
+  do {
+    const match = boundPattern.exec(text);
+    if (match === null) throw new Error(`improper constraint: ${JSON.stringify(group)}`);
+    const [, operator = '', major, minor, patch, prerelease] = match;
+    const given = [major, minor, patch, '*'].findIndex((part) => part === undefined || /^[xX*]$/.test(part));
+    const numbers = [major, minor, patch].map((part, index) => (index < given ? part : '0')).join('.');
+    bounds.push({ operator, given, version: parseVersion(prerelease ? `${numbers}-${prerelease}` : numbers) });
+  } while (boundPattern.lastIndex < text.length);
+  return bounds;
+}
+
+function isWithin(version: Version, { operator, version: bound, given }: Bound): boolean {
+  const order = compareVersions(version, bound);
+  const orderOf = (count: number) => compareNumbers(version, bound, count);
+  const [major, minor, patch] = bound.numbers;
+  const isNear =
+    order >= 0 && ((major + minor + patch === 0n && given % 3 === 0) || orderOf(given === 1 ? 1 : 2) === 0);
+  switch (operator) {
+    case '!=':
+      if (given === 1) return orderOf(1) !== 0;
+      if (given === 2) return orderOf(2) !== 0 || version.prerelease !== bound.prerelease;
+      return order !== 0;
+    case '>':
+      return (given % 3 === 0 ? order : orderOf(given)) > 0;
+    case '<':
+      return order < 0;
+    case '>=':
+    case '=>':
+      return order >= 0;
+    case '<=':
+    case '=<':
+      return (given === 3 ? order : orderOf(given || 2)) <= 0;
+    case '^':
+      return order >= 0 && orderOf(major > 0n || given === 1 ? 1 : minor > 0n || given === 2 ? 2 : 3) === 0;
+    case '~':
+    case '~>':
+      return isNear;
+    default:
+      return given === 3 ? order === 0 : isNear;
+  }
+}
