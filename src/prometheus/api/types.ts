@@ -15,7 +15,7 @@ export interface ApiRequest {
 export interface ApiResponse {
   readonly status: number;
   readonly headers: readonly (readonly [string, string])[];
-  /** The body, in parts of about 64 KiB. */
+  /** The body, in parts of about 32 KiB. */
   readonly parts: readonly Uint8Array[];
 }
 

@@ -1,4 +1,4 @@
-import type { Labels, Storage, Work } from '../storage/index.ts';
+import type { Labels, SeriesId, Storage, Work } from '../storage/index.ts';
 
 /** One rule of a rule file. */
 export interface Rule {
@@ -23,13 +23,12 @@ export interface RuleGroup {
   readonly rules: readonly Rule[];
 }
 
-/** What `readRuleFile(path, text)` returns. A file with errors must not be loaded. */
+/** What a rule file says. A file with errors must not be loaded. */
 export interface RuleFile {
   readonly groups: readonly RuleGroup[];
   readonly errors: readonly string[];
 }
 
-/** What `createRules(options)` needs. */
 export interface RulesOptions {
   readonly storage: Storage;
   /** The version of the image, such as 3.5.0. */
@@ -46,8 +45,46 @@ export interface RuleSettings {
   readonly externalLabels: Labels;
 }
 
+/** One series of an alerting rule's result. */
+export interface Alert {
+  readonly id: SeriesId;
+  readonly annotations: Labels;
+  readonly value: number;
+  readonly state: 'pending' | 'firing';
+  readonly activeAtMs: number;
+  /** Since when the series is gone while `keep_firing_for` holds the alert. */
+  readonly keepFiringSinceMs: number | undefined;
+}
+
+/** When the last evaluation was, and how long it took. */
+export interface Evaluation {
+  readonly atMs: number;
+  readonly tookMs: number;
+}
+
+export interface RuleState {
+  readonly rule: Rule;
+  /** By the key of their labels. */
+  alerts: ReadonlyMap<string, Alert>;
+  /** The series that the last evaluation wrote, by key. Those that the next one does not write become stale. */
+  written: ReadonlyMap<string, SeriesId>;
+  /** The memory of `alerts` and `written`. */
+  sizeBytes: number;
+  last?: Evaluation;
+  error?: string | undefined;
+}
+
+export interface GroupState {
+  readonly group: RuleGroup;
+  readonly intervalMs: number;
+  readonly rules: readonly RuleState[];
+  dueMs: number;
+  last?: Evaluation;
+}
+
 /** The loaded rules with their alerts. It has no timer: the program calls `evaluateDue` at `nextDueMs`. */
 export interface Rules {
+  readonly groups: readonly GroupState[];
   /** Replaces all groups. A rule that stays keeps its alerts. */
   load(groups: readonly RuleGroup[], settings: RuleSettings, nowMs: number): void;
   /** When the next group is due. Infinity: there are no groups. */

@@ -28,3 +28,27 @@ export function compareSeries(first: SeriesId, second: SeriesId): number {
   }
   return first.labels.size - second.labels.size;
 }
+
+/** The series with only those labels whose names are wanted. */
+export function keepLabels(id: SeriesId, isWanted: (name: string) => boolean): SeriesId {
+  const pairs: [string, string][] = [];
+  for (const pair of id.labels) if (isWanted(pair[0])) pairs.push(pair);
+  return pairs.length === id.labels.size ? id : { labels: new Map(pairs), key: JSON.stringify(pairs) };
+}
+
+/** Labels as Prometheus writes them in messages: `{job="web", pod="a"}`. */
+export function labelsText(labels: Labels): string {
+  return `{${[...labels].map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(', ')}}`;
+}
+
+/** Prometheus 3 allows every name that is not empty. Before it, only letters, digits and `_`. */
+export function isLabelName(name: string, major: number): boolean {
+  return major >= 3 ? name !== '' : /^[a-zA-Z_]\w*$/.test(name);
+}
+
+/** A series as a query would select it: `up{job="web"}`. */
+export function seriesText(labels: Labels): string {
+  const name = labels.get(nameLabel) ?? '';
+  const others = new Map([...labels].filter(([key]) => key !== nameLabel));
+  return name !== '' && others.size === 0 ? name : name + labelsText(others);
+}

@@ -18,7 +18,7 @@ export function wholePattern(pattern: string): Regex {
 }
 
 /** Matches a pattern of `wholePattern`. Returns the places of the match and its groups. */
-function* matchWhole(regex: Regex, text: string): Work<readonly number[] | undefined> {
+export function* matchWhole(regex: Regex, text: string): Work<readonly number[] | undefined> {
   const search = regex.searchLongest(text, 0);
   while (!search.run(stepsPerPart)) yield;
   yield;

@@ -1,0 +1,88 @@
+import { type Regex, RegexError } from '../../../base/index.ts';
+import { type SeriesId, type Work, identify, isLabelName, matchWhole, wholePattern } from '../../storage/index.ts';
+import { type Row, type Scope, relabel, stringOf, tooManySamples } from '../scope.ts';
+import { QueryError } from '../syntax/expression.ts';
+import type { Definitions } from './definition.ts';
+
+/** Calls of these functions inside each other could double a value again and again. */
+const valueLengthMax = 8192;
+
+/** The functions that write a label. */
+export const labelFunctions: Definitions = {
+  label_replace: {
+    parameters: ['instant vector', 'string', 'string', 'string', 'string'],
+    *call(scope, [vector, ...rest]) {
+      const [target, replacement, source, pattern] = rest.map(stringOf) as [string, string, string, string];
+      const regex = compile(pattern);
+      checkName(scope, target, 'destination label name in label_replace()');
+      const replace = replacer(pattern, replacement);
+      const rows: Row[] = [];
+      for (const row of yield* scope.query.evaluate(vector, scope)) {
+        const text = row.id.labels.get(source) ?? '';
+        const match = yield* scope.query.meter.count(matchWhole(regex, text));
+        const parts = match && replace(text, match);
+        rows.push(parts === undefined ? row : { ...row, id: withLabel(scope, row.id, target, parts, '') });
+      }
+      return yield* relabel(scope, rows, (id) => id);
+    },
+  },
+  label_join: {
+    parameters: ['instant vector', 'string', 'string', 'string'],
+    optional: Infinity,
+    *call(scope, [vector, ...rest]): Work<Row[]> {
+      const [target, separator, ...sources] = rest.map(stringOf) as [string, string, ...string[]];
+      for (const source of sources) checkName(scope, source, 'source label name in label_join()');
+      checkName(scope, target, 'destination label name in label_join()');
+      return yield* relabel(scope, yield* scope.query.evaluate(vector, scope), (id) =>
+        withLabel(
+          scope,
+          id,
+          target,
+          sources.map((source) => id.labels.get(source) ?? ''),
+          separator,
+        ),
+      );
+    },
+  },
+};
+
+function compile(pattern: string): Regex {
+  try {
+    return wholePattern(pattern);
+  } catch (error) {
+    if (!(error instanceof RegexError)) throw error;
+    throw new QueryError('execution', `invalid regular expression in label_replace(): ${pattern}`);
+  }
+}
+
+function checkName(scope: Scope, name: string, role: string): void {
+  if (!isLabelName(name, scope.query.major)) throw new QueryError('execution', `invalid ${role}: ${name}`);
+}
+
+function withLabel(scope: Scope, id: SeriesId, name: string, parts: readonly string[], separator: string): SeriesId {
+  const length = parts.reduce((sum, part) => sum + part.length + separator.length, 0);
+  if (length > valueLengthMax) throw tooManySamples();
+  const changed = identify([...id.labels, [name, parts.join(separator)]]);
+  scope.query.meter.hold(changed.key.length >> 2);
+  scope.query.meter.spend(length + 10 * parts.length);
+  return changed;
+}
+
+/**
+ * Returns a function that gives the parts of a replacement, with the groups of a match for `$1`, `${1}` and `$name`.
+ * Go: Regexp.Expand.
+ */
+export function replacer(pattern: string, replacement: string): (text: string, match: readonly number[]) => string[] {
+  const names = [...pattern.matchAll(/\\.|\[\^?\]?(?:\\.|[^\]\\])*\]?|(\()(?:\?P?<(\w+)>|(?!\?))/g)]
+    .filter(([, opening]) => opening !== undefined)
+    .map(([, , name]) => name);
+  const parts = replacement.split(/\$(\$|\w+|\{\w+\})/).map((part, index) => {
+    if (index % 2 === 0 || part === '$') return part;
+    const name = part.replace(/[{}]/g, '');
+    return /^\d+$/.test(name) ? Number(name) : names.indexOf(name) + 1 || '';
+  });
+  return (text, match) =>
+    parts.map((part) =>
+      typeof part === 'string' ? part : text.substring(match[2 * part] ?? 0, match[2 * part + 1] ?? 0),
+    );
+}

@@ -1,0 +1,5 @@
+export { readDuration } from './duration.ts';
+export * from './evaluate.ts';
+export { type Expression, QueryError } from './syntax/expression.ts';
+export { parseQuery } from './syntax/parse.ts';
+export { replacer } from './functions/label-text.ts';
