@@ -5,6 +5,7 @@ import type { Store } from '../etcd/index.ts';
 import type { Clock, Disk, World } from '../world/index.ts';
 import type { AdmissionConfiguration } from './admission/index.ts';
 import type { BuiltInServer } from './aggregator/index.ts';
+import type { UserInfo } from './attributes.ts';
 import type { AuthenticationConfiguration, JsonWebSignatures, TokenSigner } from './authentication/index.ts';
 import type { AdvertisedAddress } from './bootstrap/index.ts';
 import type { Encryption } from './encryption/index.ts';
@@ -13,7 +14,6 @@ import type { Records } from './records.ts';
 import type { SignatureVerifier } from './registry/certificate-hook.ts';
 import type { ComputedResources } from './registry/computed.ts';
 import type { SchedulingDecisions } from './registry/scheduling-decisions.ts';
-import type { UserInfo } from './server.ts';
 
 /** What an API server needs: the store, the clock, and those of upstream's flags that are supported here. */
 export interface ApiServerOptions {

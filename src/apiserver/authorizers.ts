@@ -1,6 +1,6 @@
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from './attributes.ts';
 import { newUnauthorizedRequest, NodeAuthorizer, RbacAuthorizer, type RbacSources } from './authorization/index.ts';
 import type { CacheOf } from './resource-table.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from './server.ts';
 
 const rbacGroup = 'rbac.authorization.k8s.io';
 

@@ -6,11 +6,14 @@ import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler }
 import { createAggregator } from './aggregator/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
 import { CustomResources, withRuleChecks } from './apiextensions/index.ts';
+import type { UserInfo } from './attributes.ts';
 import { Impersonator } from './authentication/index.ts';
 import { createAuthorizers } from './authorizers.ts';
 import { bootstrap, keepKubernetesService } from './bootstrap/index.ts';
+import { infoOf } from './call.ts';
 import { startCompaction } from './compaction.ts';
 import { encryptingStore, noEncryption } from './encryption/index.ts';
+import { createEntrance } from './entrance.ts';
 import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
 import { Freshness } from './freshness.ts';
@@ -19,18 +22,16 @@ import { moveOldKeys } from './old-keys.ts';
 import { noOutbound } from './outbound.ts';
 import { createRecords } from './records.ts';
 import { admitConnection } from './registry/admit-connection.ts';
-import type { RegistryDeps } from './registry/call.ts';
 import { forgetWriteFailure, writeFailureOf } from './registry/commit.ts';
 import { withEtcd } from './registry/component-statuses.ts';
 import { defaultWriteHooks } from './registry/default-write-hooks.ts';
+import type { RegistryDeps } from './registry/deps.ts';
 import { PastReads } from './registry/past-reads.ts';
 import { AddressKeeper } from './registry/services/address-keeper.ts';
 import { numberToIp, parseIpRange } from './registry/services/ip-range.ts';
 import { specialHandlers } from './registry/special.ts';
-import { attributesOf } from './request-attributes.ts';
-import { createEntrance } from './entrance.ts';
 import { type CacheOf, Endpoints } from './resource-table.ts';
-import type { ApiServer, UserInfo } from './server.ts';
+import type { ApiServer } from './server.ts';
 import { aggregationHooks, bootstrapHooks, flowControlHooks } from './start-hooks.ts';
 import { createTokenChain } from './token-authenticators.ts';
 import { WatchCache } from './watchcache/index.ts';
@@ -117,8 +118,7 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       }),
     ),
     folderNotes: folderNotes({ cacheOf, resources: endpoints }),
-    authorizeCreate: (call, name) =>
-      void checkAllowed(call.user, { ...attributesOf(call.request, call.namespace), verb: 'create', name }),
+    authorizeCreate: (call, name) => void checkAllowed(call.user, { ...infoOf(call), verb: 'create', name }),
     pastReads: new PastReads(),
     onWrite: options.onWrite,
     hooks: defaultWriteHooks({

@@ -2,8 +2,7 @@ import { createDeferred } from '../base/index.ts';
 import { newStatusError, StatusError } from '../api/index.ts';
 import type { Store } from '../etcd/index.ts';
 import type { Clock } from '../world/index.ts';
-import { storeFailure } from './registry/commit.ts';
-import { newTooLargeRevision } from './registry/read.ts';
+import { newTooLargeRevision, storeFailure } from './store-errors.ts';
 import type { WatchCache } from './watchcache/index.ts';
 
 /** The caches may need this long for a revision that the store has. etcd gives a request the same time. */

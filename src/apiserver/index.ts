@@ -20,7 +20,10 @@ export { createRecords, type Records } from './records.ts';
 export type { ClusterAddress, Outbound, OutboundRequest, OutboundResult } from './outbound.ts';
 export type { SignatureVerifier } from './registry/certificate-hook.ts';
 export type { ComputedResource } from './registry/computed.ts';
-export * from './server.ts';
+export type * from './attributes.ts';
+export type { NewCall } from './call.ts';
+export type { ResourceTable } from './served-resources.ts';
+export type * from './server.ts';
 export {
   fromKeyText,
   isProtobuf,

@@ -1,7 +1,8 @@
 import { assertDefined, type Disposable, toDisposable } from '../base/index.ts';
 import { apiVersionOf, type KubernetesObject, type ResourceDefinition, schemaOf } from '../api/index.ts';
 import { type Conversion, type Endpoint, rememberingConversion } from './registry/endpoint.ts';
-import type { ObjectCount, ResourceTable } from './server.ts';
+import type { ResourceTable } from './served-resources.ts';
+import type { ObjectCount } from './server.ts';
 import {
   type CacheShape,
   type ValueCipher,

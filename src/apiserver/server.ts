@@ -1,17 +1,12 @@
 import type { Disposable, MetricsRegistry } from '../base/index.ts';
-import type { KubernetesObject, ResourceDefinition } from '../api/index.ts';
-import type { Aggregator } from './aggregator/index.ts';
-import type { Authenticated, Impersonated, NotAuthenticated } from './authentication/index.ts';
-import type { FlowControl } from './flowcontrol/index.ts';
+import type { KubernetesObject } from '../api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../client/index.ts';
-
-/** The user that makes a request. Kubernetes: authentication/user.Info. */
-export interface UserInfo {
-  readonly name: string;
-  readonly uid?: string;
-  readonly groups: readonly string[];
-  readonly extra?: Readonly<Record<string, readonly string[]>>;
-}
+import type { Aggregator } from './aggregator/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from './attributes.ts';
+import type { Authenticated, Impersonated, NotAuthenticated } from './authentication/index.ts';
+import type { NewCall } from './call.ts';
+import type { FlowControl } from './flowcontrol/index.ts';
+import type { ResourceTable } from './served-resources.ts';
 
 /** The answer to a request over HTTP. */
 export interface ApiResponse {
@@ -19,24 +14,6 @@ export interface ApiResponse {
   /** A frozen object or list, or a Status. */
   readonly object: KubernetesObject | object;
   readonly warnings: readonly string[];
-}
-
-export interface AuthorizationAttributes {
-  readonly verb: string;
-  readonly group?: string;
-  readonly resource?: string;
-  readonly subresource?: string;
-  readonly namespace?: string;
-  readonly name?: string;
-  /** Only for requests that are not for resources, for example /healthz. */
-  readonly path?: string;
-  /** Only for list, watch and deletecollection. */
-  readonly fieldSelector?: string | undefined;
-}
-
-export interface AuthorizationDecision {
-  readonly allowed: boolean;
-  readonly reason: string;
 }
 
 /** A request for a connection: exec, attach, port-forward, proxy. */
@@ -49,21 +26,6 @@ export interface ConnectionRequest {
   readonly name: string;
   /** The options of the connection, for example a PodExecOptions. */
   readonly options: object;
-}
-
-/** The time by which a request must be finished. */
-export interface Deadline {
-  readonly expired: boolean;
-  /** True if the client has closed its connection. */
-  readonly isAbandoned?: () => boolean;
-}
-
-/** The context of a request from outside this process. */
-export interface RequestContext {
-  /** Collects annotations for the request's audit event. Undefined if the request is not audited. */
-  readonly annotations?: Map<string, string> | undefined;
-  /** After the deadline, nothing more is written for this request. */
-  readonly deadline?: Deadline | undefined;
 }
 
 /** The API server without HTTP. This is the only way to the store. */
@@ -79,8 +41,10 @@ export interface ApiServer {
   catchUp?(): Promise<void> | undefined;
   /** A transport in this process that acts as this user. Authorization and admission are the same as for others. */
   transportFor(user: UserInfo): Transport;
-  /** Authorizes, admits, validates and stores. Rejects with a StatusError. */
-  request(user: UserInfo, request: ApiRequest, context?: RequestContext): Promise<ApiResponse>;
+  /** Authorizes, admits, validates and stores a request from outside. Rejects with a StatusError. */
+  serve(call: NewCall): Promise<ApiResponse>;
+  /** The same for a request that has no record yet. */
+  request(user: UserInfo, request: ApiRequest): Promise<ApiResponse>;
   watch(user: UserInfo, request: Omit<ApiRequest, 'verb'>, sink: WatchSink): Disposable;
   authorize(user: UserInfo, attributes: AuthorizationAttributes): AuthorizationDecision;
   /** Runs admission for an authorized connection to a pod, Service or node. Throws or rejects with a StatusError. */
@@ -113,12 +77,4 @@ export interface ObjectCount {
   readonly group: string;
   readonly resource: string;
   readonly count: number;
-}
-
-/** The resources that are served. */
-export interface ResourceTable {
-  get(group: string, version: string, resource: string): ResourceDefinition | undefined;
-  all(): readonly ResourceDefinition[];
-  /** Calls listener when resources are added or removed. */
-  onChange(listener: () => void): Disposable;
 }

@@ -1,7 +1,6 @@
 import { type Disposable, toDisposable } from '../base/index.ts';
-import type { ApiRequest } from '../client/index.ts';
+import type { NewCall } from './call.ts';
 import type { Freshness } from './freshness.ts';
-import type { Call } from './registry/call.ts';
 import { isNumberTaken } from './registry/services/shared-ranges.ts';
 import type { Endpoints } from './resource-table.ts';
 import type { WatchCache } from './watchcache/index.ts';
@@ -21,12 +20,12 @@ interface Sources {
  * authorization, admission and the registry decide as on a single server.
  */
 export function sharedEntrance({ freshness, watchCache, endpoints, whenServed }: Sources) {
-  const endpointOf = ({ group, version, resource }: ApiRequest) => endpoints.find(group, version, resource);
+  const endpointOf = ({ group, version, resource }: NewCall) => endpoints.find(group, version, resource);
   /** Never rejects. Resolves with the error if the caches could not catch up. */
-  const catchUp = async (request?: ApiRequest): Promise<unknown> => {
+  const catchUp = async (call?: NewCall): Promise<unknown> => {
     try {
       await freshness.catchUp();
-      if (request === undefined || endpointOf(request) === undefined) await whenServed();
+      if (call === undefined || endpointOf(call) === undefined) await whenServed();
       return undefined;
     } catch (error) {
       return error;
@@ -34,35 +33,31 @@ export function sharedEntrance({ freshness, watchCache, endpoints, whenServed }:
   };
   return {
     /** False for all that works without a quorum: reads with a resourceVersion, reviews and computed resources. */
-    mustWait(request: ApiRequest): boolean {
+    mustWait(call: NewCall): boolean {
       if (!freshness.isShared || !watchCache.isLoaded) return false;
-      const definition = endpointOf(request)?.definition;
+      const definition = endpointOf(call)?.definition;
       if (definition === undefined) return true;
       if (definition.computed === true) return false;
       if (definition.verbs.length === 1) return definition.resource === 'bindings';
-      const { verb, query } = request;
-      return !(query?.resourceVersion && (verb === 'get' || verb === 'list' || verb === 'watch'));
+      const { verb, query } = call;
+      return !(query.resourceVersion && (verb === 'get' || verb === 'list' || verb === 'watch'));
     },
-    async request(
-      request: ApiRequest,
-      prepare: () => Call,
-      run: (call: Call) => Promise<object> | object,
-    ): Promise<object> {
-      const failure = await catchUp(request);
+    /** run gets the error if the caches could not catch up. */
+    async request(call: NewCall, run: (call: NewCall, failure: unknown) => Promise<object> | object): Promise<object> {
+      const failure = await catchUp(call);
       for (let attempt = 1; ; attempt++) {
-        const call = prepare(); // a user without rights gets Forbidden also without a quorum
-        if (failure !== undefined) throw failure;
         try {
-          return await run(call);
+          return await run(call, failure);
         } catch (error) {
           if (!isNumberTaken(error) || attempt === attemptsMax) throw error;
+          call.warnings = undefined;
         }
       }
     },
-    watch(request: ApiRequest, start: (failure: unknown) => Disposable): Disposable {
+    watch(call: NewCall, start: (failure: unknown) => Disposable): Disposable {
       let started: Disposable | undefined;
       let isDisposed = false;
-      void catchUp(request).then((failure) => {
+      void catchUp(call).then((failure) => {
         if (!isDisposed) started = start(failure);
       });
       return toDisposable(() => {

@@ -1,6 +1,7 @@
 import type { Transport } from '../client/index.ts';
 import type { Clock } from '../world/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
+import type { UserInfo } from './attributes.ts';
 import {
   bootstrapTokenUser,
   forServerOnly,
@@ -12,7 +13,6 @@ import {
 } from './authentication/index.ts';
 import type { Outbound } from './outbound.ts';
 import type { CacheOf } from './resource-table.ts';
-import type { UserInfo } from './server.ts';
 
 interface Sources {
   readonly options: ApiServerOptions;

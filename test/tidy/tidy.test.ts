@@ -162,11 +162,20 @@ describe('the code keeps to its own rules', () => {
       sources.map((source) => [
         source.path,
         source.imports
-          .filter((item) => !item.typeOnly && item.target !== undefined)
+          .filter((item) => (!item.typeOnly || source.path.startsWith('src/apiserver/')) && item.target !== undefined)
           .map((item) => item.target as string),
       ]),
     );
     expect(findCycle(graph)).toEqual([]);
+  });
+
+  it('describes a request to the API server in one record', () => {
+    const shapes = sources
+      .filter((source) => source.path.startsWith('src/apiserver/'))
+      .flatMap((source) => [...source.code.matchAll(/^(?:export )?interface (\w+) \{\n[^}]*\}/gm)])
+      .filter(([body]) => /\bverb\??:/.test(body) && /\bnamespace\??:/.test(body));
+    // Everything else that has a verb and a namespace extends this.
+    expect(shapes.map(([, name]) => name)).toEqual(['AuthorizationAttributes']);
   });
 
   it('uses Node modules only in the drivers', () => {

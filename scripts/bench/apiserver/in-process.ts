@@ -6,6 +6,7 @@ import { RequestTraces } from '../../../src/apiserver/tracing/index.ts';
 import { openMemoryStore } from '../../../src/etcd/index.ts';
 import { createRealWorld } from '../../../src/world/real/index.ts';
 import { adminUser, controllerUser, createPods, percentile, podBody, pods, prepareNamespace } from './fixture.ts';
+import { newCall } from '../../../src/apiserver/call.ts';
 
 const thereAlready = 10_000;
 const measured = 5_000;
@@ -61,14 +62,14 @@ process.stdout.write(`${JSON.stringify({ requests: results, traceMicroseconds })
 function measureTraces(): number {
   const { clock } = createRealWorld('/nonexistent');
   const traces = new RequestTraces(clock);
-  const request = { ...pods, verb: 'create', name: 'web' } as const;
+  const call = newCall(controllerUser, { ...pods, verb: 'create', name: 'web' }, false);
   const rounds = 200_000;
   let microseconds = 0;
   for (let turn = 0; turn < 2; turn++) {
     // the first round is only a warm-up
     const start = performance.now();
     for (let index = 0; index < rounds; index++) {
-      const note = traces.begin(controllerUser, request);
+      const note = traces.begin(call);
       note.authorizedMs = clock.elapsedMs();
       note.mutatedMs = clock.elapsedMs();
       note.validatedMs = clock.elapsedMs();

@@ -1,43 +1,6 @@
 import type { KubernetesObject, ResourceDefinition } from '../../api/index.ts';
-import type { ApiRequest } from '../../client/index.ts';
-import type { UserInfo } from '../server.ts';
-import type { RequestNote } from '../tracing/index.ts';
+import type { Call, AdmissionOperation, Reinvocation } from '../call.ts';
 import { ByOperation } from './by-operation.ts';
-
-/** CONNECT is for exec, attach, port-forward and proxy. Its object contains the options of the connection. */
-export type AdmissionOperation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
-
-/** What a plugin knows of a request. */
-export interface AdmissionAttributes {
-  readonly user: UserInfo;
-  readonly operation: AdmissionOperation;
-  readonly definition: ResourceDefinition;
-  readonly subresource: string | undefined;
-  /** '' if the resource has no namespaces. */
-  readonly namespace: string;
-  /** '' if the name will be generated later. */
-  readonly name: string;
-  readonly dryRun: boolean;
-  /** The original request. Its body is not the current object, which has defaults and other changes. */
-  readonly request: ApiRequest;
-  readonly warn: (text: string) => void;
-  /** Plugins' changes are recorded here. */
-  readonly note?: RequestNote;
-  /** Adds an annotation to the audit event, if there is one. Kubernetes: audit.AddAuditAnnotation. */
-  readonly annotate: ((key: string, value: string) => void) | undefined;
-  /** What plugins that call webhooks or policies must know if all plugins run a second time. */
-  reinvocation?: Reinvocation;
-}
-
-/** After a change by a webhook or policy, all plugins run once more. Kubernetes: admission.ReinvocationContext. */
-export interface Reinvocation {
-  /** True if a plugin has asked for the second run. */
-  wanted: boolean;
-  /** True during the second run. */
-  again: boolean;
-  /** What plugins remember from the first run, by plugin name. */
-  readonly states: Map<string, unknown>;
-}
 
 /**
  * An admission plugin. Both functions return a promise only if they must wait for something (a webhook, the store). To
@@ -49,16 +12,12 @@ export interface AdmissionPlugin {
   handles(definition: ResourceDefinition, operation: AdmissionOperation, subresource: string | undefined): boolean;
   /** Returns the object, or a new one that shares all unchanged parts. For DELETE, object is undefined. */
   admit?(
-    attributes: AdmissionAttributes,
+    call: Call,
     object: KubernetesObject,
     old: KubernetesObject | undefined,
   ): KubernetesObject | Promise<KubernetesObject>;
   /** Gets the object as it will be stored. For DELETE, it gets the object that will be deleted. */
-  validate?(
-    attributes: AdmissionAttributes,
-    object: KubernetesObject | undefined,
-    old: KubernetesObject | undefined,
-  ): void | Promise<void>;
+  validate?(call: Call, object: KubernetesObject | undefined, old: KubernetesObject | undefined): void | Promise<void>;
 }
 
 type Admit = NonNullable<AdmissionPlugin['admit']>;
@@ -109,57 +68,56 @@ export class AdmissionChain {
 /** Runs the plugins that may change the object, one by one. Returns a promise only if a plugin had to wait. */
 export function runAdmit(
   steps: AdmissionSteps,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject,
   old: KubernetesObject | undefined,
   from = 0,
 ): KubernetesObject | Promise<KubernetesObject> {
   let current = object;
   for (let index = from; index < steps.admit.length; index++) {
-    const next = steps.admit[index]?.(attributes, current, old) ?? current;
+    const next = steps.admit[index]?.(call, current, old) ?? current;
     if (next instanceof Promise) {
       const before = current;
       return next.then((admitted) => {
-        noteChange(steps, index, attributes, before, admitted);
-        return runAdmit(steps, attributes, admitted, old, index + 1);
+        noteChange(steps, index, call, before, admitted);
+        return runAdmit(steps, call, admitted, old, index + 1);
       });
     }
-    if (next !== current) noteChange(steps, index, attributes, current, next);
+    if (next !== current) noteChange(steps, index, call, current, next);
     current = next;
   }
-  const { reinvocation } = attributes;
+  const { reinvocation } = call;
   if (reinvocation === undefined || !reinvocation.wanted || reinvocation.again) return current;
   reinvocation.again = true;
-  return runAdmit(steps, attributes, current, old);
+  return runAdmit(steps, call, current, old);
 }
 
 function noteChange(
   { admitNames }: AdmissionSteps,
   index: number,
-  { note }: AdmissionAttributes,
+  { note }: Call,
   before: KubernetesObject,
   after: KubernetesObject,
 ): void {
-  if (note !== undefined && before !== after)
-    (note.admissions ??= []).push({ plugin: admitNames[index] ?? '', before, after });
+  if (before !== after) (note.admissions ??= []).push({ plugin: admitNames[index] ?? '', before, after });
 }
 
 /** Returns the request's reinvocation. The first call creates it. */
-export function reinvocationOf(attributes: AdmissionAttributes): Reinvocation {
-  return (attributes.reinvocation ??= { wanted: false, again: false, states: new Map() });
+export function reinvocationOf(call: Call): Reinvocation {
+  return (call.reinvocation ??= { wanted: false, again: false, states: new Map() });
 }
 
 /** Runs the plugins that only check, one by one. Returns undefined if no plugin had to wait. */
 export function runValidate(
   steps: AdmissionSteps,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
   from = 0,
 ): Promise<void> | undefined {
   for (let index = from; index < steps.validate.length; index++) {
-    const verdict = steps.validate[index]?.(attributes, object, old);
-    if (verdict instanceof Promise) return verdict.then(() => runValidate(steps, attributes, object, old, index + 1));
+    const verdict = steps.validate[index]?.(call, object, old);
+    if (verdict instanceof Promise) return verdict.then(() => runValidate(steps, call, object, old, index + 1));
   }
   return undefined;
 }

@@ -1,12 +1,13 @@
 import type { Clock, Random } from '../../world/index.ts';
 import type { Transport } from '../../client/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, ResourceTable, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
+import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import type { WebhookClient } from '../webhook-client.ts';
-import type { AdmissionPlugin } from './chain.ts';
 import { certificateApprovalPlugin } from './certificate-approval/certificate-approval.ts';
 import { certificateSigningPlugin } from './certificate-signing/certificate-signing.ts';
 import { certificateSubjectRestriction } from './certificate-subject-restriction/certificate-subject-restriction.ts';
+import type { AdmissionPlugin } from './chain.ts';
 import { defaultIngressClass } from './default-ingress-class/default-ingress-class.ts';
 import { defaultStorageClass } from './default-storage-class/default-storage-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds/default-toleration-seconds.ts';

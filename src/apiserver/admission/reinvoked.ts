@@ -1,5 +1,5 @@
 import type { KubernetesObject } from '../../api/index.ts';
-import type { Reinvocation } from './chain.ts';
+import type { Reinvocation } from '../call.ts';
 
 /** What the first run has called, and what the second calls again. Kubernetes: webhookReinvokeContext. */
 export interface Reinvoked {

@@ -1,8 +1,9 @@
 import { type Disposable, DisposableStore, type Listen } from '../../base/index.ts';
 import type { ApiRequest, Transport } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { Outbound } from '../outbound.ts';
-import type { ResourceTable, UserInfo } from '../server.ts';
+import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { startAutoRegistration } from './auto-registration.ts';
 import { startAvailability } from './availability.ts';

@@ -1,7 +1,7 @@
 import type { Disposable } from '../../base/index.ts';
 import { type APIService, type KubernetesObject, type NewObject, StatusError } from '../../api/index.ts';
 import type { Transport } from '../../client/index.ts';
-import type { ResourceTable } from '../server.ts';
+import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { automanaged, localApiServices } from './local-api-services.ts';
 

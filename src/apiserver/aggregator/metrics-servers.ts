@@ -1,7 +1,7 @@
 import { decodeText } from '../../base/index.ts';
 import { type APIResource, apiPathOf, newStatusError } from '../../api/index.ts';
 import type { ApiRequest } from '../../client/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { Outbound } from '../outbound.ts';
 import { getFrom, type RemoteTarget } from './remote-caller.ts';
 

@@ -1,7 +1,7 @@
 import { decodeBase64, decodeText } from '../../base/index.ts';
 import { apiPathOf, type APIResource, type APIService } from '../../api/index.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { ClusterAddress, Outbound, OutboundResult } from '../outbound.ts';
-import type { UserInfo } from '../server.ts';
 import { resolveService } from '../service-resolver.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import type { RemoteDiscovery } from './remote-api-services.ts';

@@ -7,13 +7,14 @@ import {
   schemaOf,
   withNested,
 } from '../../api/index.ts';
+import type { Call } from '../call.ts';
 import { newBadRequest, newInternalError, newNotFound } from '../errors.ts';
 import { bodyOfKind, decoded } from '../registry/body.ts';
-import type { Call, RegistryDeps } from '../registry/call.ts';
+import type { RegistryDeps } from '../registry/deps.ts';
 import { present } from '../registry/endpoint.ts';
+import type { SubresourceHandler } from '../registry/handlers.ts';
 import { newUnsupportedPatch, patched } from '../registry/patch-body.ts';
 import { getNow, whenReadable } from '../registry/read.ts';
-import type { SubresourceHandler } from '../registry/registry.ts';
 import { admittedScale, checkPreconditions } from '../registry/subresources/scale.ts';
 import { guaranteedUpdate, rulesAfterAdmission } from '../registry/update.ts';
 
@@ -34,7 +35,7 @@ export const customScale: SubresourceHandler = {
   update: (deps: RegistryDeps, call: Call, name: string): Promise<object> =>
     writeScale(deps, call, name, () => bodyOfKind<Scale>(call, scaleSchema)),
   patch: (deps: RegistryDeps, call: Call, name: string): Promise<object> => {
-    const { patchType, body } = call.request;
+    const { patchType, body } = call;
     if (patchType === undefined) throw newUnsupportedPatch();
     const schema = schemaOf(scaleSchema);
     return writeScale(deps, call, name, (current) => {
@@ -45,7 +46,7 @@ export const customScale: SubresourceHandler = {
 };
 
 function pathsOf(call: Call): Paths {
-  return call.endpoint.definition.custom?.scale as Paths;
+  return call.definition.custom?.scale as Paths;
 }
 
 async function writeScale(
@@ -62,8 +63,7 @@ async function writeScale(
   const old = scaleFrom(first, paths).scale;
   const asked = await admittedScale(deps, call, name, transform(old), old);
   // The write is then a normal write of the resource, with all its checks.
-  const { subresource: _subresource, ...request } = call.request;
-  const own: Call = { ...call, request, writtenThrough: 'scale' };
+  const own: Call = { ...call, subresource: undefined, writtenThrough: 'scale' };
   const object = await guaranteedUpdate(
     deps,
     own,

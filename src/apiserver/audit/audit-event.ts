@@ -1,6 +1,5 @@
 import { encodedJson, formatMicroTime, type Status } from '../../api/index.ts';
-import type { RequestInfo } from '../flowcontrol/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 import type { AuditLevel, AuditStage } from './audit-policy.ts';
 
 /** Kubernetes: audit, maxUserAgentLength. */
@@ -58,7 +57,7 @@ export function eventLine(facts: AuditFacts, stage: AuditStage, nowMs: number): 
         ? `${source.userAgent.slice(0, userAgentLengthMax)}...TRUNCATED`
         : source.userAgent,
     );
-  if (info.isResource) add('objectRef', objectReference(facts));
+  if (info.path === undefined) add('objectRef', objectReference(facts));
   if (facts.status !== undefined) add('responseStatus', statusForm(facts.status));
   if (facts.requestObject !== undefined) parts.push(`"requestObject":${facts.requestObject}`);
   if (facts.responseObject !== undefined) parts.push(`"responseObject":${facts.responseObject}`);
@@ -131,7 +130,7 @@ function objectReference({ info, objectName, objectNamespace, objectUid, objectV
     ['apiGroup', info.group],
     ['apiVersion', info.version],
     ['resourceVersion', objectVersion],
-    ['subresource', info.subresource],
+    ['subresource', info.subresource ?? ''],
   ];
   return Object.fromEntries(fields.filter(([, value]) => value !== ''));
 }

@@ -1,5 +1,4 @@
-import type { RequestInfo } from '../flowcontrol/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 
 /** How much of a request is recorded. */
 export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse';
@@ -69,15 +68,15 @@ function matches(rule: AuditRule, user: UserInfo | undefined, request: RequestIn
   if (userGroups.length > 0 && user?.groups.some((group) => userGroups.includes(group)) !== true) return false;
   if (verbs.length > 0 && !verbs.includes(request.verb)) return false;
   if (namespaces.length > 0 || resources.length > 0) {
-    if (!request.isResource || (namespaces.length > 0 && !namespaces.includes(request.namespace))) return false;
+    if (request.path !== undefined || (namespaces.length > 0 && !namespaces.includes(request.namespace))) return false;
     return resources.length === 0 || resources.some((each) => matchesResources(each, request));
   }
   if (nonResourceURLs.length === 0) return true;
   return (
-    !request.isResource &&
+    request.path !== undefined &&
     nonResourceURLs.some(
       (url) =>
-        url === '*' || url === request.path || (url.endsWith('*') && request.path.startsWith(url.replace(/\*+$/, ''))),
+        url === '*' || url === request.path || (url.endsWith('*') && request.path?.startsWith(url.replace(/\*+$/, ''))),
     )
   );
 }
@@ -89,7 +88,7 @@ function matchesResources(
   if (group !== '*' && group !== request.group) return false;
   if (resources.length === 0) return true;
   if (resourceNames.length > 0 && !resourceNames.includes(request.name)) return false;
-  const { resource, subresource } = request;
+  const { resource, subresource = '' } = request;
   const combined = subresource === '' ? resource : `${resource}/${subresource}`;
   return resources.some(
     (wanted) =>

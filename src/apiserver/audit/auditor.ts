@@ -1,8 +1,7 @@
 import { CounterFamily, type MetricsWriter } from '../../base/index.ts';
 import type { Status } from '../../api/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { RequestInfo } from '../flowcontrol/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 import { type AuditFacts, type AuditSource, eventLine, goJson, objectJson } from './audit-event.ts';
 import {
   type AuditConfig,

@@ -1,4 +1,4 @@
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 
 /** The user of a valid token. */
 export interface Authenticated {

@@ -1,7 +1,7 @@
 import { decodeBase64, decodeText } from '../../base/index.ts';
 import { foldersOf, parseTime, type Secret } from '../../api/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { sameText } from './same-text.ts';
 import { speakingFor } from './speaking-for.ts';

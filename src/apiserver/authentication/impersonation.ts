@@ -1,6 +1,6 @@
 import { dns1123LabelErrors, dns1123SubdomainErrors, foldersOfGroups, type StatusError } from '../../api/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import { newUnauthorizedRequest } from '../authorization/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
 import { speakingFor } from './speaking-for.ts';
 
 /** The user that a request acts as, and the right that allowed it. */

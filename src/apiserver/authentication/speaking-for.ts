@@ -1,5 +1,5 @@
 import { folderGroup } from '../../api/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 
 /**
  * Makes the user act for these folders, too. If somebody gets credentials from something that came from a folder, or

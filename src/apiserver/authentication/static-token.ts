@@ -1,4 +1,4 @@
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 
 /** The users in a token file, by token. Throws an Error with upstream's message. Kubernetes: --token-auth-file. */
 export function parseTokenFile(text: string, name: string): ReadonlyMap<string, UserInfo> {

@@ -1,6 +1,6 @@
 import { newStatusError, type PolicyRule, type StatusError } from '../../api/index.ts';
+import type { UserInfo } from '../attributes.ts';
 import { qualifiedResource, type NamedResource } from '../errors.ts';
-import type { UserInfo } from '../server.ts';
 
 /** The 403 error if a user tries to give away rights that they don't have. Kubernetes: ConfirmNoEscalation. */
 export function newEscalationError(

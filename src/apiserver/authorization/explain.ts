@@ -1,5 +1,5 @@
 import type { PolicyRule, Role, RoleRef } from '../../api/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import type { NodeAuthorizer } from './node-authorizer.ts';
 import type { Grant, RbacAuthorizer, RbacSources } from './rbac.ts';
 import { allowsNonResource, allowsResource } from './rule-allows.ts';

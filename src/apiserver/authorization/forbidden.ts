@@ -1,6 +1,6 @@
 import { newStatusError, type StatusError } from '../../api/index.ts';
+import type { AuthorizationAttributes, UserInfo } from '../attributes.ts';
 import { qualifiedResource } from '../errors.ts';
-import type { AuthorizationAttributes, UserInfo } from '../server.ts';
 
 /** The 403 error for a request that is not allowed. Kubernetes: responsewriters.forbiddenMessage. */
 export function newUnauthorizedRequest(

@@ -8,8 +8,8 @@ import {
   type ResourceSlice,
   type VolumeAttachment,
 } from '../../api/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import { nodeRules } from '../bootstrap/rbac/cluster-roles.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { podRefersTo, type ReferredResource, volumeRefersTo } from './pod-references.ts';
 import { allowsResource } from './rule-allows.ts';

@@ -8,7 +8,7 @@ import {
   type RoleRef,
   type Subject,
 } from '../../api/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { allowsNonResource, allowsResource } from './rule-allows.ts';
 

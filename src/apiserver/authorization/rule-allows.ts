@@ -1,5 +1,5 @@
 import type { PolicyRule } from '../../api/index.ts';
-import type { AuthorizationAttributes } from '../server.ts';
+import type { AuthorizationAttributes } from '../attributes.ts';
 
 /** True if a rule allows the request for a resource. Kubernetes: rbac.RuleAllows. */
 export function allowsResource(rule: PolicyRule, attributes: AuthorizationAttributes): boolean {

@@ -1,4 +1,4 @@
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 
 /**
  * True if the user may approve or sign for this signer, or for all signers of its domain. Kubernetes:

@@ -107,12 +107,12 @@ export function dumpRequests(flowControl: FlowControl, withDetails: boolean): st
           ? [
               request.userName,
               info.verb,
-              info.path,
+              info.urlPath ?? '',
               info.namespace,
               info.name,
               apiVersionOf(info),
               info.resource,
-              info.subresource,
+              info.subresource ?? '',
             ]
           : []),
       ]);

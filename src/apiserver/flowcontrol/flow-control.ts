@@ -2,13 +2,13 @@ import type { Disposable, MetricsWriter } from '../../base/index.ts';
 import type { FlowSchema, KubernetesObject, PriorityLevelConfiguration } from '../../api/index.ts';
 import type { Transport } from '../../client/index.ts';
 import type { Clock, Random } from '../../world/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { bootstrapFlowSchemas, bootstrapPriorityLevels } from './bootstrap-configuration.ts';
 import { DanglingConditions } from './dangling.ts';
 import { ensureConfiguration } from './ensure-configuration.ts';
 import { type FlowCounters, FlowMetrics } from './flow-metrics.ts';
-import { byPrecedence, matchesFlowSchema, type RequestInfo } from './match.ts';
+import { byPrecedence, matchesFlowSchema } from './match.ts';
 import { adjustBorrowing, divideSeats, isUsable, newPriorityLevel, type PriorityLevel } from './priority-level.ts';
 import type { FlowRequest } from './queue-set.ts';
 import { dealHand, hashFlow } from './shuffle-sharding.ts';
@@ -232,9 +232,10 @@ export class FlowControl {
       return;
     }
     if (request.state !== 'executing') return;
-    (request.info.verb === 'watch' && request.info.isResource ? counters.executedWatch : counters.executed).observe(
-      (nowMs - request.startedMs) / 1000,
-    );
+    (request.info.verb === 'watch' && request.info.path === undefined
+      ? counters.executedWatch
+      : counters.executed
+    ).observe((nowMs - request.startedMs) / 1000);
     const lingerSeconds = queues.finish(request, nowMs);
     if (lingerSeconds > 0) clock.schedule(lingerSeconds * 1000, () => queues.release(request, clock.elapsedMs()));
     if (level.quiescing && queues.isIdle) this.digestSoon();
@@ -250,9 +251,10 @@ export class FlowControl {
       if (flows === undefined) this.byUserName.set(name, (flows = new Map()));
       this.byUser.set(user, flows);
     }
-    const key = info.isResource
-      ? `${info.verb} ${info.group}/${info.resource}/${info.subresource} ${info.namespace}`
-      : `${info.verb}${info.path}`;
+    const key =
+      info.path === undefined
+        ? `${info.verb} ${info.group}/${info.resource}/${info.subresource} ${info.namespace}`
+        : `${info.verb}${info.path}`;
     let flow = flows.get(key);
     if (flow === undefined && key.length > keyLengthMax) return this.findFlow(user, info);
     if (flow === undefined) {

@@ -1,19 +1,5 @@
 import type { FlowSchema, FlowSchemaSpec } from '../../api/index.ts';
-import type { UserInfo } from '../server.ts';
-
-/** What a request wants, read from its URL only. Kubernetes: request.RequestInfo. */
-export interface RequestInfo {
-  readonly isResource: boolean;
-  /** For paths that are not resources, this is the method in lower case. */
-  readonly verb: string;
-  readonly path: string;
-  readonly group: string;
-  readonly version: string;
-  readonly resource: string;
-  readonly subresource: string;
-  readonly namespace: string;
-  readonly name: string;
-}
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 
 type Rule = NonNullable<FlowSchemaSpec['rules']>[number];
 type Subject = NonNullable<Rule['subjects']>[number];
@@ -28,11 +14,12 @@ export function byPrecedence(a: FlowSchema, b: FlowSchema): number {
 
 /** True if a request belongs to a flow schema. Kubernetes: util/flowcontrol/rule.go. */
 export function matchesFlowSchema(user: UserInfo, request: RequestInfo, { spec }: FlowSchema): boolean {
+  const { path } = request;
   return (spec.rules ?? []).some((rule) => {
     if (!(rule.subjects ?? []).some((subject) => matchesSubject(user, subject))) return false;
-    if (request.isResource) return (rule.resourceRules ?? []).some((each) => matchesResource(request, each));
+    if (path === undefined) return (rule.resourceRules ?? []).some((each) => matchesResource(request, each));
     return (rule.nonResourceRules ?? []).some(
-      (each) => contains(each.verbs, request.verb) && matchesPath(each.nonResourceURLs, request.path),
+      (each) => contains(each.verbs, request.verb) && matchesPath(each.nonResourceURLs, path),
     );
   });
 }
@@ -60,7 +47,7 @@ function matchesSubject(user: UserInfo, { kind, user: named, group, serviceAccou
 function matchesResource({ verb, resource, subresource, group, namespace }: RequestInfo, rule: ResourceRule): boolean {
   if (
     !contains(rule.verbs, verb) ||
-    !contains(rule.resources, subresource === '' ? resource : `${resource}/${subresource}`) ||
+    !contains(rule.resources, subresource === undefined ? resource : `${resource}/${subresource}`) ||
     !contains(rule.apiGroups, group)
   )
     return false;

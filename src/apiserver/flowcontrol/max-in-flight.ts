@@ -1,6 +1,5 @@
-import type { UserInfo } from '../server.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 import type { FlowTicket } from './flow-control.ts';
-import type { RequestInfo } from './match.ts';
 
 /** Kubernetes: --max-requests-inflight, --max-mutating-requests-inflight. */
 const readsMax = 400;

@@ -3,8 +3,8 @@
  * no clock and no timers: callers pass the time, and `dispatched` reports each request that may start. Kubernetes:
  * util/flowcontrol/fairqueuing/queueset. Amounts of work are in seat-seconds.
  */
+import type { RequestInfo } from '../attributes.ts';
 import { seatsOf, type WorkEstimate } from './work-estimate.ts';
-import type { RequestInfo } from './match.ts';
 
 /** The expected duration of a request that has not run yet. */
 const estimatedServiceSeconds = 0.003;

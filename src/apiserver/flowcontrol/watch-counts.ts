@@ -1,4 +1,4 @@
-import type { RequestInfo } from './match.ts';
+import type { RequestInfo } from '../attributes.ts';
 
 /** Counts the watches of each resource, because each watch makes a write more work. Kubernetes: watch_tracker.go. */
 export class WatchCounts {

@@ -1,4 +1,4 @@
-import type { RequestInfo } from './match.ts';
+import type { RequestInfo } from '../attributes.ts';
 
 /** The seats that a request uses, and for how long after its answer. Kubernetes: request.WorkEstimate. */
 export interface WorkEstimate {
@@ -40,7 +40,7 @@ export function estimateWork(
   levelSeatsMax: number,
   sources: EstimateSources,
 ): WorkEstimate {
-  switch (request.isResource ? request.verb : '') {
+  switch (request.path === undefined ? request.verb : '') {
     case 'list':
     case 'watch':
       return estimateList(request, query, levelSeatsMax, sources);

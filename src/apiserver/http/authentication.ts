@@ -2,7 +2,8 @@ import { X509Certificate } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import { newStatusError, type StatusError } from '../../api/index.ts';
-import type { ApiServer, AuthorizationAttributes, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, UserInfo } from '../attributes.ts';
+import type { ApiServer } from '../server.ts';
 import type { ConnectionIdentity } from './exchange.ts';
 import { headerList, percentDecoded, wantedUser } from './impersonation-headers.ts';
 

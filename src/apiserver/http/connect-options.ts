@@ -1,5 +1,5 @@
+import type { HttpCall } from './http-call.ts';
 import { booleanParameter, type QueryParameters, textParameter } from './query.ts';
-import type { ResourcePath } from './parse-path.ts';
 
 const proxyKinds: Readonly<Record<string, string>> = {
   pods: 'PodProxyOptions',
@@ -9,10 +9,7 @@ const proxyKinds: Readonly<Record<string, string>> = {
 const runKinds: Readonly<Record<string, string>> = { exec: 'PodExecOptions', attach: 'PodAttachOptions' };
 
 /** The object that admission gets, or undefined for logs. Kubernetes: rest.Connecter.NewConnectOptions. */
-export function connectOptions(
-  { resource, subresource, rest }: ResourcePath,
-  parameters: QueryParameters,
-): object | undefined {
+export function connectOptions({ resource, subresource, rest, parameters }: HttpCall): object | undefined {
   switch (subresource) {
     case 'proxy':
       return { kind: proxyKinds[resource], apiVersion: 'v1', ...(rest === '' ? {} : { path: rest }) };

@@ -1,17 +1,13 @@
-import type { ResourceDefinition } from '../../api/index.ts';
-import type { UserInfo } from '../server.ts';
-import { authorizeOrThrow } from './authorization.ts';
-import type { HttpDeps } from './deps.ts';
 import { newUnknownResource } from '../errors.ts';
-import { methodNotAllowed } from './errors.ts';
-import type { Exchange } from './exchange.ts';
+import { authorizeOrThrow } from './authorization.ts';
 import { connectOptions } from './connect-options.ts';
-import type { QueryParameters } from './query.ts';
+import type { HttpDeps } from './deps.ts';
+import { methodNotAllowed } from './errors.ts';
+import type { HttpCall } from './http-call.ts';
 import { serveProxy } from './proxy/serve-proxy.ts';
-import type { ResourcePath } from './parse-path.ts';
 import { serveRemoteCommand } from './streams/exec.ts';
-import { serveLog } from './streams/serve-log.ts';
 import { servePortForward } from './streams/port-forward.ts';
+import { serveLog } from './streams/serve-log.ts';
 
 /** These subresources are connections to a kubelet or a program, not objects. */
 const connectSubresources: ReadonlyMap<string, ReadonlySet<string>> = new Map([
@@ -22,69 +18,34 @@ const connectSubresources: ReadonlyMap<string, ReadonlySet<string>> = new Map([
 
 const runningSubresources = new Set(['exec', 'attach', 'portforward']);
 
-/** The verb for RBAC, by the HTTP method of a connection. Kubernetes: RequestInfoFactory. */
-const connectVerbs: Readonly<Record<string, string>> = {
-  GET: 'get',
-  HEAD: 'get',
-  POST: 'create',
-  PUT: 'update',
-  PATCH: 'patch',
-  DELETE: 'delete',
-  OPTIONS: '',
-};
-
 /** True if a subresource is a connection. The registry does not know these. */
-export function isConnectSubresource(definition: ResourceDefinition, subresource: string): boolean {
-  return (
-    subresource !== '' &&
-    definition.group === '' &&
-    connectSubresources.get(definition.resource)?.has(subresource) === true
-  );
+export function isConnection({ group, resource, subresource = '' }: HttpCall): boolean {
+  return subresource !== '' && group === '' && connectSubresources.get(resource)?.has(subresource) === true;
 }
 
 /** Serves a connection: checks permission and admission, and calls the handler. */
-export async function serveConnect(
-  deps: HttpDeps,
-  exchange: Exchange,
-  user: UserInfo,
-  path: ResourcePath,
-  parameters: QueryParameters,
-): Promise<void> {
-  const { group, resource, subresource, namespace, name } = path;
-  authorizeOrThrow(deps.apiServer, user, {
-    verb: connectVerbs[exchange.method] ?? '',
-    group,
-    resource,
-    subresource,
-    namespace,
-    name,
-  });
+export async function serveConnect(deps: HttpDeps, call: HttpCall): Promise<void> {
+  const { exchange, group, version, resource, subresource = '', namespace, name, rest } = call;
+  authorizeOrThrow(deps, call);
+  if (call.verb === 'watch') throw newUnknownResource();
   // A WebSocket starts with GET, but it runs a program. Kubernetes: AuthorizePodWebsocketUpgradeCreatePermission.
-  if (runningSubresources.has(subresource) && exchange.method === 'GET') {
-    authorizeOrThrow(deps.apiServer, user, { verb: 'create', group, resource, subresource, namespace, name });
-  }
-  const { apiServer } = deps;
-  const options = connectOptions(path, parameters);
-  if (options !== undefined) {
-    await apiServer.admitConnection(user, {
+  if (runningSubresources.has(subresource) && exchange.method === 'GET')
+    authorizeOrThrow(deps, call, { ...call, verb: 'create' });
+  const options = connectOptions(call);
+  if (options !== undefined)
+    await deps.apiServer.admitConnection(call.user, {
       group,
-      version: path.version,
+      version,
       resource,
       subresource,
       namespace,
       name,
       options,
     });
-  }
-  if (subresource === 'proxy') return serveProxy(deps, exchange, path);
-  if (path.rest !== '' && path.rest !== '/') throw newUnknownResource();
+  if (subresource === 'proxy') return serveProxy(deps, call);
+  if (rest !== '' && rest !== '/') throw newUnknownResource();
   if (exchange.method !== 'GET' && exchange.method !== 'POST') throw methodNotAllowed();
-  switch (subresource) {
-    case 'log':
-      return serveLog(deps, exchange, path, parameters);
-    case 'portforward':
-      return servePortForward(deps, exchange, path, parameters);
-    default:
-      return serveRemoteCommand(deps, exchange, path, parameters, subresource === 'attach' ? 'attach' : 'exec', user);
-  }
+  if (subresource === 'log') return serveLog(deps, call);
+  if (subresource === 'portforward') return servePortForward(deps, call);
+  return serveRemoteCommand(deps, call, subresource === 'attach' ? 'attach' : 'exec');
 }

@@ -1,9 +1,10 @@
 import type { Disposable } from '../../base/index.ts';
 import { durationProblem, parseDuration } from '../../api/index.ts';
-import { newBadRequest } from '../errors.ts';
 import type { Clock } from '../../world/index.ts';
-import type { Exchange } from './exchange.ts';
-import type { RequestLabels } from './metrics.ts';
+import type { Deadline } from '../call.ts';
+import { newBadRequest } from '../errors.ts';
+import type { HttpCall } from './http-call.ts';
+import { labelsOf, type RequestLabels } from './metrics.ts';
 
 /** The time limit for requests, except watches, logs and streams. Kubernetes: --request-timeout. */
 const requestMsMax = 60_000;
@@ -21,14 +22,10 @@ const timedOut = Buffer.from(
 );
 
 /** A request with a time limit. */
-export interface Deadline {
-  readonly atMs: number;
-  /** True after the time limit. Then nobody waits for the result. */
+interface Running extends Deadline {
   expired: boolean;
-  readonly isAbandoned: () => boolean;
-  readonly exchange: Exchange;
-  readonly labels: RequestLabels;
-  readonly timer: Disposable | undefined;
+  readonly call: HttpCall;
+  timer: Disposable | undefined;
 }
 
 /**
@@ -37,7 +34,7 @@ export interface Deadline {
  */
 export class Deadlines {
   private readonly clock: Clock;
-  private readonly waiting = new Set<Deadline>();
+  private readonly waiting = new Set<Running>();
   private timer: Disposable | undefined;
   private readonly onExpired: (labels: RequestLabels) => void;
 
@@ -47,27 +44,19 @@ export class Deadlines {
   }
 
   /** Ends the request after this time, unless done() is called before. */
-  begin(exchange: Exchange, labels: RequestLabels, milliseconds = requestMsMax): Deadline {
+  begin(call: HttpCall, milliseconds = requestMsMax): Running {
     const atMs = this.clock.elapsedMs() + milliseconds;
-    const isAbandoned = () => exchange.closed;
+    const deadline: Running = { atMs, expired: false, isAbandoned: () => call.exchange.closed, call, timer: undefined };
     if (milliseconds < requestMsMax) {
-      const deadline: Deadline = {
-        atMs,
-        expired: false,
-        isAbandoned,
-        exchange,
-        labels,
-        timer: this.clock.schedule(milliseconds, () => this.expire(deadline)),
-      };
-      return deadline;
+      deadline.timer = this.clock.schedule(milliseconds, () => this.expire(deadline));
+    } else {
+      this.waiting.add(deadline);
+      if (this.timer === undefined) this.schedule(atMs);
     }
-    const deadline: Deadline = { atMs, expired: false, isAbandoned, exchange, labels, timer: undefined };
-    this.waiting.add(deadline);
-    if (this.timer === undefined) this.schedule(atMs);
     return deadline;
   }
 
-  done(deadline: Deadline): void {
+  done(deadline: Running): void {
     if (deadline.timer === undefined) this.waiting.delete(deadline);
     else deadline.timer.dispose();
   }
@@ -94,10 +83,10 @@ export class Deadlines {
   }
 
   /** If the answer has already started, closes the connection. */
-  private expire(deadline: Deadline): void {
-    const { exchange, labels } = deadline;
+  private expire(deadline: Running): void {
+    const { exchange } = deadline.call;
     deadline.expired = true;
-    this.onExpired(labels);
+    this.onExpired(labelsOf(deadline.call));
     if (exchange.answered) exchange.destroy();
     else exchange.respond(504, { 'content-type': 'text/plain; charset=utf-8' }, timedOut);
     exchange.onAbandoned?.();

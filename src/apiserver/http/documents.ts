@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { stringify } from 'yaml';
 import { assertDefined } from '../../base/index.ts';
 import { encodeProtobuf, loadDescriptions } from '../../api/index.ts';
+import { type Aggregator, withRemoteDiscovery, withRemoteGroups, withRemoteOpenApi } from '../aggregator/index.ts';
 import {
   aggregatedDiscovery,
   discoveryDocuments,
@@ -9,11 +10,10 @@ import {
   openApiV3Document,
   openApiV3Index,
 } from '../openapi/index.ts';
+import type { ResourceTable } from '../served-resources.ts';
+import type { Encoding } from './accept.ts';
 import { encodeOpenApiV2 } from './openapi-v2-protobuf.ts';
 import { encodeOpenApiV3 } from './openapi-v3-protobuf.ts';
-import type { Encoding } from './accept.ts';
-import type { ResourceTable } from '../server.ts';
-import { type Aggregator, withRemoteDiscovery, withRemoteGroups, withRemoteOpenApi } from '../aggregator/index.ts';
 
 /** The bytes of a document, and their hash. */
 export interface EncodedDocument {

@@ -4,8 +4,8 @@ import type { IncomingHttpHeaders as Http2Headers, ServerHttp2Stream } from 'nod
 import { type Duplex, Readable, type Writable } from 'node:stream';
 import { newStatusError, type StatusError } from '../../api/index.ts';
 import { clusterTimeHeader } from '../../client/index.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { AuditRecord } from '../audit/index.ts';
-import type { Deadline, UserInfo } from '../server.ts';
 
 /** The largest body of a request: 3 MiB. Kubernetes: genericapiserver, MaxRequestBodyBytes. */
 const requestBodyBytesMax = 3 * 1024 * 1024;
@@ -49,8 +49,6 @@ class AnswerFacts {
   warnings: readonly string[] = noWarnings;
   /** Called once, before the answer starts. */
   onBegin: ((code: number) => void) | undefined = undefined;
-  /** The time limit for the answer, or undefined if there is none. */
-  deadline: Deadline | undefined = undefined;
   /** Called when events of a watch are sent. */
   onEvents: ((events: number, bytes: number) => void) | undefined = undefined;
   /** The size of the body, if it was sent at once. */

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 
 const extraPrefix = 'impersonate-extra-';
 

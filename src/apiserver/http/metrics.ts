@@ -8,12 +8,14 @@ import {
 } from '../../base/index.ts';
 import type { ResourceDefinition } from '../../api/index.ts';
 import type { Verb } from '../../client/index.ts';
-import type { Auditor } from '../audit/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { ApiServer, ResourceTable } from '../server.ts';
+import type { Auditor } from '../audit/index.ts';
+import type { ApiServer } from '../server.ts';
+import { mediaType } from './accept.ts';
+import { connections, type HttpCall } from './http-call.ts';
 import { PeakGauge } from './peak-gauge.ts';
 import { writeProcessMetrics } from './process-metrics.ts';
-import type { ResourcePath } from './parse-path.ts';
+import { textParameter } from './query.ts';
 
 /** The labels of a request, for its counters. */
 export interface RequestLabels {
@@ -246,34 +248,38 @@ const metricVerbs: Readonly<Record<Verb, string>> = {
   deletecollection: 'DELETECOLLECTION',
 };
 
-const connections = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);
-
 /** The labels of all kinds of requests so far. Each exists only once. */
 const known = new WeakMap<ResourceDefinition, Map<string, RequestLabels>>();
 
 /** Only served resources have counters, so that clients can't increase their number. Kubernetes: CleanVerb. */
-export function resourceLabels(
-  resources: ResourceTable,
-  path: ResourcePath,
-  verb: Verb | undefined,
-  isApply: boolean,
-  dryRun: string,
-): RequestLabels {
-  const definition = resources.get(path.group, path.version, path.resource);
-  if (definition === undefined || verb === undefined) return otherLabels;
+export function labelsOf(call: HttpCall): RequestLabels {
+  const { definition, path, exchange } = call;
+  if (path !== undefined)
+    return (
+      (exchange.method === 'GET' || exchange.method === 'HEAD' ? countedPaths.get(path) : undefined) ?? otherLabels
+    );
+  if (definition === undefined || call.verb === '') return otherLabels;
+  const verb = call.verb as Verb;
+  const isApply = verb === 'patch' && mediaType(exchange.headers['content-type']).startsWith('application/apply-patch');
+  const dryRun = textParameter(call.parameters, 'dryRun') ? 'All' : '';
+  const isConnection = connections.has(call.subresource) && definition.group === '';
+  // Unknown subresources count for the resource itself.
+  const isKnown =
+    call.subresource !== undefined &&
+    (isConnection || definition.subresources.some(({ name }) => name === call.subresource));
+  const subresource = isKnown ? (call.subresource ?? '') : '';
+  const scope =
+    call.name !== '' ? 'resource' : call.namespace !== '' && definition.namespaced ? 'namespace' : 'cluster';
+  const isPlain = subresource === '' && dryRun === '' && !isApply;
+  const key = isPlain ? (keys[verb][scope] ?? '') : `${verb} ${isApply} ${subresource} ${scope} ${dryRun}`;
   let ofResource = known.get(definition);
   if (ofResource === undefined) known.set(definition, (ofResource = new Map()));
-  const scope = path.name !== '' ? 'resource' : path.namespace !== '' ? 'namespace' : 'cluster';
-  const key =
-    path.subresource === '' && dryRun === '' && !isApply
-      ? (keys[verb][scope] ?? '')
-      : `${verb} ${isApply} ${path.subresource} ${scope}${dryRun === '' ? '' : ' dry'}`;
   let labels = ofResource.get(key);
   if (labels === undefined) {
-    labels = newLabels(definition, path.subresource, scope, verb, isApply, dryRun);
-    // Unknown subresources count for the resource itself.
-    if (labels.subresource !== path.subresource)
-      return resourceLabels(resources, { ...path, subresource: '' }, verb, isApply, dryRun);
+    const { group, version, resource } = definition;
+    const method = isConnection ? 'CONNECT' : isApply ? 'APPLY' : metricVerbs[verb];
+    const deprecated = definition.deprecation !== undefined;
+    labels = { verb: method, group, version, resource, subresource, scope, component: 'apiserver', dryRun, deprecated };
     ofResource.set(key, labels);
   }
   return labels;
@@ -286,35 +292,6 @@ const keys = Object.fromEntries(
     Object.fromEntries(scopes.map((scope) => [scope, `${verb} ${scope}`])),
   ]),
 ) as Readonly<Record<Verb, Readonly<Record<string, string>>>>;
-
-function newLabels(
-  definition: ResourceDefinition,
-  asked: string,
-  scope: string,
-  verb: Verb,
-  isApply: boolean,
-  dryRun: string,
-): RequestLabels {
-  const { group, version, resource } = definition;
-  const isConnection = connections.has(asked) && group === '';
-  const subresource = isConnection || definition.subresources.some(({ name }) => name === asked) ? asked : '';
-  return {
-    verb: isConnection ? 'CONNECT' : verb === 'patch' && isApply ? 'APPLY' : metricVerbs[verb],
-    group,
-    version,
-    resource,
-    subresource,
-    scope,
-    component: 'apiserver',
-    dryRun: dryRun === '' ? '' : 'All',
-    deprecated: definition.deprecation !== undefined,
-  };
-}
-
-/** The labels for paths that are not resources, with the names of upstream's handlers. */
-export function pathLabels(method: string, path: string): RequestLabels {
-  return (method === 'GET' || method === 'HEAD' ? countedPaths.get(path) : undefined) ?? otherLabels;
-}
 
 const countedPaths: ReadonlyMap<string, RequestLabels> = new Map(
   ['/healthz', '/livez', '/readyz', '/version', '/metrics'].map((path) => [

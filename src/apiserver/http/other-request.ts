@@ -1,27 +1,22 @@
+import { newUnknownResource } from '../errors.ts';
 import { dumpPriorityLevels, dumpQueues, dumpRequests } from '../flowcontrol/index.ts';
-import type { UserInfo } from '../server.ts';
 import { mediaTypeOf, negotiate, type Negotiated } from './accept.ts';
 import { authorizeOrThrow } from './authorization.ts';
 import type { HttpDeps } from './deps.ts';
-import { newUnknownResource } from '../errors.ts';
 import { methodNotAllowed, notAcceptable } from './errors.ts';
 import type { Exchange } from './exchange.ts';
 import { serveHealth } from './healthz.ts';
-import { type QueryParameters, textParameter } from './query.ts';
+import type { HttpCall } from './http-call.ts';
 import { respondDocument, serveOpenApi } from './openapi-request.ts';
+import { type QueryParameters, textParameter } from './query.ts';
 import { respondBytes, respondNotFoundText, respondObject, wantsPretty } from './respond.ts';
 
 const plain: Negotiated = { encoding: 'json', as: 'object', asVersion: '', pretty: false };
 
 /** Serves paths that are not resources: discovery, OpenAPI, version, health, metrics. */
-export async function serveOther(
-  deps: HttpDeps,
-  exchange: Exchange,
-  user: UserInfo,
-  path: string,
-  parameters: QueryParameters,
-): Promise<void> {
-  authorizeOrThrow(deps.apiServer, user, { verb: exchange.method.toLowerCase(), path });
+export async function serveOther(deps: HttpDeps, call: HttpCall): Promise<void> {
+  const { exchange, urlPath: path, parameters } = call;
+  authorizeOrThrow(deps, call);
   const reads = exchange.method === 'GET' || exchange.method === 'HEAD';
 
   if (path === '/healthz' || path === '/livez' || path === '/readyz' || /^\/(?:healthz|livez|readyz)\//.test(path)) {

@@ -1,9 +1,9 @@
 import type { KubernetesObject, Node, Pod } from '../../api/index.ts';
 import { StatusError } from '../../api/index.ts';
 import type { KubeletConnection, PodName } from '../../client/index.ts';
-import type { UserInfo } from '../server.ts';
-import type { HttpDeps } from './deps.ts';
+import type { UserInfo } from '../attributes.ts';
 import { newBadRequest } from '../errors.ts';
+import type { HttpDeps } from './deps.ts';
 import { internalError } from './errors.ts';
 
 /** The API server's own user. It reads objects that the client may use, but perhaps not read. */

@@ -217,3 +217,12 @@ export function respondTooManyRequests(exchange: Exchange, retryAfterSeconds: nu
 export function respondNotFoundText(exchange: Exchange): void {
   respondText(exchange, 404, '404 page not found\n');
 }
+
+/** If the error can't be sent, because a header has forbidden characters, closes the connection. */
+export function answerFailure(exchange: Exchange, error: unknown): void {
+  try {
+    respondError(exchange, error);
+  } catch {
+    exchange.destroy();
+  }
+}

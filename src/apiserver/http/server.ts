@@ -5,16 +5,17 @@ import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import type { ClusterDialer, KubeletConnector } from '../../client/index.ts';
 import { type Clock, SocketError, type World } from '../../world/index.ts';
-import type { ApiServer, UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
+import { Auditor, type AuditPolicy, type AuditSink } from '../audit/index.ts';
+import { MaxInFlight } from '../flowcontrol/index.ts';
+import type { ApiServer } from '../server.ts';
 import { identifyConnection } from './authentication.ts';
 import type { Certificates } from './certificates.ts';
+import { Deadlines } from './deadlines.ts';
 import type { HttpDeps, VersionInfo } from './deps.ts';
 import { createApiDocuments } from './documents.ts';
 import { type ConnectionIdentity, createUpgradeExchange, Http1Exchange, Http2Exchange } from './exchange.ts';
-import { Deadlines } from './deadlines.ts';
 import { handleExchange } from './handler.ts';
-import { Auditor, type AuditPolicy, type AuditSink } from '../audit/index.ts';
-import { MaxInFlight } from '../flowcontrol/index.ts';
 import { createMetrics } from './metrics.ts';
 import type { HttpOutbound } from './outbound/outbound.ts';
 import { createTokenSigner } from './token-signer.ts';
@@ -159,7 +160,7 @@ function createHttp1Server(shared: HttpDeps, connections: WeakMap<Duplex, Connec
   http1.on('request', (request, response) => {
     response.on('error', ignore);
     const { deps, identity } = connectionOf(request.socket);
-    void handleExchange(deps, new Http1Exchange(request, response, identity));
+    handleExchange(deps, new Http1Exchange(request, response, identity));
   });
   http1.on('checkContinue', (request, response) => {
     response.writeContinue();
@@ -168,7 +169,7 @@ function createHttp1Server(shared: HttpDeps, connections: WeakMap<Duplex, Connec
   http1.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', ignore);
     const { deps, identity } = connectionOf(socket);
-    void handleExchange(deps, createUpgradeExchange(request, socket, head, identity));
+    handleExchange(deps, createUpgradeExchange(request, socket, head, identity));
   });
   http1.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     // Each further part of a bad request causes another error. The client reads the answer only after it has sent
@@ -197,7 +198,7 @@ function serveHttp2(socket: TLSSocket, { deps, identity }: Connection): void {
   session.on('error', () => socket.destroy());
   session.on('stream', (stream: ServerHttp2Stream, headers) => {
     stream.on('error', ignore);
-    void handleExchange(deps, new Http2Exchange(stream, headers, identity));
+    handleExchange(deps, new Http2Exchange(stream, headers, identity));
   });
 }
 

@@ -10,7 +10,8 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest, WatchEvent, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
-import type { ApiServer, UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
+import type { ApiServer } from '../server.ts';
 import type { Negotiated } from './accept.ts';
 import type { Exchange } from './exchange.ts';
 import { respondError, warningHeader } from './respond.ts';

@@ -1,23 +1,7 @@
 import type { KubernetesObject } from '../../api/index.ts';
-import { type AdmissionAttributes, type AdmissionOperation, runAdmit, runValidate } from '../admission/index.ts';
-import { type Call, type RegistryDeps, warn } from './call.ts';
-
-/** The attributes of a call for admission plugins. */
-function admissionAttributes(call: Call, operation: AdmissionOperation, name: string): AdmissionAttributes {
-  return {
-    user: call.user,
-    operation,
-    definition: call.endpoint.definition,
-    subresource: call.request.subresource,
-    namespace: call.namespace,
-    name,
-    dryRun: call.dryRun,
-    request: call.request,
-    warn: (text) => warn(call, text),
-    note: call.note,
-    annotate: call.auditAnnotations === undefined ? undefined : (key, value) => call.auditAnnotations?.set(key, value),
-  };
-}
+import { runAdmit, runValidate } from '../admission/index.ts';
+import type { AdmissionOperation, Call } from '../call.ts';
+import type { RegistryDeps } from './deps.ts';
 
 /** Runs the plugins that may change the object. Returns a promise only if one of them has to wait. */
 export function admitted(
@@ -28,8 +12,11 @@ export function admitted(
   object: KubernetesObject,
   old: KubernetesObject | undefined,
 ): KubernetesObject | Promise<KubernetesObject> {
-  const steps = deps.admission.stepsFor(call.endpoint.definition, operation, call.request.subresource);
-  return steps.admit.length === 0 ? object : runAdmit(steps, admissionAttributes(call, operation, name), object, old);
+  const steps = deps.admission.stepsFor(call.definition, operation, call.subresource);
+  call.operation = operation;
+  call.objectName = name;
+  call.reinvocation = undefined;
+  return runAdmit(steps, call, object, old);
 }
 
 /** Runs the plugins that only check the object. Returns undefined if none of them has to wait. */
@@ -41,8 +28,8 @@ export function validated(
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<void> | undefined {
-  const steps = deps.admission.stepsFor(call.endpoint.definition, operation, call.request.subresource);
-  return steps.validate.length === 0
-    ? undefined
-    : runValidate(steps, admissionAttributes(call, operation, name), object, old);
+  const steps = deps.admission.stepsFor(call.definition, operation, call.subresource);
+  call.operation = operation;
+  call.objectName = name;
+  return runValidate(steps, call, object, old);
 }

@@ -9,8 +9,8 @@ import {
   schemaOf,
   type StatusError,
 } from '../../api/index.ts';
+import { type Call, warn } from '../call.ts';
 import { newBadRequest } from '../errors.ts';
-import { type Call, warn } from './call.ts';
 
 /** Reads the object in a request's body, and sets its apiVersion and kind. Throws a BadRequest. */
 export function objectFromBody(call: Call, body: unknown): KubernetesObject {
@@ -45,12 +45,12 @@ export function objectFromBody(call: Call, body: unknown): KubernetesObject {
 
 /** Reads the body of a subresource with its own kind, for example Binding. Checks it if it comes from outside. */
 export function bodyOfKind<T extends object>(call: Call, schemaName: string): T {
-  const { body } = call.request;
+  const { body } = call;
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     throw newBadRequest('the object provided is unrecognized (must be of type object)');
   const schema = call.untrusted ? schemaOf(schemaName) : undefined;
   const object = schema === undefined ? (body as KubernetesObject) : decoded(call, body, schema, undefined);
-  return (call.request.verb === 'create' ? withNamespace(call, object) : object) as unknown as T;
+  return (call.verb === 'create' ? withNamespace(call, object) : object) as unknown as T;
 }
 
 /**
@@ -122,7 +122,7 @@ function decodedCustom(call: Call, body: object, custom: CustomResourceRules): K
   if (unknownFields.length === 0 || fieldValidation === 'Ignore') return object;
   const texts = unknownFields.map((field) => `unknown field ${JSON.stringify(field)}`);
   if (fieldValidation === 'Warn') for (const text of texts) warn(call, text);
-  else throw newUndecodable(call.endpoint.definition, `strict decoding error: ${texts.join(', ')}`);
+  else throw newUndecodable(call.definition, `strict decoding error: ${texts.join(', ')}`);
   return object;
 }
 

@@ -6,7 +6,7 @@ import {
   newInvalidError,
   parseCertificateRequest,
 } from '../../api/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { UserInfo } from '../attributes.ts';
 import type { WriteHook } from './write-hooks.ts';
 
 /** Checks that a request is signed with its own key. If not, returns the message of Go's crypto/x509. */

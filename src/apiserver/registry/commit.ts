@@ -6,13 +6,13 @@ import {
   type Operation,
   type Store,
   StoreError,
-  storeErrorOf,
   type TxnRequest,
   type TxnResult,
 } from '../../etcd/index.ts';
+import type { Call } from '../call.ts';
+import { storeFailure } from '../store-errors.ts';
 import { type ResourceCache, toStoredValue, Unreadable, withRevision } from '../watchcache/index.ts';
-import type { Call, RegistryDeps } from './call.ts';
-import { newTooLarge } from './size.ts';
+import type { RegistryDeps } from './deps.ts';
 
 /** The operation that stores an object. The object must be new: it gets its resourceVersion and is frozen. */
 export function putOperation(key: string, object: KubernetesObject): Operation {
@@ -77,12 +77,17 @@ export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<Co
   const { cache } = call.endpoint;
   if (call.deadline?.expired === true) return Promise.reject(newExpired());
   const { isShared } = freshness;
-  deps.onWrite?.(key, modRevision, call.user, call.request.command);
+  deps.onWrite?.(key, modRevision, call.user, call.command);
   return (isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
     (result): CommitResult => {
       if (writeFailures.size > 0) writeFailures.delete(store);
       if (!result.succeeded) return { done: false, current: existingOf(cache, result.current[0]) };
       const { revision, puts } = result;
+      const { note } = call;
+      note.storedMs = deps.clock.elapsedMs();
+      note.name = object.metadata.name;
+      note.revision = revision;
+      note.prefix = cache.prefix;
       if (type === 'delete') return { done: true, object: undefined, revision };
       const stored = isShared ? cached(cache, object, revision) : (puts[0]?.value.object as KubernetesObject);
       return { done: true, object: stored, revision };
@@ -123,14 +128,6 @@ function newExpired(): StatusError {
   return newStatusError(504, 'Timeout', 'request did not complete within the allotted timeout');
 }
 
-/** Notes in the request's trace that the store has the write. */
-export function noteStored(deps: RegistryDeps, { note, endpoint }: Call, name: string, revision: number): void {
-  note.storedMs = deps.clock.elapsedMs();
-  note.name = name;
-  note.revision = revision;
-  note.prefix = endpoint.cache.prefix;
-}
-
 /** The errors of stores whose last write has failed. */
 const writeFailures = new Map<Store, string>();
 
@@ -142,21 +139,4 @@ export function writeFailureOf(store: Store): string | undefined {
 /** Must be called when the server stops. Otherwise the store stays in memory. */
 export function forgetWriteFailure(store: Store): void {
   writeFailures.delete(store);
-}
-
-/** The client's error message if the store fails. Kubernetes: storeerr.InterpretUpdateError and etcd's own texts. */
-export function storeFailure(error: unknown): StatusError | unknown {
-  if (!(error instanceof StoreError)) return error;
-  if (error.code === 'too-large') return newTooLarge();
-  if (error.code === 'compacted')
-    return newStatusError(410, 'Expired', 'etcdserver: mvcc: required revision has been compacted');
-  if (error.code === 'future-revision')
-    return newStatusError(504, 'Timeout', 'etcdserver: mvcc: required revision is a future revision');
-  if (error.code === 'unavailable') {
-    // A member of several has stopped. It does not serve reads either, but the others go on.
-    if (storeErrorOf(error.message) !== undefined) return newStatusError(503, 'ServiceUnavailable', error.message);
-    const text = `etcdserver: ${error.message}: nothing can be written until the cause is gone and the cluster is started again; all that was acknowledged is safe and can be read`;
-    return newStatusError(503, 'ServiceUnavailable', text, { causes: [{ message: error.message }] });
-  }
-  return newStatusError(500, '', error.message);
 }

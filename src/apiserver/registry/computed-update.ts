@@ -6,9 +6,9 @@ import {
   scaleOf,
   withReplicas,
 } from '../../api/index.ts';
+import type { Call } from '../call.ts';
 import { newMethodNotAllowed } from '../errors.ts';
 import { checkName, objectFromBody } from './body.ts';
-import type { Call } from './call.ts';
 import { type ComputedResource, getComputed } from './computed.ts';
 import { isApply } from './field-management.ts';
 import { patchedObject } from './patch.ts';
@@ -21,8 +21,8 @@ import { wantedScale } from './subresources/scale.ts';
  */
 export function updateComputed(resource: ComputedResource, call: Call, name: string): Promise<KubernetesObject> {
   const old = getComputed(resource, call, name);
-  const isWhole = call.request.verb === 'update' || isApply(call);
-  const wanted = isWhole ? objectFromBody(call, call.request.body) : patchedObject(call, name, old);
+  const isWhole = call.verb === 'update' || isApply(call);
+  const wanted = isWhole ? objectFromBody(call, call.body) : patchedObject(call, name, old);
   checkName(name, wanted);
   checkSize(wanted);
   return write(resource, call, wanted, old);
@@ -31,14 +31,14 @@ export function updateComputed(resource: ComputedResource, call: Call, name: str
 /** The subresource scale of a computed object that has spec.replicas. */
 export async function scaleComputed(resource: ComputedResource, call: Call, name: string): Promise<Scale> {
   const old = getComputed(resource, call, name) as ReplicaSet;
-  if (call.request.verb === 'get') return scaleOf(old);
+  if (call.verb === 'get') return scaleOf(old);
   return scaleOf((await write(resource, call, withReplicas(old, wantedScale(call, scaleOf(old))), old)) as ReplicaSet);
 }
 
 async function write(resource: ComputedResource, call: Call, wanted: KubernetesObject, old: KubernetesObject) {
   const { definition } = call.endpoint;
   const { strategy } = definition;
-  if (resource.update === undefined) throw newMethodNotAllowed(definition, call.request.verb);
+  if (resource.update === undefined) throw newMethodNotAllowed(definition, call.verb);
   const { labels, annotations } = wanted.metadata;
   const { labels: _labels, annotations: _annotations, ...identity } = old.metadata;
   const metadata = { ...identity, ...(labels && { labels }), ...(annotations && { annotations }) };

@@ -1,10 +1,11 @@
 import type { Disposable } from '../../base/index.ts';
 import { annotationInitialEventsEnd, type KubernetesList, type KubernetesObject } from '../../api/index.ts';
 import type { WatchEvent, WatchSink } from '../../client/index.ts';
+import type { UserInfo } from '../attributes.ts';
+import type { Call } from '../call.ts';
 import { newNotFound } from '../errors.ts';
-import type { UserInfo } from '../server.ts';
 import type { Selection } from '../watchcache/index.ts';
-import type { Call, RegistryDeps } from './call.ts';
+import type { RegistryDeps } from './deps.ts';
 import { parseRevision } from './read.ts';
 import { compileSelection } from './selectors.ts';
 
@@ -32,14 +33,14 @@ export type ComputedResources = ReadonlyMap<string, ComputedResource>;
 /** GET of a computed object. */
 export function getComputed(resource: ComputedResource, call: Call, name: string): KubernetesObject {
   const object = resource.get(name, call.namespace);
-  if (object === undefined) throw newNotFound(call.endpoint.definition, name);
+  if (object === undefined) throw newNotFound(call.definition, name);
   return object;
 }
 
 /** LIST of computed objects: all that the selectors match, on one page. */
 export function listComputed(resource: ComputedResource, call: Call): KubernetesList {
   const { apiVersion, definition } = call.endpoint;
-  const selection = compileSelection(call.endpoint, call.namespace, call.request.name, call.query);
+  const selection = compileSelection(call.endpoint, call.namespace, call.name || undefined, call.query);
   return {
     kind: definition.listKind,
     apiVersion,
@@ -53,7 +54,7 @@ export function listComputed(resource: ComputedResource, call: Call): Kubernetes
  * that asks for the first events is told when they are complete.
  */
 export function watchComputed(deps: RegistryDeps, resource: ComputedResource, call: Call, sink: WatchSink): Disposable {
-  const selection = compileSelection(call.endpoint, '', call.request.name, call.query);
+  const selection = compileSelection(call.endpoint, '', call.name || undefined, call.query);
   const { timeoutSeconds = 0, sendInitialEvents = false, allowWatchBookmarks = false, resourceVersion } = call.query;
   const after = sendInitialEvents ? -1 : (parseRevision(resourceVersion) ?? 0);
   const offer = (events: readonly WatchEvent[]) => {

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../api/index.ts';
+import type { Call } from '../call.ts';
 import { newInternalError } from '../errors.ts';
-import type { Call } from './call.ts';
 import { NotConverted, type RemoteConversion } from './endpoint.ts';
 
 /** If objects change during the conversion, the request starts again, at most this many times. */
@@ -24,10 +24,9 @@ export async function handleConverted(
   throw newInternalError('the objects change faster than they are converted');
 }
 
-function objectsOf({ endpoint, namespace, request }: Call): readonly KubernetesObject[] {
+function objectsOf({ endpoint, verb, namespace, name }: Call): readonly KubernetesObject[] {
   const { objects } = endpoint.cache;
-  const { verb, name } = request;
   if (verb === 'list' || verb === 'deletecollection') return objects.list(namespace === '' ? {} : { namespace });
-  const object = name === undefined ? undefined : objects.get(namespace, name)?.object;
+  const object = objects.get(namespace, name)?.object;
   return object === undefined || verb === 'create' ? [] : [object];
 }

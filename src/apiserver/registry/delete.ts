@@ -20,10 +20,11 @@ import {
   schemaOf,
   type StatusError,
 } from '../../api/index.ts';
+import { type Call, warn } from '../call.ts';
 import { newBadRequest, newConflict, newNotFound } from '../errors.ts';
 import { admitted, validated } from './admit.ts';
-import { type Call, type RegistryDeps, warn } from './call.ts';
-import { commit, type CommitResult, type Existing, noteStored } from './commit.ts';
+import { commit, type CommitResult, type Existing } from './commit.ts';
+import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
 import { listNow } from './list.ts';
 import { compileSelection } from './selectors.ts';
@@ -51,8 +52,9 @@ const answersObject: ReadonlySet<string> = new Set([
 export function deleteObject(deps: RegistryDeps, call: Call, name: string): Promise<KubernetesObject | Status> {
   const options = deleteOptions(call);
   const existing = call.endpoint.cache.objects.get(call.namespace, name);
-  if (existing === undefined) throw newNotFound(call.endpoint.definition, name);
-  return deleteExisting(deps, withDryRun(call, options), existing, withDefaultPolicy(call, options));
+  if (existing === undefined) throw newNotFound(call.definition, name);
+  noteDryRun(call, options);
+  return deleteExisting(deps, call, existing, withDefaultPolicy(call, options));
 }
 
 /** By default, the dependents of these are not deleted. Kubernetes: DefaultGarbageCollectionPolicy. */
@@ -60,7 +62,7 @@ const orphansByDefault: ReadonlySet<string> = new Set(['jobs', 'replicationcontr
 
 /** Applies only to requests from outside. Components in this process choose a policy themselves. */
 function withDefaultPolicy(call: Call, options: DeleteOptions): DeleteOptions {
-  const { resource } = call.endpoint.definition;
+  const { resource } = call.definition;
   if (
     !call.untrusted ||
     !orphansByDefault.has(resource) ||
@@ -78,14 +80,14 @@ function withDefaultPolicy(call: Call, options: DeleteOptions): DeleteOptions {
 }
 
 /** A dry run can also be requested in the DeleteOptions. */
-function withDryRun(call: Call, options: DeleteOptions): Call {
-  return call.dryRun || (options.dryRun ?? []).length === 0 ? call : Object.assign(call, { dryRun: true });
+function noteDryRun(call: Call, options: DeleteOptions): void {
+  if (options.dryRun?.length) call.dryRun = true;
 }
 
 /** DELETE of all objects that the selectors match. Resolves with their list. */
 export async function deleteCollection(deps: RegistryDeps, call: Call): Promise<KubernetesList> {
   const options = deleteOptions(call);
-  const own = withDryRun(call, options);
+  noteDryRun(call, options);
   const selection = compileSelection(call.endpoint, call.namespace, undefined, call.query);
   const list = listNow(deps, call, selection, 0);
   await Promise.all(
@@ -94,7 +96,7 @@ export async function deleteCollection(deps: RegistryDeps, call: Call): Promise<
       const existing = call.endpoint.cache.objects.get(namespace, item.metadata.name);
       if (existing === undefined) return;
       try {
-        await deleteExisting(deps, { ...own, namespace }, existing, options);
+        await deleteExisting(deps, { ...call, namespace }, existing, options);
       } catch (error) {
         if (!hasReason(error, 'NotFound')) throw error;
       }
@@ -136,7 +138,6 @@ export async function deleteExisting(
       ? commit(deps, call, { ...write, type: 'put' })
       : remove(deps, call, write, next !== object));
     if (result.done) {
-      noteStored(deps, call, name, result.revision);
       if (deletion.type === 'mark') return present(endpoint, result.object as KubernetesObject);
       return answer(
         call,
@@ -170,7 +171,7 @@ function admitDeletion(deps: RegistryDeps, call: Call, object: KubernetesObject)
 }
 
 function answer(call: Call, object: KubernetesObject): KubernetesObject | Status {
-  const { group, resource } = call.endpoint.definition;
+  const { group, resource } = call.definition;
   if (answersObject.has(resource)) return present(call.endpoint, object);
   const { name, uid } = object.metadata;
   return {
@@ -182,7 +183,7 @@ function answer(call: Call, object: KubernetesObject): KubernetesObject | Status
   };
 }
 
-function deleteOptions({ request: { body }, untrusted }: Call): DeleteOptions {
+function deleteOptions({ body, untrusted }: Call): DeleteOptions {
   if (body === undefined || body === null) return {};
   const options = untrusted ? typedOptions(body) : (body as DeleteOptions);
   if (options.orphanDependents !== undefined && options.propagationPolicy !== undefined) {

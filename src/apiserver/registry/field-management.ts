@@ -6,8 +6,9 @@ import {
   required,
   trackUpdate,
 } from '../../api/index.ts';
+import type { Call } from '../call.ts';
 import { newConflict } from '../errors.ts';
-import type { Call, RegistryDeps } from './call.ts';
+import type { RegistryDeps } from './deps.ts';
 import { newUnsupportedPatch } from './patch-body.ts';
 
 const applyPatch = 'application/apply-patch+yaml';
@@ -32,9 +33,9 @@ export function noteUpdate(
 ): KubernetesObject {
   const { schema } = call.endpoint;
   // In upstream, a binding changes the pod in the storage directly, without managedFields.
-  if (schema === undefined || isApply(call) || call.request.subresource === 'binding') return next;
+  if (schema === undefined || isApply(call) || call.subresource === 'binding') return next;
   const { fieldManager } = call.query;
-  if (fieldManager === undefined && (old.metadata.managedFields === undefined || call.request.subresource === 'status'))
+  if (fieldManager === undefined && (old.metadata.managedFields === undefined || call.subresource === 'status'))
     return next;
   return trackUpdate(old, next, options(deps, call, schema, fieldManager ?? managerOf(call)));
 }
@@ -47,12 +48,12 @@ export function applied(deps: RegistryDeps, call: Call, live: KubernetesObject |
   if (fieldManager === undefined) {
     throw newInvalidError('meta.k8s.io', 'PatchOptions', '', [required('fieldManager', 'is required for apply patch')]);
   }
-  const configuration = call.request.body;
+  const configuration = call.body;
   const uid = (configuration as Partial<KubernetesObject> | undefined)?.metadata?.uid;
   if (live === undefined && uid) {
     throw newConflict(
       definition,
-      call.request.name ?? '',
+      call.name,
       `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`,
     );
   }
@@ -61,14 +62,14 @@ export function applied(deps: RegistryDeps, call: Call, live: KubernetesObject |
 
 /** True if the call is a server-side apply. */
 export function isApply(call: Call): boolean {
-  return call.request.patchType === applyPatch;
+  return call.patchType === applyPatch;
 }
 
 /** Kubernetes: unicode.IsPrint. */
 const unprintablePattern = /[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u;
 
 function options(deps: RegistryDeps, call: Call, schema: Parameters<typeof trackUpdate>[2]['schema'], manager: string) {
-  const kind = { create: 'CreateOptions', update: 'UpdateOptions' }[call.request.verb as string] ?? 'PatchOptions';
+  const kind = { create: 'CreateOptions', update: 'UpdateOptions' }[call.verb as string] ?? 'PatchOptions';
   if (manager.length > 128) {
     throw newInvalidError('meta.k8s.io', kind, '', [
       { type: 'TooLong', field: 'fieldManager', value: '', detail: 'may not be more than 128 bytes' },
@@ -81,8 +82,8 @@ function options(deps: RegistryDeps, call: Call, schema: Parameters<typeof track
       invalid('fieldManager', manager, `invalid character U+${code} (at position ${unprintable.index})`),
     ]);
   }
-  const subresource = call.request.subresource ?? call.writtenThrough;
-  const resetFields = call.endpoint.definition.resetFields?.[subresource ?? ''];
+  const subresource = call.subresource ?? call.writtenThrough;
+  const resetFields = call.definition.resetFields?.[subresource ?? ''];
   return {
     schema,
     manager,

@@ -1,10 +1,11 @@
 import { forbidden, type KubernetesList, type KubernetesObject, newInvalidError } from '../../api/index.ts';
 import { prefixRangeEnd, StoreError } from '../../etcd/index.ts';
+import type { Call } from '../call.ts';
 import { newBadRequest } from '../errors.ts';
+import { storeFailure } from '../store-errors.ts';
 import { type Selection, Unreadable } from '../watchcache/index.ts';
-import type { Call, RegistryDeps } from './call.ts';
-import { storeFailure } from './commit.ts';
 import { type ContinueToken, decodeContinue, encodeContinue, newExpiredList } from './continue-token.ts';
+import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
 import { parseRevision, whenReached, whenReadable } from './read.ts';
 import { compileSelection } from './selectors.ts';
@@ -19,7 +20,7 @@ const storePage = 500;
 export function listObjects(deps: RegistryDeps, call: Call): Promise<KubernetesList> | KubernetesList {
   const { query } = call;
   checkListOptions(call);
-  const selection = compileSelection(call.endpoint, call.namespace, call.request.name, query);
+  const selection = compileSelection(call.endpoint, call.namespace, call.name || undefined, query);
   const limit = query.limit ?? 0;
   if (query.continue) return continueList(deps, call, selection, limit, decodeContinue(query.continue));
   const revision = parseRevision(query.resourceVersion);

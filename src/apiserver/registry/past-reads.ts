@@ -1,5 +1,5 @@
 import { newStatusError } from '../../api/index.ts';
-import type { Deadline } from '../server.ts';
+import type { Deadline } from '../call.ts';
 
 /** So many revisions may wait. Each can need seconds, and a request has a minute. */
 const waitingMax = 8;
@@ -18,7 +18,7 @@ export class PastReads {
    * Runs a read in its turn. Rejects with 429 if too many revisions wait, and with 504 if nobody waits for the answer
    * any more.
    */
-  run<T>(revision: number, deadline: Deadline | undefined, read: () => Promise<T>): Promise<T> {
+  run<T>(revision: number, deadline: Omit<Deadline, 'atMs'> | undefined, read: () => Promise<T>): Promise<T> {
     const reads = this.waiting.get(revision) ?? [];
     if (reads.length === 0 && this.waiting.size >= waitingMax)
       return Promise.reject(

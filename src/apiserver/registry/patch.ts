@@ -9,10 +9,11 @@ import {
   newInvalidError,
   type ObjectSchema,
 } from '../../api/index.ts';
+import { type Call, warn } from '../call.ts';
 import { newBadRequest, newNotFound } from '../errors.ts';
 import { checkCustomKind, checkName, checkNamespace, decoded } from './body.ts';
-import { type Call, type RegistryDeps, warn } from './call.ts';
 import { createNamed } from './create.ts';
+import type { RegistryDeps } from './deps.ts';
 import { applied, isApply } from './field-management.ts';
 import { newUnsupportedPatch, patched } from './patch-body.ts';
 import { guaranteedUpdate, type UpdateRules } from './update.ts';
@@ -25,13 +26,13 @@ export function patchObject(
   rules?: UpdateRules,
 ): Promise<KubernetesObject> {
   const { definition, cache } = call.endpoint;
-  const { patchType, body } = call.request;
+  const { patchType, body } = call;
   if (patchType === undefined) throw newUnsupportedPatch();
   const apply = isApply(call);
   if (apply) checkApplied(call, name, body);
   const existing = cache.objects.get(call.namespace, name);
   if (existing === undefined) {
-    if (!apply || call.request.subresource !== undefined) throw newNotFound(definition, name);
+    if (!apply || call.subresource !== undefined) throw newNotFound(definition, name);
     return createNamed(deps, call, objectOfType(call, applied(deps, call, undefined)), name);
   }
   return guaranteedUpdate(
@@ -51,7 +52,7 @@ export function patchObject(
 /** An object after the call's patch, which is not a server-side apply. */
 export function patchedObject(call: Call, name: string, current: KubernetesObject): KubernetesObject {
   const { definition, schema } = call.endpoint;
-  const { patchType, body } = call.request;
+  const { patchType, body } = call;
   if (patchType === undefined) throw newUnsupportedPatch();
   const next = patched(current, definition.custom === undefined ? schema : undefined, patchType, body);
   return next === current ? current : checkPatched(call, name, patchedOfType(call, next));
@@ -65,10 +66,10 @@ export function patchedObject(call: Call, name: string, current: KubernetesObjec
 function patchedOfType(call: Call, next: KubernetesObject): KubernetesObject {
   const { schema, definition } = call.endpoint;
   if (definition.custom === undefined && (!call.untrusted || schema === undefined)) return next;
-  const strategic = call.request.patchType === 'application/strategic-merge-patch+json';
+  const strategic = call.patchType === 'application/strategic-merge-patch+json';
   const refuse = (why: string): never => {
     throw newInvalidError('', '', '', [
-      invalid('patch', strategic ? formatMap(call.request.body) : patchedText(call, next), why),
+      invalid('patch', strategic ? formatMap(call.body) : patchedText(call, next), why),
     ]);
   };
   try {
@@ -90,7 +91,7 @@ function patchedOfType(call: Call, next: KubernetesObject): KubernetesObject {
 
 /** The text of a patched object in upstream's messages. Custom resources are maps in Go, so their keys are sorted. */
 function patchedText(call: Call, next: KubernetesObject): string {
-  return JSON.stringify(call.endpoint.definition.custom === undefined ? next : byKey(next));
+  return JSON.stringify(call.definition.custom === undefined ? next : byKey(next));
 }
 
 function byKey(value: unknown): unknown {

@@ -8,9 +8,9 @@ import {
   type ParamRef,
   type ResourceDefinition,
 } from '../../api/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
+import type { Call } from '../call.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
-import type { Call } from './call.ts';
 import type { WriteHook } from './write-hooks.ts';
 
 export interface PolicyHookSources {
@@ -78,16 +78,16 @@ function hookOf(check: Check, isUnchanged: (next: KubernetesObject, old: Kuberne
     if (call.user.groups.includes('system:masters')) return;
     const error = check(object, call);
     if (error === undefined || errors().length > 0) return; // validation refuses invalid objects
-    throw newInvalidError(call.endpoint.definition.group, call.endpoint.definition.kind, object.metadata.name, [error]);
+    throw newInvalidError(call.definition.group, call.definition.kind, object.metadata.name, [error]);
   };
   return {
     create(object, call) {
-      refuseUnlessAllowed(object, call, () => call.endpoint.definition.strategy.validateCreate(object));
+      refuseUnlessAllowed(object, call, () => call.definition.strategy.validateCreate(object));
       return { object };
     },
     update(next, old, call) {
       if (!isUnchanged(next, old))
-        refuseUnlessAllowed(next, call, () => call.endpoint.definition.strategy.validateUpdate(next, old));
+        refuseUnlessAllowed(next, call, () => call.definition.strategy.validateUpdate(next, old));
       return { object: next };
     },
   };

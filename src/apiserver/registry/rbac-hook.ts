@@ -6,10 +6,10 @@ import {
   type PolicyRule,
   type RoleRef,
 } from '../../api/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import { newEscalationError, type RbacAuthorizer } from '../authorization/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../server.ts';
+import type { Call } from '../call.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
-import type { Call } from './call.ts';
 import type { WriteHook } from './write-hooks.ts';
 
 const group = 'rbac.authorization.k8s.io';
@@ -83,5 +83,5 @@ function confirmNoEscalation({ rbac }: RbacHookSources, call: Call, name: string
   if (missing.length === 0) return;
   // Here upstream reads roles from its store, and its message uses one name for both kinds.
   const error = rbac.errorFor(call.user, call.namespace)?.replace(/\b(?:cluster)?role\.rbac/g, 'roles.rbac');
-  throw newEscalationError(call.endpoint.definition, name, call.user, missing, error);
+  throw newEscalationError(call.definition, name, call.user, missing, error);
 }

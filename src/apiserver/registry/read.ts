@@ -9,10 +9,12 @@ import {
   type StatusError,
 } from '../../api/index.ts';
 import type { WatchSink } from '../../client/index.ts';
+import type { Call } from '../call.ts';
 import { newNotFound } from '../errors.ts';
+import { newTooLargeRevision } from '../store-errors.ts';
 import type { RunningWatch } from '../watchcache/index.ts';
-import type { Call, RegistryDeps } from './call.ts';
 import { convertingSink } from './converting-sink.ts';
+import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
 import { compileSelection } from './selectors.ts';
 
@@ -28,7 +30,7 @@ export function getObject(deps: RegistryDeps, call: Call, name: string): Promise
 /** The object in the cache. Throws NotFound. */
 export function getNow(call: Call, name: string): KubernetesObject {
   const entry = call.endpoint.cache.objects.get(call.namespace, name);
-  if (entry === undefined) throw newNotFound(call.endpoint.definition, name);
+  if (entry === undefined) throw newNotFound(call.definition, name);
   return present(call.endpoint, entry.object);
 }
 
@@ -70,20 +72,12 @@ export function parseRevision(text: string | undefined): number | undefined {
   return Number(text);
 }
 
-/** Kubernetes: storage.NewTooLargeResourceVersionError. */
-export function newTooLargeRevision(wanted: number, current: number): StatusError {
-  return newStatusError(504, 'Timeout', `Timeout: Too large resource version: ${wanted}, current: ${current}`, {
-    causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
-    retryAfterSeconds: 1,
-  });
-}
-
 /** Starts a watch. Errors go to the sink. */
 export function watchObjects(deps: RegistryDeps, call: Call, sink: WatchSink): Disposable {
   const { query, endpoint } = call;
   const revision = parseRevision(query.resourceVersion);
   checkWatchOptions(call);
-  const selection = compileSelection(endpoint, call.namespace, call.request.name, query);
+  const selection = compileSelection(endpoint, call.namespace, call.name || undefined, query);
   const synthetic = query.sendInitialEvents ?? (revision === undefined || revision === 0);
   let timer: Disposable | undefined;
   const options = {

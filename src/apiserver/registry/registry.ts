@@ -1,43 +1,21 @@
 import { type KubernetesObject, newInvalidError } from '../../api/index.ts';
 import { customScale } from '../apiextensions/scale.ts';
+import { type Call, warn } from '../call.ts';
 import { newMethodNotAllowed, newNotFound, newUnknownResource } from '../errors.ts';
 import { admitted, validated } from './admit.ts';
 import { checkNamespace, objectFromBody, withNamespace } from './body.ts';
-import { type Call, type RegistryDeps, warn } from './call.ts';
-import { type ComputedResource, type ComputedResources, getComputed, listComputed } from './computed.ts';
 import { scaleComputed, updateComputed } from './computed-update.ts';
+import { type ComputedResource, type ComputedResources, getComputed, listComputed } from './computed.ts';
 import { handleConverted } from './converted.ts';
 import { createObject } from './create.ts';
 import { deleteCollection, deleteObject } from './delete.ts';
+import type { RegistryDeps } from './deps.ts';
 import { isApply, noteCreate } from './field-management.ts';
+import type { RequestHandler, SpecialHandlers, SubresourceHandler, SubresourceHandlers } from './handlers.ts';
 import { listObjects } from './list.ts';
 import { patchObject } from './patch.ts';
 import { getObject } from './read.ts';
 import { updateObject } from './update.ts';
-
-/** The handlers of a subresource, one for each verb. */
-export interface SubresourceHandler {
-  readonly get?: (deps: RegistryDeps, call: Call, name: string) => Promise<object> | object;
-  readonly create?: (deps: RegistryDeps, call: Call, name: string) => Promise<object> | object;
-  readonly update?: (deps: RegistryDeps, call: Call, name: string) => Promise<object> | object;
-  readonly patch?: (deps: RegistryDeps, call: Call, name: string) => Promise<object> | object;
-}
-
-/** By resource.group/subresource, for example pods./binding. */
-export type SubresourceHandlers = ReadonlyMap<string, SubresourceHandler>;
-
-/** Answers a question to the server, such as an access review. The object is never stored. body is validated. */
-export type RequestHandler = (deps: RegistryDeps, call: Call, body: KubernetesObject) => Promise<object> | object;
-
-/** By resource.group, for example bindings. */
-export type RequestHandlers = ReadonlyMap<string, RequestHandler>;
-
-/** Handlers for everything that the generic registry can't do. */
-export interface SpecialHandlers {
-  readonly subresources: SubresourceHandlers;
-  readonly requests: RequestHandlers;
-  readonly computed: ComputedResources;
-}
 
 const status: SubresourceHandler = { get: getObject, update: updateObject, patch: patchObject };
 
@@ -50,7 +28,7 @@ export function handle(deps: RegistryDeps, special: SpecialHandlers, call: Call)
 }
 
 function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Promise<object> | object {
-  const { verb, name = '', subresource } = call.request;
+  const { verb, name, subresource } = call;
   const { definition } = call.endpoint;
   if (call.endpoint.cache.keys.unreadable.size > 0) reportUnreadable(call);
   if (definition.computed === true && subresource === 'scale')
@@ -82,8 +60,8 @@ function handleNow(deps: RegistryDeps, special: SpecialHandlers, call: Call): Pr
 /** Refuses a request for an object whose value can't be read. A list leaves such objects out, with a warning. */
 function reportUnreadable(call: Call): void {
   const { keys } = call.endpoint.cache;
-  const { verb, name } = call.request;
-  const own = name === undefined ? undefined : keys.unreadable.get(keys.of(call.namespace, name));
+  const { verb, name } = call;
+  const own = name === '' ? undefined : keys.unreadable.get(keys.of(call.namespace, name));
   if (own !== undefined) throw own.refusal();
   if (verb !== 'list') return;
   for (const [key, { message }] of keys.unreadable)
@@ -103,7 +81,7 @@ function handleComputed(
   call: Call,
   name: string,
 ): Promise<object> | object {
-  const { verb } = call.request;
+  const { verb } = call;
   const resource = computedOf(computed, call);
   if (verb === 'get') return getComputed(resource, call, name);
   if (verb === 'list') return listComputed(resource, call);
@@ -114,10 +92,10 @@ function handleComputed(
     return updateComputed(resource, call, name);
   if (verb === 'delete' && resource.delete !== undefined) {
     const object = getComputed(resource, call, name);
-    const inBody = (call.request.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];
+    const inBody = (call.body as { readonly dryRun?: readonly string[] } | undefined)?.dryRun ?? [];
     return call.dryRun || inBody.length > 0 ? object : resource.delete(name).then(() => object);
   }
-  throw newMethodNotAllowed(call.endpoint.definition, verb);
+  throw newMethodNotAllowed(call.definition, verb);
 }
 
 function handleRequest(deps: RegistryDeps, handler: RequestHandler | undefined, call: Call): Promise<object> | object {
@@ -126,7 +104,7 @@ function handleRequest(deps: RegistryDeps, handler: RequestHandler | undefined, 
   const body = noteCreate(
     deps,
     call,
-    definition.strategy.defaults(withNamespace(call, objectFromBody(call, call.request.body))),
+    definition.strategy.defaults(withNamespace(call, objectFromBody(call, call.body))),
   );
   checkNamespace(call, body);
   const answer = (asked: KubernetesObject): Promise<object> | object => {
@@ -153,7 +131,7 @@ function handleSubresource(
   call: Call,
   subresource: string,
 ): Promise<object> | object {
-  const { verb, name = '' } = call.request;
+  const { verb, name } = call;
   const { definition } = call.endpoint;
   const own = subresources.get(`${definition.resource}.${definition.group}/${subresource}`);
   const handler =

@@ -1,10 +1,11 @@
 import type { ExplanationSources, RbacAuthorizer } from '../authorization/index.ts';
+import type { Call } from '../call.ts';
 import { newUnknownResource } from '../errors.ts';
-import type { Call, RegistryDeps } from './call.ts';
 import { type AskComponents, componentStatusesOf } from './component-statuses.ts';
 import type { ComputedResource, ComputedResources } from './computed.ts';
+import type { RegistryDeps } from './deps.ts';
 import type { Endpoint } from './endpoint.ts';
-import type { RequestHandler, SpecialHandlers, SubresourceHandler } from './registry.ts';
+import type { RequestHandler, SpecialHandlers, SubresourceHandler } from './handlers.ts';
 import { accessExplanation } from './reviews/access-explanation.ts';
 import { type Authorize, selfSubjectAccessReview, subjectAccessReview } from './reviews/access-review.ts';
 import { type Authenticate, selfSubjectReview, tokenReview } from './reviews/identity-review.ts';
@@ -12,8 +13,8 @@ import { selfSubjectRulesReview } from './reviews/rules-review.ts';
 import { type SchedulingDecisions, schedulingDecisionsOf } from './scheduling-decisions.ts';
 import { podBinding } from './subresources/binding.ts';
 import { certificateApproval, certificateStatus } from './subresources/certificate-signing-request.ts';
-import { podEphemeralContainers } from './subresources/ephemeral-containers.ts';
 import type { DisruptionBudgetSources } from './subresources/disruption-budgets.ts';
+import { podEphemeralContainers } from './subresources/ephemeral-containers.ts';
 import { podEviction } from './subresources/eviction.ts';
 import { namespaceFinalize } from './subresources/finalize.ts';
 import { podResize } from './subresources/resize.ts';
@@ -85,7 +86,7 @@ function bindingOf(pods: Endpoint | undefined): RequestHandler {
     if (pods === undefined || podBinding.create === undefined) throw newUnknownResource();
     return podBinding.create(
       deps,
-      { ...call, endpoint: pods, request: { ...call.request, subresource: 'binding' } },
+      { ...call, endpoint: pods, definition: pods.definition, subresource: 'binding' },
       body.metadata.name,
     );
   };

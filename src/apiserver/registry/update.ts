@@ -1,23 +1,21 @@
-import { deepFreeze, jsonEqual } from '../../base/index.ts';
 import {
   type FieldError,
-  foldersOf,
   invalid,
   type KubernetesObject,
   newInvalidError,
   type ObjectMeta,
   type ResourceDefinition,
-  withFolders,
 } from '../../api/index.ts';
+import type { Call } from '../call.ts';
 import { newConflict, newNotFound, newPreconditionFailed, optimisticLockText } from '../errors.ts';
+import { admitted } from './admit.ts';
 import { checkName, checkNamespace, objectFromBody } from './body.ts';
-import { admitted, validated } from './admit.ts';
-import { type Call, type RegistryDeps, warn } from './call.ts';
-import { commit, type Existing, noteStored } from './commit.ts';
+import type { Existing } from './commit.ts';
 import { createNamed } from './create.ts';
+import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
-import { noteUpdate } from './field-management.ts';
 import { checkSize } from './size.ts';
+import { write } from './write.ts';
 
 /**
  * If somebody else writes first, a request is tried again, at most this many times. Kubernetes: patch.go,
@@ -45,14 +43,13 @@ export function updateObject(
   name: string,
   rules?: UpdateRules,
 ): Promise<KubernetesObject> {
-  const body = objectFromBody(call, call.request.body);
+  const body = objectFromBody(call, call.body);
   checkName(name, body);
   checkNamespace(call, body);
   const { definition, cache } = call.endpoint;
   const existing = cache.objects.get(call.namespace, name);
   if (existing === undefined) {
-    if (!definition.strategy.allowCreateOnUpdate || call.request.subresource !== undefined)
-      throw newNotFound(definition, name);
+    if (!definition.strategy.allowCreateOnUpdate || call.subresource !== undefined) throw newNotFound(definition, name);
     return createNamed(deps, call, body, name);
   }
   return guaranteedUpdate(deps, call, name, existing, () => body, rules);
@@ -77,7 +74,7 @@ function ownRules(call: Call): UpdateRules {
     rules = { main, status };
     rulesOf.set(definition, rules);
   }
-  return call.request.subresource === 'status' ? rules.status : rules.main;
+  return call.subresource === 'status' ? rules.status : rules.main;
 }
 
 /** The rules for a write of the resource itself, if admission has already checked it in another form. */
@@ -107,13 +104,23 @@ export function guaranteedUpdate(
   if (call.untrusted) call.note.objectBytes = checkSize(wanted);
   const proposed = completed(call, existing.key, wanted, old, rules);
   const next = rules.admissionDone ? proposed : admitted(deps, call, 'UPDATE', name, proposed, old);
-  const update: Update = { name, existing, old, transform, rules, attempts };
-  const prepareAndGoOn = (mutated: KubernetesObject) =>
-    updatePrepared(deps, call, update, rules.prepare(mutated, old, deps.clock));
-  if (!(next instanceof Promise)) return prepareAndGoOn(next);
+  const writeNext = (mutated: KubernetesObject) =>
+    write(deps, call, {
+      object: rules.prepare(mutated, old, deps.clock),
+      existing,
+      old,
+      validate: (hooked) => rules.validate(hooked, old),
+      admissionDone: rules.admissionDone === true,
+      onConflict(current) {
+        if (current === undefined) throw newNotFound(call.definition, name);
+        if (attempts <= 1) throw newConflict(call.definition, name, optimisticLockText);
+        return guaranteedUpdate(deps, call, name, current, transform, rules, attempts - 1);
+      },
+    });
+  if (!(next instanceof Promise)) return writeNext(next);
   return next.then((mutated) => {
     if (mutated !== proposed) call.note.objectBytes = checkSize(mutated);
-    return prepareAndGoOn(withOwnIdentity(call, mutated, old));
+    return writeNext(withOwnIdentity(call, mutated, old));
   });
 }
 
@@ -132,116 +139,6 @@ function withOwnIdentity(call: Call, mutated: KubernetesObject, old: KubernetesO
   return { ...mutated, metadata: withIdentity(mutated.metadata, old.metadata) };
 }
 
-/** One attempt to change an object. */
-interface Update {
-  readonly name: string;
-  readonly existing: Existing;
-  /** The existing object in the version of the call's endpoint. */
-  readonly old: KubernetesObject;
-  readonly transform: Transform;
-  readonly rules: UpdateRules;
-  readonly attempts: number;
-}
-
-function updatePrepared(
-  deps: RegistryDeps,
-  call: Call,
-  update: Update,
-  prepared: KubernetesObject,
-): Promise<KubernetesObject> {
-  call.note.mutatedMs = deps.clock.elapsedMs();
-  const { old, rules } = update;
-  const hook = call.request.subresource === undefined ? deps.hooks.get(call.endpoint.cache.prefix) : undefined;
-  const hooked = hook?.update(prepared, old, call);
-  const next = hooked === undefined ? prepared : hooked.object;
-  const settled = hooked?.settled;
-  const store = () => {
-    try {
-      return storeUpdated(deps, call, update, next, settled);
-    } catch (error) {
-      settled?.();
-      throw error;
-    }
-  };
-  let waiting: Promise<void> | undefined;
-  try {
-    checkValid(call, next, old, rules);
-    if (!rules.admissionDone) waiting = validated(deps, call, 'UPDATE', update.name, next, old);
-  } catch (error) {
-    settled?.();
-    throw error;
-  }
-  if (waiting === undefined) return store();
-  return waiting.then(store, (error: unknown) => {
-    settled?.();
-    throw error;
-  });
-}
-
-function storeUpdated(
-  deps: RegistryDeps,
-  call: Call,
-  update: Update,
-  valid: KubernetesObject,
-  settled: (() => void) | undefined,
-): Promise<KubernetesObject> {
-  const { old, existing } = update;
-  const { conversion } = call.endpoint;
-  call.note.validatedMs = deps.clock.elapsedMs();
-  const next = noteUpdate(deps, call, deps.folderNotes.updated(call, valid, old, existing.object), old);
-  const unchanged = jsonEqual(next, old) && !call.endpoint.cache.keys.stale.has(existing.key);
-  const removes = removesObject(next, old);
-  if ((unchanged && !removes) || call.dryRun) {
-    settled?.();
-    return Promise.resolve(unchanged ? old : deepFreeze(next));
-  }
-  if (conversion?.remote === undefined)
-    return commitUpdated(
-      deps,
-      call,
-      update,
-      conversion === undefined ? next : conversion.toStored(next),
-      removes,
-      settled,
-    );
-  return conversion.remote.toStored(next).then(
-    (stored) => commitUpdated(deps, call, update, withFolders(stored, foldersOf(next)), removes, settled),
-    (error: unknown) => {
-      settled?.();
-      throw error;
-    },
-  );
-}
-
-function commitUpdated(
-  deps: RegistryDeps,
-  call: Call,
-  update: Update,
-  next: KubernetesObject,
-  removes: boolean,
-  settled: (() => void) | undefined,
-): Promise<KubernetesObject> {
-  const { name, existing, transform, rules, attempts } = update;
-  const { endpoint } = call;
-  const { key, modRevision } = existing;
-  // For a removal, watchers get the stored object, which still has its last finalizer.
-  const object = removes ? existing.object : next;
-  return commit(deps, call, { type: removes ? 'delete' : 'put', key, modRevision, object }).then(
-    (result) => {
-      settled?.();
-      if (result.done) noteStored(deps, call, name, result.revision);
-      if (result.done) return present(endpoint, result.object ?? deepFreeze(next));
-      if (result.current === undefined) throw newNotFound(endpoint.definition, name);
-      if (attempts <= 1) throw newConflict(endpoint.definition, name, optimisticLockText);
-      return guaranteedUpdate(deps, call, name, result.current, transform, rules, attempts - 1);
-    },
-    (error: unknown) => {
-      settled?.();
-      throw error;
-    },
-  );
-}
-
 /** The new state with the defaults and the server's own fields, for admission. */
 function completed(
   call: Call,
@@ -253,23 +150,7 @@ function completed(
   checkPreconditions(call, key, wanted.metadata, old);
   const next =
     wanted.metadata === old.metadata ? wanted : { ...wanted, metadata: withIdentity(wanted.metadata, old.metadata) };
-  return rules.needsNoDefaults ? next : call.endpoint.definition.strategy.defaults(next, old);
-}
-
-function checkValid(call: Call, next: KubernetesObject, old: KubernetesObject, rules: UpdateRules): void {
-  const { definition } = call.endpoint;
-  const errors = rules.validate(next, old);
-  if (errors.length > 0) throw newInvalidError(definition.group, definition.kind, old.metadata.name, errors);
-  if (!call.untrusted) return;
-  const { subresource } = call.request;
-  const { strategy } = definition;
-  const warnings =
-    subresource === undefined
-      ? strategy.warnings?.(next, old)
-      : subresource === 'status'
-        ? strategy.statusWarnings?.(next, old)
-        : undefined;
-  if (warnings !== undefined) for (const text of warnings) warn(call, text);
+  return rules.needsNoDefaults ? next : call.definition.strategy.defaults(next, old);
 }
 
 function checkPreconditions(call: Call, key: string, wanted: ObjectMeta, old: KubernetesObject): void {
@@ -320,13 +201,4 @@ function isEmpty(map: Readonly<Record<string, string>> | undefined): boolean {
   if (map === undefined) return false;
   for (const _key in map) return false;
   return true;
-}
-
-/** True if a deleted object has just lost its last finalizer. Kubernetes: registry.ShouldDeleteDuringUpdate. */
-function removesObject(next: KubernetesObject, old: KubernetesObject): boolean {
-  const { deletionTimestamp, deletionGracePeriodSeconds } = old.metadata;
-  if (deletionTimestamp === undefined || (deletionGracePeriodSeconds ?? 0) !== 0) return false;
-  if ((next.metadata.finalizers ?? []).length > 0) return false;
-  const { spec } = next as KubernetesObject & { readonly spec?: { readonly finalizers?: readonly string[] } };
-  return next.kind !== 'Namespace' || (spec?.finalizers ?? []).length === 0;
 }

@@ -1,13 +1,13 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import type { TxnRequest, TxnResult } from '../../etcd/index.ts';
-import type { Call } from './call.ts';
+import type { Call } from '../call.ts';
 import type { SendTxn } from './services/shared-ranges.ts';
 
 /** The object after a hook, and how to end the hook's reservations. */
 export interface Hooked {
   readonly object: KubernetesObject;
-  /** Must be called after the write, even if it failed. */
-  readonly settled?: () => void;
+  /** Called after the write, even if it failed. */
+  readonly release?: () => void;
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../api/index.ts';
-import type { ApiRequest } from '../../client/index.ts';
-import type { UserInfo } from '../server.ts';
+import type { RequestQuery } from '../../client/index.ts';
+import type { RequestInfo, UserInfo } from '../attributes.ts';
 
 /** Stands in the list of admission plugins for the defaults, which are filled in before them. */
 export const defaultsStep = 'Defaults';
@@ -12,12 +12,19 @@ export interface NotedAdmission {
   readonly after: KubernetesObject;
 }
 
+/** The part of a request's record that is noted. */
+interface Noted extends RequestInfo {
+  readonly user: UserInfo;
+  readonly query: RequestQuery;
+  readonly command: string | undefined;
+}
+
 /** The longest possible name of an object. */
 const nameLengthMax = 253;
 
-/** Returns undefined for a name that is too long to exist, because it would only fill the memory. */
+/** Returns undefined for an empty name, and for one that is too long to exist and would only fill the memory. */
 function possibleName(name: string | undefined): string | undefined {
-  return name === undefined || name.length > nameLengthMax ? undefined : name;
+  return !name || name.length > nameLengthMax ? undefined : name;
 }
 
 /**
@@ -59,8 +66,8 @@ export class RequestNote {
   code = 0;
   error: unknown = undefined;
 
-  constructor(user: UserInfo, request: ApiRequest, startedMs: number, isTimed: boolean) {
-    this.user = user;
+  constructor(request: Noted, startedMs: number, isTimed: boolean) {
+    this.user = request.user;
     this.verb = request.verb;
     this.group = request.group;
     this.version = request.version;
@@ -68,8 +75,8 @@ export class RequestNote {
     this.subresource = possibleName(request.subresource);
     this.namespace = possibleName(request.namespace);
     this.name = possibleName(request.name);
-    this.dryRun = request.query?.dryRun === 'All';
-    this.labelSelector = possibleName(request.query?.labelSelector);
+    this.dryRun = request.query.dryRun === 'All';
+    this.labelSelector = possibleName(request.query.labelSelector);
     this.command = possibleName(request.command);
     this.startedMs = startedMs;
     this.isTimed = isTimed;

@@ -1,9 +1,9 @@
 import { type Disposable, toDisposable } from '../../base/index.ts';
 import { formatMicroTime, formatTime, type KubernetesObject, type RequestTrace, StatusError } from '../../api/index.ts';
-import type { ApiRequest, WatchEvent } from '../../client/index.ts';
+import type { WatchEvent } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
+import type { NewCall } from '../call.ts';
 import type { ComputedResource } from '../registry/computed.ts';
-import type { UserInfo } from '../server.ts';
 import type { WatchCache } from '../watchcache/index.ts';
 import { jsonDifference } from './json-difference.ts';
 import { type NotedAdmission, RequestNote } from './note.ts';
@@ -54,16 +54,16 @@ export class RequestTraces implements ComputedResource {
     return toDisposable(() => this.servers.delete(caches));
   }
 
-  begin(user: UserInfo, request: ApiRequest): RequestNote {
-    return new RequestNote(user, request, (this.latestMs = this.clock.elapsedMs()), true);
+  begin(call: NewCall): RequestNote {
+    return new RequestNote(call, (this.latestMs = this.clock.elapsedMs()), true);
   }
 
   /**
    * A read by a component of this process takes a microsecond, and reading the clock twice takes a tenth of that. So
    * such requests are timed only while somebody watches the traces.
    */
-  beginRead(user: UserInfo, request: ApiRequest): RequestNote {
-    return this.listeners.size > 0 ? this.begin(user, request) : new RequestNote(user, request, this.latestMs, false);
+  beginRead(call: NewCall): RequestNote {
+    return this.listeners.size > 0 ? this.begin(call) : new RequestNote(call, this.latestMs, false);
   }
 
   /** Notes that the request has ended, with its code or error. */
@@ -190,10 +190,10 @@ function newTrace(
       version: note.version,
       resource: note.resource,
       ...(subresource === undefined ? {} : { subresource }),
-      ...(namespace === undefined || namespace === '' ? {} : { namespace }),
-      ...(name === undefined || name === '' ? {} : { name }),
+      ...(namespace === undefined ? {} : { namespace }),
+      ...(name === undefined ? {} : { name }),
       ...(note.dryRun ? { dryRun: true } : {}),
-      ...(labelSelector === undefined || labelSelector === '' ? {} : { labelSelector }),
+      ...(labelSelector === undefined ? {} : { labelSelector }),
       ...(command === undefined ? {} : { command }),
     },
     status: {

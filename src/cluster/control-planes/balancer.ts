@@ -1,5 +1,5 @@
 import { createDeferred, type Deferred, type Disposable, Emitter, toDisposable } from '../../base/index.ts';
-import { newStatusError } from '../../api/index.ts';
+import { newStatusError, type ResourceName } from '../../api/index.ts';
 import { type Aggregator, type ApiServer, isLabDoor, type UserInfo } from '../../apiserver/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../../client/index.ts';
 
@@ -79,7 +79,8 @@ export class Balancer {
       connect: () => this.connect(),
       servedBy: () => pick()?.name,
       transportFor: (user) => this.transportFor(user),
-      request: (user, request, context) => this.send(pick, request, (server) => server.request(user, request, context)),
+      serve: (call) => this.send(pick, call, (server) => server.serve(call)),
+      request: (user, request) => this.send(pick, request, (server) => server.request(user, request)),
       watch: (user, request, sink) => this.watch(pick, user, request, sink),
       authorize: (user, attributes) => now().authorize(user, attributes),
       admitConnection: (user, connection) => now().admitConnection(user, connection),
@@ -126,10 +127,10 @@ export class Balancer {
     };
   }
 
-  private send<T>(
+  private send<Request extends ResourceName, T>(
     pick: () => Target | undefined,
-    request: ApiRequest,
-    through: (server: ApiServer, request: ApiRequest) => Promise<T>,
+    request: Request,
+    through: (server: ApiServer, request: Request) => Promise<T>,
   ): Promise<T> {
     const target = pick();
     if (target !== undefined) return through(target.server, request);
@@ -155,7 +156,7 @@ export class Balancer {
     });
   }
 
-  private isForDoor({ group, version, resource }: WatchRequest): boolean {
+  private isForDoor({ group, version, resource }: ResourceName): boolean {
     return isLabDoor(this.door.resources.get(group, version, resource));
   }
 }

@@ -7,13 +7,13 @@ import {
   type ResourceDefinition,
   type ResourceQuota,
 } from '../../../src/api/index.ts';
-import type { AdmissionAttributes } from '../../../src/apiserver/admission/index.ts';
 import {
   checkRequest,
   type LimitedResource,
   runningQuota,
 } from '../../../src/apiserver/admission/resource-quota/charge.ts';
 import { refusal } from '../harness.ts';
+import type { Call } from '../../../src/apiserver/call.ts';
 
 const critical = { scopeName: 'PriorityClass', operator: 'In', values: ['critical', 'urgent'] } as const;
 const quota = (name: string, hard: Readonly<Record<string, string>>, more: object = {}): ResourceQuota =>
@@ -27,21 +27,21 @@ const quota = (name: string, hard: Readonly<Record<string, string>>, more: objec
 const create = (spec: object, quotas: readonly ResourceQuota[], limited: LimitedResource): Promise<string> =>
   refusal(
     (async () => {
-      const attributes = {
+      const call = {
         operation: 'CREATE',
         definition: pods as unknown as ResourceDefinition,
         subresource: undefined,
         namespace: 'a',
-        name: 'p',
+        objectName: 'p',
         dryRun: false,
-      } as AdmissionAttributes;
+      } as Call;
       const object = {
         metadata: { name: 'p' },
         spec: { containers: [{ name: 'c', resources: { requests: { cpu: '1', 'example.com/gpu': '2' } } }], ...spec },
       } as unknown as KubernetesObject;
       return checkRequest(
         quotas.map(runningQuota),
-        { attributes, evaluator: quotaEvaluatorOf('', 'pods') as QuotaEvaluator, object, old: undefined },
+        { call, evaluator: quotaEvaluatorOf('', 'pods') as QuotaEvaluator, object, old: undefined },
         [limited],
         0,
       );

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { type KubernetesObject, pods, type ResourceDefinition, namespaces } from '../../../src/api/index.ts';
-import type { AdmissionAttributes } from '../../../src/apiserver/admission/index.ts';
 import { latest } from '../../../src/apiserver/admission/pod-security/namespace-policy.ts';
 import { podSecurity } from '../../../src/apiserver/admission/pod-security/pod-security.ts';
 import type { ResourceCache } from '../../../src/apiserver/watchcache/index.ts';
 import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
 import { refusal } from '../harness.ts';
+import type { Call } from '../../../src/apiserver/call.ts';
 
 const prefix = 'pod-security.kubernetes.io/';
 const privileged = { level: 'privileged', minor: latest } as const;
@@ -26,35 +26,31 @@ function setUp(labels: Readonly<Record<string, string>>) {
   );
   const warnings: string[] = [];
   const notes: Record<string, string> = {};
-  const attributes = (definition: unknown, more: Partial<AdmissionAttributes>): AdmissionAttributes =>
+  const attributes = (definition: unknown, more: Partial<Call>): Call =>
     ({
       user: { name: 'alice', groups: [] },
       operation: 'CREATE',
       definition: definition as ResourceDefinition,
       subresource: undefined,
       namespace: 'shop',
-      name: 'p',
+      objectName: 'p',
       dryRun: false,
-      request: { verb: 'create', group: '', version: 'v1', resource: 'pods' },
-      warn: (text) => warnings.push(text),
-      annotate: (key, value) => {
-        notes[key.replace(prefix, '')] = value;
-      },
+      warnings,
+      auditAnnotations: { set: (key: string, value: string) => (notes[key.replace(prefix, '')] = value) },
       ...more,
-    }) as AdmissionAttributes;
-  const validate = async (what: AdmissionAttributes, object: object) =>
-    plugin.validate?.(what, object as KubernetesObject, undefined);
+    }) as Call;
+  const validate = async (what: Call, object: object) => plugin.validate?.(what, object as KubernetesObject, undefined);
   return {
     warnings,
     notes,
     namespace,
-    pod: (spec: object, more: Partial<AdmissionAttributes> = {}) =>
+    pod: (spec: object, more: Partial<Call> = {}) =>
       refusal(
         validate(attributes(pods, more), { metadata: { name: 'p' }, spec: { containers: [{ name: 'c' }], ...spec } }),
       ),
     createNamespace: (name: string) =>
       refusal(
-        validate(attributes(namespaces, { name, namespace: name }), {
+        validate(attributes(namespaces, { objectName: name, namespace: name }), {
           ...namespace,
           metadata: { ...namespace.metadata, name },
         }),

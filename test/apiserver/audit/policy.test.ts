@@ -73,9 +73,8 @@ describe('an audit policy', () => {
       const [group = '', resource = ''] = groupResource.split('/');
       const isResource = !what.startsWith('/v') && !what.startsWith('/api') && !what.startsWith('/o');
       const info = {
-        isResource,
         verb,
-        path: isResource ? '' : what,
+        path: isResource ? undefined : what,
         group: isResource ? group : '',
         version: 'v1',
         resource: isResource ? resource : '',
@@ -115,9 +114,7 @@ describe('an audit policy', () => {
       'RequestResponse',
     ]);
     const info = {
-      isResource: true,
       verb: 'get',
-      path: '',
       group: '',
       version: 'v1',
       resource: 'configmaps',

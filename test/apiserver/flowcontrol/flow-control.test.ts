@@ -10,25 +10,22 @@ const alice: UserInfo = { name: 'alice', groups: ['system:authenticated'] };
 const userBob: UserInfo = { name: 'bob', groups: ['system:authenticated'] };
 
 const request = (verb: string, resource: string, more: object = {}) => ({
-  isResource: true,
   verb,
-  path: `/api/v1/${resource}`,
+  urlPath: `/api/v1/${resource}`,
   group: '',
   version: 'v1',
   resource,
-  subresource: '',
   namespace: 'default',
   name: '',
   ...more,
 });
 const path = (verb: string, text: string) => ({
-  isResource: false,
   verb,
   path: text,
+  urlPath: text,
   group: '',
   version: '',
   resource: '',
-  subresource: '',
   namespace: '',
   name: '',
 });

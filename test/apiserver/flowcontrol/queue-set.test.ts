@@ -9,13 +9,10 @@ import { oneSeat, type WorkEstimate } from '../../../src/apiserver/flowcontrol/w
 import { createSeededRandom } from '../../../src/world/simulated/index.ts';
 
 const info = {
-  isResource: true,
   verb: 'get',
-  path: '',
   group: '',
   version: 'v1',
   resource: 'pods',
-  subresource: '',
   namespace: '',
   name: '',
 };

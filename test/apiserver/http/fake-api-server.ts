@@ -203,6 +203,18 @@ export function createFakeApiServer(): FakeApiServer {
         /^\/(healthz|livez|readyz|version)/.test(attributes.path ?? '');
       return { allowed, reason: '' };
     },
+    serve({ user, verb, group, version, resource, namespace, name, subresource, body, patchType, query }) {
+      const given = Object.entries({
+        namespace: resource === 'namespaces' ? '' : namespace,
+        name,
+        subresource,
+        body,
+        patchType,
+      });
+      const options = Object.keys(query).length === 0 ? {} : { query };
+      const rest = Object.fromEntries(given.filter(([, value]) => value !== undefined && value !== ''));
+      return fake.request(user, { verb, group, version, resource, ...rest, ...options } as ApiRequest);
+    },
     async request(user, request): Promise<ApiResponse> {
       fake.requests.push(request);
       if (fake.failWith !== undefined) throw fake.failWith;

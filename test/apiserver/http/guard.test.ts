@@ -247,9 +247,9 @@ describe('the door of a real server', () => {
     const written: string[] = [];
     const stuck = {
       ...harness.server,
-      request: async (...args: Parameters<ApiServer['request']>) => {
+      serve: async (...args: Parameters<ApiServer['serve']>) => {
         await held;
-        return harness.server.request(...args);
+        return harness.server.serve(...args);
       },
     };
     store.txn = (request) => {
@@ -297,7 +297,7 @@ describe('a request that takes too long', () => {
   beforeAll(async () => {
     const api = createFakeApiServer();
     // Nobody ever answers.
-    door = await openDoor({ ...api, request: () => new Promise(() => {}) } as ApiServer);
+    door = await openDoor({ ...api, serve: () => new Promise(() => {}) } as ApiServer);
   });
   afterAll(() => door.server.close());
   const timedOut =

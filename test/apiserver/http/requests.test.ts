@@ -319,7 +319,7 @@ describe('bodies', () => {
       { body: { propagationPolicy: 'Background', dryRun: ['All'] }, query: { dryRun: 'All' } },
       {
         body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 5, propagationPolicy: 'Orphan' },
-        query: {},
+        query: undefined,
       },
     ]);
   });

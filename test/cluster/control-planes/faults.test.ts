@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { storeFailure } from '../../../src/apiserver/registry/commit.ts';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import type { Member } from '../../../src/etcd/index.ts';
 import { Folder } from '../../../src/etcd/raft/files/folder.ts';
 import { memberStates, quorumReason } from '../../../src/health/index.ts';
 import { DiskError } from '../../../src/world/index.ts';
 import { startLab } from './lab.ts';
+import { storeFailure } from '../../../src/apiserver/store-errors.ts';
 
 const all = ['etcd-1', 'etcd-2', 'etcd-3'];
 const [stopped, running] = [{ state: 'Stopped' }, { state: 'Running' }];

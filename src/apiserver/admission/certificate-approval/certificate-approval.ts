@@ -1,12 +1,12 @@
 import type { CertificateSigningRequest } from '../../../api/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
 import { mayUseSigner } from '../../authorization/index.ts';
 import { newForbidden } from '../../errors.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../server.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
 /** Checks that the user may approve for the request's signer. Kubernetes: admission/certificates/approval. */
 export function certificateApprovalPlugin(
-  authorize: (user: UserInfo, attributes: AuthorizationAttributes) => AuthorizationDecision,
+  authorize: (user: UserInfo, call: AuthorizationAttributes) => AuthorizationDecision,
 ): AdmissionPlugin {
   return {
     name: 'CertificateApproval',
@@ -15,7 +15,7 @@ export function certificateApprovalPlugin(
       resource === 'certificatesigningrequests' &&
       operation === 'UPDATE' &&
       subresource === 'approval',
-    validate({ user, definition, name }, _object, old) {
+    validate({ user, definition, objectName: name }, _object, old) {
       // The stored signer counts, because the update may contain another one.
       const { signerName } = (old as CertificateSigningRequest).spec;
       if (mayUseSigner(authorize, user, 'approve', signerName)) return;

@@ -1,12 +1,12 @@
 import { type CertificateSigningRequest, sameValue } from '../../../api/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
 import { mayUseSigner } from '../../authorization/index.ts';
 import { newForbidden } from '../../errors.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../server.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
 /** Checks that the user may sign for the request's signer. Kubernetes: plugin/pkg/admission/certificates/signing. */
 export function certificateSigningPlugin(
-  authorize: (user: UserInfo, attributes: AuthorizationAttributes) => AuthorizationDecision,
+  authorize: (user: UserInfo, call: AuthorizationAttributes) => AuthorizationDecision,
 ): AdmissionPlugin {
   return {
     name: 'CertificateSigning',
@@ -15,7 +15,7 @@ export function certificateSigningPlugin(
       resource === 'certificatesigningrequests' &&
       operation === 'UPDATE' &&
       subresource === 'status',
-    validate({ user, definition, name }, object, old) {
+    validate({ user, definition, objectName: name }, object, old) {
       const next = (object as CertificateSigningRequest).status;
       const {
         status,

@@ -11,7 +11,7 @@ export function certificateSubjectRestriction(): AdmissionPlugin {
       resource === 'certificatesigningrequests' &&
       operation === 'CREATE' &&
       subresource === undefined,
-    validate({ definition, name }, object) {
+    validate({ definition, objectName: name }, object) {
       const { request, signerName } = (object as CertificateSigningRequest).spec;
       if (signerName !== signerNames.apiServerClient) return;
       const parsed = parseCertificateRequest(request);

@@ -3,27 +3,17 @@ import {
   foldersOf,
   foldersOfGroups,
   type KubernetesObject,
-  type ResourceDefinition,
   unknownFolder,
   withFolders,
   withoutFolders,
 } from '../../../api/index.ts';
-import type { ApiRequest } from '../../../client/index.ts';
-import type { UserInfo } from '../../server.ts';
+import type { UserInfo } from '../../attributes.ts';
+import type { Call } from '../../call.ts';
 import { type OwnerSources, ownersFolders } from './owners.ts';
 import { isNoted, hasSamePrograms } from './programs.ts';
 
 const systemMasters = 'system:masters';
 const unknown = [unknownFolder] as const;
-
-/** The user who writes, the resource, and the kind of write. */
-export interface NotedWrite {
-  readonly user: UserInfo;
-  readonly endpoint: { readonly definition: ResourceDefinition };
-  readonly request: Pick<ApiRequest, 'subresource' | 'patchType'>;
-  /** Set if this write was requested through another resource: scale. */
-  readonly writtenThrough?: string;
-}
 
 /**
  * If a user acts for a folder that is not trusted, what they write may bring programs into a pod. So each such object
@@ -32,9 +22,9 @@ export interface NotedWrite {
  * all patches and merges.
  */
 export interface FolderNotes {
-  created(write: NotedWrite, object: KubernetesObject): KubernetesObject;
+  created(write: Call, object: KubernetesObject): KubernetesObject;
   /** old is what the user saw; stored is what is in the store. They differ if the resource has several versions. */
-  updated(write: NotedWrite, next: KubernetesObject, old: KubernetesObject, stored: KubernetesObject): KubernetesObject;
+  updated(write: Call, next: KubernetesObject, old: KubernetesObject, stored: KubernetesObject): KubernetesObject;
 }
 
 /** Notes are only added. Only an administrator who acts for no folder can remove them, with an empty note. */
@@ -78,6 +68,6 @@ export function folderNotes(sources: OwnerSources): FolderNotes {
 }
 
 /** True if the body is what this user wants for the object itself, not a merge of several users' wishes. */
-function isPlain({ request: { subresource, patchType }, writtenThrough }: NotedWrite): boolean {
+function isPlain({ subresource, patchType, writtenThrough }: Call): boolean {
   return subresource === undefined && writtenThrough === undefined && patchType !== 'application/apply-patch+yaml';
 }

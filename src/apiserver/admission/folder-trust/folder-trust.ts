@@ -61,7 +61,7 @@ export function folderTrust({ cacheOf, transport }: FolderTrustSources): Admissi
           definition.resource === 'pods' &&
           (subresource === 'exec' || subresource === 'attach')
         : isFolder(definition) || changingOthers.has(definition.resource),
-    validate({ definition, name, namespace, operation, user }) {
+    validate({ definition, objectName: name, namespace, operation, user }) {
       const own = foldersOfGroups(user.groups);
       if (own.length === 0) return undefined;
       if (operation === 'CONNECT') return noteEntered(namespace, name, own);

@@ -1,5 +1,5 @@
 import { splitApiVersion, foldersOf, type KubernetesObject, type ResourceDefinition } from '../../../api/index.ts';
-import type { ResourceTable } from '../../server.ts';
+import type { ResourceTable } from '../../served-resources.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { definitions } from './programs.ts';
 

@@ -8,10 +8,11 @@ import {
   type PodSpec,
   specAmounts,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
 import { ByNamespace } from '../by-namespace.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { claimViolationsOf, violationsOf } from './constraints.ts';
 
 const annotation = 'kubernetes.io/limit-ranger';
@@ -27,8 +28,8 @@ interface Defaults {
 export function limitRanger(ranges: ResourceCache): AdmissionPlugin {
   const byNamespace = new ByNamespace<LimitRange>(ranges);
   /** The LimitRanges for a request. There are none if the object is being deleted. */
-  const rangesFor = (attributes: AdmissionAttributes, old: KubernetesObject | undefined): readonly LimitRange[] =>
-    old?.metadata.deletionTimestamp === undefined ? byNamespace.get(attributes.namespace) : [];
+  const rangesFor = (call: Call, old: KubernetesObject | undefined): readonly LimitRange[] =>
+    old?.metadata.deletionTimestamp === undefined ? byNamespace.get(call.namespace) : [];
   return {
     name: 'LimitRanger',
     handles: (definition, operation, subresource) => {
@@ -43,23 +44,23 @@ export function limitRanger(ranges: ResourceCache): AdmissionPlugin {
         (operation === 'CREATE' || operation === 'UPDATE')
       );
     },
-    admit(attributes, object, old) {
-      if (attributes.definition.resource !== 'pods') return object;
+    admit(call, object, old) {
+      if (call.definition.resource !== 'pods') return object;
       let pod = object as Pod;
-      for (const range of rangesFor(attributes, old)) pod = withDefaults(pod, defaultsOf(range));
+      for (const range of rangesFor(call, old)) pod = withDefaults(pod, defaultsOf(range));
       return pod;
     },
-    validate(attributes, object, old) {
-      for (const range of rangesFor(attributes, old)) {
+    validate(call, object, old) {
+      for (const range of rangesFor(call, old)) {
         const texts =
-          attributes.definition.resource === 'pods'
+          call.definition.resource === 'pods'
             ? podViolations(range, object as Pod)
             : claimViolations(range, object as PersistentVolumeClaim);
         const distinct = [...new Set(texts)];
         if (distinct.length > 0)
           throw newForbidden(
-            attributes.definition,
-            attributes.name,
+            call.definition,
+            call.objectName,
             distinct.length === 1 ? (distinct[0] ?? '') : `[${distinct.join(', ')}]`,
           );
       }

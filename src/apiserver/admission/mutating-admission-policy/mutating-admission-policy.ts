@@ -6,8 +6,9 @@ import {
   StatusError,
 } from '../../../api/index.ts';
 import { jsonEqual, messageOf } from '../../../base/index.ts';
+import type { Call, Reinvocation } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, type Reinvocation, reinvocationOf } from '../chain.ts';
+import { type AdmissionPlugin, reinvocationOf } from '../chain.ts';
 import { matchConditionsHold } from '../policy/match-conditions.ts';
 import { matchedDefinition } from '../policy/matching.ts';
 import { collectParams, ConfigurationError, paramResource } from '../policy/params.ts';
@@ -44,24 +45,24 @@ export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin
   return {
     name: name,
     handles: (definition) => !isExempt(definition),
-    admit(attributes, given, old) {
-      const hooks = policies.hooksFor(attributes.definition, attributes.operation, attributes.subresource);
+    admit(call, given, old) {
+      const hooks = policies.hooksFor(call.definition, call.operation, call.subresource);
       if (hooks.length === 0) return given;
-      const object = attributes.operation === 'DELETE' ? undefined : given;
-      const pending = hooks.flatMap((hook) => invocationsOf(sources, hook, attributes, object, old));
+      const object = call.operation === 'DELETE' ? undefined : given;
+      const pending = hooks.flatMap((hook) => invocationsOf(sources, hook, call, object, old));
       if (pending.length === 0) return given;
       const ready = pending
         .filter((invocations): invocations is readonly Invocation[] => !(invocations instanceof Promise))
         .flat();
-      const run = new Run(sources, attributes, object, old);
+      const run = new Run(sources, call, object, old);
       if (
-        ready.every(({ matched }) => matched === attributes.definition) &&
+        ready.every(({ matched }) => matched === call.definition) &&
         !pending.some((invocations) => invocations instanceof Promise)
       ) {
-        for (const invocation of ready) run.invoke(invocation, attributes.definition);
+        for (const invocation of ready) run.invoke(invocation, call.definition);
         return run.finish() ?? given;
       }
-      return later(sources, run, attributes, pending).then((changed) => changed ?? given);
+      return later(sources, run, call, pending).then((changed) => changed ?? given);
     },
   };
 }
@@ -69,11 +70,11 @@ export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin
 function invocationsOf(
   sources: PolicySources,
   hook: Hook,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[] {
-  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, attributes, object, old);
+  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, call, object, old);
   if (matched === undefined) return [];
   let resource: ResourceDefinition | undefined;
   try {
@@ -85,9 +86,7 @@ function invocationsOf(
   }
   return hook.bindings.flatMap(
     ({ binding, constraints }): readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[] => {
-      if (
-        matchedDefinition(constraints, sources.namespaces, sources.equivalents, attributes, object, old) === undefined
-      )
+      if (matchedDefinition(constraints, sources.namespaces, sources.equivalents, call, object, old) === undefined)
         return [];
       const failed = (error: unknown): readonly Invocation[] => {
         if (!(error instanceof ConfigurationError) && !(error instanceof StatusError)) throw error;
@@ -96,7 +95,7 @@ function invocationsOf(
       const each = (params: readonly (KubernetesObject | null)[]): readonly Invocation[] =>
         params.map((param) => ({ hook, binding, matched, param }));
       try {
-        const params = collectParams(sources, resource, binding.spec.paramRef, attributes.namespace);
+        const params = collectParams(sources, resource, binding.spec.paramRef, call.namespace);
         return [params instanceof Promise ? params.then(each, failed) : each(params)];
       } catch (error) {
         return [failed(error)];
@@ -109,7 +108,7 @@ function invocationsOf(
 async function later(
   sources: PolicySources,
   run: Run,
-  { definition, subresource }: AdmissionAttributes,
+  { definition, subresource }: Call,
   pending: readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[],
 ): Promise<KubernetesObject | undefined> {
   const hasOwnKind =
@@ -136,22 +135,22 @@ class Run {
   current: KubernetesObject | undefined;
   old: KubernetesObject | undefined;
   private readonly sources: PolicySources;
-  private readonly attributes: AdmissionAttributes;
+  private readonly call: Call;
   private readonly reinvocation: Reinvocation;
   private readonly state: Reinvoked;
   private readonly failures: { readonly text: string; readonly reason: string }[] = [];
 
   constructor(
     sources: PolicySources,
-    attributes: AdmissionAttributes,
+    call: Call,
     object: KubernetesObject | undefined,
     old: KubernetesObject | undefined,
   ) {
     this.sources = sources;
-    this.attributes = attributes;
+    this.call = call;
     this.current = object;
     this.old = old;
-    this.reinvocation = reinvocationOf(attributes);
+    this.reinvocation = reinvocationOf(call);
     this.state = reinvokedBy(name, this.reinvocation);
     if (this.reinvocation.again && !jsonEqual(this.state.output, object)) this.askAgain();
   }
@@ -167,9 +166,9 @@ class Run {
       this.fail(policy, binding, failure ?? '', '');
       return;
     }
-    const { subresource } = this.attributes;
+    const { subresource } = this.call;
     const input = () => ({
-      ...requestInput(this.sources, this.attributes, version, this.current, this.old),
+      ...requestInput(this.sources, this.call, version, this.current, this.old),
       params: param,
     });
     const matched = matchConditionsHold(
@@ -207,7 +206,7 @@ class Run {
     this.state.output = this.current;
     const [first] = this.failures;
     if (first === undefined) return this.current;
-    const { definition, name } = this.attributes;
+    const { definition, objectName: name } = this.call;
     const shown = name || this.current?.metadata?.name || this.current?.metadata?.generateName || 'Unknown';
     const { status } = newForbidden(definition, shown, 'admission request denied by policy');
     const reason = (first.reason === '' ? 'Forbidden' : first.reason) as Parameters<typeof newStatusError>[1];

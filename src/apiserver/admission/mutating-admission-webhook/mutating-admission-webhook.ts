@@ -5,14 +5,15 @@ import {
   type KubernetesObject,
   type ResourceDefinition,
 } from '../../../api/index.ts';
+import { annotate, type Call } from '../../call.ts';
 import { newInternalError } from '../../errors.ts';
-import { type AdmissionAttributes, type AdmissionPlugin, reinvocationOf } from '../chain.ts';
+import { type AdmissionPlugin, reinvocationOf } from '../chain.ts';
 import { type Reinvoked, reinvokedBy } from '../reinvoked.ts';
 import { callHook } from '../webhook/call-hook.ts';
 import { conditionsHold } from '../webhook/conditions.ts';
 import { HookSource, type Invocation } from '../webhook/hook-source.ts';
-import { isExempt } from '../webhook/kinds.ts';
 import type { Hook } from '../webhook/hooks.ts';
+import { isExempt } from '../webhook/kinds.ts';
 import { patchFailure } from '../webhook/patch-failure.ts';
 import { isSelected } from '../webhook/selection.ts';
 import type { WebhookSources } from '../webhook/sources.ts';
@@ -29,22 +30,22 @@ export function mutatingAdmissionWebhook(sources: WebhookSources): AdmissionPlug
   return {
     name: name,
     handles: (definition) => !isExempt(definition),
-    admit(attributes, given, old) {
-      const object = attributes.operation === 'DELETE' ? undefined : given;
-      const invocations = hooks.invocationsFor(attributes.definition, attributes.operation, attributes.subresource);
+    admit(call, given, old) {
+      const object = call.operation === 'DELETE' ? undefined : given;
+      const invocations = hooks.invocationsFor(call.definition, call.operation, call.subresource);
       if (invocations.length === 0) return given;
-      noteChanges(attributes, object);
+      noteChanges(call, object);
       // Skips webhooks that don't match, so that the request needn't wait if none does.
       for (let index = 0; index < invocations.length; index++) {
         const invocation = invocations[index] as Invocation;
-        if (!isWanted(sources, invocation.hook, attributes, object, old)) continue;
+        if (!isWanted(sources, invocation.hook, call, object, old)) continue;
         // If the webhook needs another version, its conditions are checked after the conversion, which may take time.
         if (
-          invocation.definition === attributes.definition &&
-          !conditionsHold(sources, invocation.hook, attributes, invocation.definition, { object, old })
+          invocation.definition === call.definition &&
+          !conditionsHold(sources, invocation.hook, call, invocation.definition, { object, old })
         )
           continue;
-        return mutate(sources, attributes, invocations.slice(index), object, old).then((changed) => changed ?? given);
+        return mutate(sources, call, invocations.slice(index), object, old).then((changed) => changed ?? given);
       }
       return given;
     },
@@ -58,7 +59,7 @@ function askAgain(state: Reinvoked): void {
 }
 
 /** In the second run, other plugins may have changed the object after the webhooks. */
-function noteChanges({ reinvocation }: AdmissionAttributes, object: KubernetesObject | undefined): void {
+function noteChanges({ reinvocation }: Call, object: KubernetesObject | undefined): void {
   if (reinvocation === undefined || !reinvocation.again) return;
   const state = reinvokedBy(name, reinvocation);
   if (!jsonEqual(state.output, object)) askAgain(state);
@@ -67,37 +68,37 @@ function noteChanges({ reinvocation }: AdmissionAttributes, object: KubernetesOb
 function isWanted(
   sources: WebhookSources,
   hook: Hook,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): boolean {
-  if (!isSelected(hook, sources.namespaces, attributes, object, old)) return false;
+  if (!isSelected(hook, sources.namespaces, call, object, old)) return false;
   return (
-    !attributes.reinvocation?.again ||
-    (attributes.reinvocation.states.get(name) as Reinvoked | undefined)?.again.has(hook.uid) === true
+    !call.reinvocation?.again ||
+    (call.reinvocation.states.get(name) as Reinvoked | undefined)?.again.has(hook.uid) === true
   );
 }
 
 async function mutate(
   sources: WebhookSources,
-  attributes: AdmissionAttributes,
+  call: Call,
   invocations: readonly Invocation[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<KubernetesObject | undefined> {
-  const { definition, subresource } = attributes;
-  const reinvocation = reinvocationOf(attributes);
+  const { definition, subresource } = call;
+  const reinvocation = reinvocationOf(call);
   const state = reinvokedBy(name, reinvocation);
-  const convert = converter(sources, attributes);
+  const convert = converter(sources, call);
   let current = object;
   let version = definition;
   for (const { hook, index, definition: rule } of invocations) {
-    if (!isWanted(sources, hook, attributes, current, old)) continue;
+    if (!isWanted(sources, hook, call, current, old)) continue;
     current = await convert(current, version, rule);
     version = rule;
     const objects = { object: current, old: await convert(old, definition, rule) };
-    if (!conditionsHold(sources, hook, attributes, rule, objects)) continue;
-    const outcome = await callHook(sources, hook, attributes, rule, objects, true);
+    if (!conditionsHold(sources, hook, call, rule, objects)) continue;
+    const outcome = await callHook(sources, hook, call, rule, objects, true);
     if (outcome.type === 'rejected') throw outcome.error;
     let changed = false;
     if (outcome.type === 'allowed' && outcome.patch !== undefined) {
@@ -110,7 +111,7 @@ async function mutate(
       changed = !jsonEqual(next, current);
       if (changed) current = next;
     }
-    annotate(attributes, hook, reinvocation.again ? 1 : 0, index, changed);
+    noteCall(call, hook, reinvocation.again ? 1 : 0, index, changed);
     if (changed) {
       askAgain(state);
       reinvocation.wanted = true;
@@ -118,7 +119,8 @@ async function mutate(
     if (hook.isReinvoked) state.asked.add(hook.uid);
     if (outcome.type === 'failed') {
       if (!hook.ignoresFailure) throw newInternalError(outcome.message);
-      attributes.annotate?.(
+      annotate(
+        call,
         `failed-open.mutation.webhook.admission.k8s.io/round_${reinvocation.again ? 1 : 0}_index_${index}`,
         hook.name,
       );
@@ -129,7 +131,7 @@ async function mutate(
 }
 
 /** Converts the object between versions. If a subresource has its own kind, that has only one version. */
-function converter(sources: WebhookSources, { definition, subresource }: AdmissionAttributes) {
+function converter(sources: WebhookSources, { definition, subresource }: Call) {
   const hasOwnKind =
     subresource !== undefined &&
     definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
@@ -160,14 +162,9 @@ function patched(
   }
 }
 
-function annotate(
-  { annotate: add }: AdmissionAttributes,
-  { configuration, name }: Hook,
-  round: number,
-  index: number,
-  mutated: boolean,
-): void {
-  add?.(
+function noteCall(call: Call, { configuration, name }: Hook, round: number, index: number, mutated: boolean): void {
+  annotate(
+    call,
     `mutation.webhook.admission.k8s.io/round_${round}_index_${index}`,
     JSON.stringify({ configuration, webhook: name, mutated }),
   );

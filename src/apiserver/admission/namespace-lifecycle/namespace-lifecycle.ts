@@ -1,7 +1,8 @@
 import { type Namespace, newStatusError } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden, newNotFound, qualifiedResource } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { earlyName } from '../forbidden.ts';
 
 /** Namespaces that can't be deleted. */
@@ -21,26 +22,26 @@ export function namespaceLifecycle(namespaces: ResourceCache): AdmissionPlugin {
         definition.resource !== 'localsubjectaccessreviews'
       );
     },
-    admit(attributes, object) {
-      if (attributes.operation !== 'DELETE') checkNamespace(attributes, namespaces);
+    admit(call, object) {
+      if (call.operation !== 'DELETE') checkNamespace(call, namespaces);
       return object;
     },
-    validate(attributes) {
-      if (attributes.operation === 'DELETE') checkDeletion(attributes);
+    validate(call) {
+      if (call.operation === 'DELETE') checkDeletion(call);
     },
   };
 }
 
-function checkDeletion({ definition, name }: AdmissionAttributes): void {
+function checkDeletion({ definition, objectName: name }: Call): void {
   if (immortal.has(name)) throw newForbidden(definition, name, 'this namespace may not be deleted');
 }
 
-function checkNamespace(attributes: AdmissionAttributes, namespaces: ResourceCache): void {
-  const { definition, namespace } = attributes;
+function checkNamespace(call: Call, namespaces: ResourceCache): void {
+  const { definition, namespace } = call;
   const object = namespaces.objects.get('', namespace)?.object;
   if (object === undefined) throw newNotFound(namespacesResource, namespace);
-  if (attributes.operation !== 'CREATE' || (object as Namespace).status?.phase !== 'Terminating') return;
-  const name = earlyName(attributes);
+  if (call.operation !== 'CREATE' || (object as Namespace).status?.phase !== 'Terminating') return;
+  const name = earlyName(call);
   const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
   const subject = name === '' ? qualifiedResource(definition) : `${qualifiedResource(definition)} "${name}"`;
   throw newStatusError(403, 'Forbidden', `${subject} is forbidden: ${why}`, {

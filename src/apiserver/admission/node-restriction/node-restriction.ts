@@ -7,13 +7,14 @@ import type {
   ResourceSlice,
 } from '../../../api/index.ts';
 import { jsonEqual } from '../../../base/index.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
+import type { Call } from '../../call.ts';
 import { newNotFound } from '../../errors.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../server.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { newEarlyForbidden } from '../forbidden.ts';
-import { forbiddenLabels } from './labels.ts';
 import { apiReferenceOf } from '../pod-references.ts';
+import { forbiddenLabels } from './labels.ts';
 import { podWantsAudience, type VolumeSources } from './token-audience.ts';
 
 const nodePrefix = 'system:node:';
@@ -24,13 +25,13 @@ const mirrorPod = 'kubernetes.io/config.mirror';
 export interface NodeRestrictionSources extends VolumeSources {
   readonly pods: ResourceCache;
   readonly nodes: ResourceCache;
-  authorize(user: UserInfo, attributes: AuthorizationAttributes): AuthorizationDecision;
+  authorize(user: UserInfo, call: AuthorizationAttributes): AuthorizationDecision;
 }
 
 /** A request from a kubelet. object and old are as in the admission chain. */
 interface NodeRequest {
   readonly node: string;
-  readonly attributes: AdmissionAttributes;
+  readonly call: Call;
   readonly object: KubernetesObject | undefined;
   readonly old: KubernetesObject | undefined;
   readonly sources: NodeRestrictionSources;
@@ -64,10 +65,10 @@ export function nodeRestriction(sources: NodeRestrictionSources): AdmissionPlugi
     name: 'NodeRestriction',
     handles: (definition, operation) =>
       operation !== 'CONNECT' && rules.has(`${definition.resource}.${definition.group}`),
-    admit(attributes, object, old) {
-      const { user, definition } = attributes;
+    admit(call, object, old) {
+      const { user, definition } = call;
       if (!user.name.startsWith(nodePrefix) || !user.groups.includes(nodesGroup)) return object;
-      const request: NodeRequest = { node: user.name.slice(nodePrefix.length), attributes, object, old, sources };
+      const request: NodeRequest = { node: user.name.slice(nodePrefix.length), call, object, old, sources };
       if (request.node === '')
         throw refusal(request, `could not determine node from user ${JSON.stringify(user.name)}`);
       rules.get(`${definition.resource}.${definition.group}`)?.(request);
@@ -76,14 +77,14 @@ export function nodeRestriction(sources: NodeRestrictionSources): AdmissionPlugi
   };
 }
 
-function refusal({ attributes }: NodeRequest, why: string) {
-  return newEarlyForbidden(attributes, why);
+function refusal({ call }: NodeRequest, why: string) {
+  return newEarlyForbidden(call, why);
 }
 
 const quote = (text: string): string => JSON.stringify(text);
 
 function checkPods(request: NodeRequest): void {
-  const { subresource } = request.attributes;
+  const { subresource } = request.call;
   if (subresource === undefined) checkPod(request);
   else if (subresource === 'status') checkPodStatus(request);
   else if (subresource === 'eviction') checkEviction(request);
@@ -95,12 +96,12 @@ function checkPods(request: NodeRequest): void {
 }
 
 function checkPod(request: NodeRequest): void {
-  const { node, attributes } = request;
-  if (attributes.operation === 'CREATE') checkMirrorPod(request, request.object as Pod);
-  else if (attributes.operation !== 'DELETE') {
+  const { node, call } = request;
+  if (call.operation === 'CREATE') checkMirrorPod(request, request.object as Pod);
+  else if (call.operation !== 'DELETE') {
     throw refusal(
       request,
-      `unexpected operation ${quote(attributes.operation)}, node ${quote(node)} can only create and delete mirror pods`,
+      `unexpected operation ${quote(call.operation)}, node ${quote(node)} can only create and delete mirror pods`,
     );
   } else if ((request.old as Pod).spec.nodeName !== node)
     throw refusal(request, `node ${quote(node)} can only delete pods with spec.nodeName set to itself`);
@@ -140,8 +141,8 @@ function checkMirrorPod(request: NodeRequest, pod: Pod): void {
 }
 
 function checkPodStatus(request: NodeRequest): void {
-  const { node, attributes } = request;
-  if (attributes.operation !== 'UPDATE') throw refusal(request, `unexpected operation ${quote(attributes.operation)}`);
+  const { node, call } = request;
+  if (call.operation !== 'UPDATE') throw refusal(request, `unexpected operation ${quote(call.operation)}`);
   const old = request.old as Pod;
   const pod = request.object as Pod;
   const name = quote(node);
@@ -164,9 +165,9 @@ function sameOrEmpty(a: object | undefined, b: object | undefined): boolean {
 const isEmpty = (value: object | undefined): boolean => value === undefined || Object.keys(value).length === 0;
 
 function checkEviction(request: NodeRequest): void {
-  const { node, attributes, sources } = request;
-  if (attributes.operation !== 'CREATE') throw refusal(request, `unexpected operation ${attributes.operation}`);
-  const pod = existingPod(sources, attributes.namespace, attributes.name);
+  const { node, call, sources } = request;
+  if (call.operation !== 'CREATE') throw refusal(request, `unexpected operation ${call.operation}`);
+  const pod = existingPod(sources, call.namespace, call.objectName);
   if (pod.spec.nodeName !== node)
     throw refusal(request, `node ${node} can only evict pods with spec.nodeName set to itself`);
 }
@@ -179,12 +180,12 @@ function existingPod(sources: NodeRestrictionSources, namespace: string, name: s
 }
 
 function checkNode(request: NodeRequest): void {
-  const { node, attributes } = request;
-  if (attributes.name !== node)
-    throw refusal(request, `node ${quote(node)} is not allowed to modify node ${quote(attributes.name)}`);
-  if (attributes.operation === 'DELETE') return;
+  const { node, call } = request;
+  if (call.objectName !== node)
+    throw refusal(request, `node ${quote(node)} is not allowed to modify node ${quote(call.objectName)}`);
+  if (call.operation === 'DELETE') return;
   const next = request.object as Node;
-  if (attributes.operation === 'CREATE') {
+  if (call.operation === 'CREATE') {
     if (next.spec?.configSource !== undefined)
       throw refusal(request, `node ${quote(node)} is not allowed to create pods with a non-nil configSource`);
     const labels = forbiddenLabels(next.metadata.labels);
@@ -205,9 +206,9 @@ function checkNode(request: NodeRequest): void {
 }
 
 function checkClaim(request: NodeRequest): void {
-  const { node, attributes } = request;
-  if (attributes.subresource !== 'status') throw refusal(request, 'may only update PVC status');
-  if (attributes.operation !== 'UPDATE') throw refusal(request, `unexpected operation ${quote(attributes.operation)}`);
+  const { node, call } = request;
+  if (call.subresource !== 'status') throw refusal(request, 'may only update PVC status');
+  if (call.operation !== 'UPDATE') throw refusal(request, `unexpected operation ${quote(call.operation)}`);
   if (
     jsonEqual(
       withoutQuantity(request.object as PersistentVolumeClaim),
@@ -235,14 +236,14 @@ function withoutQuantity(claim: PersistentVolumeClaim): object {
 }
 
 function checkServiceAccount(request: NodeRequest): void {
-  const { node, attributes, sources } = request;
-  if (attributes.operation !== 'CREATE' || attributes.subresource !== 'token') return;
+  const { node, call, sources } = request;
+  if (call.operation !== 'CREATE' || call.subresource !== 'token') return;
   const { spec } = request.object as AuthenticationV1TokenRequest;
   const reference = spec.boundObjectRef;
   if (reference?.apiVersion !== 'v1' || reference.kind !== 'Pod' || !reference.name)
     throw refusal(request, 'node requested token not bound to a pod');
   if (!reference.uid) throw refusal(request, 'node requested token with a pod binding without a uid');
-  const pod = existingPod(sources, attributes.namespace, reference.name);
+  const pod = existingPod(sources, call.namespace, reference.name);
   if (reference.uid !== pod.metadata.uid) {
     throw refusal(
       request,
@@ -256,7 +257,7 @@ function checkServiceAccount(request: NodeRequest): void {
 
 /** Kubernetes: validateNodeServiceAccountAudience. */
 function checkAudience(request: NodeRequest, pod: Pod, audiences: readonly string[]): void {
-  const { attributes, sources } = request;
+  const { call, sources } = request;
   if (audiences.length > 1) throw refusal(request, 'node may only request 0 or 1 audiences');
   const audience = audiences[0] ?? '';
   const { found, errors } = podWantsAudience(pod, audience, sources);
@@ -270,35 +271,35 @@ function checkAudience(request: NodeRequest, pod: Pod, audiences: readonly strin
     verb: 'request-serviceaccounts-token-audience',
     group: '',
     resource: audience,
-    namespace: attributes.namespace,
-    name: attributes.name,
+    namespace: call.namespace,
+    name: call.objectName,
   };
-  if (sources.authorize(attributes.user, asked).allowed) return;
+  if (sources.authorize(call.user, asked).allowed) return;
   throw refusal(
     request,
-    `audience ${quote(audience)} not found in pod spec volume, ${attributes.user.name} is not authorized to request tokens for this audience`,
+    `audience ${quote(audience)} not found in pod spec volume, ${call.user.name} is not authorized to request tokens for this audience`,
   );
 }
 
 function checkLease(request: NodeRequest): void {
-  if (request.attributes.namespace !== nodeLeases)
+  if (request.call.namespace !== nodeLeases)
     throw refusal(request, `can only access leases in the ${quote(nodeLeases)} system namespace`);
   checkOwnName(request, 'can only access node lease with the same name as the requesting node');
 }
 
 function checkOwnName(request: NodeRequest, why: string): void {
-  const { attributes, node, object } = request;
-  const name = attributes.operation === 'CREATE' ? object?.metadata.name : attributes.name;
+  const { call, node, object } = request;
+  const name = call.operation === 'CREATE' ? object?.metadata.name : call.objectName;
   if (name !== node) throw refusal(request, why);
 }
 
 function checkResourceSlice(request: NodeRequest): void {
-  const { attributes, node } = request;
-  if (attributes.operation === 'UPDATE') return;
-  const slice = (attributes.operation === 'CREATE' ? request.object : request.old) as ResourceSlice;
+  const { call, node } = request;
+  if (call.operation === 'UPDATE') return;
+  const slice = (call.operation === 'CREATE' ? request.object : request.old) as ResourceSlice;
   if (slice.spec.nodeName === node) return;
   throw refusal(
     request,
-    `can only ${attributes.operation === 'CREATE' ? 'create' : 'delete'} ResourceSlice with the same NodeName as the requesting node`,
+    `can only ${call.operation === 'CREATE' ? 'create' : 'delete'} ResourceSlice with the same NodeName as the requesting node`,
   );
 }

@@ -14,7 +14,7 @@ export function persistentVolumeClaimResize(classes: ResourceCache): AdmissionPl
       definition.group === '' &&
       operation === 'UPDATE' &&
       subresource === undefined,
-    validate({ definition, name }, object, oldObject) {
+    validate({ definition, objectName: name }, object, oldObject) {
       const claim = object as PersistentVolumeClaim;
       const old = oldObject as PersistentVolumeClaim;
       if (compareQuantities(sizeOf(claim), sizeOf(old)) <= 0) return;

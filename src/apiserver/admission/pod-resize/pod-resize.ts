@@ -10,9 +10,10 @@ import {
   formatQuantity,
   type StatusError,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 
 const osLabel = 'kubernetes.io/os';
 
@@ -22,17 +23,17 @@ export function podResize(nodes: ResourceCache): AdmissionPlugin {
     name: 'PodResizeValidator',
     handles: (definition, operation, subresource) =>
       definition.resource === 'pods' && definition.group === '' && operation === 'UPDATE' && subresource === 'resize',
-    validate(attributes, object, old) {
+    validate(call, object, old) {
       const pod = object as Pod;
       const { nodeName = '' } = pod.spec;
       if (nodeName === '' || pod.metadata.generation === old?.metadata.generation) return;
       const node = nodes.objects.get('', nodeName)?.object as Node | undefined;
       if (node === undefined)
-        throw newForbidden(attributes.definition, attributes.name, `node ${JSON.stringify(nodeName)} not found`);
+        throw newForbidden(call.definition, call.objectName, `node ${JSON.stringify(nodeName)} not found`);
       const os = node.metadata.labels?.[osLabel] ?? 'linux';
       if (os !== 'linux')
         throw refusal(
-          attributes,
+          call,
           `pod resize is only supported on linux nodes, node ${JSON.stringify(nodeName)} is ${JSON.stringify(os)}`,
           'UnsupportedPlatform',
         );
@@ -41,16 +42,12 @@ export function podResize(nodes: ResourceCache): AdmissionPlugin {
         excessOf('memory', quantityValue, pod, node),
       ].filter((text) => text !== undefined);
       if (excess.length > 0)
-        throw refusal(
-          attributes,
-          `node didn't have enough allocatable resources: ${excess.join('; ')}`,
-          'NodeCapacity',
-        );
+        throw refusal(call, `node didn't have enough allocatable resources: ${excess.join('; ')}`, 'NodeCapacity');
     },
   };
 }
 
-function refusal({ definition, name }: AdmissionAttributes, why: string, reason: string): StatusError {
+function refusal({ definition, objectName: name }: Call, why: string, reason: string): StatusError {
   const { message, details } = newForbidden(definition, name, why).status;
   return newStatusError(403, 'Forbidden', message ?? '', { ...details, causes: [{ reason }] });
 }

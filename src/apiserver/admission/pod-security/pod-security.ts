@@ -7,10 +7,11 @@ import {
   type PodSpec,
   type ResourceDefinition,
 } from '../../../api/index.ts';
+import type { Clock } from '../../../world/index.ts';
+import { annotate, type Call, warn } from '../../call.ts';
 import { newForbidden, newInternalError } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { Clock } from '../../../world/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { hasPodTemplate, podTemplateOf } from '../pod-template.ts';
 import { evaluatePod, type Violations, violationDetails, violationReasons } from './evaluate.ts';
 import {
@@ -78,11 +79,11 @@ export function podSecurity(sources: PodSecuritySources, configuration = default
       if (isCore(definition, 'pods')) return subresource === undefined || !ignoredSubresources.has(subresource);
       return subresource === undefined && (isCore(definition, 'namespaces') || hasPodTemplate(definition));
     },
-    validate(attributes, object, old) {
+    validate(call, object, old) {
       if (object === undefined) return;
-      if (isCore(attributes.definition, 'pods')) plugin.validatePod(attributes, object as Pod, old as Pod | undefined);
-      else if (isCore(attributes.definition, 'namespaces')) plugin.validateNamespace(attributes, object, old);
-      else plugin.validateController(attributes, object);
+      if (isCore(call.definition, 'pods')) plugin.validatePod(call, object as Pod, old as Pod | undefined);
+      else if (isCore(call.definition, 'namespaces')) plugin.validateNamespace(call, object, old);
+      else plugin.validateController(call, object);
     },
   };
 }
@@ -104,17 +105,13 @@ class PodSecurity {
     this.withoutLabels = { policy: configuration.defaults, errors: [] };
   }
 
-  validateNamespace(
-    attributes: AdmissionAttributes,
-    namespace: KubernetesObject,
-    old: KubernetesObject | undefined,
-  ): void {
-    const { definition, name } = attributes;
+  validateNamespace(call: Call, namespace: KubernetesObject, old: KubernetesObject | undefined): void {
+    const { definition, objectName: name } = call;
     const next = policyOf(namespace.metadata.labels, this.configuration.defaults);
     const refuse = () => newInvalidError(definition.group, definition.kind, name, next.errors);
     if (old === undefined) {
       if (next.errors.length > 0) throw refuse();
-      this.warnOfExemption(attributes, namespace, next.policy);
+      this.warnOfExemption(call, namespace, next.policy);
       return;
     }
     if (namespace.metadata.labels === old.metadata.labels) return;
@@ -124,60 +121,56 @@ class PodSecurity {
     const before = previous.policy.enforce;
     if (isSameLevelVersion(enforce, before) || enforce.level === 'privileged') return;
     if (enforce.minor === before.minor && compareLevels(enforce.level, before.level) < 1) return;
-    if (this.warnOfExemption(attributes, namespace, next.policy)) return;
-    for (const text of this.podsInNamespace(name, enforce)) attributes.warn(text);
+    if (this.warnOfExemption(call, namespace, next.policy)) return;
+    for (const text of this.podsInNamespace(name, enforce)) warn(call, text);
   }
 
-  validatePod(attributes: AdmissionAttributes, pod: Pod, old: Pod | undefined): void {
-    if (this.isExempt(attributes)) return;
-    const namespace = this.sources.namespaces.objects.get('', attributes.namespace)?.object;
+  validatePod(call: Call, pod: Pod, old: Pod | undefined): void {
+    if (this.isExempt(call)) return;
+    const namespace = this.sources.namespaces.objects.get('', call.namespace)?.object;
     if (namespace === undefined) {
-      const text = `failed to lookup namespace ${JSON.stringify(attributes.namespace)}`;
-      annotate(
-        attributes,
-        'error',
-        `Internal error occurred: ${text}: namespaces ${JSON.stringify(attributes.namespace)} not found`,
-      );
+      const text = `failed to lookup namespace ${JSON.stringify(call.namespace)}`;
+      note(call, 'error', `Internal error occurred: ${text}: namespaces ${JSON.stringify(call.namespace)} not found`);
       throw newInternalError(text);
     }
     const parsed = this.policyOfNamespace(namespace);
     if (parsed.errors.length === 0 && isFullyPrivileged(parsed.policy)) {
-      annotate(attributes, 'enforce-policy', 'privileged:latest');
+      note(call, 'enforce-policy', 'privileged:latest');
       return;
     }
     if (old !== undefined && !isSignificantUpdate(pod.spec, old.spec)) return;
-    this.evaluate(attributes, parsed, pod.spec, pod.metadata.annotations, true);
+    this.evaluate(call, parsed, pod.spec, pod.metadata.annotations, true);
   }
 
-  validateController(attributes: AdmissionAttributes, object: KubernetesObject): void {
-    if (this.isExempt(attributes)) return;
-    const namespace = this.sources.namespaces.objects.get('', attributes.namespace)?.object;
+  validateController(call: Call, object: KubernetesObject): void {
+    if (this.isExempt(call)) return;
+    const namespace = this.sources.namespaces.objects.get('', call.namespace)?.object;
     if (namespace === undefined) {
-      const name = JSON.stringify(attributes.namespace);
-      annotate(attributes, 'error', `failed to lookup namespace ${name}: namespaces ${name} not found`);
+      const name = JSON.stringify(call.namespace);
+      note(call, 'error', `failed to lookup namespace ${name}: namespaces ${name} not found`);
       return;
     }
     const parsed = this.policyOfNamespace(namespace);
     const { warn, audit } = parsed.policy;
     if (parsed.errors.length === 0 && warn.level === 'privileged' && audit.level === 'privileged') return;
-    const { definition } = attributes;
+    const { definition } = call;
     const template = podTemplateOf(definition, object);
     if (template?.spec === undefined) return;
-    this.evaluate(attributes, parsed, template.spec, template.metadata?.annotations, false);
+    this.evaluate(call, parsed, template.spec, template.metadata?.annotations, false);
   }
 
   private evaluate(
-    attributes: AdmissionAttributes,
+    call: Call,
     { policy, errors }: ParsedPolicy,
     spec: PodSpec,
     annotations: Readonly<Record<string, string>> | undefined,
     enforces: boolean,
   ): void {
     if (this.configuration.exemptions.runtimeClasses.includes(spec.runtimeClassName || '\0')) {
-      annotate(attributes, 'exempt', 'runtimeClass');
+      note(call, 'exempt', 'runtimeClass');
       return;
     }
-    if (errors.length > 0) annotate(attributes, 'error', `Failed to parse policy: ${errorsText(errors)}`);
+    if (errors.length > 0) note(call, 'error', `Failed to parse policy: ${errorsText(errors)}`);
     const results = new Map<string, Violations>();
     const violationsOf = (wanted: LevelVersion): Violations => {
       const key = levelVersionText(wanted);
@@ -188,24 +181,23 @@ class PodSecurity {
       }
       return violations;
     };
-    if (enforces) annotate(attributes, 'enforce-policy', levelVersionText(policy.enforce));
+    if (enforces) note(call, 'enforce-policy', levelVersionText(policy.enforce));
     const recorded = violationsOf(policy.audit);
     if (recorded.length > 0)
-      annotate(
-        attributes,
+      note(
+        call,
         'audit-violations',
         `would violate PodSecurity ${quoted(policy.audit)}: ${violationDetails(recorded)}`,
       );
     const enforced = enforces ? violationsOf(policy.enforce) : [];
     if (enforced.length > 0)
       throw newForbidden(
-        attributes.definition,
-        attributes.name,
+        call.definition,
+        call.objectName,
         `violates PodSecurity ${quoted(policy.enforce)}: ${violationDetails(enforced)}`,
       );
     const warned = violationsOf(policy.warn);
-    if (warned.length > 0)
-      attributes.warn(`would violate PodSecurity ${quoted(policy.warn)}: ${violationDetails(warned)}`);
+    if (warned.length > 0) warn(call, `would violate PodSecurity ${quoted(policy.warn)}: ${violationDetails(warned)}`);
   }
 
   /** Pods of one controller are similar, so one of each is checked first. Kubernetes: EvaluatePodsInNamespace. */
@@ -273,19 +265,19 @@ class PodSecurity {
     return parsed;
   }
 
-  private isExempt(attributes: AdmissionAttributes): boolean {
+  private isExempt(call: Call): boolean {
     const { namespaces, usernames } = this.configuration.exemptions;
-    const why = namespaces.includes(attributes.namespace)
+    const why = namespaces.includes(call.namespace)
       ? 'namespace'
-      : usernames.includes(attributes.user.name)
+      : usernames.includes(call.user.name)
         ? 'user'
         : undefined;
-    if (why !== undefined) annotate(attributes, 'exempt', why);
+    if (why !== undefined) note(call, 'exempt', why);
     return why !== undefined;
   }
 
   /** Returns true if the namespace is exempt, and adds a warning if necessary. Kubernetes: exemptNamespaceWarning. */
-  private warnOfExemption(attributes: AdmissionAttributes, { metadata }: KubernetesObject, policy: Policy): boolean {
+  private warnOfExemption(call: Call, { metadata }: KubernetesObject, policy: Policy): boolean {
     if (!this.configuration.exemptions.namespaces.includes(metadata.name)) return false;
     if (isFullyPrivileged(policy) || isEquivalent(policy, this.configuration.defaults)) return true;
     const { labels = {} } = metadata;
@@ -297,7 +289,8 @@ class PodSecurity {
           Object.hasOwn(labels, `${podSecurityPrefix}${mode}-version`),
       )
       .map((mode) => `${mode}=${levelVersionText(policy[mode])}`);
-    attributes.warn(
+    warn(
+      call,
       `namespace ${JSON.stringify(metadata.name)} is exempt from Pod Security, and the policy (${modes.join(', ')}) will be ignored`,
     );
     return true;
@@ -306,8 +299,8 @@ class PodSecurity {
 
 const quoted = (wanted: LevelVersion): string => `"${levelVersionText(wanted)}"`;
 
-function annotate(attributes: AdmissionAttributes, key: string, value: string): void {
-  attributes.annotate?.(podSecurityPrefix + key, value);
+function note(call: Call, key: string, value: string): void {
+  annotate(call, podSecurityPrefix + key, value);
 }
 
 /** Kubernetes: field.ErrorList.ToAggregate. */

@@ -7,8 +7,8 @@ import {
   type Selector,
   selectorOf,
 } from '../../../api/index.ts';
+import type { Call, AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionOperation } from '../chain.ts';
 import type { Equivalents } from '../webhook/hook-source.ts';
 import { matchesRule } from '../webhook/hooks.ts';
 import { isSelected } from '../webhook/selection.ts';
@@ -61,27 +61,26 @@ export function matchedDefinition(
   constraints: Constraints | undefined,
   namespaces: ResourceCache,
   equivalents: Equivalents,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): ResourceDefinition | undefined {
-  const { definition } = attributes;
+  const { definition } = call;
   if (constraints === undefined) return definition;
-  if (!isSelected(constraints, namespaces, attributes, object, old)) return undefined;
-  if (ruleMatch(constraints.excluded, constraints.matchesEquivalent, equivalents, attributes) !== undefined)
-    return undefined;
+  if (!isSelected(constraints, namespaces, call, object, old)) return undefined;
+  if (ruleMatch(constraints.excluded, constraints.matchesEquivalent, equivalents, call) !== undefined) return undefined;
   return constraints.rules.length === 0
     ? definition
-    : ruleMatch(constraints.rules, constraints.matchesEquivalent, equivalents, attributes);
+    : ruleMatch(constraints.rules, constraints.matchesEquivalent, equivalents, call);
 }
 
 function ruleMatch(
   rules: readonly NamedRuleWithOperations[],
   matchesEquivalent: boolean,
   equivalents: Equivalents,
-  attributes: AdmissionAttributes,
+  call: Call,
 ): ResourceDefinition | undefined {
-  const { definition, operation, subresource = '', name } = attributes;
+  const { definition, operation, subresource = '', objectName: name } = call;
   const namesMatch = ({ resourceNames = [] }: NamedRuleWithOperations): boolean =>
     resourceNames.length === 0 || resourceNames.includes(name);
   if (rules.some((rule) => matchesRule(rule, definition, operation, subresource) && namesMatch(rule)))

@@ -1,7 +1,7 @@
 import type { KubernetesObject, MatchResources, ParamRef, ResourceDefinition } from '../../../api/index.ts';
+import type { AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { ByOperation } from '../by-operation.ts';
-import type { AdmissionOperation } from '../chain.ts';
 import type { Equivalents } from '../webhook/hook-source.ts';
 import { type Constraints, constraintsOf, couldMatch } from './matching.ts';
 

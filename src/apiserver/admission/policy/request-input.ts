@@ -1,8 +1,8 @@
 import type { KubernetesObject, Namespace, ResourceDefinition } from '../../../api/index.ts';
 import type { Authorize } from '../../../cel/index.ts';
+import type { AuthorizationAttributes, UserInfo } from '../../attributes.ts';
+import type { Call } from '../../call.ts';
 import { newNotFound } from '../../errors.ts';
-import type { AuthorizationAttributes, UserInfo } from '../../server.ts';
-import type { AdmissionAttributes } from '../chain.ts';
 import { namespaceOf, newReview } from '../webhook/review.ts';
 import type { PolicyInput } from './evaluation.ts';
 import type { PolicySources } from './sources.ts';
@@ -13,7 +13,7 @@ export type RequestInput = Omit<PolicyInput, 'params'>;
 /** Prepares a request for expressions. Its objects have the version that a policy names. */
 export function requestInput(
   sources: Pick<PolicySources, 'namespaces' | 'authorize'>,
-  attributes: AdmissionAttributes,
+  attributes: Call,
   matched: ResourceDefinition,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
@@ -21,7 +21,7 @@ export function requestInput(
   const { request } = newReview('v1', '', attributes, matched, { object, old }) as {
     readonly request: { readonly object: KubernetesObject | null; readonly oldObject: KubernetesObject | null };
   };
-  const { definition, subresource = '', name } = attributes;
+  const { definition, subresource = '', objectName: name } = attributes;
   return {
     object: request.object,
     oldObject: request.oldObject,
@@ -41,7 +41,7 @@ export function requestInput(
 /** The namespace that contains the object; a Namespace has none. Throws 404 if it does not exist. */
 function namespaceObject(
   { namespaces }: Pick<PolicySources, 'namespaces'>,
-  { definition, namespace }: AdmissionAttributes,
+  { definition, namespace }: Call,
 ): Namespace | undefined {
   if (namespace === '' || (definition.resource === 'namespaces' && definition.group === '')) return undefined;
   const found = namespaces.objects.get('', namespace)?.object as Namespace | undefined;

@@ -1,6 +1,7 @@
 import { splitApiVersion, type ResourceDefinition } from '../../../api/index.ts';
 import type { Transport } from '../../../client/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, ResourceTable, UserInfo } from '../../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
+import type { ResourceTable } from '../../served-resources.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Equivalents } from '../webhook/hook-source.ts';
 import type { ConvertTo } from '../webhook/versions.ts';

@@ -34,23 +34,23 @@ export function priority(classes: ResourceCache): AdmissionPlugin {
         subresource === undefined
       );
     },
-    validate(attributes, object) {
+    validate(call, object) {
       const { globalDefault, metadata } = object as PriorityClass;
-      if (attributes.definition.kind !== 'PriorityClass' || globalDefault !== true) return;
+      if (call.definition.kind !== 'PriorityClass' || globalDefault !== true) return;
       const other = defaultClass();
-      if (other === undefined || (attributes.operation === 'UPDATE' && other.metadata.name === metadata.name)) return;
+      if (other === undefined || (call.operation === 'UPDATE' && other.metadata.name === metadata.name)) return;
       throw newForbidden(
-        attributes.definition,
+        call.definition,
         metadata.name,
         `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`,
       );
     },
-    admit(attributes, object, old) {
-      if (attributes.definition.kind !== 'Pod') return object;
+    admit(call, object, old) {
+      if (call.definition.kind !== 'Pod') return object;
       const pod = object as Pod;
-      if (attributes.operation === 'UPDATE') return withKept(pod, old as Pod);
+      if (call.operation === 'UPDATE') return withKept(pod, old as Pod);
       const { spec } = pod;
-      const refuse = (why: string) => newEarlyForbidden(attributes, why);
+      const refuse = (why: string) => newEarlyForbidden(call, why);
       let name = spec.priorityClassName ?? '';
       let value = 0;
       let policy = defaultPolicy;

@@ -15,8 +15,8 @@ import {
   subtractAmounts,
   withoutZeros,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
-import type { AdmissionAttributes } from '../chain.ts';
 
 /** A resource that may be used only if a quota covers it. Kubernetes: resourcequota's LimitedResource. */
 export interface LimitedResource {
@@ -36,7 +36,7 @@ export interface RunningQuota {
 
 /** What a request wants to use. */
 export interface ChargeRequest {
-  readonly attributes: AdmissionAttributes;
+  readonly call: Call;
   readonly evaluator: QuotaEvaluator;
   readonly object: KubernetesObject;
   readonly old: KubernetesObject | undefined;
@@ -57,9 +57,9 @@ export function checkRequest(
   limited: readonly LimitedResource[],
   nowMs: number,
 ): readonly RunningQuota[] {
-  const { attributes, evaluator, object } = request;
-  const { group, resource } = attributes.definition;
-  const refuse = (why: string): StatusError => newForbidden(attributes.definition, attributes.name, why);
+  const { call, evaluator, object } = request;
+  const { group, resource } = call.definition;
+  const refuse = (why: string): StatusError => newForbidden(call.definition, call.objectName, why);
   const limitedScopes = limited.flatMap(({ matchScopes = [] }) =>
     matchScopes.filter((selector) => evaluator.matchesScope?.(selector, object)),
   );
@@ -107,7 +107,7 @@ export function checkRequest(
     const running = quotas[index] as RunningQuota;
     const requested = maskAmounts(delta, running.hard.keys());
     const used = addAmounts(running.used, requested);
-    if (attributes.subresource !== 'status') checkFits(running, requested, used, refuse);
+    if (call.subresource !== 'status') checkFits(running, requested, used, refuse);
     next[index] = { ...running, used };
   }
   return next;
@@ -115,7 +115,7 @@ export function checkRequest(
 
 /** What each relevant quota is charged, without zeros. If no quota is relevant, the index is -1. */
 function deltasOf(
-  { attributes, evaluator, old }: ChargeRequest,
+  { call, evaluator, old }: ChargeRequest,
   quotas: readonly RunningQuota[],
   interesting: readonly number[],
   usage: Amounts,
@@ -127,7 +127,7 @@ function deltasOf(
     const running = quotas[index];
     // If the object did not count for this quota before, all of its usage is new.
     const covered =
-      attributes.operation === 'UPDATE' &&
+      call.operation === 'UPDATE' &&
       old !== undefined &&
       (running === undefined ||
         (evaluator.matchingResources([...running.hard.keys()]).length > 0 && inScope(evaluator, running.quota, old)));

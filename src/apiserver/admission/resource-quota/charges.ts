@@ -43,7 +43,7 @@ export class Charges {
 
   /** Returns undefined if the request costs nothing. Throws or rejects if it does not fit. */
   charge(request: ChargeRequest): Promise<void> | undefined {
-    const { namespace, dryRun } = request.attributes;
+    const { namespace, dryRun } = request.call;
     const quotas = this.access.quotasOf(namespace);
     if (quotas.length === 0 && this.limited.length === 0) return undefined;
     if (!this.waiting.has(namespace)) {
@@ -101,7 +101,7 @@ export class Charges {
       try {
         const next = checkRequest(running, waiter.request, this.limited, nowMs);
         if (
-          waiter.request.attributes.dryRun ||
+          waiter.request.call.dryRun ||
           next.every((quota, index) => sameAmounts(quota.used, running[index]?.used ?? quota.used))
         )
           settle(pending);

@@ -6,11 +6,12 @@ import {
 } from '../../../api/index.ts';
 import type { Transport } from '../../../client/index.ts';
 import type { Clock } from '../../../world/index.ts';
+import type { AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { ByNamespace } from '../by-namespace.ts';
-import type { AdmissionOperation, AdmissionPlugin } from '../chain.ts';
-import { Charges } from './charges.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import type { LimitedResource } from './charge.ts';
+import { Charges } from './charges.ts';
 
 export interface ResourceQuotaSources {
   readonly quotas: ResourceCache;
@@ -57,16 +58,16 @@ export function resourceQuota(
     name: 'ResourceQuota',
     handles: (definition, operation, subresource) =>
       definition.namespaced && mayCost(evaluatorOf(definition), operation, subresource),
-    validate(attributes, object, old) {
-      if (limited.length === 0 && byNamespace.get(attributes.namespace).length === 0) return undefined;
-      const evaluator = evaluatorOf(attributes.definition);
+    validate(call, object, old) {
+      if (limited.length === 0 && byNamespace.get(call.namespace).length === 0) return undefined;
+      const evaluator = evaluatorOf(call.definition);
       if (evaluator === undefined || object === undefined) return undefined;
       if (
-        attributes.operation === 'UPDATE' &&
-        (old === undefined || evaluator.updates?.admitted(attributes.subresource ?? '', object, old) !== true)
+        call.operation === 'UPDATE' &&
+        (old === undefined || evaluator.updates?.admitted(call.subresource ?? '', object, old) !== true)
       )
         return undefined;
-      return charges.charge({ attributes, evaluator, object, old });
+      return charges.charge({ call, evaluator, object, old });
     },
   };
 }

@@ -7,9 +7,10 @@ import {
   type RuntimeClass,
   sameAmounts,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { earlyName } from '../forbidden.ts';
 import { mergeTolerations } from './merge-tolerations.ts';
 
@@ -17,59 +18,59 @@ const mismatch = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defi
 
 /** Gives a pod the overhead and the scheduling rules of its runtime class. Kubernetes: admission/runtimeclass. */
 export function runtimeClass(classes: ResourceCache): AdmissionPlugin {
-  const classOf = (attributes: AdmissionAttributes, { spec }: Pod): RuntimeClass | undefined => {
+  const classOf = (call: Call, { spec }: Pod): RuntimeClass | undefined => {
     if (spec.runtimeClassName === undefined) return undefined;
     const found = classes.objects.get('', spec.runtimeClassName)?.object as RuntimeClass | undefined;
     if (found === undefined)
-      throw refusal(attributes, `pod rejected: RuntimeClass ${JSON.stringify(spec.runtimeClassName)} not found`);
+      throw refusal(call, `pod rejected: RuntimeClass ${JSON.stringify(spec.runtimeClassName)} not found`);
     return found;
   };
   return {
     name: 'RuntimeClass',
     handles: (definition, operation, subresource) =>
       definition.resource === 'pods' && definition.group === '' && operation === 'CREATE' && subresource === undefined,
-    admit(attributes, object) {
+    admit(call, object) {
       const pod = object as Pod;
-      const found = classOf(attributes, pod);
+      const found = classOf(call, pod);
       if (found === undefined) return pod;
-      const spec = withScheduling(attributes, withOverhead(attributes, pod.spec, found), found);
+      const spec = withScheduling(call, withOverhead(call, pod.spec, found), found);
       return spec === pod.spec ? pod : ({ ...pod, spec } as KubernetesObject);
     },
-    validate(attributes, object) {
+    validate(call, object) {
       const pod = object as Pod;
-      const overhead = classOf(attributes, pod)?.overhead;
+      const overhead = classOf(call, pod)?.overhead;
       if (overhead === undefined && pod.spec.overhead === undefined) return;
       if (overhead === undefined)
         throw refusal(
-          attributes,
+          call,
           'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
-          attributes.name,
+          call.objectName,
         );
       if (!sameAmounts(amountsOf(overhead.podFixed), amountsOf(pod.spec.overhead)))
-        throw refusal(attributes, mismatch, attributes.name);
+        throw refusal(call, mismatch, call.objectName);
     },
   };
 }
 
 /** Both phases use the same text, but only the second one knows a generated name. */
-function refusal(attributes: AdmissionAttributes, why: string, name = earlyName(attributes)) {
-  return newForbidden(attributes.definition, name, why);
+function refusal(call: Call, why: string, name = earlyName(call)) {
+  return newForbidden(call.definition, name, why);
 }
 
-function withOverhead(attributes: AdmissionAttributes, spec: PodSpec, { overhead }: RuntimeClass): PodSpec {
+function withOverhead(call: Call, spec: PodSpec, { overhead }: RuntimeClass): PodSpec {
   if (overhead === undefined) return spec;
   const given: Amounts = amountsOf(spec.overhead);
-  if (given.size > 0 && !sameAmounts(given, amountsOf(overhead.podFixed))) throw refusal(attributes, mismatch);
+  if (given.size > 0 && !sameAmounts(given, amountsOf(overhead.podFixed))) throw refusal(call, mismatch);
   return overhead.podFixed === undefined ? spec : { ...spec, overhead: overhead.podFixed };
 }
 
-function withScheduling(attributes: AdmissionAttributes, spec: PodSpec, { scheduling }: RuntimeClass): PodSpec {
+function withScheduling(call: Call, spec: PodSpec, { scheduling }: RuntimeClass): PodSpec {
   if (scheduling === undefined) return spec;
   const given = spec.nodeSelector ?? {};
   for (const [key, value] of Object.entries(scheduling.nodeSelector ?? {})) {
     if (!Object.hasOwn(given, key) || given[key] === value) continue;
     throw refusal(
-      attributes,
+      call,
       `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${given[key] ?? ''}`,
     );
   }

@@ -15,8 +15,8 @@ import { deepFreeze } from '../../../base/index.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { AdmissionPlugin } from '../chain.ts';
-import { hasSecretReference } from '../pod-references.ts';
 import { newEarlyForbidden } from '../forbidden.ts';
+import { hasSecretReference } from '../pod-references.ts';
 import { Accounts, defaultAccount } from './accounts.ts';
 import { limitsSecrets, unlistedEphemeralSecret, unlistedSecret } from './secret-references.ts';
 
@@ -47,26 +47,26 @@ export function serviceAccount(cache: ResourceCache, clock: Clock, random: Rando
       definition.group === '' &&
       ((operation === 'CREATE' && subresource === undefined) ||
         (operation === 'UPDATE' && subresource === 'ephemeralcontainers')),
-    admit(attributes, object) {
-      if (attributes.operation !== 'CREATE') return object;
+    admit(call, object) {
+      if (call.operation !== 'CREATE') return object;
       const pod = object as Pod;
-      const refuse: Refuse = (why) => newEarlyForbidden(attributes, why);
+      const refuse: Refuse = (why) => newEarlyForbidden(call, why);
       if (isMirrorPod(pod)) return checkMirrorPod(pod, refuse);
       const name = pod.spec.serviceAccountName || defaultAccount;
-      const account = accounts.get(attributes.namespace, name);
+      const account = accounts.get(call.namespace, name);
       if (account !== undefined) return withAccount(pod, account, random, refuse);
-      const missing = () => refuse(missingText(attributes.namespace, name));
+      const missing = () => refuse(missingText(call.namespace, name));
       if (name !== defaultAccount) throw missing();
       // If the namespace is new, the controller may not have created the account yet.
-      return accounts.whenDefault(attributes.namespace).then((late) => {
+      return accounts.whenDefault(call.namespace).then((late) => {
         if (late === undefined) throw missing();
         return withAccount(pod, late, random, refuse);
       });
     },
-    validate(attributes, object) {
+    validate(call, object) {
       const pod = object as Pod;
-      const { namespace, operation } = attributes;
-      const refuse: Refuse = (why) => newForbidden(attributes.definition, attributes.name, why);
+      const { namespace, operation } = call;
+      const refuse: Refuse = (why) => newForbidden(call.definition, call.objectName, why);
       if (operation === 'CREATE' && isMirrorPod(pod)) {
         checkMirrorPod(pod, refuse);
         return;

@@ -6,8 +6,9 @@ import {
   type ValidatingAdmissionPolicy,
 } from '../../../api/index.ts';
 import { messageOf } from '../../../base/index.ts';
+import { annotate, type Call, warn } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { matchedDefinition } from '../policy/matching.ts';
 import { collectParams, ConfigurationError, paramResource } from '../policy/params.ts';
 import { type AnyBinding, type PolicyHook, PolicySource } from '../policy/policy-source.ts';
@@ -44,22 +45,22 @@ export function validatingAdmissionPolicy(sources: PolicySources): AdmissionPlug
   return {
     name: 'ValidatingAdmissionPolicy',
     handles: (definition) => !isExempt(definition),
-    validate(attributes, given, old) {
-      const hooks = policies.hooksFor(attributes.definition, attributes.operation, attributes.subresource);
+    validate(call, given, old) {
+      const hooks = policies.hooksFor(call.definition, call.operation, call.subresource);
       if (hooks.length === 0) return undefined;
-      const object = attributes.operation === 'DELETE' ? undefined : given;
-      const invocations = hooks.flatMap((hook) => invocationsOf(sources, hook, attributes, object, old));
+      const object = call.operation === 'DELETE' ? undefined : given;
+      const invocations = hooks.flatMap((hook) => invocationsOf(sources, hook, call, object, old));
       if (invocations.length === 0) return undefined;
       if (
         invocations.every(
           (invocation): invocation is Invocation =>
-            !(invocation instanceof Promise) && invocation.matched === attributes.definition,
+            !(invocation instanceof Promise) && invocation.matched === call.definition,
         )
       ) {
-        dispatch(sources, attributes, invocations, new Map([[attributes.definition, { object, old }]]));
+        dispatch(sources, call, invocations, new Map([[call.definition, { object, old }]]));
         return undefined;
       }
-      return dispatchLater(sources, attributes, invocations, object, old);
+      return dispatchLater(sources, call, invocations, object, old);
     },
   };
 }
@@ -67,11 +68,11 @@ export function validatingAdmissionPolicy(sources: PolicySources): AdmissionPlug
 function invocationsOf(
   sources: PolicySources,
   hook: Hook,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): readonly (Invocation | Promise<Invocation>)[] {
-  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, attributes, object, old);
+  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, call, object, old);
   if (matched === undefined) return [];
   const { spec } = hook.policy;
   let resource: ResourceDefinition | undefined;
@@ -83,14 +84,14 @@ function invocationsOf(
     ];
   }
   return hook.bindings.flatMap(({ binding, constraints }): readonly (Invocation | Promise<Invocation>)[] => {
-    if (matchedDefinition(constraints, sources.namespaces, sources.equivalents, attributes, object, old) === undefined)
+    if (matchedDefinition(constraints, sources.namespaces, sources.equivalents, call, object, old) === undefined)
       return [];
     const failed = (error: unknown): Invocation => {
       if (!(error instanceof ConfigurationError) && !(error instanceof StatusError)) throw error;
       return { hook, binding, matched, params: [], failure: `failed to configure binding: ${messageOf(error)}` };
     };
     try {
-      const params = collectParams(sources, resource, binding.spec.paramRef, attributes.namespace);
+      const params = collectParams(sources, resource, binding.spec.paramRef, call.namespace);
       return [
         params instanceof Promise
           ? params.then((found) => ({ hook, binding, matched, params: found }), failed)
@@ -109,13 +110,13 @@ type Objects = ReadonlyMap<
 
 async function dispatchLater(
   sources: PolicySources,
-  attributes: AdmissionAttributes,
+  call: Call,
   pending: readonly (Invocation | Promise<Invocation>)[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<void> {
   const invocations = await Promise.all(pending);
-  const { definition, subresource } = attributes;
+  const { definition, subresource } = call;
   const hasOwnKind =
     subresource !== undefined &&
     definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
@@ -129,16 +130,11 @@ async function dispatchLater(
       given === undefined || hasOwnKind ? given : sources.convert(given, definition, matched);
     objects.set(matched, { object: await convert(object), old: await convert(old) });
   }
-  dispatch(sources, attributes, invocations, objects);
+  dispatch(sources, call, invocations, objects);
 }
 
 /** Kubernetes: policy/validating, dispatcher.Dispatch. */
-function dispatch(
-  sources: PolicySources,
-  attributes: AdmissionAttributes,
-  invocations: readonly Invocation[],
-  objects: Objects,
-): void {
+function dispatch(sources: PolicySources, call: Call, invocations: readonly Invocation[], objects: Objects): void {
   let refusal:
     | {
         readonly hook: Hook;
@@ -156,17 +152,18 @@ function dispatch(
     }
     if (params.length === 0) continue;
     const { object, old } = objects.get(matched) ?? { object: undefined, old: undefined };
-    const input = requestInput(sources, attributes, matched, object, old);
+    const input = requestInput(sources, call, matched, object, old);
     for (const param of params) {
       const verdict = decide(policy, compiled, { ...input, params: param });
       for (const denial of verdict.denials) {
         for (const action of binding.spec.validationActions ?? []) {
           if (action === 'Deny') refusal ??= { hook, binding, denial };
           else if (action === 'Warn')
-            attributes.warn(
+            warn(
+              call,
               `Validation failed for ValidatingAdmissionPolicy '${policy.metadata.name}' with binding '${binding.metadata.name}': ${denial.message}`,
             );
-          else if (action === 'Audit') annotateFailure(attributes, policy, binding, denial);
+          else if (action === 'Audit') annotateFailure(call, policy, binding, denial);
         }
       }
       for (const message of verdict.annotationErrors) refusal ??= { hook, binding, denial: { message, reason: '' } };
@@ -174,15 +171,9 @@ function dispatch(
         note(annotations, `${policy.metadata.name}/${key}`, value.slice(0, annotationLengthMax));
     }
   }
-  for (const [key, values] of annotations) attributes.annotate?.(key, values.join(', '));
+  for (const [key, values] of annotations) annotate(call, key, values.join(', '));
   if (refusal !== undefined)
-    throw newDenial(
-      attributes,
-      refusal.hook.policy,
-      refusal.binding,
-      refusal.denial,
-      objects.get(attributes.definition)?.object,
-    );
+    throw newDenial(call, refusal.hook.policy, refusal.binding, refusal.denial, objects.get(call.definition)?.object);
 }
 
 function note(annotations: Map<string, string[]>, key: string, value: string): void {
@@ -192,12 +183,13 @@ function note(annotations: Map<string, string[]>, key: string, value: string): v
 }
 
 function annotateFailure(
-  { annotate }: AdmissionAttributes,
+  call: Call,
   policy: ValidatingAdmissionPolicy,
   binding: AnyBinding,
   { message, index }: Denial,
 ): void {
-  annotate?.(
+  annotate(
+    call,
     'validation.policy.admission.k8s.io/validation_failure',
     JSON.stringify([
       {
@@ -212,7 +204,7 @@ function annotateFailure(
 }
 
 function newDenial(
-  { definition, name }: AdmissionAttributes,
+  { definition, objectName: name }: Call,
   policy: ValidatingAdmissionPolicy,
   binding: AnyBinding | undefined,
   denial: Pick<Denial, 'message' | 'reason'>,

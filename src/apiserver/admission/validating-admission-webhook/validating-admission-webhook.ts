@@ -1,6 +1,7 @@
 import type { KubernetesObject, ResourceDefinition } from '../../../api/index.ts';
+import { annotate, type Call } from '../../call.ts';
 import { newInternalError } from '../../errors.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin } from '../chain.ts';
 import { callHook } from '../webhook/call-hook.ts';
 import { conditionsHold } from '../webhook/conditions.ts';
 import { HookSource, type Invocation } from '../webhook/hook-source.ts';
@@ -18,41 +19,40 @@ export function validatingAdmissionWebhook(sources: WebhookSources): AdmissionPl
   return {
     name: 'ValidatingAdmissionWebhook',
     handles: (definition) => !isExempt(definition),
-    validate(attributes, given, old) {
-      const object = attributes.operation === 'DELETE' ? undefined : given;
-      const invocations = hooks.invocationsFor(attributes.definition, attributes.operation, attributes.subresource);
+    validate(call, given, old) {
+      const object = call.operation === 'DELETE' ? undefined : given;
+      const invocations = hooks.invocationsFor(call.definition, call.operation, call.subresource);
       if (invocations.length === 0) return undefined;
       const wanted = invocations.filter(
         ({ hook, definition }) =>
-          isSelected(hook, sources.namespaces, attributes, object, old) &&
+          isSelected(hook, sources.namespaces, call, object, old) &&
           // If the webhook needs another version, its conditions are checked after the conversion, which may take time.
-          (definition !== attributes.definition ||
-            conditionsHold(sources, hook, attributes, definition, { object, old })),
+          (definition !== call.definition || conditionsHold(sources, hook, call, definition, { object, old })),
       );
-      return wanted.length === 0 ? undefined : askAll(sources, attributes, wanted, object, old);
+      return wanted.length === 0 ? undefined : askAll(sources, call, wanted, object, old);
     },
   };
 }
 
 async function askAll(
   sources: WebhookSources,
-  attributes: AdmissionAttributes,
+  call: Call,
   invocations: readonly Invocation[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<void> {
-  const objects = await convertedObjects(sources, attributes, invocations, object, old);
+  const objects = await convertedObjects(sources, call, invocations, object, old);
   const wanted = invocations.filter(
     ({ hook, definition }) =>
-      definition === attributes.definition ||
-      conditionsHold(sources, hook, attributes, definition, objects.get(definition) ?? { object, old }),
+      definition === call.definition ||
+      conditionsHold(sources, hook, call, definition, objects.get(definition) ?? { object, old }),
   );
   const refusals = await Promise.all(
     wanted.map(async ({ hook, definition }, index) => {
       const outcome = await callHook(
         sources,
         hook,
-        attributes,
+        call,
         definition,
         objects.get(definition) ?? { object, old },
         false,
@@ -60,7 +60,7 @@ async function askAll(
       if (outcome.type === 'allowed') return undefined;
       if (outcome.type === 'rejected') return outcome.error;
       if (!hook.ignoresFailure) return newInternalError(outcome.message);
-      attributes.annotate?.(`failed-open.validation.webhook.admission.k8s.io/round_0_index_${index}`, hook.name);
+      annotate(call, `failed-open.validation.webhook.admission.k8s.io/round_0_index_${index}`, hook.name);
       return undefined;
     }),
   );
@@ -71,7 +71,7 @@ async function askAll(
 /** The request's objects in each version that a webhook needs. */
 async function convertedObjects(
   sources: WebhookSources,
-  { definition, subresource }: AdmissionAttributes,
+  { definition, subresource }: Call,
   invocations: readonly Invocation[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,

@@ -1,8 +1,8 @@
 import type { Random } from '../../../world/index.ts';
 import { type ResourceDefinition, type Status, StatusError } from '../../../api/index.ts';
+import { annotate, type Call, warn } from '../../call.ts';
 import { newBadRequest } from '../../errors.ts';
 import type { WebhookClient } from '../../webhook-client.ts';
-import type { AdmissionAttributes } from '../chain.ts';
 import type { Hook } from './hooks.ts';
 import { newReview, readReview, type ReviewedObjects } from './review.ts';
 
@@ -22,12 +22,12 @@ export interface Caller {
 export async function callHook(
   caller: Caller,
   hook: Hook,
-  attributes: AdmissionAttributes,
+  call: Call,
   rule: ResourceDefinition,
   objects: ReviewedObjects,
   mutating: boolean,
 ): Promise<HookOutcome> {
-  if (attributes.dryRun && !hook.takesDryRun) {
+  if (call.dryRun && !hook.takesDryRun) {
     return {
       type: 'rejected',
       error: newBadRequest(`admission webhook ${JSON.stringify(hook.name)} does not support dry run`),
@@ -45,7 +45,7 @@ export async function callHook(
   const uid = caller.random.uuid();
   const answer = await caller.webhooks.call({
     config: hook.client,
-    body: newReview(reviewVersion, uid, attributes, rule, objects),
+    body: newReview(reviewVersion, uid, call, rule, objects),
     timeoutMs: hook.timeoutMs,
     tellsTimeout: true,
   });
@@ -67,10 +67,8 @@ export async function callHook(
     }
   }
   const { allowed, patch, result, warnings, auditAnnotations } = read.verdict;
-  const { annotate } = attributes;
-  if (annotate !== undefined)
-    for (const [key, value] of Object.entries(auditAnnotations)) annotate(`${hook.name}/${key}`, value);
-  for (const text of warnings) attributes.warn(text);
+  for (const [key, value] of Object.entries(auditAnnotations)) annotate(call, `${hook.name}/${key}`, value);
+  for (const text of warnings) warn(call, text);
   return allowed ? { type: 'allowed', patch } : { type: 'rejected', error: newRejection(hook.name, result) };
 }
 

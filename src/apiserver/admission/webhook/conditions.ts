@@ -1,6 +1,6 @@
 import type { ResourceDefinition } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
-import type { AdmissionAttributes } from '../chain.ts';
 import { matchConditionsHold } from '../policy/match-conditions.ts';
 import { requestInput } from '../policy/request-input.ts';
 import type { Hook } from './hooks.ts';
@@ -14,16 +14,16 @@ import type { WebhookSources } from './sources.ts';
 export function conditionsHold(
   sources: WebhookSources,
   hook: Hook,
-  attributes: AdmissionAttributes,
+  call: Call,
   rule: ResourceDefinition,
   { object, old }: ReviewedObjects,
 ): boolean {
   if (!hook.hasConditions) return true;
   const matched = matchConditionsHold(
     hook.conditions(),
-    { ...requestInput(sources, attributes, rule, object, old), params: null },
+    { ...requestInput(sources, call, rule, object, old), params: null },
     hook.ignoresFailure,
   );
-  if (matched.error !== undefined) throw newForbidden(attributes.definition, attributes.name, matched.error);
+  if (matched.error !== undefined) throw newForbidden(call.definition, call.objectName, matched.error);
   return matched.matches;
 }

@@ -3,9 +3,9 @@ import type {
   ResourceDefinition,
   ValidatingWebhookConfiguration,
 } from '../../../api/index.ts';
+import type { AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { ByOperation } from '../by-operation.ts';
-import type { AdmissionOperation } from '../chain.ts';
 import { type Hook, hooksOf, matchesRule } from './hooks.ts';
 
 /** A webhook, and the resource as its rule names it. This can be another version or group than in the request. */

@@ -9,7 +9,7 @@ import {
   type ValidatingWebhook,
   type WebhookClientConfig,
 } from '../../../api/index.ts';
-import type { AdmissionOperation } from '../chain.ts';
+import type { AdmissionOperation } from '../../call.ts';
 import type { CompiledExpression } from '../policy/compile-expression.ts';
 import { compileMatchConditions } from '../policy/match-conditions.ts';
 

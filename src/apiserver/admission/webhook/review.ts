@@ -6,8 +6,7 @@ import {
   type ResourceDefinition,
   type Status,
 } from '../../../api/index.ts';
-import type { RequestQuery } from '../../../client/index.ts';
-import type { AdmissionAttributes, AdmissionOperation } from '../chain.ts';
+import type { Call, AdmissionOperation } from '../../call.ts';
 import { type GroupVersionKind, kindOf } from './kinds.ts';
 
 /** The objects that a webhook sees. They have the version that its rule names, if they can be converted. */
@@ -20,13 +19,13 @@ export interface ReviewedObjects {
 export function newReview(
   version: 'v1' | 'v1beta1',
   uid: string,
-  attributes: AdmissionAttributes,
+  call: Call,
   rule: ResourceDefinition,
   objects: ReviewedObjects,
 ): object {
-  const { definition, subresource, operation, user, dryRun } = attributes;
-  const name = nameOf(attributes);
-  const namespace = namespaceOf(attributes);
+  const { definition, subresource, operation, user, dryRun } = call;
+  const name = nameOf(call);
+  const namespace = namespaceOf(call);
   const kind = kindOf(rule, subresource);
   const subresources = subresource === undefined ? {} : { subResource: subresource };
   return {
@@ -52,7 +51,7 @@ export function newReview(
       object: operation === 'DELETE' ? null : typed(objects.object, kind),
       oldObject: typed(objects.old, kind),
       dryRun,
-      options: optionsOf(attributes),
+      options: optionsOf(call),
     },
   };
 }
@@ -67,13 +66,13 @@ function typed(
 }
 
 /** The namespace that contains the object. For a Namespace, it is its own name. Kubernetes: RequestInfoFactory. */
-export function namespaceOf({ definition, namespace, name }: AdmissionAttributes): string {
+export function namespaceOf({ definition, namespace, objectName: name }: Call): string {
   return definition.resource === 'namespaces' && definition.group === '' ? name : namespace;
 }
 
 /** A request that deletes many objects has no name. */
-function nameOf({ request, name }: AdmissionAttributes): string {
-  return request.verb === 'deletecollection' ? '' : name;
+function nameOf({ verb, objectName }: Call): string {
+  return verb === 'deletecollection' ? '' : objectName;
 }
 
 function inGoOrder({ group, version, kind }: GroupVersionKind) {
@@ -92,13 +91,13 @@ const optionsKinds: Readonly<Record<AdmissionOperation, string | undefined>> = {
 };
 
 /** The options of the request. A patch has those of the update or creation that it causes. */
-function optionsOf({ operation, request, dryRun }: AdmissionAttributes): object | null {
+function optionsOf({ operation, body, query, dryRun }: Call): object | null {
   const kind = optionsKinds[operation];
   if (kind === undefined) return null;
   const typeMeta = { kind, apiVersion: 'meta.k8s.io/v1' };
   const dry = dryRun ? { dryRun: ['All'] } : {};
-  if (operation === 'DELETE') return { ...(request.body as object | undefined), ...typeMeta, ...dry };
-  const { fieldManager, fieldManagerImplied, fieldValidation }: RequestQuery = request.query ?? {};
+  if (operation === 'DELETE') return { ...(body as object | undefined), ...typeMeta, ...dry };
+  const { fieldManager, fieldManagerImplied, fieldValidation } = query;
   return {
     ...typeMeta,
     ...dry,

@@ -1,7 +1,7 @@
 import type { KubernetesObject, Namespace, Selector } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newNotFound } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
-import type { AdmissionAttributes } from '../chain.ts';
 import type { Hook } from './hooks.ts';
 import { namespaceOf } from './review.ts';
 
@@ -14,14 +14,14 @@ const noLabels: Readonly<Record<string, string>> = Object.freeze({});
 export function isSelected(
   hook: Pick<Hook, 'namespaceSelector' | 'objectSelector'>,
   namespaces: ResourceCache,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): boolean {
   const { namespaceSelector, objectSelector } = hook;
   if (objectSelector !== undefined && !matchesLabels(objectSelector, object) && !matchesLabels(objectSelector, old))
     return false;
-  return namespaceSelector === undefined || matchesNamespace(namespaceSelector, namespaces, attributes, object);
+  return namespaceSelector === undefined || matchesNamespace(namespaceSelector, namespaces, call, object);
 }
 
 function matchesLabels(selector: Selector, object: KubernetesObject | undefined): boolean {
@@ -32,11 +32,11 @@ function matchesLabels(selector: Selector, object: KubernetesObject | undefined)
 function matchesNamespace(
   selector: Selector,
   namespaces: ResourceCache,
-  attributes: AdmissionAttributes,
+  call: Call,
   object: KubernetesObject | undefined,
 ): boolean {
-  const { definition, subresource, operation } = attributes;
-  const name = namespaceOf(attributes);
+  const { definition, subresource, operation } = call;
+  const name = namespaceOf(call);
   const isNamespace = definition.resource === 'namespaces';
   // A namespace selector has no effect on objects without a namespace.
   if (name === '' && !isNamespace) return true;

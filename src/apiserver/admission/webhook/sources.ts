@@ -1,4 +1,4 @@
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../server.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Caller } from './call-hook.ts';
 import type { Equivalents } from './hook-source.ts';

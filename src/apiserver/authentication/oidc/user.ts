@@ -1,4 +1,4 @@
-import type { UserInfo } from '../../server.ts';
+import type { UserInfo } from '../../attributes.ts';
 import type { TokenClaims } from '../token-signer.ts';
 import type { JwtAuthenticatorConfiguration } from './configuration.ts';
 import { compileJwtExpression, type JwtExpression, stringList } from './expressions.ts';

@@ -1,17 +1,16 @@
 import type { ClientRequest, IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { AggregatedRoute, BuiltInServer, RemoteTarget } from '../../aggregator/index.ts';
-import type { UserInfo } from '../../server.ts';
+import type { UserInfo } from '../../attributes.ts';
 import { authorizeOrThrow } from '../authorization.ts';
 import type { HttpDeps } from '../deps.ts';
 import { methodNotAllowed } from '../errors.ts';
 import type { Exchange } from '../exchange.ts';
+import type { HttpCall } from '../http-call.ts';
 import { describeFailure } from '../outbound/failure.ts';
 import type { HttpOutbound } from '../outbound/outbound.ts';
-import { isWatch, verbOf } from '../resource-request.ts';
-import { type QueryParameters, textParameter } from '../query.ts';
+import { textParameter } from '../query.ts';
 import { respondObject } from '../respond.ts';
-import type { ParsedPath } from '../parse-path.ts';
 import { hopByHop, joinUpgraded, responseHeaders } from './forward.ts';
 
 const aggregatedPath = /^\/(?:openapi\/v3\/)?apis\/([^/]+)\/([^/?]+)/;
@@ -34,35 +33,27 @@ export function aggregatedRoute(deps: HttpDeps, path: string): Route | undefined
 }
 
 /** Authorizes a request, and sends it to an APIService's server. Kubernetes: kube-aggregator, proxyHandler. */
-export async function serveAggregated(
-  deps: HttpDeps,
-  exchange: Exchange,
-  user: UserInfo,
-  route: Route,
-  path: string,
-  parsed: ParsedPath,
-  parameters: QueryParameters,
-): Promise<void> {
-  if (parsed.isResource) {
-    const { group, resource, subresource, namespace, name } = parsed;
-    authorizeOrThrow(deps.apiServer, user, {
-      verb: verbOf(exchange.method, parsed, isWatch(parameters)) ?? '',
-      group,
-      resource,
-      subresource,
-      namespace,
-      name,
-    });
-  } else {
-    authorizeOrThrow(deps.apiServer, user, { verb: exchange.method.toLowerCase(), path });
-  }
+export async function serveAggregated(deps: HttpDeps, call: HttpCall, route: Route): Promise<void> {
+  const { exchange, user, urlPath: path, parameters } = call;
+  authorizeOrThrow(deps, call);
   if (route.type === 'builtIn') {
     if (exchange.method !== 'GET') throw methodNotAllowed();
     const { server, groupVersion } = route;
+    const { group, version, resource } = call;
     const query = { labelSelector: textParameter(parameters, 'labelSelector') ?? '' };
-    const answer = parsed.isResource
-      ? await server.read({ ...parsed, verb: 'get', query })
-      : { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: server.resources };
+    const answer =
+      call.path === undefined
+        ? await server.read({
+            group,
+            version,
+            resource,
+            name: call.name,
+            namespace: call.namespace,
+            subresource: call.subresource ?? '',
+            verb: 'get',
+            query,
+          })
+        : { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: server.resources };
     return respondObject(exchange, 200, answer, { encoding: 'json', as: 'object', asVersion: '', pretty: false });
   }
   const { outbound } = deps;

@@ -2,30 +2,31 @@ import { encodeText, messageOf } from '../../../base/index.ts';
 import type { HttpDeps } from '../deps.ts';
 import { internalError } from '../errors.ts';
 import type { Exchange } from '../exchange.ts';
+import type { HttpCall } from '../http-call.ts';
 import { dialError, kubeletOf } from '../pod-target.ts';
-import type { ResourcePath } from '../parse-path.ts';
 import { respondNotFoundText, respondText } from '../respond.ts';
 import { forwardRequest } from './forward.ts';
 import { kubeletMetrics } from './kubelet-metrics.ts';
 import { encodePods, podsOfNode, podTarget, serviceTarget } from './target.ts';
 
 /** Serves pods/proxy, services/proxy and nodes/proxy. The caller has checked the permission. */
-export async function serveProxy(deps: HttpDeps, exchange: Exchange, path: ResourcePath): Promise<void> {
+export async function serveProxy(deps: HttpDeps, call: HttpCall): Promise<void> {
+  const { exchange } = call;
   const { target } = exchange;
   const question = target.indexOf('?');
   const query = question < 0 ? '' : target.slice(question);
   const ownPath = question < 0 ? target : target.slice(0, question);
-  if (path.resource === 'nodes') return serveNodeProxy(deps, exchange, path.name, path.rest);
+  if (call.resource === 'nodes') return serveNodeProxy(deps, exchange, call.name, call.rest);
   const destination =
-    path.resource === 'pods'
-      ? await podTarget(deps, path.namespace, path.name)
-      : await serviceTarget(deps, path.namespace, path.name);
-  if (path.rest === '' && exchange.upgrade === undefined && (exchange.method === 'GET' || exchange.method === 'HEAD')) {
+    call.resource === 'pods'
+      ? await podTarget(deps, call.namespace, call.name)
+      : await serviceTarget(deps, call.namespace, call.name);
+  if (call.rest === '' && exchange.upgrade === undefined && (exchange.method === 'GET' || exchange.method === 'HEAD')) {
     // Without the slash, a page's relative links would lead to a wrong path.
     return exchange.respond(301, { location: `${ownPath}/${query}` });
   }
-  const prefix = ownPath.slice(0, ownPath.length - path.rest.length);
-  await forwardRequest(deps, exchange, destination, { prefix, path: `${path.rest === '' ? '/' : path.rest}${query}` });
+  const prefix = ownPath.slice(0, ownPath.length - call.rest.length);
+  await forwardRequest(deps, exchange, destination, { prefix, path: `${call.rest === '' ? '/' : call.rest}${query}` });
 }
 
 /** Answers like a kubelet's own server, for the few paths that are supported. */

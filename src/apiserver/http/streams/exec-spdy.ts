@@ -3,8 +3,8 @@ import { newStatusError } from '../../../api/index.ts';
 import type { HttpDeps } from '../deps.ts';
 import type { Upgrade } from '../exchange.ts';
 import { serveSpdy, type SpdyStream } from '../spdy/connection.ts';
-import type { RemoteStreams, StreamOptions } from './exec.ts';
 import { statusBytes } from './remote-status.ts';
+import type { RemoteStreams, StreamOptions } from './remote-streams.ts';
 import { acceptSpdy, chooseStreamProtocol } from './spdy-upgrade.ts';
 
 /** The versions of the remote command protocol. A client that names none uses the first version. */

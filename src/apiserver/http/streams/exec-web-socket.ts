@@ -1,8 +1,8 @@
 import type { Clock } from '../../../world/index.ts';
 import type { Upgrade } from '../exchange.ts';
 import { channelProtocols, createChannels } from './channels.ts';
-import type { RemoteStreams, StreamOptions } from './exec.ts';
 import { statusBytes } from './remote-status.ts';
+import type { RemoteStreams, StreamOptions } from './remote-streams.ts';
 import { acceptWebSocket, answeredPing, chooseProtocol } from './web-socket.ts';
 
 const stdinChannel = 0;

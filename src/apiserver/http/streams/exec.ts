@@ -1,52 +1,30 @@
 import type { ByteReader, ByteWriter } from '../../../base/index.ts';
 import { foldersOfGroups, newStatusError, StatusError } from '../../../api/index.ts';
 import type { ProcessStreams, TerminalSize } from '../../../client/index.ts';
-import type { HttpDeps } from '../deps.ts';
 import { newBadRequest } from '../../errors.ts';
-import type { UserInfo } from '../../server.ts';
-import type { Exchange, Upgrade } from '../exchange.ts';
+import type { HttpDeps } from '../deps.ts';
+import type { Upgrade } from '../exchange.ts';
+import type { HttpCall } from '../http-call.ts';
 import { chooseContainer, connectKubelet, dialError, podNameOf, readPod } from '../pod-target.ts';
 import { booleanParameter, type QueryParameters, textParameter } from '../query.ts';
-import type { ResourcePath } from '../parse-path.ts';
 import { respondError, respondText } from '../respond.ts';
 import { nextTurn } from '../turn.ts';
 import { openSpdyStreams } from './exec-spdy.ts';
 import { openWebSocketStreams } from './exec-web-socket.ts';
 import { exitStatus, failureStatus, type RemoteStatus } from './remote-status.ts';
-
-/** The standard streams that the client wants. */
-export interface StreamOptions {
-  readonly stdin: boolean;
-  readonly stdout: boolean;
-  readonly stderr: boolean;
-  readonly tty: boolean;
-}
-
-/** The client's side of a remote process, for any protocol. */
-export interface RemoteStreams {
-  readonly stdin?: ByteReader;
-  readonly stdout?: ByteWriter;
-  readonly stderr?: ByteWriter;
-  /** Terminal sizes as JSON, one after the other. */
-  readonly resize?: ByteReader;
-  /** Sends the result after all output, and closes the connection. */
-  finish(status: RemoteStatus): Promise<void>;
-}
+import type { RemoteStreams, StreamOptions } from './remote-streams.ts';
 
 /** Serves pods/exec and pods/attach. The caller has checked the permission. */
 export async function serveRemoteCommand(
   deps: HttpDeps,
-  exchange: Exchange,
-  path: ResourcePath,
-  parameters: QueryParameters,
+  { exchange, namespace, name, parameters, user: { groups } }: HttpCall,
   verb: 'exec' | 'attach',
-  { groups }: Pick<UserInfo, 'groups'>,
 ): Promise<void> {
   const options = streamOptions(parameters);
   const command = parameters.get('command') ?? [];
   if (verb === 'exec' && command.length === 0)
     throw newBadRequest('you must specify at least one command for the container');
-  const pod = await readPod(deps, path.namespace, path.name);
+  const pod = await readPod(deps, namespace, name);
   const container = chooseContainer(pod, textParameter(parameters, 'container') ?? '');
   const { upgrade } = exchange;
   if (upgrade === undefined) throw newBadRequest('Upgrade request required');

@@ -9,12 +9,12 @@ import {
 } from '../../../base/index.ts';
 import type { Pod } from '../../../api/index.ts';
 import type { KubeletConnection } from '../../../client/index.ts';
-import type { HttpDeps } from '../deps.ts';
 import { newBadRequest } from '../../errors.ts';
-import type { Exchange, Upgrade } from '../exchange.ts';
+import type { HttpDeps } from '../deps.ts';
+import type { Upgrade } from '../exchange.ts';
+import type { HttpCall } from '../http-call.ts';
 import { connectKubelet, dialError, podNameOf, readPod } from '../pod-target.ts';
 import type { QueryParameters } from '../query.ts';
-import type { ResourcePath } from '../parse-path.ts';
 import { serveSpdy, type SpdyConnection, type SpdyStream } from '../spdy/connection.ts';
 import { channelProtocols, createChannels } from './channels.ts';
 import { acceptSpdy, chooseStreamProtocol } from './spdy-upgrade.ts';
@@ -29,11 +29,9 @@ const pairMsMax = 30_000;
 /** Serves pods/portforward over SPDY, SPDY in a WebSocket, or WebSocket channels. The caller has authorized it. */
 export async function servePortForward(
   deps: HttpDeps,
-  exchange: Exchange,
-  path: ResourcePath,
-  parameters: QueryParameters,
+  { exchange, namespace, name, parameters }: HttpCall,
 ): Promise<void> {
-  const pod = await readPod(deps, path.namespace, path.name);
+  const pod = await readPod(deps, namespace, name);
   const { upgrade } = exchange;
   if (upgrade === undefined) throw newBadRequest('Upgrade request required');
   const kubelet = await connectKubelet(deps, pod, (address) => `error dialing backend: ${dialError(address)}`);

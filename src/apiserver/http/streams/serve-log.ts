@@ -4,29 +4,23 @@ import { toByteWriter } from '../../../world/real/index.ts';
 import type { HttpDeps } from '../deps.ts';
 import { methodNotAllowed } from '../errors.ts';
 import type { Exchange } from '../exchange.ts';
+import type { HttpCall } from '../http-call.ts';
 import { chooseContainer, dialError, kubeletOf, podNameOf, readPod } from '../pod-target.ts';
-import { logOptions, type QueryParameters } from '../query.ts';
-import type { ResourcePath } from '../parse-path.ts';
+import { logOptions } from '../query.ts';
 import { respondText } from '../respond.ts';
 import { acceptWebSocket, chooseProtocol, closeAfterSending, messageBytes, sendPieces } from './web-socket.ts';
 
 const logProtocols = ['binary.k8s.io', 'base64.binary.k8s.io'];
 
 /** Serves pods/log as plain text, in a body or in WebSocket messages. The caller has checked the permission. */
-export async function serveLog(
-  deps: HttpDeps,
-  exchange: Exchange,
-  path: ResourcePath,
-  parameters: QueryParameters,
-): Promise<void> {
+export async function serveLog(deps: HttpDeps, { exchange, namespace, name, parameters }: HttpCall): Promise<void> {
   if (exchange.method !== 'GET') throw methodNotAllowed();
-  const { container: wanted, ...options } = logOptions(parameters, path.name);
-  const pod = await readPod(deps, path.namespace, path.name);
+  const { container: wanted, ...options } = logOptions(parameters, name);
+  const pod = await readPod(deps, namespace, name);
   const container = chooseContainer(pod, wanted);
   const nodeName = pod.spec?.nodeName;
   // A pod without a node has no log yet. As upstream, the answer is empty and has code 200.
   if (nodeName === undefined || nodeName === '') return respondText(exchange, 200, '');
-  const { namespace, name } = pod.metadata;
   const kubelet = await kubeletOf(
     deps,
     nodeName,

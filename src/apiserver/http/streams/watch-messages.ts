@@ -1,7 +1,8 @@
 import type { WebSocket } from 'ws';
 import type { ApiRequest } from '../../../client/index.ts';
 import type { Clock } from '../../../world/index.ts';
-import type { ApiServer, UserInfo } from '../../server.ts';
+import type { UserInfo } from '../../attributes.ts';
+import type { ApiServer } from '../../server.ts';
 import type { Exchange, Upgrade } from '../exchange.ts';
 import { respondError } from '../respond.ts';
 import { runWatch, type WatchForm, type WatchOutput } from '../watch-response.ts';

@@ -1,4 +1,5 @@
 import type { SubjectAccessReviewSpec } from '../../../api/index.ts';
+import type { AuthorizationAttributes, UserInfo } from '../../attributes.ts';
 import {
   type AccessExplanation,
   explainAccess,
@@ -6,8 +7,7 @@ import {
   type ExplanationSources,
   newUnauthorizedRequest,
 } from '../../authorization/index.ts';
-import type { AuthorizationAttributes, UserInfo } from '../../server.ts';
-import type { RequestHandler } from '../registry.ts';
+import type { RequestHandler } from '../handlers.ts';
 import { reviewedAttributes, subjectOf } from './access-review.ts';
 import { specOf, withAnswer } from './answer.ts';
 

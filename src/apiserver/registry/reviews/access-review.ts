@@ -7,8 +7,8 @@ import {
   type ResourceAttributes,
   type SubjectAccessReviewSpec,
 } from '../../../api/index.ts';
-import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../server.ts';
-import type { RequestHandler } from '../registry.ts';
+import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../../attributes.ts';
+import type { RequestHandler } from '../handlers.ts';
 import { specOf, withAnswer } from './answer.ts';
 
 export type Authorize = (user: UserInfo, attributes: AuthorizationAttributes) => AuthorizationDecision;

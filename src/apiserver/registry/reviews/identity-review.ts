@@ -1,9 +1,9 @@
-import type { Authenticated, NotAuthenticated } from '../../authentication/index.ts';
 import { formatTime } from '../../../api/index.ts';
+import type { UserInfo } from '../../attributes.ts';
+import type { Authenticated, NotAuthenticated } from '../../authentication/index.ts';
+import { warn } from '../../call.ts';
 import { newBadRequest } from '../../errors.ts';
-import type { UserInfo } from '../../server.ts';
-import { warn } from '../call.ts';
-import type { RequestHandler } from '../registry.ts';
+import type { RequestHandler } from '../handlers.ts';
 import { specOf, withAnswer } from './answer.ts';
 
 /** POST selfsubjectreviews: who am I? */

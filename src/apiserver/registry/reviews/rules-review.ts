@@ -1,6 +1,6 @@
-import { newBadRequest } from '../../errors.ts';
 import type { RbacAuthorizer } from '../../authorization/index.ts';
-import type { RequestHandler } from '../registry.ts';
+import { newBadRequest } from '../../errors.ts';
+import type { RequestHandler } from '../handlers.ts';
 import { specOf } from './answer.ts';
 
 const nodeError = 'node authorizer does not support user rule resolution';

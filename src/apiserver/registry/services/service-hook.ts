@@ -13,8 +13,8 @@ import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Hooked, WriteHook } from '../write-hooks.ts';
 import { isAllocated } from './address-keeper.ts';
 import { Allocator, type NumberRange } from './allocator.ts';
-import { ipToNumber, numberToIp, parseIpRange } from './ip-range.ts';
 import { withFamilies } from './ip-families.ts';
+import { ipToNumber, numberToIp, parseIpRange } from './ip-range.ts';
 import { createSharedRanges } from './shared-ranges.ts';
 
 /** Kubernetes: --service-node-port-range. */
@@ -55,7 +55,7 @@ export function serviceHook(
   });
   const allocate = (service: Service, old: Service | undefined): Hooked => {
     const taken: (() => void)[] = [];
-    const settled = () => {
+    const release = () => {
       for (const settle of taken) settle();
     };
     const take = (allocator: Allocator, number: number) => {
@@ -66,9 +66,9 @@ export function serviceHook(
       let { spec } = service;
       spec = withClusterIp(service, spec, old, ips, take);
       spec = withNodePorts(service, spec, old, ports, take);
-      return { object: (spec === service.spec ? service : { ...service, spec }) as KubernetesObject, settled };
+      return { object: (spec === service.spec ? service : { ...service, spec }) as KubernetesObject, release };
     } catch (error) {
-      settled();
+      release();
       throw error;
     }
   };

@@ -6,11 +6,12 @@ import {
   type Pod,
   validatePodBinding,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newBadRequest, newConflict, newNotFound } from '../../errors.ts';
 import { admitted, validated } from '../admit.ts';
 import { bodyOfKind } from '../body.ts';
-import type { Call, RegistryDeps } from '../call.ts';
-import type { SubresourceHandler } from '../registry.ts';
+import type { RegistryDeps } from '../deps.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { guaranteedUpdate, type UpdateRules } from '../update.ts';
 import { successStatus } from './success.ts';
 
@@ -34,7 +35,7 @@ async function bindPod(deps: RegistryDeps, call: Call, name: string): Promise<ob
   const waiting = validated(deps, call, 'CREATE', name, binding as KubernetesObject, undefined);
   if (waiting !== undefined) await waiting;
   const existing = call.endpoint.cache.objects.get(call.namespace, name);
-  if (existing === undefined) throw newNotFound(call.endpoint.definition, name);
+  if (existing === undefined) throw newNotFound(call.definition, name);
   const nowText = formatTime(deps.clock.nowMs());
   await guaranteedUpdate(deps, call, name, existing, (pod) => boundPod(pod as Pod, binding, nowText), noRules);
   call.code = 201;

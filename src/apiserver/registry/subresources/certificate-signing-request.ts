@@ -6,10 +6,10 @@ import {
   validateApproval,
   withConditionTimes,
 } from '../../../api/index.ts';
-import type { RegistryDeps } from '../call.ts';
+import type { RegistryDeps } from '../deps.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { patchObject } from '../patch.ts';
 import { getObject } from '../read.ts';
-import type { SubresourceHandler } from '../registry.ts';
 import { updateObject, type UpdateRules } from '../update.ts';
 
 type Rules = (deps: RegistryDeps) => UpdateRules;

@@ -1,7 +1,7 @@
 import { type Pod, prepareEphemeralContainers, validatePodEphemeralContainersUpdate } from '../../../api/index.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { patchObject } from '../patch.ts';
 import { getObject } from '../read.ts';
-import type { SubresourceHandler } from '../registry.ts';
 import { updateObject, type UpdateRules } from '../update.ts';
 
 const rules: UpdateRules = {

@@ -14,13 +14,14 @@ import {
   podCondition,
   type PodDisruptionBudget,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newBadRequest, newConflict, newNotFound } from '../../errors.ts';
 import { admitted, validated } from '../admit.ts';
 import { bodyOfKind } from '../body.ts';
-import type { Call, RegistryDeps } from '../call.ts';
-import { deleteExisting } from '../delete.ts';
-import type { SubresourceHandler } from '../registry.ts';
 import type { Existing } from '../commit.ts';
+import { deleteExisting } from '../delete.ts';
+import type { RegistryDeps } from '../deps.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { guaranteedUpdate, type UpdateRules } from '../update.ts';
 import { DisruptionBudgets, type DisruptionBudgetSources, newBudgetInProgress } from './disruption-budgets.ts';
 import { successStatus } from './success.ts';
@@ -115,7 +116,7 @@ async function evictGuarded(
 
 function existingPod(call: Call, name: string): Existing {
   const existing = call.endpoint.cache.objects.get(call.namespace, name);
-  if (existing === undefined) throw newNotFound(call.endpoint.definition, name);
+  if (existing === undefined) throw newNotFound(call.definition, name);
   // A copy, because the entry in the cache changes with the object.
   return { key: existing.key, object: existing.object, modRevision: existing.modRevision };
 }

@@ -1,7 +1,7 @@
 import { type Namespace, prepareNamespaceFinalize, validateNamespaceFinalize } from '../../../api/index.ts';
 import { newNotFound } from '../../errors.ts';
 import { checkName, objectFromBody } from '../body.ts';
-import type { SubresourceHandler } from '../registry.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { guaranteedUpdate, type UpdateRules } from '../update.ts';
 
 const finalizeRules: UpdateRules = {
@@ -12,10 +12,10 @@ const finalizeRules: UpdateRules = {
 /** PUT namespaces/…/finalize. A deleted namespace goes when it loses its last finalizer. */
 export const namespaceFinalize: SubresourceHandler = {
   update(deps, call, name) {
-    const body = objectFromBody(call, call.request.body);
+    const body = objectFromBody(call, call.body);
     checkName(name, body);
     const existing = call.endpoint.cache.objects.get('', name);
-    if (existing === undefined) throw newNotFound(call.endpoint.definition, name);
+    if (existing === undefined) throw newNotFound(call.definition, name);
     return guaranteedUpdate(deps, call, name, existing, () => body, finalizeRules);
   },
 };

@@ -10,14 +10,15 @@ import {
   validateScale,
   withReplicas,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { newBadRequest, newConflict, newNotFound, newPreconditionFailed, optimisticLockText } from '../../errors.ts';
 import { admitted, validated } from '../admit.ts';
 import { bodyOfKind, checkName, decoded } from '../body.ts';
-import type { Call, RegistryDeps } from '../call.ts';
+import type { RegistryDeps } from '../deps.ts';
 import { present } from '../endpoint.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { newUnsupportedPatch, patched } from '../patch-body.ts';
 import { getNow, whenReadable } from '../read.ts';
-import type { SubresourceHandler } from '../registry.ts';
 import { guaranteedUpdate, rulesAfterAdmission } from '../update.ts';
 
 const scaleSchema = 'io.k8s.api.autoscaling.v1.Scale';
@@ -36,7 +37,7 @@ export const scale: SubresourceHandler = {
 
 /** The Scale that a PUT or PATCH asks for. */
 export function wantedScale(call: Call, current: Scale): Scale {
-  const { verb, patchType, body } = call.request;
+  const { verb, patchType, body } = call;
   if (verb === 'update') return bodyOfKind<Scale>(call, scaleSchema);
   if (patchType === undefined) throw newUnsupportedPatch();
   const schema = schemaOf(scaleSchema);
@@ -57,8 +58,7 @@ async function writeScale(deps: RegistryDeps, call: Call, name: string): Promise
     scaleOf(first as Scalable),
   );
   // The write is then a normal write of the resource, with all its checks.
-  const { subresource: _subresource, ...request } = call.request;
-  const own: Call = { ...call, request, writtenThrough: 'scale' };
+  const own: Call = { ...call, subresource: undefined, writtenThrough: 'scale' };
   const object = await guaranteedUpdate(
     deps,
     own,

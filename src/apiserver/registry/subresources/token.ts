@@ -18,12 +18,13 @@ import {
   type TokenClaims,
   type TokenSigner,
 } from '../../authentication/index.ts';
+import type { Call } from '../../call.ts';
 import { newBadRequest, newConflict, newNotFound } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { admitted, validated } from '../admit.ts';
 import { bodyOfKind, checkNamespace } from '../body.ts';
-import type { Call, RegistryDeps } from '../call.ts';
-import type { SubresourceHandler } from '../registry.ts';
+import type { RegistryDeps } from '../deps.ts';
+import type { SubresourceHandler } from '../handlers.ts';
 import { getNow, whenReadable } from '../read.ts';
 
 /**

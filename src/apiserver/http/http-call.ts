@@ -1,0 +1,69 @@
+import type { Verb } from '../../client/index.ts';
+import { isForMany, type NewCall, newCall } from '../call.ts';
+import { newBadRequest } from '../errors.ts';
+import type { ResourceTable } from '../served-resources.ts';
+import type { Exchange } from './exchange.ts';
+import { parsePath, type ResourcePath } from './parse-path.ts';
+import { booleanParameter, parseQuery, type QueryParameters, textParameter } from './query.ts';
+
+/** The record of a request that came over HTTP. Its query and body are decoded when it is served. */
+export interface HttpCall extends NewCall {
+  readonly exchange: Exchange;
+  readonly urlPath: string;
+  readonly parameters: QueryParameters;
+  /** The rest of the path after the subresource, with its first slash, or ''. Only proxies use it. */
+  readonly rest: string;
+  /** Watches, logs and streams have no deadline. */
+  readonly isLongRunning: boolean;
+}
+
+/** These subresources are connections to a kubelet or a program, not objects. */
+export const connections: ReadonlySet<string | undefined> = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);
+
+/** Stands for the user until authentication has found one. No rule can name it. */
+const nobody = { name: '', groups: [] };
+
+/** Makes the record from the URL. Throws 400 if it can't be read. Kubernetes: RequestInfoFactory. */
+export function readCall(resources: ResourceTable, exchange: Exchange): HttpCall {
+  const { target, method, headers } = exchange;
+  const mark = target.indexOf('?');
+  const urlPath = mark < 0 ? target : target.slice(0, mark);
+  const parsed = parsePath(urlPath);
+  if (parsed === undefined) throw newBadRequest('invalid URL escape in the path');
+  const parameters = parseQuery(mark < 0 ? '' : target.slice(mark + 1));
+  if (!parsed.isResource) {
+    const asked = { verb: method.toLowerCase(), group: '', version: '', resource: '', path: urlPath };
+    const isLongRunning = urlPath.startsWith('/debug/pprof/');
+    return Object.assign(newCall(nobody, asked, true), { exchange, urlPath, parameters, rest: '', isLongRunning });
+  }
+  const { group, version, resource, namespace, name, rest } = parsed;
+  const verb = verbOf(method, parsed, parameters);
+  const subresource = parsed.subresource || undefined;
+  const command = typeof headers['kubectl-command'] === 'string' ? headers['kubectl-command'] : undefined;
+  const call = newCall(nobody, { verb, group, version, resource, subresource, namespace, name, command }, true);
+  call.definition = resources.get(group, version, resource);
+  if (isForMany(verb)) call.fieldSelector = textParameter(parameters, 'fieldSelector');
+  const isLongRunning = verb === 'watch' || connections.has(subresource);
+  return Object.assign(call, { exchange, urlPath, parameters, rest, isLongRunning });
+}
+
+/** '' for a method that has no verb. */
+function verbOf(method: string, path: ResourcePath, parameters: QueryParameters): Verb | '' {
+  switch (method) {
+    case 'GET':
+    case 'HEAD':
+      if (path.deprecatedWatch) return 'watch';
+      if (path.name !== '') return 'get';
+      return parameters.size > 0 && booleanParameter(parameters, 'watch') === true ? 'watch' : 'list';
+    case 'POST':
+      return 'create';
+    case 'PUT':
+      return 'update';
+    case 'PATCH':
+      return 'patch';
+    case 'DELETE':
+      return path.name === '' ? 'deletecollection' : 'delete';
+    default:
+      return '';
+  }
+}

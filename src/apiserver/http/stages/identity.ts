@@ -1,0 +1,41 @@
+import { infoOf } from '../../call.ts';
+import { authenticate, impersonate, type RequestIdentity } from '../authentication.ts';
+import { auditRefusal } from './audit.ts';
+import type { Stage } from './stage.ts';
+
+/** Finds the user, or refuses with 401. Kubernetes: filters/authentication.go. */
+export const authenticated: Stage = (deps, call, next) => {
+  const { identity, headers, answer } = call.exchange;
+  const known = ({ user, warnings, annotations }: RequestIdentity) => {
+    call.user = user;
+    answer.warnings = warnings;
+    if (deps.auditor !== undefined) call.auditAnnotations = new Map(Object.entries(annotations));
+    return next(deps, call);
+  };
+  const refused = (error: unknown): never => {
+    const attempted = headers.authorization === undefined ? 'x509' : 'bearer';
+    auditRefusal(deps, call, `Authentication failed, attempted: ${attempted}`, 401);
+    throw error;
+  };
+  let found: RequestIdentity | Promise<RequestIdentity>;
+  try {
+    found = authenticate(deps.apiServer, identity, headers);
+  } catch (error) {
+    return refused(error);
+  }
+  return found instanceof Promise ? found.then(known, refused) : known(found);
+};
+
+/** Goes on as the user that the Impersonate headers name, if that is allowed. Kubernetes: filters/impersonation.go. */
+export const impersonated: Stage = (deps, call, next) => {
+  const { headers, answer } = call.exchange;
+  const acting = impersonate(deps.apiServer, call.user, headers, () => infoOf(call));
+  if (acting !== undefined) {
+    call.user = acting.user;
+    if (answer.audit !== undefined) {
+      answer.audit.impersonated = acting.user;
+      answer.audit.impersonationConstraint = acting.constraint;
+    }
+  }
+  return next(deps, call);
+};

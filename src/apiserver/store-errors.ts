@@ -1,0 +1,28 @@
+import { newStatusError, type StatusError } from '../api/index.ts';
+import { StoreError, storeErrorOf } from '../etcd/index.ts';
+import { newTooLarge } from './registry/size.ts';
+
+/** The client's error message if the store fails. Kubernetes: storeerr.InterpretUpdateError and etcd's own texts. */
+export function storeFailure(error: unknown): StatusError | unknown {
+  if (!(error instanceof StoreError)) return error;
+  if (error.code === 'too-large') return newTooLarge();
+  if (error.code === 'compacted')
+    return newStatusError(410, 'Expired', 'etcdserver: mvcc: required revision has been compacted');
+  if (error.code === 'future-revision')
+    return newStatusError(504, 'Timeout', 'etcdserver: mvcc: required revision is a future revision');
+  if (error.code === 'unavailable') {
+    // A member of several has stopped. It does not serve reads either, but the others go on.
+    if (storeErrorOf(error.message) !== undefined) return newStatusError(503, 'ServiceUnavailable', error.message);
+    const text = `etcdserver: ${error.message}: nothing can be written until the cause is gone and the cluster is started again; all that was acknowledged is safe and can be read`;
+    return newStatusError(503, 'ServiceUnavailable', text, { causes: [{ message: error.message }] });
+  }
+  return newStatusError(500, '', error.message);
+}
+
+/** Kubernetes: storage.NewTooLargeResourceVersionError. */
+export function newTooLargeRevision(wanted: number, current: number): StatusError {
+  return newStatusError(504, 'Timeout', `Timeout: Too large resource version: ${wanted}, current: ${current}`, {
+    causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
+    retryAfterSeconds: 1,
+  });
+}
