@@ -164,7 +164,7 @@ export function runDrydock(
  * The extension host's environment, without the variables that VS Code has added. On Linux, MALLOC_MMAP_THRESHOLD_ gives
  * the memory of large buffers back to the system as soon as they are free. Other systems ignore it.
  */
-function childEnvironment(): NodeJS.ProcessEnv {
+export function childEnvironment(): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
     ([name]) => !name.startsWith('VSCODE_') && name !== 'NODE_OPTIONS' && name !== 'ELECTRON_NO_ATTACH_CONSOLE',
   );

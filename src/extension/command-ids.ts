@@ -38,6 +38,7 @@ export const commandIds = [
   'drydock.showMore',
   'drydock.refresh',
   'drydock.newManifest',
+  'drydock.runWorkflow',
   'drydock.openLesson',
   'drydock.resetLesson',
   'drydock.openCourse',

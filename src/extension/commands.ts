@@ -5,6 +5,7 @@ import type { Commands } from './command-ids.ts';
 import { labCommands } from './lab-commands.ts';
 import { lessonCommands } from './lesson-commands.ts';
 import { objectCommands } from './object-commands.ts';
+import { workflowCommands } from './workflow-commands.ts';
 
 /** What each command of command-ids.ts does. A feature with several commands has a file of its own. */
 export function createCommands(parts: Parts): Commands {
@@ -13,6 +14,7 @@ export function createCommands(parts: Parts): Commands {
     ...labCommands(parts),
     ...objectCommands(parts),
     ...lessonCommands(parts),
+    ...workflowCommands(parts),
     'drydock.quickMenu': () => showQuickMenu(cluster, reasons, (ref) => graph.show(ref)),
     'drydock.openGraph': () => graph.show(),
     'drydock.openTerminal': async () => terminal.open(await lessonPanel.terminalPlace()),

@@ -76,7 +76,9 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     if (!wasUsed && editor !== undefined && isYaml(editor.document) && looksLikeManifest(editor.document.getText()))
       used();
   };
-  const isYaml = (document: vscode.TextDocument) => document.languageId === 'yaml';
+  // Other extensions give workflows and the templates of charts a language of their own.
+  const isYaml = ({ languageId }: vscode.TextDocument) =>
+    ['yaml', 'github-actions-workflow', 'helm'].includes(languageId);
   context.subscriptions.push(
     clusterView,
     lessonView,

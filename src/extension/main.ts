@@ -19,6 +19,7 @@ import type { ClusterSession } from './session.ts';
 import { readSettings } from './settings.ts';
 import { createStatusBar } from './status-bar.ts';
 import type { Texts } from './texts.ts';
+import { createWorkflowLenses } from './workflow-commands.ts';
 import { findPlaces } from './window-lab.ts';
 import { createParts, type Parts } from './parts.ts';
 import { createCommands } from './commands.ts';
@@ -141,6 +142,7 @@ function startWatchers({
     }),
   );
   keep(createGlossaryHover(library.glossary));
+  keep(createWorkflowLenses());
   keep(createStatusBar(cluster, reasons, shell.status));
   keep(
     reasons.onDidChange(() => {

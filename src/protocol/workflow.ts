@@ -41,7 +41,7 @@ export interface LogLook {
 
 const colors = {
   bold: 1,
-  faint: 2,
+  command: 36,
   error: 31,
   failure: 31,
   success: 32,
@@ -70,7 +70,7 @@ export function eventText(event: WorkflowEvent, { file, hasColors }: LogLook): s
         ? lines(1, `▶ ${event.name}`, 'bold')
         : lines(0, `Drydock runs "${event.name}" in the lab, not on GitHub.`);
     case 'log':
-      if (event.style === 'command') return lines(depth, `$ ${event.text}`, 'faint');
+      if (event.style === 'command') return lines(depth, `$ ${event.text}`, 'command');
       return event.style === 'group' ? lines(depth, `▾ ${event.text}`, 'bold') : lines(depth, event.text);
     case 'annotation': {
       const place = event.line === undefined ? '' : `${event.file ?? file}:${event.line}: `;

@@ -23,13 +23,14 @@ import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { restrictedWalk } from './restricted.ts';
 import { twoWindowsWalk } from './two-windows.ts';
-import { countSteps, partsOf, screens, startVsCode, type Walk } from './walk.ts';
+import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
 import { whyFiles, whyWalk } from './why.ts';
+import { workflowWalk } from './workflow.ts';
 import { root } from '../../scripts/root.ts';
 
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] takes only these walks.
+ * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] [workflow] takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -47,6 +48,7 @@ const walks = {
   windows: twoWindowsWalk,
   raft: raftWalk,
   backup: backupWalk,
+  workflow: workflowWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))
@@ -270,18 +272,4 @@ async function walk(page: Page): Promise<void> {
       await picture(`14-${name}`);
     }
   });
-}
-
-/** By the label that the picker shows. */
-async function setTheme(page: Page, label: string): Promise<void> {
-  const picker = page.locator('.quick-input-widget');
-  await page.keyboard.press('F1');
-  await picker.locator('input').first().fill('>Preferences: Color Theme');
-  // Not the first row: others begin with the same words.
-  await picker.locator('.monaco-list-row[aria-label^="Preferences: Color Theme"]').first().click();
-  const row = picker.locator('.monaco-list-row', { hasText: label }).first();
-  await picker.locator('input[aria-label*="heme" i], input[placeholder*="heme" i]').first().waitFor();
-  await picker.locator('input').first().fill(label);
-  await row.click();
-  await picker.waitFor({ state: 'hidden' }); // the next picker would be the one that closes
 }

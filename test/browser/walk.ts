@@ -121,3 +121,17 @@ export function countSteps(browser: Browser, program: string): { readonly step: 
     },
   };
 }
+
+/** By the label that the picker shows. */
+export async function setTheme(page: Page, label: string): Promise<void> {
+  const picker = page.locator('.quick-input-widget');
+  await page.keyboard.press('F1');
+  await picker.locator('input').first().fill('>Preferences: Color Theme');
+  // Not the first row: others begin with the same words.
+  await picker.locator('.monaco-list-row[aria-label^="Preferences: Color Theme"]').first().click();
+  const row = picker.locator('.monaco-list-row', { hasText: label }).first();
+  await picker.locator('input[aria-label*="heme" i], input[placeholder*="heme" i]').first().waitFor();
+  await picker.locator('input').first().fill(label);
+  await row.click();
+  await picker.waitFor({ state: 'hidden' }); // the next picker would be the one that closes
+}

@@ -18,7 +18,7 @@ const english = new Set(
   PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
   ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp
   DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft CRI CNI NAT REST RBAC EKS AKS GKE
-  AWS GCP Enter Ctrl-C A B MB Gi Mi m
+  GitHub AWS GCP Enter Ctrl-C A B MB Gi Mi m
   `
     .split(/\s+/)
     .filter((word) => word !== ''),

@@ -5,7 +5,12 @@ import { root } from '../../scripts/root.ts';
 export default defineConfig({
   root,
   test: {
-    include: ['test/long/**/*.test.ts', 'test/kubectl/transcripts.test.ts', 'test/docker/docker-transcripts.test.ts'],
+    include: [
+      'test/long/**/*.test.ts',
+      'test/kubectl/transcripts.test.ts',
+      'test/docker/docker-transcripts.test.ts',
+      'test/workflow/scripts.test.ts',
+    ],
     env: { LONG: '1' },
     globalSetup: ['test/generate-first.ts'],
     pool: 'threads',

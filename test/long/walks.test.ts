@@ -8,6 +8,7 @@ beforeAll(async () => void (await packageVsix()));
 
 it.each([
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
+  ['a workflow', ['test/browser/run.ts', 'workflow']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],

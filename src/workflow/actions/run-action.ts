@@ -36,20 +36,21 @@ const actions: Readonly<Record<string, Action>> = {
 };
 
 /** What well-known actions do on GitHub, and what to do here. */
-const lacking: readonly (readonly [names: RegExp, does: string])[] = [
-  [/^\.\//, 'runs an action of this repository. Put its commands into a run step'],
-  [/^docker:/, 'runs that image. Use docker run in a run step'],
-  [/commit|github-push/, 'commits or pushes. Use git commit and git push in a run step'],
-  [/\byq\b|yaml-update|kustomize/, 'changes YAML files. Use sed -i in a run step'],
+const lacking: readonly (readonly [names: RegExp, words: string])[] = [
+  [/^\.\//, 'On GitHub it runs an action of this repository. Put its commands into a run step.'],
+  [/^docker:/, 'On GitHub it runs that image. Use docker run in a run step.'],
+  [/commit|github-push/, 'On GitHub it commits or pushes. Use git commit and git push in a run step.'],
+  [/\byq\b|yaml-update|kustomize/, 'On GitHub it changes YAML files. Use sed -i in a run step.'],
   [
     /kubectl|k8s-|helm|argo/,
-    'works with a cluster. A step has no way into the lab: commit the manifest, and let an Application apply it',
+    'On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.',
   ],
   [
     /^(aws-actions|azure|google-github-actions)\//,
-    'works with an account of a cloud. The lab has its own registry: use docker/login-action',
+    'On GitHub it uses an account of a cloud. For the registry of the lab, use docker/login-action.',
   ],
-  [/setup-/, 'installs a language or a tool. The lab runs only Node.js and shell scripts'],
+  [/setup-/, 'On GitHub it installs a language or a tool. The lab runs only Node.js and shell scripts.'],
+  [/./, 'On GitHub it downloads and runs a program of the marketplace.'],
 ];
 
 /** Runs the lab's version of an action. Rejects if there is none: a step is never skipped in silence. */
@@ -57,10 +58,10 @@ export async function runAction(step: RunningStep, uses: string, inputs: Texts):
   const name = uses.replace(/@.*/, '').toLowerCase();
   const action = ownValue(actions, name);
   if (action === undefined) {
-    const does = lacking.find(([names]) => names.test(name))?.[1] ?? 'downloads and runs a program of the marketplace';
     throw new Error(
       [
-        `The lab can't run ${uses}. On GitHub it ${does}.`,
+        `The lab cannot run ${uses}.`,
+        lacking.find(([names]) => names.test(name))?.[1],
         'To leave the step out in the lab only, give it: if: ${{ !env.DRYDOCK }}',
         `The lab has: ${Object.keys(actions).join(', ')}`,
       ].join('\n'),

@@ -35,6 +35,7 @@ export function folderEntry(name: string): TarEntry {
 export class JobContainer {
   private readonly engine: EngineClient;
   private readonly path: string;
+  private runCount = 0;
 
   private constructor(engine: EngineClient, id: string) {
     this.engine = engine;
@@ -74,15 +75,23 @@ export class JobContainer {
 
   /** Runs a program and resolves with its exit code. If the signal aborts, the program and its children are killed. */
   async run({ args, folder, environment, print }: Omit<Call, 'readInput'>, signal: AbortSignal): Promise<number> {
-    const group = `${runnerFolder}/process-group`;
-    const kill = () => void this.exec(['sh', '-c', `kill -KILL -- -$(cat ${group})`]).catch(() => undefined);
     signal.throwIfAborted();
-    signal.addEventListener('abort', kill);
+    const group = `${runnerFolder}/process-group-${++this.runCount}`;
     const start = ['sh', '-c', `echo $$ > ${group}; exec "$@"`, 'sh', ...args];
     const Env = Object.entries(environment).map(([name, value]) => `${name}=${value}`);
-    return this.exec(start, { Env, WorkingDir: folder }, print).finally(() =>
-      signal.removeEventListener('abort', kill),
-    );
+    let hasEnded = false;
+    const killAll = async () => {
+      // Again and again, because the program may not have started yet.
+      while (!hasEnded) await this.exec(['sh', '-c', `kill -KILL -- -$(cat ${group})`]);
+    };
+    const kill = () => void killAll().catch(() => undefined); // the container is gone
+    signal.addEventListener('abort', kill);
+    try {
+      return await this.exec(start, { Env, WorkingDir: folder }, print);
+    } finally {
+      hasEnded = true;
+      signal.removeEventListener('abort', kill);
+    }
   }
 
   /** Writes files, and the folders that they need. Their names are absolute. */

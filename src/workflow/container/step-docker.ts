@@ -10,7 +10,7 @@ export interface Lab {
   readonly access: LabAccess;
 }
 
-/** The others would reach the machine, or the user's own containers and volumes. */
+/** Others would reach the user's files through a container of theirs, or print the lab's credentials. */
 const commands =
   'build buildx tag push pull login logout images image rmi history inspect run ps logs stop rm port version info --version --help'.split(
     ' ',

@@ -65,5 +65,8 @@ export function readGitCommand([name = '', ...args]: readonly string[]): GitComm
         `a step in the lab can't use 'git ${name} ${option}'. It can use: ${known.join(' ').replaceAll('=', '')}`,
       );
   }
+  // Even after --, git pull would pass such a word on as an option.
+  const hidden = operands.find((word) => word.startsWith('-') && word !== '--');
+  if (hidden !== undefined) throw new Error(`a step in the lab can't name '${hidden}'. Write: ./${hidden}`);
   return { name: name as GitCommand['name'], options, operands };
 }

@@ -122,6 +122,7 @@ export class Clone {
       GIT_DIR: this.gitFolder,
       GIT_WORK_TREE: this.files,
       GIT_CONFIG_NOSYSTEM: '1',
+      GIT_NO_REPLACE_OBJECTS: '1', // they could hide what a push changes
       GIT_ATTR_NOSYSTEM: '1',
       GIT_CONFIG_GLOBAL: undefined,
       HOME: this.temporary,
