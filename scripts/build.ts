@@ -20,12 +20,16 @@ const common: BuildOptions = {
 
 /**
  * Puts some libraries into files of their own, which are loaded when they are first used. yaml: four programs share it,
- * and most runs of kubectl don't need it. re2js: only programs that match patterns need it.
+ * and most runs of kubectl don't need it. re2js: only programs that match patterns need it. The same goes
+ * for the lab's Prometheus.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
   setup({ onResolve }) {
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
+    onResolve({ filter: /\/prometheus\/index\.ts$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: './prometheus.js', external: true } : undefined,
+    );
   },
 };
 
@@ -71,6 +75,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { docker: 'src/docker/cli/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/etcdctl/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { prometheus: 'src/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/extension/edit.ts' }, outdir: 'dist' },

@@ -138,3 +138,12 @@ export async function pipeBytes(reader: ByteReader, writer: ByteWriter): Promise
 export async function joinDuplexes(a: ByteDuplex, b: ByteDuplex): Promise<void> {
   await Promise.all([pipeBytes(a.reader, b.writer), pipeBytes(b.reader, a.writer)]);
 }
+
+/** A reader that first gives back bytes which were already read from it. */
+export function startingWith(bytes: Uint8Array | undefined, reader: ByteReader): ByteReader {
+  const unread = bytes === undefined || bytes.length === 0 ? [] : [bytes];
+  return {
+    read: () => (unread.length > 0 ? Promise.resolve(unread.pop()) : reader.read()),
+    cancel: () => reader.cancel(),
+  };
+}

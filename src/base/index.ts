@@ -17,6 +17,7 @@ export * from './json-equal.ts';
 export * from './message-of.ts';
 export * from './metrics/families.ts';
 export * from './metrics/registry.ts';
+export * from './metrics/table.ts';
 export * from './metrics/writer.ts';
 export * from './own-value.ts';
 export { RegexError } from './regexp/syntax-tree.ts';

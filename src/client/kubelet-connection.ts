@@ -12,6 +12,8 @@ export interface KubeletConnection {
   portForward(pod: PodName, port: number): Promise<ByteDuplex>;
   /** What the running containers of a pod use. Kubernetes: /metrics/resource. */
   usage(pod: PodName): readonly ContainerUsage[];
+  /** The text of /metrics, /metrics/resource or /metrics/cadvisor. Undefined for other paths. */
+  metrics(path: string): string | undefined;
 }
 
 export interface ContainerUsage {

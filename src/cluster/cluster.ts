@@ -32,6 +32,7 @@ import { createDockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
+import { createSecurePorts } from './metrics/secure-port.ts';
 import { followNetworkSettings, installNetwork } from './network-addon.ts';
 import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
@@ -238,6 +239,7 @@ export async function startCluster({
     logs,
     planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
     proxyTransport,
+    serveSecurely: createSecurePorts(world, apiServer),
     transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
   });
   components.add(planes.onChange(machines.showPlanes));

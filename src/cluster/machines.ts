@@ -15,11 +15,13 @@ import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type T
 import type { Clock, World } from '../world/index.ts';
 import { overControlWire } from './lab/control-wire.ts';
 import { type Damage, lost, noDamage } from './lab/damage.ts';
+import type { ServeSecurely } from './metrics/secure-port.ts';
 import { apiAddress, controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
 import { drydockVersion, type RunningPlane, type SystemLogs, systemPods } from './system-pods.ts';
 
 const secondLookMs = 2000;
+const kubeletPort = 10_250;
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
@@ -42,6 +44,8 @@ interface Machine {
 
 interface RunningMachine {
   readonly kubelet: Kubelet;
+  /** Where the kubelet serves its metrics. */
+  readonly port: Disposable;
   /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
   readonly settled: Promise<void>;
   readonly proxy: Switch;
@@ -65,6 +69,7 @@ export interface MachinesOptions {
   readonly logs: SystemLogs;
   readonly planes: () => readonly RunningPlane[];
   readonly proxyTransport: Transport;
+  readonly serveSecurely: ServeSecurely;
   /** Connects a node's kubelet to the API server. */
   readonly transportOf: (node: string) => Transport;
 }
@@ -172,9 +177,11 @@ export function createMachines(options: MachinesOptions): Machines {
       }),
     );
     parts.add(proxy);
+    const service = { node: name, metrics: kubelet.connection.metrics };
+    const port = parts.add(node.host.listen(kubeletPort, (client) => options.serveSecurely(service, client)));
     const settled = Promise.race([kubelet.ready, unreadable.promise]);
     const staticPodNames = namesOf(staticPods);
-    machine.running = { kubelet, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
+    machine.running = { kubelet, port, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -196,7 +203,7 @@ export function createMachines(options: MachinesOptions): Machines {
     showStaticPods(name, false);
     if (running.isHeadless === damage.isKubeletStopped(name)) return;
     running.isHeadless = !running.isHeadless;
-    if (running.isHeadless) running.kubelet.dispose();
+    if (running.isHeadless) for (const part of [running.kubelet, running.port]) part.dispose();
     else void stopNode(name).then(() => startNode(name)); // a new kubelet does not know the old containers
   };
   for (const name of machines.keys()) startNode(name);

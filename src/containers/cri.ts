@@ -1,4 +1,5 @@
 import type { ByteDuplex, ByteReader, ByteWriter, Disposable } from '../base/index.ts';
+import type { Traffic } from '../network/index.ts';
 import type { Volume } from './files/volume.ts';
 
 /**
@@ -29,6 +30,10 @@ export interface RuntimeService {
   onGrowth(listener: () => void): Disposable;
   /** What a container uses. Undefined if it does not run. */
   containerStats(containerId: string): ContainerStats | undefined;
+  /** What all containers use together. */
+  machineStats(): MachineStats;
+  /** What went through a pod's own network interface. Undefined if it has none. */
+  sandboxTraffic(sandboxId: string): Traffic | undefined;
   listContainers(sandboxId: string): readonly ContainerState[];
   /**
    * Calls the listener for each start and end of a container, in order, after its state has changed. Kubernetes: PLEG,
@@ -242,6 +247,9 @@ export interface ContainerStats {
   readonly diskBytes: number;
   readonly processes: number;
 }
+
+/** The processor time also counts the containers that have ended. */
+export type MachineStats = Pick<ContainerStats, 'cpuMs' | 'memoryBytes'>;
 
 export interface ContainerEvent {
   /** limited: the container has come to one of the lab's limits for the first time. */

@@ -1,5 +1,5 @@
 import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter, messageOf } from '../base/index.ts';
-import { type Cni, NetworkError } from '../network/index.ts';
+import { type Cni, NetworkError, type Traffic } from '../network/index.ts';
 import type { World } from '../world/index.ts';
 import { Container, execIn } from './container.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type ContainerStats,
   type ExecStreams,
   type ImageService,
+  type MachineStats,
   type PodSandbox,
   type PodSandboxConfig,
   type RuntimeService,
@@ -119,6 +120,8 @@ class Runtime implements RuntimeService {
   private readonly containers = new Map<string, Container>();
   private readonly events = new Emitter<ContainerEvent>();
   private readonly growth = new Emitter<void>();
+  /** The processor time of the containers that were removed. */
+  private removedCpuMs = 0;
   private logFiles: LogFiles | undefined;
   private readonly nodeProgram: Program;
 
@@ -139,6 +142,7 @@ class Runtime implements RuntimeService {
         ),
       ],
     ]);
+    const bootedAtMs = spec.world.clock.nowMs();
     this.host = {
       clock: spec.world.clock,
       random: spec.world.random,
@@ -146,6 +150,7 @@ class Runtime implements RuntimeService {
       programs: { get: (name) => ownPrograms.get(name) ?? programs.get(name) },
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),
+      machine: () => ({ ...spec.machine, bootedAtMs, used: this.machineStats() }),
       dateOffsetMs: 0,
       onGrowth: () => this.growth.fire(),
       onLimit: (containerId, message) => {
@@ -210,10 +215,7 @@ class Runtime implements RuntimeService {
     const sandbox = this.sandboxes.get(sandboxId);
     if (sandbox === undefined) return;
     await this.stopPodSandbox(sandboxId);
-    for (const { id } of sandbox.containers) {
-      this.containers.delete(id);
-      this.logFiles?.remove(id);
-    }
+    for (const container of sandbox.containers) this.forget(container);
     this.sandboxes.delete(sandboxId);
   }
 
@@ -333,10 +335,14 @@ class Runtime implements RuntimeService {
     const container = this.containers.get(containerId);
     if (container === undefined) return;
     container.signal('KILL');
-    this.containers.delete(containerId);
-    this.logFiles?.remove(containerId);
+    this.forget(container);
     const sandbox = this.sandboxes.get(container.sandboxId);
     if (sandbox !== undefined) sandbox.containers = sandbox.containers.filter((other) => other !== container);
+  }
+
+  private forget({ id, system }: Container): void {
+    if (this.containers.delete(id)) this.removedCpuMs += system.stats().cpuMs;
+    this.logFiles?.remove(id);
   }
 
   containerStatus(containerId: string): ContainerState | undefined {
@@ -346,6 +352,19 @@ class Runtime implements RuntimeService {
   containerStats(containerId: string): ContainerStats | undefined {
     const container = this.containers.get(containerId);
     return container?.isRunning === true ? container.stats() : undefined;
+  }
+
+  machineStats(): MachineStats {
+    const all = [...this.containers.values()].map(({ system }) => system.stats());
+    return {
+      cpuMs: all.reduce((sum, { cpuMs }) => sum + cpuMs, this.removedCpuMs),
+      memoryBytes: all.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0),
+    };
+  }
+
+  sandboxTraffic(sandboxId: string): Traffic | undefined {
+    const sandbox = this.sandboxes.get(sandboxId);
+    return sandbox?.config.hostNetwork === false ? sandbox.network.traffic : undefined;
   }
 
   sharedFolderBytes(sandboxId: string): ReadonlyMap<string, number> {

@@ -27,6 +27,7 @@ import { EvictionManager } from './eviction/eviction-manager.ts';
 import { createImageCollector } from './eviction/image-collector.ts';
 import { type Pressure, refuseUnderPressure } from './eviction/pressures.ts';
 import { createImageManager } from './images.ts';
+import { kubeletMetrics } from './metrics.ts';
 import { startNodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
@@ -324,6 +325,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       folderTrust: context.folderTrust,
       findPod,
       findStaticPod: ({ namespace, name }) => (namespace === 'kube-system' ? staticPods?.find(name) : undefined),
+      metrics: (path) =>
+        kubeletMetrics(path, { node: settings, runtime, pods: admitted, staticPodCount: wantedStaticPods.length }),
     }),
     ready: nodeManager.ready,
     get podCount() {

@@ -20,3 +20,4 @@ export { UdpSocket } from './udp.ts';
 export { defaultCorefile } from './corefile.ts';
 export { containerInterfaces, type Interfaces, type Link } from './interfaces.ts';
 export { formatRoute, type Route } from './topology.ts';
+export { answerPage, metricsPage, type Page, textPage } from './answer-page.ts';

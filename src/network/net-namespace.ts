@@ -39,6 +39,9 @@ export class NetNamespace {
   readonly nodeName: string;
   /** The pod. Undefined for the namespace of a node. */
   readonly pod: PodIdentity | undefined;
+  /** See Traffic. */
+  receivedBytes = 0;
+  sentBytes = 0;
   // Each map is made when it is first needed, because even an empty one costs 200 bytes.
   private udp: Map<number, UdpSocket> | undefined;
   private listeners: Map<number, Listener> | undefined;
@@ -158,7 +161,7 @@ export interface ConnectionEnd {
 
 /**
  * Connects two ends. A reset of one end breaks both. Returns the client's end and the server's end. The ways lead to the
- * server and back.
+ * server and back. The sides are the namespaces whose interface the bytes pass.
  */
 export function establish(
   client: ConnectionEnd | undefined,
@@ -166,6 +169,7 @@ export function establish(
   wayThere: Way<Trouble>,
   wayBack: Way<Trouble>,
   onClose?: () => void,
+  [clientSide, serverSide]: readonly [readonly NetNamespace[], readonly NetNamespace[]] = [[], []],
 ): readonly [ByteDuplex, ByteDuplex] {
   const [near, far] = createDuplexPair();
   let openDirections = 2;
@@ -188,12 +192,23 @@ export function establish(
   client?.namespace.hold(connection, client);
   server.namespace.hold(connection, server);
   // A direction is over as soon as its writer ends or its reader cancels.
-  const there = trackDirection(near.writer, far.reader, wayThere, close);
-  const back = trackDirection(far.writer, near.reader, wayBack, close);
+  const there = trackDirection(counting(near.writer, clientSide, serverSide), far.reader, wayThere, close);
+  const back = trackDirection(counting(far.writer, serverSide, clientSide), near.reader, wayBack, close);
   return [
     { reader: back.reader, writer: there.writer },
     { reader: there.reader, writer: back.writer },
   ];
+}
+
+function counting(writer: ByteWriter, from: readonly NetNamespace[], to: readonly NetNamespace[]): ByteWriter {
+  return {
+    ...writer,
+    write(chunk) {
+      for (const namespace of from) namespace.sentBytes += chunk.length;
+      for (const namespace of to) namespace.receivedBytes += chunk.length;
+      return writer.write(chunk);
+    },
+  };
 }
 
 function trackDirection(

@@ -39,12 +39,20 @@ export interface PodNetwork {
   interfaces(): Interfaces;
   /** What `ss` shows. */
   sockets(): readonly SocketState[];
+  /** What went through eth0. Undefined: this network does not count. */
+  readonly traffic?: Traffic;
   /** Addresses of the nameservers. */
   readonly nameservers: readonly string[];
   /** The text of /etc/resolv.conf. */
   readonly resolvConf: string;
   /** The Service rules. Only the namespace of a node has any. */
   readonly rules?: ShownRules | undefined;
+}
+
+/** The bytes that programs wrote into TCP connections. Headers and datagrams are not counted. */
+export interface Traffic {
+  readonly receivedBytes: number;
+  readonly sentBytes: number;
 }
 
 /** A socket. Its ends are written as ip:port. One that listens has no remote end. */

@@ -16,6 +16,7 @@ import type {
   PodNetwork,
   QueryOptions,
   SocketState,
+  Traffic,
 } from './pod-network.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './resolver.ts';
@@ -66,6 +67,11 @@ export class PodView implements PodNetwork {
 
   get rules(): ShownRules | undefined {
     return this.sender.namespace.pod === undefined ? this.sender.node.translator : undefined;
+  }
+
+  get traffic(): Traffic {
+    const { receivedBytes, sentBytes } = this.sender.namespace;
+    return { receivedBytes, sentBytes };
   }
 
   get nameservers(): readonly string[] {

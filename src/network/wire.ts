@@ -142,6 +142,13 @@ export class Wire {
     );
   }
 
+  /** The namespaces on one end's side whose eth0 a connection passes: the pod's, and its node's if it leaves the node. */
+  private passed(end: NetNamespace | undefined, other: NetNamespace | undefined): readonly NetNamespace[] {
+    if (end === undefined || end === other) return [];
+    const node = end.nodeName === other?.nodeName ? undefined : this.topology.nodeAt(end.ip)?.namespace;
+    return [...(end.pod === undefined ? [] : [end]), ...(node === undefined ? [] : [node])];
+  }
+
   private open(sender: Sender, sent: Packet, fate: Fate, receiver: NetNamespace): Promise<ByteDuplex> {
     const { packet, translation } = fate;
     const listener = receiver.listenerAt(packet.destinationPort, isLoopback(packet.destinationIp));
@@ -152,6 +159,7 @@ export class Wire {
       this.way(sender.node.namespace, receiver, receiver.ip),
       this.way(receiver, sender.node.namespace),
       translation?.kind === 'forward' ? translation.onClose : undefined,
+      [this.passed(sender.namespace, receiver), this.passed(receiver, sender.namespace)],
     );
     this.report(sender, sent, fate, 'connected');
     listener.onConnection({

@@ -100,7 +100,7 @@ describe('the error for an image that the registry does not have', () => {
 
   it('suggests no image if none has a similar name', () => {
     const others =
-      'python golang java haproxy traefik vault grafana/grafana prom/node-exporter quay.io/coreos/etcd app web node:99 nginx:9.99';
+      'python golang java haproxy traefik vault grafana/grafana prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
     expect(others.split(' ').filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 

@@ -98,6 +98,14 @@ export class FakeRuntime implements RuntimeService, ImageService {
   containerStatus(id: string) {
     return this.containers.get(id)?.state;
   }
+  machineStats() {
+    return { cpuMs: 0, memoryBytes: 0 };
+  }
+
+  sandboxTraffic() {
+    return undefined;
+  }
+
   sharedFolderBytes() {
     return new Map<string, number>();
   }

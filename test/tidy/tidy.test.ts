@@ -18,7 +18,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   controllers: ['client', 'api', 'base', 'world', 'cel'],
   scheduler: ['client', 'api', 'base', 'world'],
   network: ['client', 'api', 'base', 'world'],
-  containers: ['base', 'world', 'network'],
+  containers: ['base', 'world', 'network', 'prometheus'],
   kubelet: ['client', 'api', 'base', 'world', 'containers', 'network'],
   cluster: [
     'apiserver',
@@ -41,7 +41,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   kubectl: ['client', 'api', 'base', 'world', 'template'],
   helm: ['kubectl', 'template', 'client', 'api', 'base', 'world'],
   health: ['api', 'base'],
-  prometheus: ['template', 'base', 'world'],
+  prometheus: ['template', 'api', 'base', 'world'],
   language: ['health', 'lessons', 'world', 'api', 'base', 'client'],
   graph: ['health', 'api', 'base', 'client'],
   stories: ['health', 'api', 'base', 'client'],

@@ -1,7 +1,7 @@
 import type { MetricsWriter } from './writer.ts';
 
 /** The labels of a sample as text: `a="b",c="d"`, in alphabetical order. '' if there are none. */
-export function labelText(labels: Readonly<Record<string, string>>): string {
+export function labelText(labels: Readonly<Record<string, string | undefined>>): string {
   return Object.keys(labels)
     .sort()
     .map((name) => `${name}="${escapeLabel(labels[name] ?? '')}"`)

@@ -56,7 +56,7 @@ export class MetricsWriter {
 }
 
 /** Writes a number like Go: 1e+21 from 21 digits on, 1e-05 below 1e-4. */
-function numberText(value: number): string {
+export function numberText(value: number): string {
   if (value === Number.POSITIVE_INFINITY) return '+Inf';
   const magnitude = Math.abs(value);
   if (value === 0 || (magnitude >= 1e-4 && magnitude < 1e21)) return String(value);

@@ -1,7 +1,7 @@
 import type { Clock, Processes, Random, Tls } from '../../world/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
-import type { ContainerStats, Privileges } from '../cri.ts';
+import type { ContainerStats, MachineStats, Privileges } from '../cri.ts';
 import {
   type DeviceName,
   type DeviceNode,
@@ -13,6 +13,7 @@ import {
 } from '../files/nodes.ts';
 import { joinPath } from '../files/path.ts';
 import type { FileSystem } from '../files/file-system.ts';
+import type { Machine } from '../files/proc.ts';
 import { DeviceFile, FileHandle, type OpenFile } from './open-file.ts';
 import {
   Process,
@@ -62,6 +63,8 @@ export interface SystemHost {
   readonly ignoresSignalsAtInit: boolean;
   /** The memory of the process that runs all of the lab's programs. */
   readonly memory: Processes['ownMemory'];
+  /** The node, and what its containers use now. */
+  machine(): Machine & { readonly bootedAtMs: number; readonly used: MachineStats };
   /** How far `date -s` has moved the node's time. Only `date` shows that. */
   dateOffsetMs: number;
   /** Called when a container may need much more memory, disk or processes. */

@@ -25,6 +25,7 @@ import * as demo from './demo-servers.ts';
 import { etcdHealth } from './grpc-health-server.ts';
 import { hasBusybox } from './input.ts';
 import { lazyProgram } from './lazy-program.ts';
+import { monitoringProgram } from './monitoring/monitoring.ts';
 import { nginx, nginxEntrypoint } from './nginx/nginx.ts';
 import { UsageError, programName } from './parse-options.ts';
 import { init, switchUser } from './starters.ts';
@@ -227,6 +228,9 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['perl', lazyProgram(async () => (await import('./perl.ts')).perl)],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],
+  ['prometheus', monitoringProgram((all) => all.prometheus)],
+  ['kube-state-metrics', monitoringProgram((all) => all.kubeStateMetrics)],
+  ['node_exporter', monitoringProgram((all) => all.nodeExporter)],
   ['psql', lazyProgram(async () => (await import('./postgres/psql.ts')).psql)],
   ['pg_isready', lazyProgram(async () => (await import('./postgres/psql-target.ts')).pgIsReady)],
   ['workflow-agent', lazyProgram(async () => (await import('./workflow-agent.ts')).workflowAgent)],

@@ -20,6 +20,7 @@ export interface ConnectionOptions {
   readonly folderTrust: FolderTrust;
   readonly findPod: (pod: PodName) => PodDriver | undefined;
   readonly findStaticPod: (pod: PodName) => StaticPod | undefined;
+  readonly metrics: KubeletConnection['metrics'];
 }
 
 /** The kubelet's side of logs, exec, attach and port-forward requests. Kubernetes: kubelet/server. */
@@ -29,6 +30,7 @@ export function createKubeletConnection({
   folderTrust,
   findPod,
   findStaticPod,
+  metrics,
 }: ConnectionOptions): KubeletConnection {
   /** The id of a running container. Throws a StatusError with the text `missing` if it does not run. */
   const runningContainer = (
@@ -49,6 +51,7 @@ export function createKubeletConnection({
     isTrusted: () => folderTrust.isTrusted(streams.folders ?? []),
   });
   return {
+    metrics,
     async readLog(name, containerName, options): Promise<ByteReader> {
       const staticPod = findStaticPod(name);
       if (staticPod !== undefined) {

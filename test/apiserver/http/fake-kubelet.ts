@@ -36,6 +36,7 @@ export function createFakeKubelet(): FakeKubelet {
     followed: [],
     open: 0,
     cancelledLogs: 0,
+    metrics: (path) => (path === '/metrics' ? 'kubelet_running_pods 0\n' : undefined),
     async readLog(pod, container, options) {
       kubelet.logRequests.push({ pod, container, options });
       if (container === 'waiting')

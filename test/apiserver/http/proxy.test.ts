@@ -7,6 +7,7 @@ import { rewriteHtml, rewriteLink } from '../../../src/apiserver/http/proxy/rewr
 import { type RunningHttpServer, startHttpServer } from '../../../src/apiserver/http/index.ts';
 import { toByteReader, toByteWriter } from '../../../src/world/real/index.ts';
 import { createFakeApiServer } from './fake-api-server.ts';
+import { createFakeKubelet } from './fake-kubelet.ts';
 import { type Answer, type CallOptions, testCertificates, version, world } from './harness.ts';
 import { request as httpsRequest } from 'node:https';
 
@@ -119,7 +120,7 @@ describe('pods/proxy, services/proxy and nodes/proxy', () => {
       port: 0,
       certificates,
       version: version,
-      kubelets: { connect: (name) => (name === 'node-1' ? ({} as never) : undefined) },
+      kubelets: { connect: (name) => (name === 'node-1' ? createFakeKubelet() : undefined) },
       dialer: {
         async dial(ip, port) {
           if (ip !== '10.1.0.5' || port !== 8080) throw Object.assign(new Error('refused'), { code: 'ECONNREFUSED' });
@@ -228,6 +229,7 @@ describe('pods/proxy, services/proxy and nodes/proxy', () => {
   });
 
   it('answers for a kubelet that is up', async () => {
+    expect((await call('GET', '/api/v1/nodes/node-1/proxy/metrics')).text).toBe('kubelet_running_pods 0\n');
     expect((await call('GET', '/api/v1/nodes/node-1/proxy/healthz')).text).toBe('ok');
     expect((await call('GET', '/api/v1/nodes/node-1/proxy/stats/summary')).code).toBe(404);
   });

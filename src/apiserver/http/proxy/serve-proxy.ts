@@ -1,4 +1,4 @@
-import { encodeText, messageOf } from '../../../base/index.ts';
+import { encodeText, messageOf, metricsType } from '../../../base/index.ts';
 import type { HttpDeps } from '../deps.ts';
 import { internalError } from '../errors.ts';
 import type { Exchange } from '../exchange.ts';
@@ -6,7 +6,6 @@ import type { HttpCall } from '../http-call.ts';
 import { dialError, kubeletOf } from '../pod-target.ts';
 import { respondNotFoundText, respondText } from '../respond.ts';
 import { forwardRequest } from './forward.ts';
-import { kubeletMetrics } from './kubelet-metrics.ts';
 import { encodePods, podsOfNode, podTarget, serviceTarget } from './target.ts';
 
 /** Serves pods/proxy, services/proxy and nodes/proxy. The caller has checked the permission. */
@@ -33,11 +32,13 @@ export async function serveProxy(deps: HttpDeps, call: HttpCall): Promise<void> 
 async function serveNodeProxy(deps: HttpDeps, exchange: Exchange, id: string, rest: string): Promise<void> {
   const parts = id.split(':');
   const nodeName = (parts.length === 3 ? parts[1] : parts[0]) ?? id;
-  await kubeletOf(deps, nodeName, (address) => `error trying to reach service: ${dialError(address)}`).catch(
-    (error: unknown) => {
-      throw internalError(messageOf(error));
-    },
-  );
+  const kubelet = await kubeletOf(
+    deps,
+    nodeName,
+    (address) => `error trying to reach service: ${dialError(address)}`,
+  ).catch((error: unknown) => {
+    throw internalError(messageOf(error));
+  });
   switch (rest) {
     case '/healthz':
     case '/healthz/':
@@ -49,14 +50,10 @@ async function serveNodeProxy(deps: HttpDeps, exchange: Exchange, id: string, re
         { 'content-type': 'application/json' },
         encodePods(await podsOfNode(deps, nodeName)),
       );
-    case '/metrics':
-    case '/metrics/':
-      return exchange.respond(
-        200,
-        { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
-        encodeText(kubeletMetrics(nodeName, (await podsOfNode(deps, nodeName)).items)),
-      );
-    default:
-      return respondNotFoundText(exchange);
+    default: {
+      const text = kubelet.metrics(rest);
+      if (text === undefined) return respondNotFoundText(exchange);
+      return exchange.respond(200, { 'content-type': metricsType }, encodeText(text));
+    }
   }
 }

@@ -14,6 +14,7 @@ import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
 import { kubiaImages } from './kubia.ts';
+import { monitoringFamilies } from './monitoring.ts';
 import { nginxFamily } from './nginx.ts';
 import { nodeFamily } from './nodejs.ts';
 import { publishedVersions } from './published.ts';
@@ -37,6 +38,7 @@ export const catalog: Catalog = {
     nodeFamily,
     ...demoFamilies,
     ...databaseFamilies,
+    ...monitoringFamilies,
     {
       repository: 'centos',
       published: publishedVersions.centos,

@@ -173,15 +173,6 @@ export class HttpReader {
   }
 }
 
-/** A reader that first gives back bytes which were already read from it. */
-export function startingWith(bytes: Uint8Array | undefined, reader: ByteReader): ByteReader {
-  const unread = bytes === undefined || bytes.length === 0 ? [] : [bytes];
-  return {
-    read: () => (unread.length > 0 ? Promise.resolve(unread.pop()) : reader.read()),
-    cancel: () => reader.cancel(),
-  };
-}
-
 /** The header lines of a head as names and values, as they were received. */
 export function rawHeaders({ rawLines }: HttpHead): readonly (readonly [string, string])[] {
   return rawLines.map((line) => [line.slice(0, line.indexOf(':')), line.slice(line.indexOf(':') + 1).trim()]);

@@ -1,16 +1,15 @@
 import { type PodConnection, NetworkError } from '../../../network/index.ts';
-import { type ByteDuplex, concatBytes, encodeText, joinDuplexes, messageOf } from '../../../base/index.ts';
+import {
+  type ByteDuplex,
+  concatBytes,
+  encodeText,
+  joinDuplexes,
+  messageOf,
+  startingWith,
+} from '../../../base/index.ts';
 import type { TlsConnection, TlsSide } from '../../../world/index.ts';
 import type { Process } from '../../process/process.ts';
-import {
-  type HttpHead,
-  HttpProtocolError,
-  HttpReader,
-  encodeHead,
-  startingWith,
-  statusTexts,
-  writeChunk,
-} from './http-message.ts';
+import { type HttpHead, HttpProtocolError, HttpReader, encodeHead, statusTexts, writeChunk } from './http-message.ts';
 import { RequestLife } from './request-life.ts';
 
 /** The maximum length of a request's path, in bytes. */
@@ -61,6 +60,7 @@ export interface HttpResponse {
 export interface HttpServerOptions {
   /** While this returns a function that chooses a certificate, the port speaks TLS with all clients that begin with it. */
   readonly tls?: () => ((serverName: string) => TlsSide) | undefined;
+  readonly loopbackOnly?: boolean;
   /** Default: 1 MiB. */
   readonly bodyBytesMax?: () => number;
   /** The headers that every response has. */
@@ -80,10 +80,14 @@ export interface HttpServerOptions {
 /** Serves HTTP/1.1 with keep-alive on a port of the pod, until the process ends. Throws NetworkError EADDRINUSE. */
 export function serveHttp(process: Process, port: number, options: HttpServerOptions): void {
   const open = new Set<PodConnection>();
-  const listener = process.system.network.listen(port, (connection) => {
-    open.add(connection);
-    void serveConnection(process, connection, options).finally(() => open.delete(connection));
-  });
+  const listener = process.system.network.listen(
+    port,
+    (connection) => {
+      open.add(connection);
+      void serveConnection(process, connection, options).finally(() => open.delete(connection));
+    },
+    options,
+  );
   process.onExit(() => {
     listener.dispose();
     for (const connection of open) {

@@ -1,0 +1,76 @@
+import { inClusterAccess, watchCluster } from '../discovery/cluster-watch.ts';
+import type { Host } from '../program/host.ts';
+import { metricsResponse, textResponse } from '../program/metrics-response.ts';
+import { runProgram } from '../program/start.ts';
+import { clusterStates } from './cluster-states.ts';
+import { podStates } from './pod-states.ts';
+import type { States } from './states.ts';
+import { workloadStates } from './workload-states.ts';
+
+const notice = "This is the lab's own kube-state-metrics. It has the main metrics of pods, nodes and workloads";
+const known = new Map([podStates, ...workloadStates, ...clusterStates].map((states) => [states.plural, states]));
+const namespacesMax = 20;
+
+/** The image kube-state-metrics: turns objects into metrics. Resolves with its exit code. */
+export function kubeStateMetrics(host: Host): Promise<number> {
+  return runProgram(host, {
+    name: 'kube-state-metrics',
+    notice,
+    flags: {
+      defaults: {
+        port: '8080',
+        'telemetry-port': '8081',
+        host: '',
+        'telemetry-host': '',
+        resources: [...known.keys()].sort().join(','),
+        namespaces: '',
+        'metric-labels-allowlist': '',
+      },
+      withoutEffect:
+        /^(v|metric-(annotations-allowlist|allowlist|denylist|opt-in-list)|enable-gzip-encoding|use-apiserver-cache|auto-gomemlimit.*)$/,
+    },
+    start(flags, log) {
+      const listOf = (name: string) => [...new Set(flags[name]?.split(','))].filter((word) => word !== '');
+      const access = inClusterAccess(host);
+      const missing = listOf('resources').filter((name) => !known.has(name));
+      if (missing.length > 0)
+        log('warn', 'The lab has no metrics of these resources', { resources: missing.join(',') });
+      const namespaces = listOf('namespaces');
+      if (namespaces.length > namespacesMax)
+        throw new Error(`the lab's kube-state-metrics watches at most ${namespacesMax} namespaces, or all`);
+      const allowed = new Map(
+        [...(flags['metric-labels-allowlist'] ?? '').slice(0, 4096).matchAll(/([a-z*]+)=\[([^\]]*)\]/g)].map(
+          ([, plural, keys = '']) => [plural, keys.split(',')],
+        ),
+      );
+      const watch = ({ type, isClusterWide }: States) =>
+        (isClusterWide || namespaces.length === 0 ? [''] : namespaces).map((namespace) =>
+          watchCluster(
+            host,
+            access,
+            { type, namespace },
+            { onError: (err) => log('error', 'Failed to watch', { err }) },
+          ),
+        );
+      const sources = listOf('resources')
+        .flatMap((name) => known.get(name) ?? [])
+        .map((states) => ({ states, watches: watch(states) }));
+      function* parts(): Iterable<string> {
+        for (const { states, watches } of sources) {
+          const objects = watches.flatMap(({ objects }) => [...objects.values()]);
+          yield* states.parts(objects, allowed.get(states.plural) ?? allowed.get('*') ?? []);
+        }
+      }
+      const other = (path: string) =>
+        textResponse(/^\/(healthz|livez|readyz)$/.test(path) ? 'OK' : `${notice}. See /metrics\n`);
+      const [address, own] = [
+        `${flags['host']}:${flags['port']}`,
+        `${flags['telemetry-host']}:${flags['telemetry-port']}`,
+      ];
+      host.serve(address, async ({ path }, run) => (path === '/metrics' ? run(metricsResponse(parts())) : other(path)));
+      host.serve(own, async ({ path }, run) => (path === '/metrics' ? run(metricsResponse([])) : other(path)));
+      log('info', 'Started metrics server', { metricsServerAddress: address });
+      return undefined;
+    },
+  });
+}
