@@ -8,7 +8,7 @@ import { setSpeed } from '../../src/extension/break.ts';
 import { copyLessonFiles, lessonKubeconfig } from '../../src/extension/lesson-files.ts';
 import { createLessonReach } from '../../src/extension/lesson-reach.ts';
 import { createLessonScene } from '../../src/extension/lesson-scene.ts';
-import { type ClusterSession, connectSession } from '../../src/extension/session.ts';
+import { type LabSession, connectSession } from '../../src/extension/session.ts';
 import { isBrokenCluster, type Lesson, noProgress, startLessonSession, valueAt } from '../../src/lessons/index.ts';
 import { realClock } from '../../src/world/real/index.ts';
 import { type Program, startCluster } from '../../test/kubectl/cluster.ts';
@@ -92,7 +92,7 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
 async function playLesson(
   source: string,
   folder: string,
-  cluster: ClusterSession,
+  cluster: LabSession,
   { program: { cliPath }, kubectl, killAndRestart }: PlayOptions & Pick<Desk, 'killAndRestart'>,
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
@@ -163,7 +163,7 @@ function killsTheCluster(source: string): boolean {
 }
 
 /** Every object of a cluster, with its labels and its spec. */
-async function contentsOf({ client, discovery }: ClusterSession): Promise<readonly string[]> {
+async function contentsOf({ client, discovery }: LabSession): Promise<readonly string[]> {
   const contents: string[] = [];
   for (const served of discovery.resources) {
     if (!served.verbs.has('watch') || records.includes(served.resource)) continue;
@@ -176,7 +176,7 @@ async function contentsOf({ client, discovery }: ClusterSession): Promise<readon
 }
 
 /** The contents of a new cluster, once it has made its own objects. */
-async function restingContents(session: ClusterSession): Promise<readonly string[]> {
+async function restingContents(session: LabSession): Promise<readonly string[]> {
   let contents: readonly string[] = [];
   const isResting = async () => {
     const before = contents;
@@ -187,7 +187,7 @@ async function restingContents(session: ClusterSession): Promise<readonly string
   return contents;
 }
 
-async function assertContents(session: ClusterSession, before: readonly string[]): Promise<void> {
+async function assertContents(session: LabSession, before: readonly string[]): Promise<void> {
   let changed: readonly string[] = [];
   const isAsBefore = async () => {
     const now = await contentsOf(session);

@@ -6,10 +6,13 @@ import { repairMembers } from './break-members.ts';
 import { editorColumn } from './editor-column.ts';
 import { findManifest } from './find-manifest.ts';
 import { type LanguageService, toVsCodeRange } from './language-service.ts';
-import type { ManifestActions, ManifestInFile } from './manifest-actions.ts';
+import { keepLessonsInLab, type ManifestActions, type ManifestInFile } from './manifest-actions.ts';
 import type { ObjectActions } from './object-actions.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
-import type { ClusterSession } from './session.ts';
+import { t } from './l10n.ts';
+import { placeOf } from './other-cluster/confirm.ts';
+import { say } from './say.ts';
+import type { Action, ClusterSession } from './session.ts';
 
 export interface FixTools {
   readonly language: LanguageService;
@@ -23,7 +26,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
   const { language, objects } = tools;
   switch (fix.kind) {
     case 'change':
-      return change(session, tools, fix.object, fix.changes);
+      return session.asOneAction(actionOf(fix), (allowed) => change(allowed, tools, fix.object, fix.changes));
     case 'create':
       // The user fills in the values, and applies it with the line above it.
       return show(
@@ -50,6 +53,12 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
         }
       }
   }
+}
+
+function actionOf({ title, object, changes }: Fix & { readonly kind: 'change' }): Action {
+  const name = `${object.kind} ${object.name}`;
+  const message = needsNewObject(object, changes) ? t('Delete {0}, and create it anew?', name) : t('Change {0}?', name);
+  return { message, detail: [say(title, t), placeOf(object).detail].join('\n').trim(), yes: t('Change') };
 }
 
 /** Mends, applies, opens or forgets a manifest that was refused. */
@@ -80,6 +89,7 @@ async function change(
   // Finalizers are not written by people, but added by programs.
   const isWritten = changes.every(({ path }) => path[0] !== 'metadata');
   const file = isWritten ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
   const changed = file && (await changeFile(language, file, changes));
   if (changed === undefined) return changeLive(session, ref, changes);
   const isNew = needsNewObject(ref, changes);

@@ -19,10 +19,13 @@ import {
   type Reason,
   stateOf,
   untrustedFoldersOf,
+  viewedResources,
 } from '../health/index.ts';
 import { menuWords } from '../protocol/index.ts';
 import type { ServedResource } from './discovery.ts';
+import { clusterLine, gapText, namespacesOf, scopeLines } from './other-cluster/tree-lines.ts';
 import { say, sayAll } from './say.ts';
+import type { OtherCluster } from './session.ts';
 import { memberLines } from './tree-members.ts';
 
 /** One line of the Cluster tree. It uses nothing from VS Code. */
@@ -43,7 +46,7 @@ export interface TreeEntry {
   readonly target?: TreeTarget;
 }
 
-export type TreeIcon = 'component' | 'node' | 'namespace' | 'folder' | 'section' | 'more' | Health;
+export type TreeIcon = 'component' | 'node' | 'namespace' | 'folder' | 'section' | 'more' | 'cloud' | 'info' | Health;
 
 /** Describes which children an entry has. */
 export type TreeTarget =
@@ -52,6 +55,7 @@ export type TreeTarget =
   | { readonly kind: 'node'; readonly name: string }
   | { readonly kind: 'namespaces' }
   | { readonly kind: 'namespace'; readonly name: string }
+  | { readonly kind: 'customKinds'; readonly namespace: string }
   | { readonly kind: 'clusterScoped' }
   | { readonly kind: 'objects'; readonly resource: ServedResource; readonly namespace?: string };
 
@@ -59,6 +63,8 @@ export type TreeTarget =
 export interface TreeSource {
   readonly server: string;
   readonly version: string;
+  /** Only if the cluster is not the lab. */
+  readonly other?: OtherCluster;
   readonly resources: readonly ServedResource[];
   objects(resource: ServedResource): Iterable<KubernetesObject> | undefined;
   /** How many lines of a list are shown. "Show more" increases it. */
@@ -145,6 +151,10 @@ export function treeChildren(target: TreeTarget | undefined, id: string, source:
       return namespaces(source);
     case 'namespace':
       return namespaceFolders(target.name, source);
+    case 'customKinds':
+      return namespacedKinds(source)
+        .filter(({ group }) => isOwnGroup(group))
+        .map((resource) => closedFolder(resource, target.namespace));
     case 'clusterScoped':
       return source.resources
         .filter(
@@ -154,12 +164,19 @@ export function treeChildren(target: TreeTarget | undefined, id: string, source:
             !planeKinds.has(resource.kind) &&
             (clusterKinds.has(resource.kind) || isOwnGroup(resource.group)),
         )
-        .map((resource) => folder(resource, undefined, source));
+        .map((resource) =>
+          source.other && !Object.hasOwn(viewedResources, resource.kind)
+            ? closedFolder(resource, undefined)
+            : folder(resource, undefined, source),
+        );
     case 'objects': {
       const objects = [...(source.objects(target.resource) ?? [])].filter(
         (object) => target.namespace === undefined || object.metadata.namespace === target.namespace,
       );
-      return objectLines(id, sortByName(objects), source, false, target.resource);
+      return [
+        ...scopeLines(id, target.resource, source),
+        ...objectLines(id, sortByName(objects), source, false, target.resource),
+      ];
     }
   }
 }
@@ -171,16 +188,19 @@ function topLevel(source: TreeSource): readonly TreeEntry[] {
   const trouble = quorumReason(membersOf(source));
   const about = trouble === undefined ? source.version : say(trouble.short, text);
   return [
-    {
-      ...section('controlPlane', text('Control plane'), about, { kind: 'controlPlane' }, 'collapsed'),
-      ...(trouble && { icon: trouble.health, tooltip: sayAll(trouble, text) }),
-    },
+    source.other
+      ? clusterLine(source.other, source)
+      : {
+          ...section('controlPlane', text('Control plane'), about, { kind: 'controlPlane' }, 'collapsed'),
+          ...(trouble && { icon: trouble.health, tooltip: sayAll(trouble, text) }),
+        },
     section(
       'nodes',
       text('Nodes'),
-      nodeList.length === 0 ? '' : text('{0}/{1} ready', readyCount, nodeList.length),
+      gapText(watched(source, '', 'Node'), source) ??
+        (nodeList.length === 0 ? '' : text('{0}/{1} ready', readyCount, nodeList.length)),
       { kind: 'nodes' },
-      'expanded',
+      source.other === undefined ? 'expanded' : 'collapsed',
     ),
     section('namespaces', text('Namespaces'), '', { kind: 'namespaces' }, 'expanded'),
     section('clusterScoped', text('Cluster-wide'), '', { kind: 'clusterScoped' }, 'collapsed'),
@@ -292,7 +312,7 @@ function nodes(source: TreeSource): readonly TreeEntry[] {
   for (const pod of podsOf(source, () => true))
     if (pod.spec?.nodeName !== undefined)
       podCounts.set(pod.spec.nodeName, (podCounts.get(pod.spec.nodeName) ?? 0) + (isPodTerminal(pod) ? 0 : 1));
-  const lines = sortByName([...objectsOf(source, '', 'Node')]).map((node): TreeEntry => {
+  const lines = paged('nodes', sortByName([...objectsOf(source, '', 'Node')]), source, (node): TreeEntry => {
     const entry = objectEntry('node', node, source);
     const count = podCounts.get(node.metadata.name) ?? 0;
     const description = `${entry.description} · ${count === 1 ? source.text('1 pod') : source.text('{0} pods', count)}`;
@@ -310,25 +330,45 @@ function nodes(source: TreeSource): readonly TreeEntry[] {
 }
 
 function namespaces(source: TreeSource): readonly TreeEntry[] {
-  const all = [...objectsOf(source, '', 'Namespace')];
+  const { other } = source;
+  const all =
+    other?.namespace !== undefined
+      ? namespacesOf([other.namespace])
+      : other?.gapOf(viewedResources.Namespace) === 'forbidden'
+        ? namespacesOf(podsOf(source, () => true).map(({ metadata }) => metadata.namespace ?? ''))
+        : [...objectsOf(source, '', 'Namespace')];
   const isSystem = (object: KubernetesObject) => isSystemNamespace(object.metadata.name);
-  return [...sortByName(all.filter((object) => !isSystem(object))), ...sortByName(all.filter(isSystem))].map(
-    (namespace) => {
-      const entry = objectEntry('namespace', namespace, source);
-      const description = entry.icon === 'ok' ? '' : entry.description;
-      return {
-        ...entry,
-        icon: entry.icon === 'warning' ? entry.icon : ('namespace' as const),
-        description,
-        accessibleLabel: `${source.text('Namespace')} ${namespace.metadata.name} ${description}`.trim(),
-        expandable: namespace.metadata.name === 'default' ? ('expanded' as const) : ('collapsed' as const),
-        target: { kind: 'namespace', name: namespace.metadata.name } as const,
-      };
-    },
-  );
+  const sorted = [...sortByName(all.filter((object) => !isSystem(object))), ...sortByName(all.filter(isSystem))];
+  const lines = paged('namespaces', sorted, source, (namespace) => {
+    const entry = objectEntry('namespace', namespace, source);
+    const description = entry.icon === 'ok' ? '' : entry.description;
+    return {
+      ...entry,
+      icon: entry.icon === 'warning' ? entry.icon : ('namespace' as const),
+      description,
+      accessibleLabel: `${source.text('Namespace')} ${namespace.metadata.name} ${description}`.trim(),
+      expandable:
+        namespace.metadata.name === (other?.namespace ?? 'default') ? ('expanded' as const) : ('collapsed' as const),
+      target: { kind: 'namespace', name: namespace.metadata.name } as const,
+    };
+  });
+  return other?.namespace === undefined ? lines : [...lines, ...scopeLines('namespaces', undefined, source)];
 }
 
 function namespaceFolders(namespace: string, source: TreeSource): readonly TreeEntry[] {
+  const all = namespacedKinds(source);
+  // Another cluster may have hundreds of custom kinds. Each is watched only after its folder was opened.
+  const now = source.other === undefined ? all : all.filter(({ group }) => !isOwnGroup(group));
+  const folders = now
+    .map((resource) => folder(resource, namespace, source))
+    // Of the kinds that the user may not list, only Pods is named: it says why a namespace looks empty.
+    .filter(({ description, expandable, label }) => expandable !== 'no' || (label === 'Pods' && description !== '0'));
+  if (now.length === all.length) return folders;
+  const label = source.text('Custom resources');
+  return [...folders, section(`custom/${namespace}`, label, '', { kind: 'customKinds', namespace }, 'collapsed')];
+}
+
+function namespacedKinds(source: TreeSource): readonly ServedResource[] {
   const order = (kind: string) => (kindOrder.includes(kind) ? kindOrder.indexOf(kind) : kindOrder.length);
   return source.resources
     .filter(
@@ -342,16 +382,13 @@ function namespaceFolders(namespace: string, source: TreeSource): readonly TreeE
       (resource, index, all) =>
         all.findIndex((other) => other.group === resource.group && other.kind === resource.kind) === index,
     ) // the preferred version
-    .sort((a, b) => order(a.kind) - order(b.kind) || a.kind.localeCompare(b.kind))
-    .map((resource) => folder(resource, namespace, source))
-    .filter((entry) => entry.description !== '0');
+    .sort((a, b) => order(a.kind) - order(b.kind) || a.kind.localeCompare(b.kind));
 }
 
 function folder(resource: ServedResource, namespace: string | undefined, source: TreeSource): TreeEntry {
   let count = 0;
   for (const object of source.objects(resource) ?? [])
     if (namespace === undefined || object.metadata.namespace === namespace) count++;
-  const label = pluralOf(resource.kind);
   // Otherwise a closed folder would hide what is wrong in it.
   const trouble = source.reasons.find(
     ({ health, object, writtenAs }) =>
@@ -360,14 +397,30 @@ function folder(resource: ServedResource, namespace: string | undefined, source:
         (ref) => ref?.kind === resource.kind && (namespace === undefined || ref.namespace === namespace),
       ),
   );
+  const gap = source.other?.gapOf(resource);
+  const description =
+    gap === undefined ? String(count) : gap === 'tooMany' ? `${count}+` : (gapText(resource, source) ?? '');
+  const closed = closedFolder(resource, namespace);
+  return {
+    ...closed,
+    description,
+    icon: trouble?.health ?? 'folder',
+    expandable: count === 0 && gap !== 'tooMany' ? 'no' : 'collapsed',
+    accessibleLabel: `${closed.label} ${description}${trouble === undefined ? '' : ` ${say(trouble.short, source.text)}`}`,
+  };
+}
+
+/** A folder that knows nothing of its objects, so it starts no watch. */
+function closedFolder(resource: ServedResource, namespace: string | undefined): TreeEntry {
+  const label = pluralOf(resource.kind);
   return {
     id: `folder/${namespace ?? ''}/${resource.group}/${resource.resource}`,
     label,
-    description: String(count),
-    icon: trouble?.health ?? 'folder',
+    description: '',
+    icon: 'folder',
     context: 'folder',
-    expandable: count === 0 ? 'no' : 'collapsed',
-    accessibleLabel: `${label} ${count}${trouble === undefined ? '' : ` ${say(trouble.short, source.text)}`}`,
+    expandable: 'collapsed',
+    accessibleLabel: label,
     tooltip: `${apiVersionOf(resource)} ${resource.kind}`,
     target: { kind: 'objects', resource, ...(namespace === undefined ? {} : { namespace }) },
   };
@@ -380,8 +433,7 @@ function objectLines(
   withNamespace: boolean,
   resource?: ServedResource,
 ): readonly TreeEntry[] {
-  const limit = source.limitOf(id);
-  const lines = objects.slice(0, limit).map((object) => {
+  return paged(id, objects, source, (object) => {
     const entry = objectEntry(id, object, source, resource);
     const namespace = object.metadata.namespace;
     if (!withNamespace || namespace === undefined || namespace === 'default') return entry;
@@ -391,6 +443,17 @@ function objectLines(
       accessibleLabel: `${entry.accessibleLabel} ${namespace}`,
     };
   });
+}
+
+/** The lines of the first objects, and "Show more" if there are others. */
+function paged(
+  id: string,
+  objects: readonly KubernetesObject[],
+  source: TreeSource,
+  lineOf: (object: KubernetesObject) => TreeEntry,
+): readonly TreeEntry[] {
+  const limit = source.limitOf(id);
+  const lines = objects.slice(0, limit).map(lineOf);
   if (objects.length <= limit) return lines;
   const label = source.text('Show more ({0})', objects.length - limit);
   return [
@@ -433,7 +496,7 @@ function objectEntry(
   const title = `${kind} ${namespace === undefined ? '' : `${namespace}/`}${ref.name}`;
   const words = [
     ...menuWords(kind),
-    ...(outsideAddresses(object, kind).length > 0 ? ['browsable'] : []),
+    ...(source.other === undefined && outsideAddresses(object, kind).length > 0 ? ['browsable'] : []),
     ...(kind === 'Pod' && untrustedFoldersOf(object as Pod) !== undefined ? ['waitsForTrust'] : []),
   ];
   return {
@@ -452,11 +515,12 @@ function objectEntry(
 }
 
 function objectsOf(source: TreeSource, group: string, kind: string): Iterable<KubernetesObject> {
-  const resource = source.resources.find(
-    (candidate) => candidate.group === group && candidate.kind === kind && isWatched(candidate),
-  );
+  const resource = watched(source, group, kind);
   return resource === undefined ? [] : (source.objects(resource) ?? []);
 }
+
+const watched = ({ resources }: TreeSource, group: string, kind: string) =>
+  resources.find((candidate) => candidate.group === group && candidate.kind === kind && isWatched(candidate));
 
 function podsOf(source: TreeSource, matches: (pod: Pod) => boolean): Pod[] {
   const pods: Pod[] = [];

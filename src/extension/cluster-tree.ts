@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import { linesMax, type TreeEntry, treeChildren, type TreeIcon, type TreeSource } from './cluster-tree-model.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ServedResource } from './discovery.ts';
 import { t } from './l10n.ts';
 import { type ObjectRef, refKey } from '../api/index.ts';
@@ -26,6 +26,8 @@ interface ShownList {
 
 const icons: Readonly<Record<TreeIcon, vscode.ThemeIcon>> = {
   component: new vscode.ThemeIcon('gear'),
+  cloud: new vscode.ThemeIcon('cloud', new vscode.ThemeColor('charts.yellow')),
+  info: new vscode.ThemeIcon('info'),
   node: new vscode.ThemeIcon('server'),
   namespace: new vscode.ThemeIcon('symbol-namespace'),
   folder: new vscode.ThemeIcon('folder'),
@@ -40,7 +42,7 @@ const icons: Readonly<Record<TreeIcon, vscode.ThemeIcon>> = {
 
 /** `changed` is the event that the view listens to. It was created with the view, before this code was loaded. */
 export function createClusterTree(
-  cluster: Cluster,
+  cluster: ChosenCluster,
   reasons: Reasons,
   changed: vscode.EventEmitter<TreeEntry | undefined>,
 ): ClusterTree {
@@ -84,6 +86,7 @@ export function createClusterTree(
     const source: TreeSource = {
       server: session.credentials.server,
       version: session.version,
+      ...(session.other && { other: session.other }),
       resources: session.discovery.resources,
       reasons: reasons.current,
       reasonOf: (ref) => reasons.of(ref),
@@ -101,11 +104,7 @@ export function createClusterTree(
     for (const child of children) parents.set(child.id, entry);
     return children;
   };
-  disposables.add(
-    cluster.onDidChange(({ state }) => {
-      if (state !== 'starting') listen();
-    }),
-  );
+  disposables.add(cluster.onDidChange(listen));
   let explained: ReadonlySet<string> = new Set();
   disposables.add(
     reasons.onDidChange(() => {
@@ -143,6 +142,10 @@ export function createClusterTree(
         item.command = { command: 'drydock.showMore', title: entry.label, arguments: [entry] };
       else if (entry.context === 'stoppable')
         item.command = { command: 'drydock.break', title: entry.label, arguments: [entry] };
+      else if (entry.context === 'otherCluster')
+        item.command = { command: 'drydock.chooseCluster', title: t('Choose Cluster') };
+      else if (entry.context === 'gap')
+        item.command = { command: 'drydock.chooseNamespace', title: t('Choose Namespace') };
       else if (entry.context === 'member') item.command = { command: 'drydock.showRaft', title: entry.label };
       else if (entry.ref !== undefined && entry.expandable === 'no')
         item.command = { command: 'drydock.openYaml', title: t('Open YAML'), arguments: [entry] };

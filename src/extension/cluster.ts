@@ -9,7 +9,7 @@ import type { ClusterProcess } from './cluster-process.ts';
 import { noteTrustGranted } from './folder-trust.ts';
 import { t } from './l10n.ts';
 import { endJoinedLab, joinLab, type OpenLab } from './open-lab.ts';
-import type { ClusterSession } from './session.ts';
+import type { LabSession } from './session.ts';
 import { findPlaces, openWindowLab } from './window-lab.ts';
 
 export interface ClusterChange {
@@ -21,18 +21,18 @@ export interface ClusterChange {
 /** The lab's process, and the connection to it while it is running. */
 export interface Cluster extends Disposable {
   readonly state: ClusterState;
-  readonly session: ClusterSession | undefined;
+  readonly session: LabSession | undefined;
   /** The process id of the cluster host, which this window or another one has started. */
   readonly pid: number | undefined;
   readonly onDidChange: Listen<ClusterChange>;
   /** Starts the cluster if it is not running. Rejects with the cluster host's error. */
-  start(): Promise<ClusterSession>;
+  start(): Promise<LabSession>;
   stop(): Promise<void>;
-  restart(): Promise<ClusterSession>;
+  restart(): Promise<LabSession>;
   /** Stops the cluster, deletes every object, and starts it again. */
-  reset(): Promise<ClusterSession>;
+  reset(): Promise<LabSession>;
   /** Resolves with the session when the cluster is running. Does not start it. */
-  whenReady(): Promise<ClusterSession>;
+  whenReady(): Promise<LabSession>;
   /** Ends this window's process quickly, because VS Code waits only a short time for extensions. */
   shutDown(): Promise<void>;
 }
@@ -46,7 +46,7 @@ const lookMs = 500;
 /** What this window does with the cluster now. `own` has the phase's timers and connection, and ends with it. */
 type Phase = { readonly own: DisposableStore } & (
   | { readonly name: 'stopped' }
-  | { readonly name: 'starting'; readonly session: Promise<ClusterSession>; process?: ClusterProcess }
+  | { readonly name: 'starting'; readonly session: Promise<LabSession>; process?: ClusterProcess }
   /** This window runs the cluster host. */
   | { readonly name: 'owned'; readonly lab: OpenLab; readonly process: ClusterProcess }
   /** Another window runs the cluster host. */
@@ -73,14 +73,14 @@ export function createCluster(context: vscode.ExtensionContext, log: vscode.LogO
     changes.fire({ state: stateOf(next), ...(message === undefined ? {} : { message }) });
   };
 
-  const start = async (): Promise<ClusterSession> => {
+  const start = async (): Promise<LabSession> => {
     if (phase.name === 'stopping') await phase.ended;
     if (phase.name === 'starting') return phase.session;
     return sessionOf(phase) ?? open();
   };
 
   /** Joins the cluster of another window, or starts one. */
-  const open = (): Promise<ClusterSession> => {
+  const open = (): Promise<LabSession> => {
     const own = new DisposableStore();
     const opening = openWindowLab(places(), (process) => {
       starting.process = process;
@@ -105,7 +105,7 @@ export function createCluster(context: vscode.ExtensionContext, log: vscode.LogO
   const openQuietly = () => void open().catch((error: unknown) => log.error(messageOf(error)));
 
   /** Uses the cluster host that this window has started. */
-  const run = (lab: OpenLab, process: ClusterProcess): ClusterSession => {
+  const run = (lab: OpenLab, process: ClusterProcess): LabSession => {
     rmSync(places().stopMark, { force: true }); // now other windows can use it too
     const own = new DisposableStore();
     const startMs = Date.now();
@@ -124,7 +124,7 @@ export function createCluster(context: vscode.ExtensionContext, log: vscode.LogO
   };
 
   /** Uses the cluster host of another window. */
-  const join = (lab: OpenLab): ClusterSession => {
+  const join = (lab: OpenLab): LabSession => {
     const own = new DisposableStore();
     own.add(lab.session);
     own.add(
@@ -244,7 +244,7 @@ function stateOf({ name }: Phase): ClusterState {
   return name === 'owned' || name === 'joined' ? 'running' : name;
 }
 
-function sessionOf(phase: Phase): ClusterSession | undefined {
+function sessionOf(phase: Phase): LabSession | undefined {
   return 'lab' in phase ? phase.lab.session : undefined;
 }
 

@@ -16,7 +16,7 @@ export function refOfEntry(argument: unknown): ObjectRef | undefined {
 
 /** The object of the manifest that a lens or a file's menu has passed to a command. */
 export async function refOfManifest(
-  { cluster, language }: Pick<Parts, 'cluster' | 'language'>,
+  { chosen, language }: Pick<Parts, 'chosen' | 'language'>,
   args: readonly unknown[],
 ): Promise<ObjectRef | undefined> {
   if (!(args[0] instanceof vscode.Uri)) return undefined;
@@ -24,15 +24,14 @@ export async function refOfManifest(
   const header = first?.manifest.header;
   if (header?.name === undefined || header.apiVersion === undefined || header.kind === undefined) return undefined;
   const { apiVersion, kind, name } = header;
-  const namespaced = cluster.session?.discovery.ofKind(apiVersion, kind)?.namespaced ?? true;
+  const namespaced = chosen.session?.discovery.ofKind(apiVersion, kind)?.namespaced ?? true;
   return {
     apiVersion,
     kind,
     name,
     ...(namespaced
       ? {
-          namespace:
-            header.namespace ?? namespaceOfFile(args[0]) ?? cluster.session?.credentials.namespace ?? 'default',
+          namespace: header.namespace ?? namespaceOfFile(args[0]) ?? chosen.session?.credentials.namespace ?? 'default',
         }
       : {}),
   };

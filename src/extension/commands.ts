@@ -4,24 +4,26 @@ import type { Parts } from './parts.ts';
 import type { Commands } from './command-ids.ts';
 import { labCommands } from './lab-commands.ts';
 import { lessonCommands } from './lesson-commands.ts';
+import { chooseCommands } from './other-cluster/choose-commands.ts';
 import { objectCommands } from './object-commands.ts';
 import { workflowCommands } from './workflow-commands.ts';
 
 /** What each command of command-ids.ts does. A feature with several commands has a file of its own. */
 export function createCommands(parts: Parts): Commands {
-  const { shell, log, cluster, clusterTree, graph, reasons, terminal, lessonPanel } = parts;
+  const { shell, log, chosen, clusterTree, graph, reasons, terminal, lessonPanel } = parts;
   return {
     ...labCommands(parts),
+    ...chooseCommands(parts),
     ...objectCommands(parts),
     ...lessonCommands(parts),
     ...workflowCommands(parts),
-    'drydock.quickMenu': () => showQuickMenu(cluster, reasons, (ref) => graph.show(ref)),
+    'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),
     'drydock.openGraph': () => graph.show(),
     'drydock.openTerminal': async () => terminal.open(await lessonPanel.terminalPlace()),
     'drydock.showLog': () => log.show(),
     'drydock.showMore': ([entry]) => clusterTree.showMore((entry as TreeEntry).id),
     'drydock.refresh': async () => {
-      await cluster.session?.refreshDiscovery();
+      await chosen.session?.refreshDiscovery();
       shell.clusterChanged.fire(undefined);
     },
   };

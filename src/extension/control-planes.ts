@@ -1,7 +1,7 @@
 import { controlPlaneName, resourceRefs } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
 import { type MemberState, memberStates, quorumReason, type Reason } from '../health/index.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import { resourceKey } from './object-store.ts';
 
 /** The cluster's control planes, for all parts of the extension. They are known also without a quorum. */
@@ -20,7 +20,7 @@ export interface ControlPlanes extends Disposable {
 const keys = [resourceRefs.ControlPlane, resourceRefs.RaftMember].map(resourceKey);
 
 /** Follows the control planes of the cluster while it runs. */
-export function watchControlPlanes(cluster: Pick<Cluster, 'session' | 'onDidChange'>): ControlPlanes {
+export function watchControlPlanes(cluster: Pick<ChosenCluster, 'session' | 'onDidChange'>): ControlPlanes {
   const disposables = new DisposableStore();
   const changes = disposables.add(new Emitter<void>());
   let listener: Disposable | undefined;

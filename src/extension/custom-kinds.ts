@@ -24,10 +24,7 @@ export function followCustomKinds(
   if (resource === undefined) return { dispose: () => undefined };
   const informer = session.objects.informer(resource);
   let known = 0;
-  return session.objects.onDidChange((keys) => {
-    if (!keys.has(resourceKey(resource))) return;
-    if (informer.lister.size === 0 && known === 0) return; // nothing has changed, so the language server need not start
-    known = informer.lister.size;
+  const look = () => {
     const kinds = [...informer.lister.list()].flatMap((definition) => {
       const { spec } = definition as Definition;
       return (spec?.versions ?? [])
@@ -41,6 +38,9 @@ export function followCustomKinds(
         );
     });
     void setCustomKinds(kinds).catch(() => undefined); // if this fails, the editor knows fewer kinds
-    void session.refreshDiscovery().catch(() => undefined); // the next change tries again
-  });
+    if (kinds.length + known > 0) void session.refreshDiscovery().catch(() => undefined); // the next change tries again
+    known = kinds.length;
+  };
+  if (informer.hasSynced) look();
+  return session.objects.onDidChange((keys) => keys.has(resourceKey(resource)) && look());
 }

@@ -1,6 +1,9 @@
-import { splitApiVersion, type KubernetesObject, type ResourceRef } from '../api/index.ts';
+import { splitApiVersion, type KubernetesObject, type ResourceName, type ResourceRef } from '../api/index.ts';
 import { discover as readDiscovery } from '../kubectl/index.ts';
 import type { HttpsTransport } from './https-transport.ts';
+
+/** The API group of the lab's own kinds. */
+export const labGroup = 'lab.drydock.dev';
 
 /** One resource of the server. */
 export interface ServedResource extends ResourceRef<KubernetesObject> {
@@ -20,12 +23,15 @@ export interface Discovery {
  * Reads which resources a server has. This takes two requests if the server supports aggregated discovery, and
  * otherwise one for each group version.
  */
-export async function discover(transport: Pick<HttpsTransport, 'get'>): Promise<Discovery> {
+export async function discover(
+  transport: Pick<HttpsTransport, 'get'>,
+  isWanted: (resource: ResourceName) => boolean = () => true,
+): Promise<Discovery> {
   const found = await readDiscovery({
     get: async <T>(path: string, options?: { readonly accept?: string }) =>
       (await transport.get(path, options?.accept)) as T,
   });
-  const resources = found.map((resource) => ({ ...resource, verbs: new Set(resource.verbs) }));
+  const resources = found.filter(isWanted).map((resource) => ({ ...resource, verbs: new Set(resource.verbs) }));
   const byKind = new Map(
     resources.map((resource) => [`${resource.group}/${resource.version}/${resource.kind}`, resource]),
   );

@@ -13,3 +13,6 @@ export function namespaceOfFile(uri: vscode.Uri | string): string | undefined {
   for (const [folder, namespace] of ofFolders) if (uri.toString().startsWith(folder)) return namespace;
   return undefined;
 }
+
+/** True for a file in the learner's copy of a lesson. */
+export const isOfLesson = (uri: vscode.Uri): boolean => namespaceOfFile(uri) !== undefined;

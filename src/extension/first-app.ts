@@ -6,13 +6,13 @@ import type { WelcomeApp } from '../protocol/index.ts';
 import type { Reasons } from './reasons.ts';
 import { sayWhy, type Translate } from './say.ts';
 import { sendManifest } from './send-manifest.ts';
-import type { ClusterSession } from './session.ts';
+import type { LabSession } from './session.ts';
 
 const place = { namespace: 'default', name: 'hello' };
 const kind = 'ReplicationController';
 
 /** Applies the manifest of the learner's first app, a ReplicationController, in the same way as Apply in the editor. */
-export async function startFirstApp(session: Pick<ClusterSession, 'transport'>, manifest: string): Promise<void> {
+export async function startFirstApp(session: Pick<LabSession, 'transport'>, manifest: string): Promise<void> {
   const target = {
     resource: resourceRefs[kind],
     namespace: place.namespace,
@@ -23,7 +23,7 @@ export async function startFirstApp(session: Pick<ClusterSession, 'transport'>, 
 
 /** The current state of the first app, from the watches, and what is wrong with it. */
 export function firstAppOf(
-  { objects }: Pick<ClusterSession, 'objects'>,
+  { objects }: Pick<LabSession, 'objects'>,
   reasons: Pick<Reasons, 'of'>,
   t: Translate,
 ): WelcomeApp {

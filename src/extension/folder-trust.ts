@@ -12,7 +12,7 @@ import { type ClusterCredentials, parseKubeconfig } from './kubeconfig.ts';
 import { t } from './l10n.ts';
 import { untrustedFoldersOf } from '../health/index.ts';
 import { resourceKey } from './object-store.ts';
-import type { ClusterSession } from './session.ts';
+import type { LabSession } from './session.ts';
 
 /**
  * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
@@ -37,7 +37,7 @@ function windowFolder(): { readonly name: string; readonly path: string } {
  * cluster.
  */
 export async function windowKubeconfig(
-  admin: Pick<ClusterSession, 'client' | 'credentials' | 'kubeconfigPath'>,
+  admin: Pick<LabSession, 'client' | 'credentials' | 'kubeconfigPath'>,
   credentialsOf: (folder: string) => Promise<string>,
 ): Promise<string> {
   const { name } = windowFolder();

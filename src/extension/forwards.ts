@@ -66,7 +66,7 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
       if (wanted === undefined) return;
       let pod = { namespace: first.metadata.namespace ?? 'default', name: first.metadata.name ?? '' };
       const forward = await startPortForward({
-        credentials: session.credentials,
+        transport: session.transport,
         podPort,
         localPort: Number(wanted),
         podOf: () => pod,

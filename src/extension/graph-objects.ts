@@ -1,8 +1,7 @@
 import { apiVersionOf, type KubernetesObject } from '../api/index.ts';
 import { type GraphItem, kindsInGraph, labResourcesInGraph, toGraphItem } from '../graph/index.ts';
-import type { Discovery, ServedResource } from './discovery.ts';
+import { type Discovery, labGroup, type ServedResource } from './discovery.ts';
 
-const labGroup = 'lab.drydock.dev';
 /** Other groups may have kinds of the same name. */
 const groups: ReadonlySet<string> = new Set([
   '',

@@ -11,7 +11,8 @@ import {
   ProtocolError,
 } from '../protocol/index.ts';
 import { realClock } from '../world/real/index.ts';
-import type { Cluster } from './cluster.ts';
+import type { Choice } from './other-cluster/connection.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import type { Course } from '../lessons/index.ts';
@@ -55,7 +56,7 @@ export interface GraphPanel extends Disposable {
 }
 
 export interface GraphPanelOptions {
-  readonly cluster: Cluster;
+  readonly cluster: ChosenCluster;
   readonly trust: MissingTrust;
   readonly extensionUri: vscode.Uri;
   readonly log: vscode.LogOutputChannel;
@@ -144,6 +145,9 @@ export function createGraphPanel(options: GraphPanelOptions): GraphPanel {
   return panel;
 }
 
+const titleOf = ({ other }: ChosenCluster) =>
+  other === undefined ? t('Cluster Graph') : `${t('Cluster Graph')}: ${other.choice.context}`;
+
 /** Talks to one panel. Waits until the panel's script is listening. */
 class GraphHost implements Disposable {
   private readonly panel: vscode.WebviewPanel;
@@ -160,6 +164,8 @@ class GraphHost implements Disposable {
   /** The packet that was shown last, and whether it waits for the panel. */
   private packet: { readonly trace: PacketTrace; readonly isWaiting: boolean } | undefined;
   private isGuided = false;
+  /** The cluster that the page shows. Undefined: the lab. */
+  private choice: Choice | undefined;
   private lookCount = 0;
   /** The lessons that explain reasons. Read when there is the first reason. */
   private lessons: Course['explanations'] | undefined;
@@ -171,6 +177,7 @@ class GraphHost implements Disposable {
     this.disposables.add(panel.webview.onDidReceiveMessage((message: unknown) => this.receive(message)));
     this.disposables.add(
       options.cluster.onDidChange(({ state, message }) => {
+        if (this.choice !== options.cluster.other?.choice) return this.load();
         this.post({
           type: 'cluster',
           state,
@@ -190,6 +197,18 @@ class GraphHost implements Disposable {
     this.disposables.add(options.planes.onDidChange(() => this.sendMembers()));
     this.disposables.add(panel.onDidChangeViewState(() => this.followRaft()));
     this.disposables.add(options.places.onDidChange(() => this.sendReasons()));
+    this.load();
+  }
+
+  /** Starts the page anew, so that nothing of another cluster stays on it. */
+  private load(): void {
+    const { panel, options } = this;
+    this.choice = options.cluster.other?.choice;
+    this.isReady = false;
+    this.isRaftOpen = false;
+    this.followRaft();
+    this.feed.dispose();
+    panel.title = titleOf(options.cluster);
     panel.webview.html = panelHtml(
       panel.webview,
       options.extensionUri,
@@ -230,7 +249,7 @@ class GraphHost implements Disposable {
 
   /** Sends all texts and objects again. */
   retell(): void {
-    this.panel.title = t('Cluster Graph');
+    this.panel.title = titleOf(this.options.cluster);
     this.lessons = undefined;
     if (this.isReady) this.begin();
   }
@@ -255,7 +274,7 @@ class GraphHost implements Disposable {
         case 'problem':
           return this.options.log.error(`graph: ${message.message}`);
         case 'startCluster':
-          return void vscode.commands.executeCommand('drydock.startCluster');
+          return void vscode.commands.executeCommand(this.choice ? 'drydock.reconnect' : 'drydock.startCluster');
         case 'trustFolder':
           return void vscode.commands.executeCommand('drydock.trustFolder');
         case 'begin':

@@ -11,6 +11,8 @@ export interface HealthSources {
   warnings(): Informer<Event>;
   logOf(pod: Pod, container: string): LogFacts | undefined;
   isPast(ms: number): boolean;
+  /** Only for a cluster that is not the lab. False if some objects may be missing from the watch. */
+  isWhole?(ref: ResourceRef<KubernetesObject>, namespace: string | undefined): boolean;
 }
 
 const bySubject = 'subject';
@@ -23,6 +25,8 @@ export function createHealthView(sources: HealthSources): HealthView {
     const informer = sources.informer<ViewedKinds[K]>(viewedResources[kind]);
     return informer.hasSynced ? informer.lister : undefined;
   };
+  const isWhole = (kind: keyof ViewedKinds, namespace: string | undefined) =>
+    sources.isWhole?.(viewedResources[kind], namespace) ?? true;
   const pods = sources.informer(viewedResources.Pod);
   pods.addOwnerIndex(byControllerUid);
   pods.addIndex(byNode, ({ spec }) => spec.nodeName);
@@ -34,8 +38,10 @@ export function createHealthView(sources: HealthSources): HealthView {
   let warnings: Informer<Event> | undefined;
 
   return {
+    isOtherCluster: sources.isWhole !== undefined,
     list: (kind, namespace) => {
       const lister = known(kind);
+      if (!isWhole(kind, namespace)) return undefined;
       return namespace === undefined ? lister?.list() : lister?.listNamespace(namespace);
     },
     get: (kind, namespace, name) => known(kind)?.get(namespace, name),
@@ -53,7 +59,7 @@ export function createHealthView(sources: HealthSources): HealthView {
       }
     },
     slicesOf({ metadata }) {
-      return slices.hasSynced
+      return slices.hasSynced && isWhole('EndpointSlice', metadata.namespace)
         ? slices.lister.byIndex(byService, `${metadata.namespace ?? ''}/${metadata.name}`)
         : undefined;
     },

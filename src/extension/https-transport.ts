@@ -1,5 +1,4 @@
-import http2 from 'node:http2';
-import { type Disposable, toDisposable } from '../base/index.ts';
+import { createDeferred, type Deferred, type Disposable, messageOf, toDisposable } from '../base/index.ts';
 import { type KubernetesObject, newStatusError, StatusError, type StatusReason } from '../api/index.ts';
 import {
   type ApiRequest,
@@ -11,11 +10,22 @@ import {
   type WatchEvent,
   type WatchSink,
 } from '../client/index.ts';
+import {
+  type HttpAnswer,
+  type HttpClient,
+  type HttpRequest,
+  type MessageSocket,
+  UpgradeRefused,
+} from '../kubectl/index.ts';
+import { createHttp2Client } from './http2-client.ts';
 import { JsonLines } from './json-lines.ts';
 import type { ClusterCredentials } from './kubeconfig.ts';
 
-/** A Transport that uses HTTPS. */
+/** A Transport that uses HTTPS. Everything that the extension sends to a cluster goes through it. */
 export interface HttpsTransport extends Transport, Disposable {
+  /** accept: another form of the answer than whole objects. */
+  request(request: ApiRequest, accept?: string): Promise<unknown>;
+  watch(request: Omit<ApiRequest, 'verb'>, sink: WatchSink, accept?: string): Disposable;
   /**
    * Sends a GET for a path that is not a resource, e.g. /version. Returns text if the answer is not JSON. Rejects with
    * StatusError.
@@ -23,209 +33,138 @@ export interface HttpsTransport extends Transport, Disposable {
   get(path: string, accept?: string): Promise<unknown>;
   /** Reads an answer as a stream of text, e.g. a log that continues. onClose is called once, at the end. */
   stream(path: string, sink: TextSink): Disposable;
+  /** Opens a WebSocket, for exec or port-forward. Rejects with StatusError. */
+  openSocket(path: string, protocols: readonly string[]): Promise<MessageSocket>;
   /** The time from which ages are counted: this machine's, or the cluster's if that is ahead. */
   nowMs(): number;
 }
 
 /** Receives a stream of text. */
 export interface TextSink {
-  onText(text: string): void;
+  /** The next text comes when the result has resolved. */
+  onText(text: string): unknown;
   onClose(error: StatusError | undefined): void;
 }
 
 /** The maximum size of one answer, in bytes. It protects the memory of the extension host. */
 const answerBytesMax = 64 * 1024 * 1024;
 const requestTimeoutMs = 35_000;
+const json = 'application/json';
+const userAgent = { 'user-agent': 'drydock-vscode' };
 
-/**
- * Creates a transport with one HTTP/2 connection, which uses the credentials' certificate or token. Each watch is a
- * stream of this connection. It opens at the first request, and again after it broke.
- */
+/** Creates the transport to a lab. */
 export function createHttpsTransport(credentials: ClusterCredentials): HttpsTransport {
-  let session: http2.ClientHttp2Session | undefined;
-  let disposed = false;
-  let aheadMs = 0;
+  return transportOver(createHttp2Client(credentials));
+}
 
-  const connect = (): http2.ClientHttp2Session => {
-    if (session !== undefined && !session.closed && !session.destroyed) return session;
-    const opened = http2.connect(credentials.server, {
-      ...(credentials.certificateAuthority === undefined ? {} : { ca: credentials.certificateAuthority }),
-      ...(credentials.clientCertificate === undefined ? {} : { cert: credentials.clientCertificate }),
-      ...(credentials.clientKey === undefined ? {} : { key: credentials.clientKey }),
-    });
-    const forget = () => {
-      if (session === opened) session = undefined;
+/** Speaks Kubernetes' API through a client that has the credentials. Disposes the client at its end. */
+export function transportOver(client: HttpClient): HttpsTransport {
+  let isDisposed = false;
+  let aheadMs = 0;
+  const checkOpen = () => {
+    if (isDisposed) throw unavailable('the connection to the cluster is closed');
+  };
+  const send = async (request: HttpRequest): Promise<HttpAnswer> => {
+    checkOpen();
+    const answer = await client.send({ ...request, headers: { ...userAgent, ...request.headers } });
+    aheadMs = clusterAheadMs(answer.headers[clusterTimeHeader], Date.now());
+    if (answer.status >= 300) throw toStatusError(answer.status, parseOrText(await textOf(answer)));
+    return answer;
+  };
+  const exchange = async (request: HttpRequest): Promise<unknown> => {
+    try {
+      const answer = await send({ ...request, timeoutMs: requestTimeoutMs });
+      const text = await textOf(answer);
+      return answer.headers['content-type']?.includes('json') && text !== '' ? JSON.parse(text) : text;
+    } catch (error) {
+      throw asStatusError(error);
+    }
+  };
+  /** silentMsMax: a connection that is silent for so long is dead. 0: no limit. */
+  const follow = (path: string, accept: string, silentMsMax: number, sink: TextSink): Disposable => {
+    const stop = new AbortController();
+    const { signal } = stop;
+    const read = async () => {
+      const { body } = await send({ method: 'GET', path, headers: { accept }, timeoutMs: silentMsMax, signal });
+      const decoder = new TextDecoder();
+      for await (const bytes of body) {
+        if (signal.aborted) return;
+        await sink.onText(decoder.decode(bytes, { stream: true }));
+      }
     };
-    opened.on('error', forget); // each stream reports this error too
-    opened.on('close', forget);
-    opened.on('goaway', forget);
-    session = opened;
-    return opened;
+    void read()
+      .then(() => undefined, asStatusError)
+      .then((error) => signal.aborted || sink.onClose(error));
+    return toDisposable(() => stop.abort());
   };
-  const open = (
-    method: string,
-    path: string,
-    headers: http2.OutgoingHttpHeaders,
-    endStream: boolean,
-  ): http2.ClientHttp2Stream => {
-    if (disposed) throw unavailable('the connection to the cluster is closed');
-    return connect().request(
-      {
-        ':method': method,
-        ':path': path,
-        accept: 'application/json',
-        'user-agent': 'drydock-vscode',
-        ...(credentials.token === undefined ? {} : { authorization: `Bearer ${credentials.token}` }),
-        ...headers,
-      },
-      { endStream },
-    ); // Node.js would otherwise end a DELETE before its body
-  };
-  const send = (method: string, path: string, headers: http2.OutgoingHttpHeaders, body: string | undefined) =>
-    new Promise<unknown>((resolve, reject) => {
-      const stream = open(method, path, headers, body === undefined);
-      const chunks: Buffer[] = [];
-      let lengthBytes = 0;
-      let code = 0;
-      let contentType = '';
-      stream.setTimeout(requestTimeoutMs, () => stream.close(http2.constants.NGHTTP2_CANCEL));
-      stream.on('response', (answer) => {
-        code = answer[':status'] ?? 0;
-        contentType = answer['content-type'] ?? '';
-        aheadMs = clusterAheadMs(answer[clusterTimeHeader], Date.now());
-      });
-      stream.on('data', (chunk: Buffer) => {
-        lengthBytes += chunk.length;
-        if (lengthBytes > answerBytesMax) stream.close(http2.constants.NGHTTP2_CANCEL);
-        else chunks.push(chunk);
-      });
-      stream.on('error', (error) => reject(unavailable(error.message)));
-      stream.on('close', () => {
-        if (wasCut(stream) || code === 0) return reject(unavailable('the cluster closed the connection'));
-        try {
-          const text = Buffer.concat(chunks).toString('utf8');
-          const answer: unknown = contentType.includes('json') && text !== '' ? JSON.parse(text) : text;
-          if (code >= 400) reject(toStatusError(code, answer));
-          else resolve(answer);
-        } catch (error) {
-          reject(error instanceof Error ? unavailable(error.message) : error);
-        }
-      });
-      if (body !== undefined) stream.end(body);
-    });
 
   return {
     nowMs: () => Date.now() + aheadMs,
-    async request(request: ApiRequest) {
-      const body =
-        request.body === undefined
-          ? undefined
-          : typeof request.body === 'string'
-            ? request.body
-            : JSON.stringify(request.body);
-      const contentType =
-        request.verb === 'patch' ? (request.patchType ?? 'application/merge-patch+json') : 'application/json';
-      return send(
-        methodOf(request.verb),
-        requestPath(request),
-        {
-          ...(body === undefined ? {} : { 'content-type': contentType }),
-          ...(request.command === undefined ? {} : { 'kubectl-command': inAscii(request.command) }),
-        },
-        body,
-      );
+    request: async (request, accept = json) => exchange(toHttpRequest(request, accept)),
+    get: (path, accept = json) => exchange({ method: 'GET', path, headers: { accept } }),
+    watch(request, sink, accept = json) {
+      const seconds = request.query?.timeoutSeconds;
+      const silentMsMax = seconds === undefined ? 0 : seconds * 1000 + requestTimeoutMs;
+      return readEvents(sink, (text) => follow(requestPath(request, true), accept, silentMsMax, text));
     },
-    get: async (path, accept) => send('GET', path, accept === undefined ? {} : { accept }, undefined),
-    watch(request, sink) {
-      return openStream(
-        () => open('GET', requestPath(request, true), {}, true),
-        (stream) => {
-          const lines = new JsonLines((values) => deliver(values, sink, () => stop()), stream);
-          const stop = () => {
-            lines.close();
-            stream.close(http2.constants.NGHTTP2_CANCEL);
-          };
-          return {
-            onText: (text) => lines.push(text),
-            onClose: (error) =>
-              error === undefined ? lines.end(() => sink.onClose(undefined)) : lines.end(() => sink.onClose(error)),
-            onDispose: () => lines.close(),
-          };
-        },
-        (error) => sink.onClose(error),
-      );
-    },
-    stream(path, sink) {
-      return openStream(
-        () => open('GET', path, { accept: '*/*' }, true),
-        () => ({
-          onText: (text) => sink.onText(text),
-          onClose: (error) => sink.onClose(error),
-          onDispose: () => undefined,
-        }),
-        (error) => sink.onClose(error),
-      );
+    stream: (path, sink) => follow(path, '*/*', 0, sink),
+    async openSocket(path, protocols) {
+      checkOpen();
+      return client.openSocket(path, protocols, userAgent).catch((error: unknown) => {
+        throw asStatusError(error);
+      });
     },
     dispose() {
-      disposed = true;
-      session?.destroy();
-      session = undefined;
+      isDisposed = true;
+      client.dispose();
     },
   };
 }
 
-interface StreamHandler {
-  onText(text: string): void;
-  /** Called once, at the end. Not called after onDispose. */
-  onClose(error: StatusError | undefined): void;
-  onDispose(): void;
+function toHttpRequest(request: ApiRequest, accept: string): HttpRequest {
+  const { verb, body, command, patchType = 'application/merge-patch+json' } = request;
+  return {
+    method: methodOf(verb),
+    path: requestPath(request),
+    headers: {
+      accept,
+      ...(body === undefined ? {} : { 'content-type': verb === 'patch' ? patchType : json }),
+      ...(command === undefined ? {} : { 'kubectl-command': inAscii(command) }),
+    },
+    ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
+  };
 }
 
-function openStream(
-  open: () => http2.ClientHttp2Stream,
-  handle: (stream: http2.ClientHttp2Stream) => StreamHandler,
-  onFailure: (error: StatusError) => void,
-): Disposable {
-  let stream: http2.ClientHttp2Stream;
-  try {
-    stream = open();
-  } catch (error) {
-    const failure =
-      error instanceof StatusError ? error : unavailable(error instanceof Error ? error.message : 'no connection');
-    let told = false;
-    queueMicrotask(() => {
-      if (!told) onFailure(failure);
-    });
-    return toDisposable(() => (told = true));
+async function textOf({ body }: HttpAnswer): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  let lengthBytes = 0;
+  for await (const chunk of body) {
+    lengthBytes += chunk.length;
+    if (lengthBytes > answerBytesMax) throw new Error('the answer is too long');
+    chunks.push(chunk);
   }
-  const handler = handle(stream);
-  let code = 0;
-  let refused = '';
-  let failure: StatusError | undefined;
-  let done = false;
-  stream.setEncoding('utf8');
-  stream.on('response', (answer) => (code = answer[':status'] ?? 0));
-  stream.on('data', (text: string) => {
-    if (code >= 400) refused += text;
-    else handler.onText(text);
-  });
-  stream.on('error', (error) => (failure = unavailable(error.message)));
-  stream.on('close', () => {
-    if (done) return;
-    done = true;
-    if (code >= 400) return handler.onClose(toStatusError(code, parseOrText(refused)));
-    handler.onClose(failure ?? (wasCut(stream) ? unavailable('the cluster closed the connection') : undefined));
-  });
-  return toDisposable(() => {
-    done = true;
-    handler.onDispose();
-    stream.close(http2.constants.NGHTTP2_CANCEL);
-  });
+  return Buffer.concat(chunks).toString('utf8');
 }
 
-/** True if the stream was interrupted. */
-const wasCut = (stream: http2.ClientHttp2Stream) =>
-  stream.aborted || !stream.readableEnded || stream.rstCode !== http2.constants.NGHTTP2_NO_ERROR;
+/** Reads a stream of text as the events of a watch. The stream waits while too much of it is not parsed yet. */
+function readEvents(sink: WatchSink, open: (text: TextSink) => Disposable): Disposable {
+  let paused: Deferred<void> | undefined;
+  const flow = { pause: () => (paused = createDeferred<void>()), resume: () => paused?.resolve() };
+  const lines = new JsonLines((values) => deliver(values, sink, stop), flow);
+  const stream = open({
+    onText(text) {
+      lines.push(text);
+      return paused?.promise;
+    },
+    onClose: (error) => lines.end(() => sink.onClose(error)),
+  });
+  const stop = () => {
+    lines.close();
+    stream.dispose();
+    flow.resume();
+  };
+  return toDisposable(stop);
+}
 
 /** Passes events on. An ERROR event ends the watch with its Status. Kubernetes: watch.Event of type ERROR. */
 function deliver(values: readonly unknown[], sink: WatchSink, stop: () => void): void {
@@ -247,6 +186,11 @@ function withoutManagedFields(object: KubernetesObject): KubernetesObject {
   if (object.metadata?.managedFields === undefined) return object;
   const { managedFields: _, ...metadata } = object.metadata;
   return { ...object, metadata };
+}
+
+function asStatusError(error: unknown): StatusError {
+  if (error instanceof UpgradeRefused) return toStatusError(error.status, parseOrText(error.body));
+  return error instanceof StatusError ? error : unavailable(messageOf(error));
 }
 
 function toStatusError(code: number, answer: unknown): StatusError {

@@ -15,9 +15,9 @@ import type { Commands } from './command-ids.ts';
 import { refOfEntry } from './command-target.ts';
 
 /** The commands that start, stop, back up and break the lab. */
-export function labCommands({ context, log, cluster, graph, trust, ready, withSession, withObject }: Parts) {
+export function labCommands({ context, log, cluster, graph, trust, ready, withLab, withObject }: Parts) {
   const drydock: RunDrydock = (args) =>
-    withSession(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
+    withLab(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
   return {
     'drydock.startCluster': ready,
     'drydock.stopCluster': () => cluster.stop(),
@@ -30,16 +30,17 @@ export function labCommands({ context, log, cluster, graph, trust, ready, withSe
     'drydock.backUp': ([file]) => backUp(drydock, asFile(file)),
     'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file)),
     'drydock.restoreRevision': ([revision]) => restoreRevision(drydock, String(revision)),
-    'drydock.showRaft': () => graph.show(memberRef('etcd-1')),
+    'drydock.showRaft': () => withLab(async () => graph.show(memberRef('etcd-1'))),
     'drydock.followPacket': (args) =>
-      withSession(async (session) => {
+      withLab(async (session) => {
         const trace = await pickPacket(session, refOfEntry(args[0]));
         if (trace !== undefined) graph.showPacket(trace);
       }),
-    'drydock.break': (args) => withObject(args, ({ client }, ref) => showBreakMenu(client, ref), 'Node'),
-    'drydock.repairAll': () => withSession(({ client }) => repairAll(client)),
-    'drydock.addNode': () => withSession(({ client }) => addNode(client)),
-    'drydock.speedUp': () => withSession(({ client }) => showSpeedMenu(client)),
+    'drydock.break': (args) =>
+      withLab(({ client }) => withObject(args, (_, ref) => showBreakMenu(client, ref), 'Node')),
+    'drydock.repairAll': () => withLab(({ client }) => repairAll(client)),
+    'drydock.addNode': () => withLab(({ client }) => addNode(client)),
+    'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
     'drydock.trustFolder': () => askForTrust(trust, cluster.session?.client),
   } satisfies Partial<Commands>;
 }

@@ -11,7 +11,7 @@ import type {
   NeighboursResult,
 } from '../language/index.ts';
 import { namespaceOfFile } from './file-namespace.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ServedResource } from './discovery.ts';
 import { fieldsOf } from './refused-fields.ts';
 import { sendManifest, targetIn } from './send-manifest.ts';
@@ -39,11 +39,13 @@ const kindsWithTemplate: ReadonlySet<string> = new Set([
   'ReplicationController',
 ]);
 
-/** Creates the answers. Without a running cluster, they say that nothing is known. */
-export function createLanguageAnswers(cluster: Cluster): LanguageAnswers {
+/** Creates the answers. Unless the lab is chosen and runs, they say that nothing is known. */
+export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
+  /** Typing sends nothing to another cluster. */
+  const labSession = () => (cluster.other === undefined ? cluster.session : undefined);
   return {
     async dryRun({ manifest, uri }) {
-      const { session } = cluster;
+      const session = labSession();
       const body = manifest as unknown as KubernetesObject;
       const resource = session?.discovery.ofKind(body.apiVersion ?? '', body.kind ?? '');
       if (session === undefined || resource === undefined) return {};
@@ -58,7 +60,7 @@ export function createLanguageAnswers(cluster: Cluster): LanguageAnswers {
       }
     },
     async liveObjects({ kind }) {
-      const { session } = cluster;
+      const session = labSession();
       const resource = session?.discovery.resources.find((known) => known.kind === kind && known.verbs.has('list'));
       if (session === undefined || resource === undefined) return {};
       return { objects: await listObjects(session, resource) };

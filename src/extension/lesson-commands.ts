@@ -6,7 +6,7 @@ import type { Parts } from './parts.ts';
 import type { Commands } from './command-ids.ts';
 
 /** The commands for the welcome page, lessons and the course. */
-export function lessonCommands({ context, graph, library, lessonPanel, course, welcome, ready }: Parts) {
+export function lessonCommands({ context, chosen, graph, library, lessonPanel, course, welcome, ready }: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
     const lessons = await library.lessons();
     return (
@@ -25,13 +25,16 @@ export function lessonCommands({ context, graph, library, lessonPanel, course, w
     'drydock.welcome': () => {
       void context.globalState.update(welcomedKey, true);
       void vscode.commands.executeCommand('setContext', welcomedKey, true);
+      chosen.chooseLab();
       welcome.open();
       graph.show(undefined, true);
       return vscode.workspace.getConfiguration('drydock').get('autoStart') === 'never' ? undefined : ready();
     },
     'drydock.openLesson': async ([id]) => {
       const lessonId = typeof id === 'string' ? id : await pickLesson();
-      return lessonId === undefined ? undefined : lessonPanel.open(lessonId);
+      if (lessonId === undefined) return;
+      chosen.chooseLab();
+      await lessonPanel.open(lessonId);
     },
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
     'drydock.newLesson': async () => {

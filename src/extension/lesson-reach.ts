@@ -8,10 +8,7 @@ const pageMsMax = 2000;
 const answerBytesMax = 64 * 1024;
 
 /** How the checks of a lesson reach logs, pages on this machine, and programs in pods. */
-export function createLessonReach({
-  transport,
-  credentials,
-}: Pick<ClusterSession, 'transport' | 'credentials'>): LessonReach {
+export function createLessonReach({ transport }: Pick<ClusterSession, 'transport'>): LessonReach {
   const podPath = (namespace: string, pod: string) =>
     `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}`;
   return {
@@ -40,7 +37,7 @@ export function createLessonReach({
         for (const word of command) query.append('command', word);
         const output: Uint8Array[] = [];
         let length = 0;
-        openExec(credentials, `${podPath(namespace, pod)}/exec?${query.toString()}`, {
+        openExec(transport, `${podPath(namespace, pod)}/exec?${query.toString()}`, {
           onOutput(bytes) {
             if (length <= answerBytesMax) output.push(bytes);
             length += bytes.length;

@@ -4,12 +4,14 @@ import { type Disposable, DisposableStore, messageOf } from '../base/index.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import { ask } from './ask.ts';
 import type { Cluster } from './cluster.ts';
+import { placeOf } from './other-cluster/confirm.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ServedResource } from './discovery.ts';
 import { t } from './l10n.ts';
 import type { LanguageService } from './language-service.ts';
 import { resourceKey } from './object-store.ts';
-import { type ObjectPath, objectPath, parseObjectPath } from './object-uri.ts';
-import type { ClusterSession } from './session.ts';
+import { inContext, type ObjectPath, objectPath, parseObjectPath, splitContext } from './object-uri.ts';
+import { type ClusterSession, isWhole, listSome } from './session.ts';
 
 /** The URI scheme of live objects. */
 const liveScheme = 'drydock';
@@ -24,20 +26,24 @@ interface Read {
   readonly text: Uint8Array;
 }
 
-/** The URI of a live object. */
+/** The URI of a live object. That of another cluster names its context, so the file never leads to the wrong one. */
 export function liveUri(
+  { other }: ClusterSession,
   resource: Pick<ServedResource, 'resource' | 'group' | 'namespaced'>,
   ref: { readonly name: string; readonly namespace?: string },
 ): vscode.Uri {
-  return vscode.Uri.from({ scheme: liveScheme, path: objectPath(resource, ref) });
+  return vscode.Uri.from({ scheme: liveScheme, path: inContext(other?.name, objectPath(resource, ref)) });
 }
+
+const pathOf = (uri: vscode.Uri) => parseObjectPath(splitContext(uri.path).path);
 
 /**
  * Shows the cluster's objects as YAML files, without managedFields. Saving works like `kubectl edit`: an update with
  * the resourceVersion that was read, so that it never overwrites others' changes without asking.
  */
 export function createLiveFiles(
-  cluster: Cluster,
+  lab: Cluster,
+  chosen: ChosenCluster,
   language: LanguageService,
   problems: ApplyProblems,
   changed: vscode.EventEmitter<vscode.FileChangeEvent[]>,
@@ -49,25 +55,32 @@ export function createLiveFiles(
     string,
     { readonly uri: vscode.Uri; readonly path: ObjectPath & { readonly kind: 'object' } }
   >();
-  let storeListener: Disposable | undefined;
+  let storeListeners = new DisposableStore();
 
-  const listen = () => {
-    storeListener?.dispose();
-    storeListener = cluster.session?.objects.onDidChange((keys) => notice(cluster.session, keys));
-    if (cluster.session !== undefined) for (const { path } of watched.values()) startWatch(cluster.session, path);
+  /** The lab's files work whatever is chosen. Those of another cluster work only while it is. */
+  const sessionOf = (uri: vscode.Uri): ClusterSession | undefined => {
+    const { context } = splitContext(uri.path);
+    return context === undefined ? lab.session : chosen.other?.choice.context === context ? chosen.session : undefined;
   };
-  const notice = (session: ClusterSession | undefined, keys: ReadonlySet<string>) => {
-    if (session === undefined) return;
+  const listen = () => {
+    storeListeners.dispose();
+    storeListeners = new DisposableStore();
+    for (const session of new Set([lab.session, chosen.session]))
+      if (session !== undefined) storeListeners.add(session.objects.onDidChange((keys) => notice(session, keys)));
+    for (const { uri, path } of watched.values()) startWatch(sessionOf(uri), path);
+  };
+  const notice = (session: ClusterSession, keys: ReadonlySet<string>) => {
     const events: vscode.FileChangeEvent[] = [];
     for (const { uri, path } of watched.values()) {
       const resource = findResource(session, path);
-      if (resource === undefined || !keys.has(resourceKey(resource))) continue;
+      if (sessionOf(uri) !== session || resource === undefined || !keys.has(resourceKey(resource))) continue;
       const informer = session.objects.informer(resource);
       if (!informer.hasSynced) continue;
       const object = informer.lister.get(path.namespace, path.name);
       const read = reads.get(uri.toString());
       if (read === undefined) continue;
       if (object === undefined) {
+        if (!isWhole(session, resource, path.namespace)) continue;
         reads.delete(uri.toString());
         problems.clear(uri);
         events.push({ type: vscode.FileChangeType.Deleted, uri });
@@ -76,9 +89,9 @@ export function createLiveFiles(
     }
     if (events.length > 0) changed.fire(events);
   };
-  const startWatch = (session: ClusterSession, path: ObjectPath & { readonly kind: 'object' }) => {
-    const resource = findResource(session, path);
-    if (resource?.verbs.has('watch') === true) session.objects.informer(resource);
+  const startWatch = (session: ClusterSession | undefined, path: ObjectPath & { readonly kind: 'object' }) => {
+    const resource = session && findResource(session, path);
+    if (resource?.verbs.has('watch') === true) session?.objects.informer(resource);
   };
   const read = async (uri: vscode.Uri): Promise<Read> => {
     const { session, path, resource } = locate(uri);
@@ -101,10 +114,16 @@ export function createLiveFiles(
     return next;
   };
   const locate = (uri: vscode.Uri) => {
-    const path = parseObjectPath(uri.path);
+    const path = pathOf(uri);
     if (path?.kind !== 'object') throw vscode.FileSystemError.FileNotFound(uri);
-    const { session } = cluster;
-    if (session === undefined) throw vscode.FileSystemError.Unavailable(t('The cluster is not running.'));
+    const session = sessionOf(uri);
+    const { context } = splitContext(uri.path);
+    if (session === undefined)
+      throw vscode.FileSystemError.Unavailable(
+        context === undefined
+          ? t('The cluster is not running.')
+          : t('This file belongs to the cluster {0}. Choose that cluster first.', context),
+      );
     const resource = findResource(session, path);
     if (resource === undefined) throw vscode.FileSystemError.FileNotFound(uri);
     return { session, path, resource };
@@ -120,8 +139,8 @@ export function createLiveFiles(
     size: text.length,
   });
 
-  const save = async (uri: vscode.Uri, content: Uint8Array): Promise<void> => {
-    const { session, path, resource } = locate(uri);
+  const save = async (session: ClusterSession, uri: vscode.Uri, content: Uint8Array): Promise<void> => {
+    const { path, resource } = locate(uri);
     const text = Buffer.from(content).toString('utf8');
     const [manifest, ...others] = await language.manifests(text);
     if (manifest?.body === undefined || others.length > 0)
@@ -196,19 +215,20 @@ export function createLiveFiles(
     throw vscode.FileSystemError.Unavailable(message);
   };
 
-  disposables.add(cluster.onDidChange(listen));
+  disposables.add(lab.onDidChange(listen));
+  disposables.add(chosen.onDidChange(listen));
   listen();
   return {
     onDidChangeFile: changed.event,
     watch(uri) {
-      const path = parseObjectPath(uri.path);
+      const path = pathOf(uri);
       if (path?.kind !== 'object') return { dispose: () => undefined };
       watched.set(uri.toString(), { uri, path });
-      if (cluster.session !== undefined) startWatch(cluster.session, path);
+      startWatch(sessionOf(uri), path);
       return { dispose: () => watched.delete(uri.toString()) };
     },
     async stat(uri) {
-      const path = parseObjectPath(uri.path);
+      const path = pathOf(uri);
       if (path === undefined) throw vscode.FileSystemError.FileNotFound(uri);
       if (path.kind !== 'object') return { type: vscode.FileType.Directory, ctime: 0, mtime: 0, size: 0 };
       const known = reads.get(uri.toString());
@@ -220,10 +240,18 @@ export function createLiveFiles(
     async readFile(uri) {
       return (await read(uri)).text;
     },
-    writeFile: (uri, content) => save(uri, content),
+    async writeFile(uri, content) {
+      const { session, path, resource } = locate(uri);
+      const action = { message: t('Change {0}?', `${resource.kind} ${path.name}`), ...placeOf(path), yes: t('Change') };
+      await session
+        .asOneAction(action, (allowed) => save(allowed, uri, content))
+        .catch((error: unknown) => {
+          throw error instanceof vscode.CancellationError ? vscode.FileSystemError.Unavailable(t('cancelled')) : error;
+        });
+    },
     async readDirectory(uri) {
-      const { session } = cluster;
-      const path = parseObjectPath(uri.path);
+      const session = sessionOf(uri);
+      const path = pathOf(uri);
       if (session === undefined || path === undefined) throw vscode.FileSystemError.FileNotFound(uri);
       return readDirectory(session, path);
     },
@@ -243,7 +271,7 @@ export function createLiveFiles(
       throw vscode.FileSystemError.NoPermissions(uri);
     },
     dispose() {
-      storeListener?.dispose();
+      storeListeners.dispose();
       disposables.dispose();
     },
   };
@@ -271,9 +299,7 @@ async function readDirectory(session: ClusterSession, path: ObjectPath): Promise
     case 'root':
       return [folder('cluster'), folder('namespaces')];
     case 'namespaces': {
-      const namespaces = await session.client
-        .resource(await session.resourceOf({ apiVersion: 'v1', kind: 'Namespace' }))
-        .list();
+      const namespaces = await listSome(session, await session.resourceOf({ apiVersion: 'v1', kind: 'Namespace' }));
       return namespaces.items.map((item) => folder(item.metadata.name ?? ''));
     }
     case 'scope':
@@ -285,9 +311,7 @@ async function readDirectory(session: ClusterSession, path: ObjectPath): Promise
     case 'resource': {
       const resource = findResource(session, path);
       if (resource === undefined) return [];
-      const list = await session.client
-        .resource(resource)
-        .list(path.namespace === undefined ? {} : { namespace: path.namespace });
+      const list = await listSome(session, resource, path.namespace);
       return list.items.map((item) => [`${encodeURIComponent(item.metadata.name ?? '')}.yaml`, vscode.FileType.File]);
     }
     case 'object':

@@ -15,7 +15,7 @@ import { createManifestLenses } from './manifest-lenses.ts';
 import { reach, watchMilestones } from './milestones.ts';
 import { applyPlanesSetting } from './planes-setting.ts';
 import { sayProblems } from './say.ts';
-import type { ClusterSession } from './session.ts';
+import type { LabSession } from './session.ts';
 import { readSettings } from './settings.ts';
 import { createStatusBar } from './status-bar.ts';
 import type { Texts } from './texts.ts';
@@ -23,18 +23,18 @@ import { createWorkflowLenses } from './workflow-commands.ts';
 import { findPlaces } from './window-lab.ts';
 import { createParts, type Parts } from './parts.ts';
 import { createCommands } from './commands.ts';
-import { watchCluster } from './cluster-notices.ts';
+import { followChosen, tellOfLab } from './cluster-notices.ts';
 
 /** The API that activate() returns to tests and other extensions. */
 export interface DrydockApi {
   /** How long activation took in the extension host, in ms: the entry module and activate(). */
   readonly activationMs: number;
   /** Resolves with the session when the cluster is running. Does not start it. */
-  whenReady(): Promise<ClusterSession>;
+  whenReady(): Promise<LabSession>;
   /** Starts the cluster if it is not running. */
-  start(): Promise<ClusterSession>;
+  start(): Promise<LabSession>;
   readonly state: ClusterState;
-  readonly session: ClusterSession | undefined;
+  readonly session: LabSession | undefined;
   /** The process id of the cluster host while it is running. */
   readonly clusterPid: number | undefined;
   /** The ids of a lesson's completed steps. */
@@ -77,7 +77,7 @@ export interface Main extends Omit<DrydockApi, 'activationMs'> {
 /** Creates the extension. The entry calls this once. */
 export function createMain(shell: Shell): Main {
   const parts = createParts(shell);
-  const { keep, log, cluster, language, reasons, library, report, ready } = parts;
+  const { keep, log, cluster, chosen, language, reasons, library, report, ready } = parts;
   const { clusterTree, lessonTree, files, texts, terminal, graph, lessonPanel, welcome } = parts;
   const commands = createCommands(parts);
   startWatchers(parts);
@@ -112,11 +112,11 @@ export function createMain(shell: Shell): Main {
       welcome.restore(panel);
     },
     startLanguage() {
-      if (!hasLenses) keep(createManifestLenses(cluster, language, reasons));
+      if (!hasLenses) keep(createManifestLenses(chosen, language, reasons));
       hasLenses = true;
       void language.start().catch((error: unknown) => log.error(messageOf(error)));
     },
-    autoStart: () => void report(ready),
+    autoStart: () => void (chosen.other ?? report(ready)),
     run: (id, args) => report(async () => commands[id](args)),
     shutDown: () => cluster.shutDown(),
   };
@@ -128,6 +128,7 @@ function startWatchers({
   context,
   keep,
   cluster,
+  chosen,
   language,
   reasons,
   forwards,
@@ -143,7 +144,7 @@ function startWatchers({
   );
   keep(createGlossaryHover(library.glossary));
   keep(createWorkflowLenses());
-  keep(createStatusBar(cluster, reasons, shell.status));
+  keep(createStatusBar(chosen, reasons, shell.status));
   keep(
     reasons.onDidChange(() => {
       const { length } = reasons.problems;
@@ -153,7 +154,8 @@ function startWatchers({
   keep(watchMilestones(cluster));
   if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
   keep(showMissingTrust(trust, shell.clusterView));
-  keep(watchCluster(cluster, forwards.stopAll, language.setCustomKinds));
+  keep(tellOfLab(cluster));
+  keep(followChosen(chosen, forwards.stopAll, language.setCustomKinds));
 }
 
 /** Gives views and pages their texts again when the user chooses another language. */

@@ -3,13 +3,15 @@ import * as vscode from 'vscode';
 import { messageOf } from '../base/index.ts';
 import { hasReason, type KubernetesObject, type ObjectRef, type StatusError } from '../api/index.ts';
 import type { PlacedManifest } from '../language/index.ts';
-import { namespaceOfFile } from './file-namespace.ts';
+import { isOfLesson, namespaceOfFile } from './file-namespace.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import { ask } from './ask.ts';
 import type { ServedResource } from './discovery.ts';
 import { t } from './l10n.ts';
 import type { LanguageService } from './language-service.ts';
 import { forEditing } from './live-files.ts';
+import { afterAsking } from './other-cluster/confirm.ts';
+import { OnlyInLab } from './report.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
 import { sendManifest, type Target, targetIn } from './send-manifest.ts';
 import type { ClusterSession } from './session.ts';
@@ -17,6 +19,8 @@ import { tell } from './tell.ts';
 
 /** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
 const newKindMsMax = 5000;
+/** A dialog has room for so many objects. */
+const listedMax = 20;
 
 /** A manifest, and the text that contains it. */
 export interface ManifestInFile {
@@ -138,20 +142,26 @@ export function createManifestActions(
   };
   return {
     async apply(session, manifests, options = {}) {
-      for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+      keepLessonsInLab(session, manifests);
+      const message =
+        manifests.length === 1 ? t('Apply {0}?', titleOf(manifests[0])) : t('Apply {0} objects?', manifests.length);
       const outcomes: ApplyOutcome[] = [];
-      for (const file of manifests) outcomes.push(await applyOne(session, file, options));
+      await session.asOneAction({ message, detail: listOf(session, manifests), yes: t('Apply') }, async (allowed) => {
+        for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+        for (const file of manifests) outcomes.push(await applyOne(allowed, file, options));
+      });
       tellOutcomes(outcomes);
       language.clusterChanged();
       return outcomes;
     },
     async diff(session, file) {
+      keepLessonsInLab(session, [file]);
       try {
         problems.clear(file.uri, file.manifest.index);
         const target = await targetOf(session, file);
         const [before, after] = await Promise.all([
           live(session, target),
-          sendManifest(session, target, { dryRun: 'All', force: true }),
+          sendManifest(session, target, { dryRun: 'All', force: true }, 'kubectl diff'),
         ]);
         const left = showText(
           `${target.name} (${t('in the cluster')}).yaml`,
@@ -173,31 +183,49 @@ export function createManifestActions(
         void vscode.window.showErrorMessage(messageOf(error));
       }
     },
-    async remove(session, manifests) {
-      const names = manifests.map(({ manifest: { header } }) => `${header.kind ?? '?'} ${header.name ?? '?'}`);
-      const yes = t('Delete');
+    async remove(asking, manifests) {
+      keepLessonsInLab(asking, manifests);
       const message =
-        manifests.length === 1 ? t('Delete {0}?', names[0] ?? '') : t('Delete {0} objects?', manifests.length);
-      if ((await ask({ message, detail: names.join('\n'), choices: [yes] })) !== yes) return;
+        manifests.length === 1 ? t('Delete {0}?', titleOf(manifests[0])) : t('Delete {0} objects?', manifests.length);
       const done: string[] = [];
-      for (const file of manifests.toReversed()) {
-        try {
-          const { resource, namespace, body, name } = await targetOf(session, file);
-          await session.client
-            .resource(resource)
-            .delete(
-              { name: body.metadata.name ?? '', ...(namespace === undefined ? {} : { namespace }) },
-              { propagationPolicy: 'Background' },
-            );
-          done.push(name);
-        } catch (error) {
-          void vscode.window.showErrorMessage(messageOf(error));
+      await afterAsking(asking, { message, detail: listOf(asking, manifests), yes: t('Delete') }, async (session) => {
+        for (const file of manifests.toReversed()) {
+          try {
+            const { resource, namespace, body, name } = await targetOf(session, file);
+            await session.client
+              .resource(resource)
+              .delete(
+                { name: body.metadata.name ?? '', ...(namespace === undefined ? {} : { namespace }) },
+                { propagationPolicy: 'Background' },
+              );
+            done.push(name);
+          } catch (error) {
+            void vscode.window.showErrorMessage(messageOf(error));
+          }
         }
-      }
+      });
       language.clusterChanged();
       if (done.length > 0) tell(t('Deleted {0}', done.join(', ')));
     },
   };
+}
+
+/** The files of lessons and of the welcome page are written for the lab. */
+export function keepLessonsInLab({ other }: ClusterSession, manifests: readonly ManifestInFile[]): void {
+  if (other !== undefined && manifests.some(({ uri }) => isOfLesson(uri)))
+    throw new OnlyInLab(t('The files of a lesson stay in the lab, and {0} is chosen.', other.name));
+}
+
+const titleOf = (file: ManifestInFile | undefined) =>
+  `${file?.manifest.header.kind ?? '?'} ${file?.manifest.header.name ?? '?'}`;
+
+/** The objects for a question, each with its namespace. */
+function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): string {
+  const lines = manifests.slice(0, listedMax).map((file) => {
+    const { namespace } = refOf(file, session);
+    return namespace === undefined ? titleOf(file) : `${titleOf(file)} · ${t('Namespace {0}', namespace)}`;
+  });
+  return [...lines, ...(manifests.length > listedMax ? ['…'] : [])].join('\n');
 }
 
 /** Names the object of a manifest, also if the cluster does not know its kind. */
@@ -240,7 +268,11 @@ async function resourceWithin(
 async function isDefined(session: ClusterSession, kind: string): Promise<boolean> {
   const resource = session.discovery.ofGroupKind('apiextensions.k8s.io', 'CustomResourceDefinition');
   if (resource === undefined) return false;
-  const { items } = await session.client.resource(resource).list();
+  // Another cluster may have too many definitions to list, or forbid it.
+  const items =
+    session.other === undefined
+      ? (await session.client.resource(resource).list()).items
+      : [...session.objects.informer(resource).lister.list()];
   return items.some(
     (definition) =>
       (definition as { readonly spec?: { readonly names?: { readonly kind?: string } } }).spec?.names?.kind === kind,

@@ -3,11 +3,12 @@ import { type Disposable, DisposableStore } from '../base/index.ts';
 import { type Health, type Reason, stateOf } from '../health/index.ts';
 import type { PlacedManifest } from '../language/index.ts';
 import { namespaceOfFile } from './file-namespace.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import { t } from './l10n.ts';
 import { type LanguageService, toVsCodeRange } from './language-service.ts';
 import { resourceKey } from './object-store.ts';
 import type { Reasons } from './reasons.ts';
+import { isWhole } from './session.ts';
 import { say, sayAll } from './say.ts';
 
 interface Shown {
@@ -31,7 +32,7 @@ const icons: Readonly<Record<Health, string>> = {
  * The line above each manifest: Apply · Diff · Delete · Show in Graph, and the state of the live object. If something is
  * wrong with it, this comes first, with the fix.
  */
-export function createManifestLenses(cluster: Cluster, language: LanguageService, reasons: Reasons): Disposable {
+export function createManifestLenses(cluster: ChosenCluster, language: LanguageService, reasons: Reasons): Disposable {
   const disposables = new DisposableStore();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   /** What the lenses of each document showed last. They are drawn again only if this changes. */
@@ -51,7 +52,8 @@ export function createManifestLenses(cluster: Cluster, language: LanguageService
       ? (header.namespace ?? namespaceOfFile(uri) ?? session.credentials.namespace)
       : undefined;
     const object = informer.lister.get(namespace, name);
-    if (object === undefined) return { text: t('not in the cluster'), key };
+    if (object === undefined)
+      return { text: isWhole(session, resource, namespace) ? t('not in the cluster') : '', key };
     const state = stateOf(object, resource.kind);
     const reason = reasons.of({ apiVersion, kind, name, ...(namespace === undefined ? {} : { namespace }) });
     return {
@@ -71,11 +73,7 @@ export function createManifestLenses(cluster: Cluster, language: LanguageService
     });
     changed.fire();
   };
-  disposables.add(
-    cluster.onDidChange(({ state }) => {
-      if (state === 'running' || state === 'stopped' || state === 'lost') listen();
-    }),
-  );
+  disposables.add(cluster.onDidChange(listen));
   listen();
   disposables.add(
     reasons.onDidChange(() => {
@@ -95,6 +93,7 @@ export function createManifestLenses(cluster: Cluster, language: LanguageService
           if (token.isCancellationRequested) return [];
           const states = statesOf({ uri: document.uri, manifests });
           said.set(document.uri.toString(), { uri: document.uri, manifests, states: fingerprint(states) });
+          const other = cluster.other?.choice.context;
           return manifests.flatMap((manifest, at) => {
             const range = toVsCodeRange(manifest.titleRange);
             const lens = (title: string, command: string) =>
@@ -102,11 +101,12 @@ export function createManifestLenses(cluster: Cluster, language: LanguageService
             const { text: state = '', reason, isMending = false } = states[at] ?? {};
             return [
               ...(reason === undefined ? [] : reasonLenses(range, reason, isMending, [document.uri, at])),
-              lens(t('Apply'), 'drydock.apply'),
+              lens(other === undefined ? t('Apply') : t('Apply to {0}', other), 'drydock.apply'),
               lens(t('Diff'), 'drydock.diff'),
               lens(t('Delete'), 'drydock.deleteManifests'),
               lens(t('Show in Graph'), 'drydock.showInGraph'),
-              ...(state === '' ? [] : [lens(t('Follow'), 'drydock.follow'), lens(state, 'drydock.openYaml')]),
+              ...(state === '' || other !== undefined ? [] : [lens(t('Follow'), 'drydock.follow')]),
+              ...(state === '' ? [] : [lens(state, 'drydock.openYaml')]),
             ];
           });
         },

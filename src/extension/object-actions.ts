@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
-import { messageOf } from '../base/index.ts';
 import { describeObject } from '../kubectl/index.ts';
 import type { ObjectRef, Service } from '../api/index.ts';
-import { ask, askText } from './ask.ts';
+import { askText } from './ask.ts';
 import { editorColumn } from './editor-column.ts';
 import { outsideAddresses, type Reason } from '../health/index.ts';
 import { followObject } from './follow-object.ts';
@@ -10,6 +9,7 @@ import { type Forwards, openInBrowser } from './forwards.ts';
 import { t } from './l10n.ts';
 import { liveUri } from './live-files.ts';
 import { switchLoad } from './load.ts';
+import { afterAsking, placeOf } from './other-cluster/confirm.ts';
 import { pickContainer } from './pod-picker.ts';
 import { showClaimFiles } from './claim-files.ts';
 import { openShell } from './pod-shell.ts';
@@ -52,13 +52,14 @@ export function createObjectActions(
   return {
     async openYaml(session, ref) {
       const resource = await session.resourceOf(ref);
-      const uri = liveUri(resource, ref);
+      const uri = liveUri(session, resource, ref);
       const editor = await vscode.window.showTextDocument(uri, { preview: true, viewColumn: editorColumn() });
       showSpec(editor);
     },
     async describe(session, ref) {
+      const where = session.other === undefined ? '' : ` (${session.other.name})`;
       const uri = texts.showLive(
-        `${ref.kind} ${ref.namespace === undefined ? '' : `${ref.namespace}/`}${ref.name}.txt`.replaceAll(
+        `${ref.kind} ${ref.namespace === undefined ? '' : `${ref.namespace}/`}${ref.name}${where}.txt`.replaceAll(
           '/',
           '\u2215',
         ),
@@ -88,10 +89,14 @@ export function createObjectActions(
       const target = await pickContainer(session, ref, container);
       if (target !== undefined) openShell(session, target);
     },
-    showFiles: (session, ref) => showClaimFiles(session, ref, texts),
+    showFiles: (session, ref) =>
+      session.asOneAction(
+        { message: t('Start a pod that reads {0}?', ref.name), ...placeOf(ref), yes: t('Create') },
+        (allowed) => showClaimFiles(allowed, ref, texts),
+      ),
     portForward: (session, ref) => forwards.start(session, ref),
     async openInBrowser(session, ref) {
-      const addresses = outsideAddresses(await session.get(ref), ref.kind);
+      const addresses = session.other === undefined ? outsideAddresses(await session.get(ref), ref.kind) : [];
       if (addresses.length === 0)
         return tell(t('{0} has no address on this computer. Use Port-forward, or the type LoadBalancer.', ref.name));
       const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
@@ -116,14 +121,17 @@ export function createObjectActions(
           /^\d+$/.test(text) && Number(text) <= replicasMax ? undefined : t('A number from 0 to {0}', replicasMax),
       });
       if (wanted === undefined) return;
-      await session.transport.request({
-        verb: 'patch',
-        ...place,
-        subresource: 'scale',
-        patchType: 'application/merge-patch+json',
-        body: { spec: { replicas: Number(wanted) } },
-        query: { fieldManager: 'drydock-scale' },
-      });
+      const message = t('Scale {0} from {1} to {2}?', `${ref.kind} ${ref.name}`, scale.spec?.replicas ?? 0, wanted);
+      await session.asOneAction({ message, ...placeOf(ref), yes: t('Change') }, ({ transport }) =>
+        transport.request({
+          verb: 'patch',
+          ...place,
+          subresource: 'scale',
+          patchType: 'application/merge-patch+json',
+          body: { spec: { replicas: Number(wanted) } },
+          query: { fieldManager: 'drydock-scale' },
+        }),
+      );
     },
     async load(session, ref) {
       const { did, pod } = await switchLoad(session.client, (await session.get(ref)) as Service);
@@ -131,25 +139,14 @@ export function createObjectActions(
       else if (did === 'stopped') tell(t('The load on {0} has stopped.', ref.name));
       else tell(t('The pod {0} sends requests to {1}. Run the same command to stop it.', pod, ref.name));
     },
-    async remove(session, ref) {
-      const yes = t('Delete');
-      const title = `${ref.kind} ${ref.name}`;
-      if (
-        (await ask({
-          message: t('Delete {0}?', title),
-          ...(ref.namespace === undefined ? {} : { detail: t('Namespace {0}', ref.namespace) }),
-          choices: [yes],
-        })) !== yes
-      )
-        return;
-      try {
-        const resource = await session.resourceOf(ref);
-        await session.client
+    remove(session, ref) {
+      const action = { message: t('Delete {0}?', `${ref.kind} ${ref.name}`), ...placeOf(ref), yes: t('Delete') };
+      return afterAsking(session, action, async ({ client, resourceOf }) => {
+        const resource = await resourceOf(ref);
+        await client
           .resource(resource)
           .delete(nameOf(session, ref, resource.namespaced), { propagationPolicy: 'Background' });
-      } catch (error) {
-        void vscode.window.showErrorMessage(messageOf(error));
-      }
+      });
     },
   };
 }

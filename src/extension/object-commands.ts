@@ -8,7 +8,7 @@ import { refOfEntry, refOfManifest } from './command-target.ts';
 
 /** The commands for manifests and for the objects of a cluster. */
 export function objectCommands(parts: Parts) {
-  const { language, manifests, objects, forwards, graph, reasons, withSession, withObject } = parts;
+  const { language, manifests, objects, forwards, graph, reasons, withSession, withLab, withObject } = parts;
   return {
     'drydock.apply': async (args) => {
       const picked = await pickManifests(language, args);
@@ -25,7 +25,7 @@ export function objectCommands(parts: Parts) {
     'drydock.showInGraph': async (args) => graph.show(refOfEntry(args[0]) ?? (await refOfManifest(parts, args))),
     'drydock.follow': async (args) => {
       const ref = await refOfManifest(parts, args);
-      return withSession(async (session) => {
+      return withLab(async (session) => {
         const revision = await lastChange(
           session,
           ref && { resource: (await session.resourceOf(ref)).resource, namespace: ref.namespace, name: ref.name },

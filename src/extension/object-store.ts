@@ -27,12 +27,16 @@ export const resourceKey = (ref: { readonly group: string; readonly resource: st
  * Creates a store that uses a client. onError is called for each failed list or watch. The store then tries again by
  * itself.
  */
-export function createObjectStore(client: Client, onError: (resource: string, error: unknown) => void): ObjectStore {
+export function createObjectStore(
+  client: Client,
+  onError: (resource: string, error: unknown) => void,
+  { watchList = true } = {},
+): ObjectStore {
   const changes = new Emitter<ReadonlySet<string>>();
   const factory: InformerFactory = createInformerFactory({
     client,
     clock: realClock,
-    watchList: true,
+    watchList,
     onError: (ref, error) => onError(resourceKey(ref), error),
   });
   factory.start();

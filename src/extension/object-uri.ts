@@ -53,3 +53,14 @@ export function parseObjectPath(path: string): ObjectPath | undefined {
   if (rest.length > 2 || !file.endsWith('.yaml')) return undefined;
   return { kind: 'object', namespace, resource, group, name: file.slice(0, -'.yaml'.length) };
 }
+
+/** Puts the context of another cluster before a path: /contexts/prod/namespaces/…. The lab has none. */
+export function inContext(context: string | undefined, path: string): string {
+  return context === undefined ? path : `/contexts/${encodeURIComponent(context)}${path}`;
+}
+
+/** Undoes inContext. */
+export function splitContext(whole: string): { readonly context: string | undefined; readonly path: string } {
+  const [, context, path = ''] = /^\/contexts\/([^/]+)(.*)$/.exec(whole) ?? [];
+  return context === undefined ? { context, path: whole } : { context: decodeURIComponent(context), path };
+}

@@ -1,13 +1,13 @@
 import { isAlive, lockHolder } from '../world/real/index.ts';
 import { type ClusterProcess, type ClusterProcessOptions, startClusterProcess } from './cluster-process.ts';
-import { type ClusterSession, connectSession } from './session.ts';
+import { type LabSession, connectSession } from './session.ts';
 
 /** Where a lab is. */
 export type LabPlaces = Pick<ClusterProcessOptions, 'dataDir' | 'kubeconfigPath' | 'onLog'>;
 
 /** A connection to the cluster of a lab's folder. */
 export interface OpenLab {
-  readonly session: ClusterSession;
+  readonly session: LabSession;
   /** The process id of the cluster host. */
   readonly pid: number;
   /** Undefined if another window has started it. */

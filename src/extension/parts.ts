@@ -25,13 +25,14 @@ import { showOutage } from './outage.ts';
 import { pickObject } from './pick-object.ts';
 import { createReasons, type Reasons } from './reasons.ts';
 import { createRefusedManifests } from './refused-manifests.ts';
-import type { ClusterSession } from './session.ts';
+import type { ClusterSession, LabSession } from './session.ts';
 import { readSettings } from './settings.ts';
 import { createTexts } from './texts.ts';
 import { createUserTerminal } from './user-terminal.ts';
 import { createWelcomePanel } from './welcome-panel.ts';
 import type { Shell } from './main.ts';
-import { createReporter } from './report.ts';
+import { createChosenCluster } from './other-cluster/chosen-cluster.ts';
+import { createReporter, OnlyInLab } from './report.ts';
 import { doForGraph } from './graph-actions.ts';
 import { refOfEntry, refOfManifest } from './command-target.ts';
 
@@ -50,7 +51,7 @@ type Core = ReturnType<typeof createCore>;
 type Actions = ReturnType<typeof createActions>;
 type Views = ReturnType<typeof createViews>;
 
-/** The log, the cluster and the language server. */
+/** The log, the language server and the clusters: `cluster` is always the lab, and `chosen` is the one that is shown. */
 function createCore(shell: Shell) {
   const { context } = shell;
   const disposables = new DisposableStore();
@@ -60,23 +61,45 @@ function createCore(shell: Shell) {
   const log = keep(vscode.window.createOutputChannel('Drydock', { log: true }));
   initialiseLanguage(context.extensionPath, readSettings().language);
   const cluster = keep(createCluster(context, log));
-  const language = keep(createLanguageService(context.extensionPath, log, createLanguageAnswers(cluster)));
-  keep(cluster.onDidChange(() => language.clusterChanged()));
-  const planes = keep(watchControlPlanes(cluster));
+  const chosen = keep(createChosenCluster(cluster, log));
+  const language = keep(createLanguageService(context.extensionPath, log, createLanguageAnswers(chosen)));
+  keep(chosen.onDidChange(() => language.clusterChanged()));
+  const planes = keep(watchControlPlanes(chosen));
   const warnOfOutage = () => showOutage(planes.reason);
   const ready = () => startWithProgress(cluster);
+  /** Runs something in the chosen cluster. */
   const withSession = async <T>(run: (session: ClusterSession) => Promise<T>): Promise<T> =>
-    run(cluster.session ?? (await ready()));
+    run(chosen.session ?? (await (chosen.other === undefined ? ready() : chosen.start())));
+  /** Runs what only the lab can do. While another cluster is shown, the user would think that it happens there. */
+  const withLab = async <T>(run: (session: LabSession) => Promise<T>): Promise<T> => {
+    if (chosen.other !== undefined)
+      throw new OnlyInLab(t('This works only in the lab, and {0} is chosen.', chosen.other.choice.context));
+    return run(cluster.session ?? (await ready()));
+  };
   const reporter = createReporter(log, warnOfOutage);
-  return { shell, context, keep, log, cluster, language, planes, warnOfOutage, ready, withSession, ...reporter };
+  return {
+    shell,
+    context,
+    keep,
+    log,
+    cluster,
+    chosen,
+    language,
+    planes,
+    warnOfOutage,
+    ready,
+    withSession,
+    withLab,
+    ...reporter,
+  };
 }
 
 /** What the user can do with manifests and objects, and why something is wrong. */
-function createActions({ shell, keep, log, cluster, language, planes, warnOfOutage, withSession }: Core) {
+function createActions({ shell, keep, log, cluster, chosen, language, planes, warnOfOutage, withSession }: Core) {
   const problems = keep(createApplyProblems(language));
   const texts = createTexts(shell.textChanged);
   const files = keep(
-    createLiveFiles(cluster, language, problems, shell.filesChanged, (name, text) => texts.show(name, text)),
+    createLiveFiles(cluster, chosen, language, problems, shell.filesChanged, (name, text) => texts.show(name, text)),
   );
   const forwards = keep(createForwards(log));
   const refused = keep(createRefusedManifests());
@@ -89,8 +112,8 @@ function createActions({ shell, keep, log, cluster, language, planes, warnOfOuta
   );
   const objects = createObjectActions(texts, forwards, (ref) => reasons.of(ref));
   const reasons: Reasons = keep(
-    createReasons(cluster, planes, refused, async (fix) =>
-      applyFix(await cluster.start(), { language, manifests, objects, refused }, fix),
+    createReasons(chosen, planes, refused, async (fix) =>
+      applyFix(await chosen.start(), { language, manifests, objects, refused }, fix),
     ),
   );
   /** Finds the object of a tree line or a manifest. Otherwise the user picks one by name. */
@@ -102,7 +125,7 @@ function createActions({ shell, keep, log, cluster, language, planes, warnOfOuta
     withSession(async (session) => {
       const ref =
         refOfEntry(args[0]) ??
-        (await refOfManifest({ cluster, language }, args)) ??
+        (await refOfManifest({ chosen, language }, args)) ??
         (await pickObject(session, kindToPick));
       return ref === undefined ? undefined : run(session, ref);
     });
@@ -111,19 +134,19 @@ function createActions({ shell, keep, log, cluster, language, planes, warnOfOuta
 
 /** The terminal, the trees and the graph. */
 function createViews(parts: Core & Actions) {
-  const { shell, context, keep, log, cluster, language, planes, reasons, texts, report, withSession } = parts;
+  const { shell, context, keep, log, cluster, chosen, language, planes, reasons, texts, report, withSession } = parts;
   const terminal = keep(createUserTerminal(context, cluster, log));
-  const clusterTree = keep(createClusterTree(cluster, reasons, shell.clusterChanged));
+  const clusterTree = keep(createClusterTree(chosen, reasons, shell.clusterChanged));
   const library = keep(createLessonLibrary(context, log));
   const lessonTree = keep(createLessonTree(library, shell.lessonsChanged));
   const trust = keep(watchMissingTrust(cluster));
   const graph = keep(
     createGraphPanel({
-      cluster,
+      cluster: chosen,
       trust,
       planes,
       reasons,
-      places: keep(createManifestPlaces(language, () => cluster.session?.credentials.namespace ?? 'default')),
+      places: keep(createManifestPlaces(language, () => chosen.session?.credentials.namespace ?? 'default')),
       course: () => library.course(),
       extensionUri: context.extensionUri,
       log,
@@ -140,7 +163,13 @@ function createViews(parts: Core & Actions) {
 
 /** Lessons, the course map and the welcome page. */
 function createTeaching(parts: Core & Actions & Views) {
-  const { context, keep, log, cluster, language, reasons, terminal, library, trust, graph, report, complain } = parts;
+  const { context, keep, log, cluster, chosen, language, reasons, terminal, library, trust, graph, report, complain } =
+    parts;
+  /** These pages work in the lab, so the graph beside them must show it. */
+  const shown = (page: 'lesson' | 'welcome') => (isThere: boolean) => {
+    if (isThere) chosen.chooseLab();
+    graph.guide(page, isThere);
+  };
   const lessonPanel = keep(
     createLessonPanel({
       context,
@@ -156,7 +185,7 @@ function createTeaching(parts: Core & Actions & Views) {
         reasons.hide(riddle);
         language.hide(riddle);
       },
-      shown: (isThere) => graph.guide('lesson', isThere),
+      shown: shown('lesson'),
     }),
   );
   const course = keep(
@@ -173,11 +202,14 @@ function createTeaching(parts: Core & Actions & Views) {
   const welcome = keep(
     createWelcomePanel({
       cluster,
-      reasons,
+      reasons: {
+        of: (ref) => (chosen.other === undefined ? reasons.of(ref) : undefined),
+        onDidChange: reasons.onDidChange,
+      },
       extensionUri: context.extensionUri,
       library,
       log,
-      shown: (isThere) => graph.guide('welcome', isThere),
+      shown: shown('welcome'),
       openLesson: (lessonId) => lessonPanel.open(lessonId, vscode.ViewColumn.One),
       complain,
     }),
@@ -186,7 +218,7 @@ function createTeaching(parts: Core & Actions & Views) {
 }
 
 /** Starts the cluster and shows this in the status bar. */
-function startWithProgress(cluster: Cluster): Promise<ClusterSession> {
+function startWithProgress(cluster: Cluster): Promise<LabSession> {
   return Promise.resolve(
     vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: t('Starting the cluster') }, () =>
       cluster.start(),

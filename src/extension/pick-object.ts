@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { apiVersionOf, type ObjectRef } from '../api/index.ts';
 import { t } from './l10n.ts';
-import type { ClusterSession } from './session.ts';
+import { type ClusterSession, listSome } from './session.ts';
 
 /** Asks the user for an object, and first for its kind if needed. For commands from the command palette. */
 export async function pickObject(session: ClusterSession, kind: string | undefined): Promise<ObjectRef | undefined> {
@@ -20,7 +20,7 @@ export async function pickObject(session: ClusterSession, kind: string | undefin
           )
         )?.resource;
   if (resource === undefined) return undefined;
-  const { items } = await session.client.resource(resource).list();
+  const { items } = await listSome(session, resource);
   const apiVersion = apiVersionOf(resource);
   const picked = await vscode.window.showQuickPick(
     items.map((item) => ({ label: item.metadata.name ?? '', description: item.metadata.namespace ?? '', item })),

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { messageOf } from '../base/index.ts';
 import { type ExecChannel, openExec } from './exec-channel.ts';
 import { t } from './l10n.ts';
 import type { PodContainer } from './pod-picker.ts';
@@ -11,6 +12,7 @@ export function openShell(session: ClusterSession, target: PodContainer): vscode
   const close = new vscode.EventEmitter<number | void>();
   const decoder = new TextDecoder();
   let channel: ExecChannel | undefined;
+  let typedAhead = '';
   let isOver = false;
   let isClosed = false;
   let latestSize: vscode.TerminalDimensions | undefined;
@@ -21,20 +23,27 @@ export function openShell(session: ClusterSession, target: PodContainer): vscode
     onDidClose: close.event,
     async open(size) {
       latestSize = size;
-      channel = await openExec(session.credentials, `${podPath(target)}/exec?${query.toString()}`, {
-        onOutput: (bytes) => write.fire(decoder.decode(bytes, { stream: true })),
-        onClose(message, exitCode) {
-          isOver = true;
-          if (message === undefined || exitCode !== undefined) close.fire(exitCode);
-          else write.fire(dim(message)); // the terminal stays open, so that the user can read the reason
-        },
-      });
-      if (isClosed) channel.dispose();
-      else if (latestSize !== undefined) channel.resize(latestSize.columns, latestSize.rows);
+      const onClose = (message: string | undefined, exitCode?: number) => {
+        isOver = true;
+        if (message === undefined || exitCode !== undefined) close.fire(exitCode);
+        else write.fire(dim(message)); // the terminal stays open, so that the user can read the reason
+      };
+      try {
+        channel = await openExec(session.transport, `${podPath(target)}/exec?${query.toString()}`, {
+          onOutput: (bytes) => write.fire(decoder.decode(bytes, { stream: true })),
+          onClose,
+        });
+      } catch (error) {
+        return onClose(error instanceof vscode.CancellationError ? undefined : messageOf(error));
+      }
+      if (isClosed) return channel.dispose();
+      if (latestSize !== undefined) channel.resize(latestSize.columns, latestSize.rows);
+      if (typedAhead !== '') channel.write(typedAhead);
     },
     handleInput(text) {
       if (isOver) close.fire();
-      else channel?.write(text);
+      else if (channel === undefined) typedAhead += text;
+      else channel.write(text);
     },
     setDimensions(size) {
       latestSize = size;

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { type Disposable, messageOf } from '../base/index.ts';
-import { openWebSocket, readRefusal, toBuffer } from './exec-channel.ts';
-import type { ClusterCredentials } from './kubeconfig.ts';
+import { toByteStream } from '../kubectl/index.ts';
+import type { HttpsTransport } from './https-transport.ts';
 
 /** A port of 127.0.0.1 that leads to a port of a pod. */
 export interface PortForward extends Disposable {
@@ -9,7 +9,7 @@ export interface PortForward extends Disposable {
 }
 
 export interface PortForwardOptions {
-  readonly credentials: ClusterCredentials;
+  readonly transport: Pick<HttpsTransport, 'openSocket'>;
   /** Returns the pod. Called for each connection, because the pod may have been replaced. */
   podOf(): { readonly namespace: string; readonly name: string };
   readonly podPort: number;
@@ -17,9 +17,6 @@ export interface PortForwardOptions {
   readonly localPort: number;
   onError(message: string): void;
 }
-
-/** How many bytes may wait for a slow receiver. With more, the sender is paused. */
-const unreadBytesMax = 1024 * 1024;
 
 /**
  * Starts to listen on 127.0.0.1. Rejects if the port is taken. Kubernetes: port-forward over WebSockets, with one
@@ -51,49 +48,28 @@ export async function startPortForward(options: PortForwardOptions): Promise<Por
 }
 
 async function forward(
-  { credentials, podOf, podPort, onError }: PortForwardOptions,
+  { transport, podOf, podPort, onError }: PortForwardOptions,
   connection: net.Socket,
 ): Promise<void> {
-  connection.pause();
   const pod = podOf();
-  const socket = await openWebSocket(
-    credentials,
+  const socket = await transport.openSocket(
     `/api/v1/namespaces/${encodeURIComponent(pod.namespace)}/pods/${encodeURIComponent(pod.name)}/portforward?ports=${podPort}`,
     ['v4.channel.k8s.io'],
   );
+  const local = toByteStream(connection);
+  const toPod = async () => {
+    for await (const bytes of local.chunks()) await socket.send(Buffer.concat([Buffer.of(0), bytes]));
+    socket.close();
+  };
+  void toPod();
   // each of the two streams (0 data, 1 errors) starts with the port, in two bytes
   const portsToCome = new Set([0, 1]);
-  connection.on('data', (bytes) => {
-    socket.send(Buffer.concat([Buffer.from([0]), bytes]), () => {
-      if (connection.isPaused() && socket.bufferedAmount < unreadBytesMax) connection.resume();
-    });
-    if (socket.bufferedAmount >= unreadBytesMax) connection.pause();
-  });
-  connection.on('end', () => socket.close());
-  connection.on('error', () => socket.terminate());
-  socket.on('open', () => connection.resume());
-  socket.on('message', (data) => {
-    const bytes = toBuffer(data);
-    const stream = bytes[0];
-    if (stream === undefined) return;
-    let body = bytes.subarray(1);
-    if (portsToCome.delete(stream)) body = body.subarray(2);
-    if (body.length === 0) return;
-    if (stream === 1) onError(body.toString('utf8'));
-    else if (!connection.write(body)) {
-      socket.pause();
-      connection.once('drain', () => socket.resume());
-    }
-  });
-  socket.on('unexpected-response', (_, response) =>
-    readRefusal(response, (message) => {
-      onError(message);
-      connection.destroy();
-    }),
-  );
-  socket.on('error', (error) => {
-    onError(error.message);
-    connection.destroy();
-  });
-  socket.on('close', () => connection.end());
+  for await (const bytes of socket.messages()) {
+    const stream = bytes[0] ?? -1;
+    const body = bytes.subarray(portsToCome.delete(stream) ? 3 : 1);
+    if (body.length === 0) continue;
+    if (stream === 1) onError(Buffer.from(body).toString('utf8'));
+    else await local.write(body);
+  }
+  local.end();
 }

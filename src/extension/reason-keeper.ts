@@ -15,7 +15,7 @@ import {
 import type { Clock } from '../world/index.ts';
 import { createHealthView, type HealthSources } from './health-view.ts';
 
-export interface ReasonKeeperOptions extends Pick<HealthSources, 'informer' | 'warnings'> {
+export interface ReasonKeeperOptions extends Pick<HealthSources, 'informer' | 'warnings' | 'isWhole'> {
   /** Its time is the cluster's. */
   readonly clock: Clock;
   /** The end of what a container has written. */
@@ -84,6 +84,7 @@ export function createReasonKeeper(options: ReasonKeeperOptions): ReasonKeeper {
     informer: (ref) => follow(ref.resource, options.informer(ref)),
     warnings: () => follow('events', options.warnings()),
     logOf: logs.factsOf,
+    ...(options.isWhole && { isWhole: options.isWhole }),
     isPast(ms) {
       const restMs = ms - clock.nowMs();
       if (restMs > 0) lookIn(Math.min(restMs, waitMsMax));

@@ -1,7 +1,7 @@
 import { type Event, type ObjectRef, refKey } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
 import { type Fix, isProblem, type Reason, viewedResources } from '../health/index.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import { realClock } from '../world/real/index.ts';
 import { podPath } from './pod-logs.ts';
@@ -9,7 +9,7 @@ import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
 import { type Riddle, withoutAnswer } from './riddle.ts';
 import { createRunningFixes } from './running-fixes.ts';
-import type { ClusterSession } from './session.ts';
+import { type ClusterSession, isWhole } from './session.ts';
 
 /** Why objects of the cluster are not as they should be, for all parts of the extension. */
 export interface Reasons extends Disposable {
@@ -35,7 +35,7 @@ const logQuery = 'tailLines=50&limitBytes=16384';
 
 /** Creates the service. It starts its watches only if somebody asks for reasons while the cluster runs. */
 export function createReasons(
-  cluster: Cluster,
+  cluster: ChosenCluster,
   planes: ControlPlanes,
   refused: RefusedManifests,
   applyFix: (fix: Fix) => Promise<void>,
@@ -54,7 +54,7 @@ export function createReasons(
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
-    const hidden = riddle;
+    const hidden = cluster.other === undefined ? riddle : undefined;
     return hidden === undefined ? all : all.map((reason) => withoutAnswer(reason, hidden));
   };
   const tell = () => {
@@ -129,11 +129,12 @@ export function createReasons(
   };
 }
 
-function keepReasonsOf({ objects, transport }: ClusterSession): ReasonKeeper {
+function keepReasonsOf({ objects, transport, other }: ClusterSession): ReasonKeeper {
   return createReasonKeeper({
     clock: { ...realClock, nowMs: () => transport.nowMs() },
     informer: (ref) => objects.informers.informer(ref),
     warnings: () => objects.informers.informer<Event>(viewedResources.Event, { fieldSelector: 'type=Warning' }),
+    ...(other && { isWhole: (ref, namespace) => isWhole({ other }, ref, namespace) }),
     async readLog(pod, container) {
       const path = `${podPath({ pod, container })}/log?container=${encodeURIComponent(container)}&${logQuery}`;
       const log = await transport.get(path);

@@ -3,6 +3,9 @@ import { messageOf } from '../base/index.ts';
 import { t } from './l10n.ts';
 import { outageAfterMs } from './outage.ts';
 
+/** The user has asked for something of the lab while another cluster is chosen. */
+export class OnlyInLab extends Error {}
+
 /** Runs things for the user, and shows their errors. */
 export interface Reporter {
   /** Shows an error once, and logs it. A cancellation is not an error. */
@@ -15,6 +18,10 @@ export interface Reporter {
 export function createReporter(log: vscode.LogOutputChannel, warnOfOutage: () => void): Reporter {
   const complain = (error: unknown) => {
     if (error instanceof vscode.CancellationError) return;
+    if (error instanceof OnlyInLab)
+      return void vscode.window
+        .showWarningMessage(error.message, t('Back to the Lab'))
+        .then((choice) => choice && vscode.commands.executeCommand('drydock.chooseLab'));
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const showLog = t('Show Log');
     void vscode.window.showErrorMessage(messageOf(error), showLog).then((choice) => {

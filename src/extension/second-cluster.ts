@@ -4,7 +4,7 @@ import { readFolderKubeconfig } from './cluster-process.ts';
 import { withName } from './kubeconfig.ts';
 import { secondKubeconfigIn } from './lesson-files.ts';
 import { type OpenLab, openLab } from './open-lab.ts';
-import type { ClusterSession } from './session.ts';
+import type { LabSession } from './session.ts';
 
 export interface SecondClusterPlaces {
   readonly cliPath: string;
@@ -16,7 +16,7 @@ export interface SecondClusterPlaces {
 /** A small cluster beside the lab's, for a lesson about several clusters. */
 export interface SecondCluster {
   /** Undefined while it does not run. */
-  readonly session: ClusterSession | undefined;
+  readonly session: LabSession | undefined;
   /** Starts it, and makes it a context in the lesson's terminals. */
   start(): Promise<void>;
   stop(): Promise<void>;

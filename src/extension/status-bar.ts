@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { isSystemNamespace, resourceRefs } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
-import type { Cluster } from './cluster.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import { t } from './l10n.ts';
 import type { Reasons } from './reasons.ts';
 import { say, sayProblems, sayWhy } from './say.ts';
@@ -11,17 +11,21 @@ const reasonsMax = 5;
 
 /**
  * Shows in the status bar how many nodes, user's pods and problems there are, or that the cluster is not running.
+ * Another cluster has its name there, in the colour of a warning.
  */
-export function createStatusBar(cluster: Cluster, reasons: Reasons, item: vscode.StatusBarItem): Disposable {
+export function createStatusBar(cluster: ChosenCluster, reasons: Reasons, item: vscode.StatusBarItem): Disposable {
   const disposables = new DisposableStore();
   let storeListener: Disposable | undefined;
   item.name = 'Drydock';
 
   const show = () => {
-    const { session, state } = cluster;
+    const { session, state, other } = cluster;
     const outage = reasons.problems.find(({ id }) => id === 'no-quorum');
     item.backgroundColor =
-      state === 'lost' || outage !== undefined ? new vscode.ThemeColor('statusBarItem.warningBackground') : undefined;
+      other !== undefined || state === 'lost' || outage !== undefined
+        ? new vscode.ThemeColor('statusBarItem.warningBackground')
+        : undefined;
+    if (other !== undefined) return showOther(other);
     if (session === undefined) {
       const text =
         state === 'starting' || state === 'lost' ? t('starting') : state === 'stopping' ? t('stopping') : t('stopped');
@@ -50,6 +54,21 @@ export function createStatusBar(cluster: Cluster, reasons: Reasons, item: vscode
       ...reasons.problems.slice(0, reasonsMax).map((reason) => `${reason.object.name}: ${sayWhy(reason, t)}`),
       `${session.credentials.server} ${session.version}`,
     ].join('\n');
+  };
+  const showOther = ({ choice, message }: NonNullable<ChosenCluster['other']>) => {
+    const { session, state } = cluster;
+    const { length } = reasons.problems;
+    const trouble =
+      state === 'starting'
+        ? t('connecting')
+        : session === undefined
+          ? t('not connected')
+          : length > 0 && sayProblems(length, t);
+    const label = [choice.context, session?.other?.namespace, trouble].filter(Boolean).join(' · ');
+    const warning = t('This is not the lab. You are asked before each change.');
+    item.text = `$(${state === 'starting' || state === 'lost' ? 'sync~spin' : 'cloud'}) ${label}`;
+    item.accessibilityInformation = { label: `${label}. ${warning}` };
+    item.tooltip = message ?? `${warning}\n${session?.credentials.server ?? ''} ${session?.version ?? ''}`;
   };
   disposables.add(
     cluster.onDidChange(() => {

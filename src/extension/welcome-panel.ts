@@ -28,7 +28,7 @@ export interface WelcomePanel extends Disposable {
 
 export interface WelcomePanelOptions {
   readonly cluster: Cluster;
-  readonly reasons: Reasons;
+  readonly reasons: Pick<Reasons, 'of' | 'onDidChange'>;
   readonly extensionUri: vscode.Uri;
   readonly library: LessonLibrary;
   readonly log: vscode.LogOutputChannel;

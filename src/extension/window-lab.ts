@@ -8,7 +8,7 @@ import { windowKubeconfig } from './folder-trust.ts';
 import { t } from './l10n.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
-import { type ClusterSession, connectSession } from './session.ts';
+import { type LabSession, connectSession } from './session.ts';
 import { readSettings } from './settings.ts';
 
 const readyMsMax = 20_000;
@@ -57,7 +57,7 @@ export async function openWindowLab(
 }
 
 /** Keeps the administrator's rights, or takes fewer if this window's folder is not trusted. */
-async function withWindowRights(admin: ClusterSession, places: WindowPlaces): Promise<ClusterSession> {
+async function withWindowRights(admin: LabSession, places: WindowPlaces): Promise<LabSession> {
   let isKept = false;
   try {
     const kubeconfig = await windowKubeconfig(admin, (folder) =>

@@ -66,6 +66,8 @@ export interface PodGroup {
 
 /** The cluster as the rules see it. Reading is cheap, and never waits. */
 export interface HealthView {
+  /** True outside the lab: what the rules know about its registry does not hold. */
+  readonly isOtherCluster?: boolean;
   /** True if this time has come, in ms since 1970. Otherwise the rule is asked again then. */
   isPast(ms: number): boolean;
   /** Undefined: the objects of this kind are not known yet. Then nothing follows from a missing object. */

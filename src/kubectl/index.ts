@@ -1,6 +1,8 @@
 export type { DescribeContext } from './describe/context.ts';
 export { describeObject } from './describe/describe-object.ts';
 export { withLastApplied } from './resources/last-applied.ts';
+export { type ClientConfig, readContextConfig } from './config/client-config.ts';
+export { createHttpClient } from './node/http-client.ts';
 export { discover } from './server/discovery.ts';
 
 // The built-in docker is made of the same parts.

@@ -54,6 +54,14 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
       short: message('image not fetched'),
       proof: asItIs,
     };
+  if (view.isOtherCluster)
+    return {
+      ...about,
+      id: 'image-name',
+      sentence: message('There is no image called “{0}”.', image),
+      short: message('no such image'),
+      proof: asItIs,
+    };
   const addOn = builtInAddOn(image);
   if (addOn !== undefined)
     return {

@@ -231,10 +231,10 @@ function resourceReason(
   return undefined;
 }
 
-/** What is free on each node that is open. Undefined if the cluster is too large. */
+/** What is free on each node that is open. Undefined if the cluster is too large, or not all pods are known. */
 function freeOn(nodes: readonly Node[], name: 'cpu' | 'memory', view: HealthView): readonly Free[] | undefined {
   const open = nodes.filter(({ spec }) => spec?.unschedulable !== true);
-  if (open.length === 0 || open.length > nodesMax) return undefined;
+  if (open.length === 0 || open.length > nodesMax || view.list('Pod') === undefined) return undefined;
   let podCount = 0;
   const free: Free[] = [];
   for (const node of open) {

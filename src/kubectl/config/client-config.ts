@@ -1,5 +1,6 @@
 import { decodeBase64, decodeText } from '../../base/index.ts';
-import type { GlobalValues } from '../command/global-flags.ts';
+import { globalFlags, type GlobalValues } from '../command/global-flags.ts';
+import { parseFlags } from '../command/parse-flags.ts';
 import { CommandError } from '../errors.ts';
 import type { Machine, ServerAddress } from '../machine.ts';
 import { execCredentials } from './exec-credentials.ts';
@@ -17,6 +18,8 @@ export interface ClientConfig {
   /** 0: no limit. */
   readonly timeoutMs: number;
   readonly loaded: LoadedKubeconfig;
+  /** When the credentials of a plugin expire, if it has said so. */
+  readonly expiresAt?: string;
 }
 
 /** Kubernetes: cli-runtime's ConfigFlags and clientcmd's DeferredLoadingClientConfig. */
@@ -49,11 +52,13 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
     (await pem(machine, flags['client-key'], undefined)) ??
     (await pem(machine, user?.['client-key'], user?.['client-key-data']));
   let bearer = token;
+  let expiresAt: string | undefined;
   if (user?.exec !== undefined && token === '' && certificate === undefined) {
     const credentials = await execCredentials(machine, user.exec, cluster ?? {});
     bearer = credentials.token ?? '';
     certificate = credentials.clientCertificateData;
     key = credentials.clientKeyData;
+    expiresAt = credentials.expirationTimestamp;
   }
   const serverName = flags['tls-server-name'] || cluster?.['tls-server-name'];
   const proxyUrl = cluster?.['proxy-url'];
@@ -72,7 +77,13 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
     headers: { ...authorization(bearer, flags, user), ...impersonation(flags, user, context?.user ?? '') },
     timeoutMs: timeoutOf(flags['request-timeout']),
     loaded,
+    ...(expiresAt === undefined ? {} : { expiresAt }),
   };
+}
+
+/** The configuration of one context, as `kubectl --context` has it. */
+export function readContextConfig(machine: Machine, context: string): Promise<ClientConfig> {
+  return readClientConfig(machine, parseFlags(globalFlags, ['--context', context]).values as GlobalValues);
 }
 
 /** For commands that only read and write kubeconfigs. Does not check if the kubeconfig's contents are complete. */

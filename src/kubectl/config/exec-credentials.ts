@@ -7,6 +7,7 @@ export interface ExecCredentials {
   readonly token?: string;
   readonly clientCertificateData?: string;
   readonly clientKeyData?: string;
+  readonly expirationTimestamp?: string;
 }
 
 /**
@@ -20,6 +21,11 @@ export async function execCredentials(
 ): Promise<ExecCredentials> {
   const apiVersion = exec.apiVersion ?? 'client.authentication.k8s.io/v1';
   const interactive = exec.interactiveMode !== 'Never' && machine.input.isTerminal;
+  if (exec.interactiveMode === 'Always' && !interactive)
+    throw new CommandError(
+      'Unable to connect to the server: getting credentials: exec plugin cannot support interactive mode: standard input is not a terminal',
+      { standsAlone: true },
+    );
   const info = {
     apiVersion,
     kind: 'ExecCredential',

@@ -92,6 +92,9 @@ function withAbsolutePaths(config: Kubeconfig, path: string, files: Files): Kube
     }
     return fixed as T;
   };
+  // A plugin with a folder in its name is not looked for on the PATH.
+  const withPlugin = (user: UserEntry): UserEntry =>
+    /[\\/]/.test(user.exec?.command ?? '') ? { ...user, exec: fix(user.exec, ['command']) } : user;
   return {
     ...config,
     clusters: config.clusters.map((item) => ({
@@ -100,7 +103,7 @@ function withAbsolutePaths(config: Kubeconfig, path: string, files: Files): Kube
     })),
     users: config.users.map((item) => ({
       ...item,
-      user: fix<UserEntry>(item.user, ['client-certificate', 'client-key', 'tokenFile']),
+      user: withPlugin(fix<UserEntry>(item.user, ['client-certificate', 'client-key', 'tokenFile'])),
     })),
   };
 }

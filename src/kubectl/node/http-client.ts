@@ -3,17 +3,24 @@ import { ConnectionError, type HttpAnswer, type HttpClient, type ServerAddress, 
 import { findProxy, throughProxy } from './http-proxy.ts';
 import { openWebSocket } from './web-socket.ts';
 
+/** An unused connection is closed after this time, before a load balancer drops it without a word. */
+const idleMsMax = 30_000;
+
 /** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
 export function createHttpClient(server: ServerAddress, connections?: Agent): HttpClient {
   const address = new URL(server.url);
   const isSecure = address.protocol === 'https:';
-  const library = (isSecure ? require('node:https') : require('node:http')) as typeof import('node:https');
+  const library = process.getBuiltinModule(isSecure ? 'node:https' : 'node:http') as typeof import('node:https');
+  // Not library.request: in VS Code that replaces the agent, and with it the kubeconfig's proxy.
+  const { ClientRequest } = process.getBuiltinModule('node:http');
   const proxy = findProxy(server.proxyUrl, address, process.env);
-  const ownAgent = new library.Agent({ keepAlive: true });
+  const ownAgent = new library.Agent({ keepAlive: true, timeout: idleMsMax });
   const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure));
   const options: RequestOptions & import('node:tls').ConnectionOptions = {
     host: address.hostname.replace(/^\[|\]$/g, ''),
     port: address.port === '' ? (isSecure ? 443 : 80) : Number(address.port),
+    protocol: address.protocol,
+    defaultPort: isSecure ? 443 : 80,
     agent,
     ...(server.certificateAuthority === undefined ? {} : { ca: server.certificateAuthority }),
     ...(server.clientCertificate === undefined ? {} : { cert: server.clientCertificate }),
@@ -24,7 +31,7 @@ export function createHttpClient(server: ServerAddress, connections?: Agent): Ht
   return {
     send({ method, path, headers, body, timeoutMs = 0, signal }) {
       return new Promise<HttpAnswer>((resolve, reject) => {
-        const request = library.request(
+        const request = new ClientRequest(
           {
             ...options,
             method,
@@ -33,6 +40,7 @@ export function createHttpClient(server: ServerAddress, connections?: Agent): Ht
               ...(headers as Record<string, string>),
               ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
             },
+            ...(timeoutMs > 0 ? { timeout: timeoutMs } : {}), // also while it connects
             ...(signal === undefined ? {} : { signal }),
           },
           (answer) => resolve(toAnswer(answer, server.url, signal)),
@@ -48,7 +56,7 @@ export function createHttpClient(server: ServerAddress, connections?: Agent): Ht
       });
     },
     openSocket: (path, protocols, headers) =>
-      openWebSocket(library, options, path, protocols, headers).catch((error: Error) => {
+      openWebSocket(options, path, protocols, headers).catch((error: Error) => {
         throw error instanceof UpgradeRefused ? error : connectionError(error, address);
       }),
     dispose: () => agent.destroy(),

@@ -21,7 +21,6 @@ const pong = 10;
 
 /** Opens a WebSocket. Rejects with UpgradeRefused, or with the error of the connection. RFC 6455. */
 export function openWebSocket(
-  library: typeof import('node:https'),
   options: RequestOptions,
   path: string,
   protocols: readonly string[],
@@ -29,7 +28,7 @@ export function openWebSocket(
 ): Promise<MessageSocket> {
   const key = randomBytes(16).toString('base64');
   return new Promise((resolve, reject) => {
-    const request = library.request({
+    const request = new (process.getBuiltinModule('node:http').ClientRequest)({
       ...options,
       path,
       headers: {

@@ -1,4 +1,3 @@
-import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -20,7 +19,7 @@ async function upload(serve: (webSocket: WebSocket) => void): Promise<void> {
   await new Promise((resolve) => listening.once('listening', resolve));
   const { port } = listening.address() as AddressInfo;
   const socket = (path: string, protocols: readonly string[]) =>
-    openWebSocket(http as never, { host: '127.0.0.1', port }, path, protocols, {});
+    openWebSocket({ host: '127.0.0.1', port }, path, protocols, {});
   const kubectl = { api: { socket }, machine: {} } as unknown as Kubectl;
   async function* chunks() {
     for (;;) yield new Uint8Array(1_000_000);
