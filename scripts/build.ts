@@ -74,6 +74,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { kubectl: 'src/kubectl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/docker/cli/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/workflow/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { 'repo-server': 'src/repo-server/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/etcdctl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { prometheus: 'src/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },

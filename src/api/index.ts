@@ -1,4 +1,5 @@
 export * from './api-version.ts';
+export * from './argo-cd.ts';
 export * from './definition.ts';
 export * from './field-error.ts';
 export * from './meta.ts';

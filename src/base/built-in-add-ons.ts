@@ -3,6 +3,7 @@
 const addOns = [
   ['ingress-nginx', /(?:^|\/)(?:ingress-nginx\/[\w-]+|nginx-ingress-controller)(?:[:@][^/]*)?$/],
   ['metrics-server', /(?:^|\/)metrics-server(?:-amd64)?(?:[:@][^/]*)?$/],
+  ['Argo CD', /(?:^|\/)argoproj\/argocd(?:[:@][^/]*)?$/],
 ] as const;
 
 /** The add-on that an image belongs to, if the lab has its own in that place. */
@@ -18,8 +19,16 @@ export function builtInAddOnText(addOn: string): string {
 /** With this label set to `on`, the namespace kube-system asks the lab to install the Gateway API. */
 export const gatewayApiLabel = 'lab.drydock.dev/gateway-api';
 
+/** A namespace of this name asks the lab to install Argo CD's kind Application. */
+export const argoCdNamespace = 'argocd';
+
+/** With this setting in its own git config, Applications may read a repository. */
+export const sharedRepositorySetting = 'drydock.shared';
+
 /** A further line for the error about an unknown kind, if the lab can install it. Otherwise empty. */
 export function unknownKindHint(apiVersion: string): string {
+  if (apiVersion === 'argoproj.io/v1alpha1')
+    return `\nA Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace ${argoCdNamespace}`;
   return apiVersion.startsWith('gateway.networking.k8s.io/')
     ? `\nA Drydock lab installs the Gateway API with: kubectl label namespace kube-system ${gatewayApiLabel}=on`
     : '';

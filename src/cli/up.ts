@@ -8,7 +8,14 @@ import { type AuditPolicy, parseAuditPolicy } from '../apiserver/index.ts';
 import { messageOf } from '../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
 import { DiskError } from '../world/index.ts';
-import { createPackages, createRealWorld, isAlive, lockHolder, realClock } from '../world/real/index.ts';
+import {
+  createPackages,
+  createRealWorld,
+  createRepoServer,
+  isAlive,
+  lockHolder,
+  realClock,
+} from '../world/real/index.ts';
 import { cacheFolder } from '../world/real/systems/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './up-options.ts';
@@ -52,6 +59,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       binPacking: options.binPacking,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
+      repoServer: createRepoServer(path.join(__dirname, 'repo-server.js')),
       programsFolder: path.join(scratchFolder, 'programs'),
       packages: createPackages({
         cacheFolder: path.join(cacheFolder(), 'packages'),

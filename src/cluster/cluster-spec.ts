@@ -2,7 +2,7 @@ import type { ApiServerOptions, Outbound, SignatureVerifier, TokenSigner, UserIn
 import type { ClusterDialer, Transport } from '../client/index.ts';
 import type { CertificateSigner } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
-import type { Disk } from '../world/index.ts';
+import type { Disk, RepoServer } from '../world/index.ts';
 import type { DockerLists } from './lab/shown-objects.ts';
 import type { MachinesSpec } from './machines.ts';
 
@@ -20,6 +20,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly binPacking?: boolean;
   /** What Docker has. Default: nothing. */
   readonly docker?: DockerLists;
+  /** Reads git repositories. Default: the cluster has no Applications. */
+  readonly repoServer?: RepoServer | undefined;
   readonly tokenSigner?: TokenSigner;
   /** Users who may log in besides the administrator: with static tokens, or with tokens of other issuers. */
   readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration' | 'signatures'>;

@@ -219,6 +219,7 @@ export async function startCluster({
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
       clusterCidr,
+      repoServer: spec.repoServer,
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
       ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
       ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),

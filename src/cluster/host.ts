@@ -13,7 +13,7 @@ import {
   verifySignature,
 } from '../apiserver/http/index.ts';
 import { StoreError } from '../etcd/index.ts';
-import { type Disk, type Packages, SocketError, subDisk, type World } from '../world/index.ts';
+import { type Disk, type Packages, type RepoServer, SocketError, subDisk, type World } from '../world/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
@@ -53,6 +53,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly programsFolder: string;
   /** Where `npm install` and other versions of Node.js come from. Default: nowhere. */
   readonly packages?: Packages;
+  /** Reads git repositories. Default: the cluster has no Applications. */
+  readonly repoServer?: RepoServer;
   readonly log: (line: string) => void;
   /** Users who may log in besides the administrator. Kubernetes: --token-auth-file, --authentication-config. */
   readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration'>;
@@ -181,6 +183,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       },
       runtime: { ...runtime, pushedImage: docker.pushedImage },
       docker: docker.lists,
+      repoServer: options.repoServer,
     },
   });
   onOpen(() => cluster.stop());

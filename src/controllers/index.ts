@@ -23,13 +23,14 @@ import {
   runWorkers,
   type Transport,
 } from '../client/index.ts';
-import type { World } from '../world/index.ts';
+import type { RepoServer, World } from '../world/index.ts';
 import {
   certificateSigning,
   type CertificateSigner,
   startCertificateApprover,
   startCertificateCleaner,
 } from './certificates/index.ts';
+import { applicationController, applicationInstaller } from './application/index.ts';
 import { startAttachDetachController } from './attachdetach/index.ts';
 import { hasEphemeralVolume, startEphemeralVolumeController } from './ephemeral/index.ts';
 import { startExpandController } from './expand/index.ts';
@@ -99,6 +100,8 @@ export interface ControllersOptions {
   readonly loadBalancers?: LoadBalancerProvider;
   /** The storage behind the lab's CSI driver. Without it, the driver does not run. */
   readonly disks?: DiskService;
+  /** Reads git repositories. Without it, Applications are not served. */
+  readonly repoServer?: RepoServer | undefined;
   /** All resources that can have owners or a namespace, for the garbage and the namespace controller. */
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
@@ -249,6 +252,7 @@ function entries(options: ControllersOptions): readonly Entry[] {
     },
     { name: 'gateway', account: 'lab-ingress', start: gatewayController(options.resources, options.world.tls) },
     { name: 'gateway-installer', account: 'lab-ingress', start: gatewayInstaller },
+    ...applicationEntries(options),
     {
       name: 'resourceclaim',
       account: 'resource-claim-controller',
@@ -302,6 +306,15 @@ function entries(options: ControllersOptions): readonly Entry[] {
             start: certificateSigning(options.certificateSigner),
           },
         ]),
+  ];
+}
+
+function applicationEntries({ resources, repoServer }: ControllersOptions): readonly Entry[] {
+  if (repoServer === undefined) return [];
+  const identity = { account: 'lab-application', component: 'argocd-application-controller' };
+  return [
+    { ...identity, name: 'application', start: applicationController(resources, repoServer) },
+    { ...identity, name: 'application-installer', start: applicationInstaller },
   ];
 }
 

@@ -1,5 +1,7 @@
 export type { DescribeContext } from './describe/context.ts';
 export { describeObject } from './describe/describe-object.ts';
+export { buildKustomization } from './kustomize/build.ts';
+export { readDocuments } from './resources/documents.ts';
 export { withLastApplied } from './resources/last-applied.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
 export { createHttpClient } from './node/http-client.ts';

@@ -3,3 +3,4 @@ export { subDisk } from './sub-disk.ts';
 export * from './tls.ts';
 export * from './world.ts';
 export type * from './packages.ts';
+export type * from './repo-server.ts';

@@ -15,7 +15,10 @@ export interface Program {
 /** Bundles `drydock` and what the pods' own processes load. */
 export async function buildProgram(): Promise<Program> {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-program-'));
-  await buildParts(['cli', 'kubectl', 'docker', 'workflow', 'etcdctl', 'yaml', 're2js', 'edit', 'pod-preload'], folder);
+  await buildParts(
+    ['cli', 'kubectl', 'docker', 'workflow', 'repo-server', 'etcdctl', 'yaml', 're2js', 'edit', 'pod-preload'],
+    folder,
+  );
   return { cliPath: path.join(folder, 'cli.js'), remove: () => rm(folder, { recursive: true, force: true }) };
 }
 

@@ -4,6 +4,7 @@ import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '.
 import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import type { WebhookClient } from '../webhook-client.ts';
+import { applicationRights } from './application-rights/application-rights.ts';
 import { certificateApprovalPlugin } from './certificate-approval/certificate-approval.ts';
 import { certificateSigningPlugin } from './certificate-signing/certificate-signing.ts';
 import { certificateSubjectRestriction } from './certificate-subject-restriction/certificate-subject-restriction.ts';
@@ -101,6 +102,7 @@ export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin
     mutatingAdmissionPolicy({ ...sources, namespaces }),
     mutatingAdmissionWebhook({ ...sources, namespaces }),
     folderTrust(sources),
+    applicationRights(authorize),
     validatingAdmissionPolicy({ ...sources, namespaces }),
     validatingAdmissionWebhook({ ...sources, namespaces }),
     resourceQuota({ quotas: cacheOf('', 'resourcequotas'), clock, transport }, configuration.limitedResources),

@@ -1,12 +1,6 @@
 // Small definitions of the Gateway API, with the fields that the lab reads. The official ones may replace them.
+import { anything, column, integer, list, object, oneOf, text } from '../shared/schema-parts.ts';
 import { gatewayGroup, gatewayResources } from './gateway-api.ts';
-
-const text = { type: 'string', maxLength: 4096 };
-const anything = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-const oneOf = (...words: string[]) => ({ type: 'string', enum: words });
-const integer = (minimum: number, maximum: number) => ({ type: 'integer', minimum, maximum });
-const list = (items: object, maxItems = 16) => ({ type: 'array', items, maxItems });
-const object = (properties: object, ...required: string[]) => ({ type: 'object', properties, required });
 
 const port = integer(1, 65535);
 const hostname = { type: 'string', maxLength: 253, pattern: '^(\\*\\.)?[a-z0-9]([-a-z0-9.]*[a-z0-9])?$' };
@@ -67,7 +61,6 @@ const rule = {
   backendRefs: list(object({ ...reference, port, weight: integer(0, 1_000_000), filters: list(anything) }, 'name')),
 };
 
-const column = (name: string, jsonPath: string) => ({ name, type: 'string', jsonPath });
 const condition = (type: string) => column(type, `.status.conditions[?(@.type=="${type}")].status`);
 
 function definition(which: keyof typeof gatewayResources, shortNames: string[], spec: object, columns: object[]) {

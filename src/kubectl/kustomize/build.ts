@@ -1,7 +1,6 @@
 import { decodeText, messageOf } from '../../base/index.ts';
 import { splitApiVersion, type KubernetesObject } from '../../api/index.ts';
 import { withHash } from '../commands/create/name-hash.ts';
-import type { Machine } from '../machine.ts';
 import { toYaml } from '../printers/go-yaml.ts';
 import { readDocuments, SyntaxProblem } from '../resources/documents.ts';
 import { generate } from './generators.ts';
@@ -9,14 +8,14 @@ import { type Kustomization, readKustomization } from './kustomization.ts';
 import { applyJsonPatches, applyPatches } from './patches.ts';
 import { fixReferences } from './references.ts';
 import { renamed, type Resource } from './resource.ts';
-import { openRoot, type Root } from './root.ts';
+import { type BuildMachine, openRoot, type Root } from './root.ts';
 import { transform } from './transform.ts';
 
 /**
  * Builds the kustomization of a folder. Resolves with its objects as YAML, in the order of `kubectl kustomize`. Throws
  * with upstream's texts.
  */
-export async function buildKustomization(machine: Machine, folder: string): Promise<string> {
+export async function buildKustomization(machine: BuildMachine, folder: string): Promise<string> {
   const root = await openRoot(machine.files, folder);
   const built = await build(machine, root, await readKustomization(machine, root), []);
   const named = await Promise.all(
@@ -43,7 +42,7 @@ interface Contents {
 
 /** before: for a component, the resources that the outer kustomization has so far. */
 async function build(
-  machine: Machine,
+  machine: BuildMachine,
   root: Root,
   kustomization: Kustomization,
   before: readonly Resource[],
@@ -71,7 +70,7 @@ async function build(
 
 /** Builds a folder that another kustomization names. */
 async function buildInner(
-  machine: Machine,
+  machine: BuildMachine,
   root: Root,
   wanted: 'Component' | 'Kustomization',
   before: readonly Resource[],
@@ -97,7 +96,7 @@ async function buildInner(
  * accumulateResources.
  */
 async function addResource(
-  machine: Machine,
+  machine: BuildMachine,
   root: Root,
   path: string,
   before: readonly Resource[],

@@ -1,8 +1,7 @@
 import { decodeText } from '../../base/index.ts';
 import type { JsonObject } from '../../api/index.ts';
-import type { Machine } from '../machine.ts';
 import { readDocuments } from '../resources/documents.ts';
-import type { Root } from './root.ts';
+import type { BuildMachine, Root } from './root.ts';
 
 /** The supported fields of a kustomization.yaml. Kubernetes: sigs.k8s.io/kustomize/api/types. */
 export interface Kustomization {
@@ -88,7 +87,7 @@ const deprecated = {
  * Reads the kustomization of a folder. Throws with upstream's text if there is none, and if it has fields that are not
  * supported here.
  */
-export async function readKustomization({ errors }: Machine, root: Root): Promise<Kustomization> {
+export async function readKustomization({ errors }: BuildMachine, root: Root): Promise<Kustomization> {
   for (const name of names) {
     const bytes = await root.read(name).catch(() => undefined);
     if (bytes === undefined) continue;

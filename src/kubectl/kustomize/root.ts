@@ -1,5 +1,13 @@
 import { messageOf } from '../../base/index.ts';
-import type { Files } from '../machine.ts';
+import type { Files as AllFiles, Output } from '../machine.ts';
+
+type Files = Pick<AllFiles, 'read' | 'stat' | 'join' | 'isAbsolute' | 'resolve' | 'realPath'>;
+
+/** What a build needs of the machine: files to read, and a place for warnings. */
+export interface BuildMachine {
+  readonly files: Files;
+  readonly errors: Pick<Output, 'write'>;
+}
 
 /**
  * A folder with a kustomization to build. All files and folders that the kustomization names are opened through it.

@@ -71,6 +71,12 @@ const labRoleBindings: readonly (readonly [role: string, rules: readonly PolicyR
     ],
     serviceAccount('lab-ingress'),
   ],
+  // Like Argo CD's own controller, it applies whatever a repository has.
+  [
+    'system:lab.drydock.dev:application',
+    [rule('*', '*', '*'), { verbs: ['*'], nonResourceURLs: ['*'] }],
+    serviceAccount('lab-application'),
+  ],
 ];
 
 /** Drydock's own roles and their bindings. */

@@ -1,0 +1,95 @@
+import { type Application, applications, customResourceDefinitions, foldersOf } from '../../api/index.ts';
+import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
+import {
+  createFolderTrust,
+  createInformerFactory,
+  objectKey,
+  onEveryChange,
+  RateLimitedQueue,
+  reconciled,
+  type ReconcileResult,
+  splitKey,
+} from '../../client/index.ts';
+import type { RepoServer } from '../../world/index.ts';
+import type { ControllerContext, StartController } from '../shared/context.ts';
+import { unlessGone } from '../shared/retry.ts';
+import type { ServedResources } from '../shared/served-resources.ts';
+import { applicationDefinition } from './definition.ts';
+import { LiveObjects } from './live-objects.ts';
+import { Manifests } from './manifests.ts';
+import { Memory } from './memory.ts';
+import { finalize, runPass } from './pass.ts';
+
+/** Runs the controller while the kind Application is served. */
+export function applicationController(served: ServedResources, repoServer: RepoServer): StartController {
+  return (context) => {
+    let running: Disposable | undefined;
+    const look = (): void => {
+      const isServed = served
+        .all()
+        .some(({ group, kind }) => group === applications.group && kind === applications.kind);
+      if (isServed === (running !== undefined)) return;
+      running?.dispose();
+      running = isServed ? start(context, served, repoServer) : undefined;
+    };
+    const watching = served.onChange(look);
+    look();
+    return toDisposable(() => {
+      watching.dispose();
+      running?.dispose();
+    });
+  };
+}
+
+/** Keeps the objects of each Application as its repository says. Argo CD: argocd-application-controller. */
+function start(context: ControllerContext, served: ServedResources, repoServer: RepoServer): Disposable {
+  const { client, clock, informers } = context;
+  const disposables = new DisposableStore();
+  const queue = new RateLimitedQueue<string>(clock);
+  const memories = new Map<string, Memory>();
+  const lookAtAll = () => {
+    for (const key of memories.keys()) queue.add(key);
+  };
+  const trust = createFolderTrust(informers, lookAtAll);
+  const definitions = informers.informer(customResourceDefinitions);
+  const live = disposables.add(
+    new LiveObjects(context, served, (object) => {
+      for (const [key, { followed }] of memories) if (followed.has(object)) queue.add(key);
+    }),
+  );
+  // A shared informer would go on when the kind is removed, and wait for up to 30 s when it is back.
+  const own = disposables.add(createInformerFactory({ client, clock }));
+  disposables.add(onEveryChange(own.informer(applications), (each) => queue.add(objectKey(each))));
+  own.start();
+  disposables.add(served.onChange(lookAtAll));
+  disposables.add(context.runWorkers({ queue, concurrency: 2, reconcile }));
+  disposables.add(toDisposable(() => [...memories.keys()].forEach(forget)));
+  return disposables;
+
+  /** It reads the Application from the API server: with an old one, a sync would run twice. */
+  async function reconcile(key: string): Promise<ReconcileResult> {
+    const application = await unlessGone(client.resource(applications).get(splitKey(key)));
+    const refusal = application && (await waitsForTrust(application));
+    if (application === undefined || disposables.isDisposed) return forget(key);
+    const memory = memories.get(key) ?? new Memory(() => new Manifests(repoServer, served, () => queue.add(key)));
+    memories.set(key, memory);
+    const tools = { context, served, live, memory };
+    return application.metadata.deletionTimestamp ? finalize(tools, application) : runPass(tools, application, refusal);
+  }
+
+  /** A folder can also write into an Application through the definition of its kind: with defaults or a webhook. */
+  async function waitsForTrust(application: Application): Promise<string | undefined> {
+    await definitions.waitForSync();
+    const definition = definitions.lister.getByKey(applicationDefinition.metadata.name);
+    const folders = [...foldersOf(application), ...(definition ? foldersOf(definition) : [])];
+    await trust.known(folders);
+    const untrusted = trust.untrusted(folders).join(', ');
+    return untrusted ? `This Application comes from a folder that is not trusted: ${untrusted}` : undefined;
+  }
+
+  function forget(key: string): ReconcileResult {
+    memories.get(key)?.dispose();
+    memories.delete(key);
+    return reconciled;
+  }
+}

@@ -1,0 +1,2 @@
+export { applicationController } from './controller.ts';
+export { applicationInstaller } from './installer.ts';
