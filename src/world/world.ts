@@ -41,6 +41,8 @@ export interface Random {
 export interface Disk {
   /** Reads the whole file. Returns undefined if it does not exist. */
   read(path: string): Promise<Uint8Array | undefined>;
+  /** Reads from an offset on, into memory of its own. Gives fewer bytes only at the file's end. The file must exist. */
+  readPart(path: string, offset: number, bytesMax: number): Promise<Uint8Array>;
   /**
    * Replaces the file in one step, so that a crash leaves either the old or the new file: temporary file (name + .tmp),
    * fdatasync, rename, fsync of the folder. Parts are written one by one. The caller may reuse a part's buffer when the

@@ -2,10 +2,8 @@ import { type Checksum, decodeText } from '../../base/index.ts';
 import { batchBytes, firstFormatFrameAt } from './first-format.ts';
 import { frameAt, type LogRecord, PayloadReader, possibleStart } from './record.ts';
 
-/**
- * Values are copied out of the file in blocks of this size, so that one value does not keep the whole file in memory.
- */
-const blockBytes = 256 * 1024;
+/** Values are copied out of a larger file in blocks of this size, so that one value does not keep all in memory. */
+export const blockBytes = 1024 * 1024;
 
 /** Damaged bytes are searched for keys up to this length. */
 const searchedBytesMax = 1024 * 1024;
@@ -29,8 +27,9 @@ export function* readFile(file: Uint8Array, format: 1 | 2, checksum: Checksum): 
     }
     return file.length;
   };
-  let reader = new PayloadReader(new Uint8Array());
-  let [blockStart, blockEnd] = [0, 0];
+  // A Buffer's parts would be Buffers too.
+  let reader = new PayloadReader(new Uint8Array(file.buffer, file.byteOffset, file.length));
+  let [blockStart, blockEnd] = [0, file.buffer.byteLength <= blockBytes ? file.length : 0];
   for (let offset = 0; offset < file.length; ) {
     const frame = frameOf(offset);
     if (frame === undefined) {

@@ -92,10 +92,17 @@ export interface Frame {
 /** The record at offset. Undefined if it is damaged or no record starts there. view shows the same bytes as file. */
 export function frameAt(file: Uint8Array, view: DataView, offset: number, checksum: Checksum): Frame | undefined {
   const start = offset + headerBytes;
-  if (start > file.length || view.getUint32(offset) !== marker) return undefined;
-  const end = start + view.getUint32(offset + 4);
-  if (end > file.length || crc32(file, offset, offset + 12) !== view.getUint32(offset + 12)) return undefined;
+  const end = endOfRecord(file, view, offset);
+  if (end === undefined || end > file.length) return undefined;
   return checksum(file.subarray(start, end)) === view.getUint32(offset + 8) ? { start, end } : undefined;
+}
+
+/** Where the record at offset ends, as its header says. Undefined if no intact header stands there. */
+export function endOfRecord(file: Uint8Array, view: DataView, offset: number): number | undefined {
+  const start = offset + headerBytes;
+  if (start > file.length || view.getUint32(offset) !== marker) return undefined;
+  if (crc32(file, offset, offset + 12) !== view.getUint32(offset + 12)) return undefined;
+  return start + view.getUint32(offset + 4);
 }
 
 /** The first position from offset on where a record may start, or -1. */

@@ -4,7 +4,7 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { isUnfinished, logName, snapshotName, type StoreFile, storeFiles } from './file-names.ts';
 import { readLastPosition } from './last-position.ts';
 import { Ledger } from './ledger.ts';
-import { readFile } from './read-file.ts';
+import { readBlocks } from './read-blocks.ts';
 import { type Damage, loadSnapshot, LogReplay, type ReadFile } from './replay.ts';
 
 /** A key whose lease is lost gets one with this time to live. Its owner can keep it alive, and else it ends. */
@@ -44,10 +44,7 @@ export async function recover(disk: Disk, revive: ReviveValue, hadData = false):
     (allLogs[index + 1]?.revision ?? Number.POSITIVE_INFINITY) <= (snapshot?.revision ?? 0);
   const logs = allLogs.filter((file, index) => !isOld(file, index));
   const damages: Damage[] = flaw === undefined ? [] : [flaw];
-  const read = async (file: StoreFile): Promise<ReadFile> => {
-    const bytes = (await disk.read(file.name)) ?? new Uint8Array();
-    return { ...file, entries: readFile(bytes, file.format, disk.crc32), bytes: bytes.length };
-  };
+  const read = async (file: StoreFile): Promise<ReadFile> => ({ ...file, ...(await readBlocks(disk, file)) });
 
   const mvcc = snapshot === undefined ? new Mvcc() : new Mvcc(snapshot.revision, snapshot.revision);
   const ledger = new Ledger();

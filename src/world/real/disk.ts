@@ -35,9 +35,25 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
         return await readFile(absolute(relative));
       } catch (error) {
         if (codeOf(error) === 'ENOENT') return undefined;
-        // the system's own message does not name the file
-        if (codeOf(error) === 'EISDIR') throw new DiskError('EIO', `${absolute(relative)} is a folder, not a file`);
-        throw toDiskError(error);
+        throw toReadError(error, absolute(relative));
+      }
+    },
+    async readPart(relative, offset, bytesMax) {
+      let file: FileHandle | undefined;
+      try {
+        file = await open(absolute(relative));
+        const part = Buffer.allocUnsafeSlow(Math.max(0, Math.min(bytesMax, (await file.stat()).size - offset)));
+        let length = 0;
+        while (length < part.length) {
+          const { bytesRead } = await file.read(part, length, part.length - length, offset + length);
+          if (bytesRead === 0) break;
+          length += bytesRead;
+        }
+        return new Uint8Array(part.buffer, 0, length);
+      } catch (error) {
+        throw toReadError(error, absolute(relative));
+      } finally {
+        await file?.close();
       }
     },
     writeAtomic: (relative, content) =>
@@ -153,4 +169,9 @@ function toDiskError(error: unknown): unknown {
 
 function codeOf(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
+}
+
+/** The system's own message for a folder does not name it. */
+function toReadError(error: unknown, file: string): unknown {
+  return codeOf(error) === 'EISDIR' ? new DiskError('EIO', `${file} is a folder, not a file`) : toDiskError(error);
 }

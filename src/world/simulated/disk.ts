@@ -52,6 +52,8 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
     failNextSync: false,
     files,
     read: (path) => whileAlive(() => files.get(path)?.bytes.slice()),
+    readPart: (path, offset, bytesMax) =>
+      whileAlive(() => files.get(path)?.bytes.slice(offset, offset + bytesMax) ?? new Uint8Array()),
     async writeAtomic(path, content) {
       const temporary = `${path}.tmp`;
       await whileAlive(() => void files.set(temporary, { bytes: new Uint8Array(), durableBytes: 0 }));

@@ -17,6 +17,7 @@ export function fragileDisk(disk: SimulatedDisk, beforeCall: () => Promise<void>
   return {
     crc32: disk.crc32,
     read: (path) => orFail(disk.read(path)),
+    readPart: (path, offset, bytesMax) => orFail(disk.readPart(path, offset, bytesMax)),
     list: (folder) => orFail(disk.list(folder)),
     remove: (path) => change(() => disk.remove(path)),
     writeAtomic: (path, content) => change(() => disk.writeAtomic(path, content)),
