@@ -18,12 +18,13 @@ import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
+import { measureProcessStart } from './bench/process-start.ts';
 import { measureWindow } from './bench/window.ts';
 import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite.ts';
 import { root } from './root.ts';
 
 /*
- * bench [cluster] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
+ * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
  * [containers] [network] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
@@ -57,6 +58,7 @@ const folder = await mkdtemp(path.join(tmpdir(), 'drydock-bench-'));
 const rows: Row[] = [];
 const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   cluster: measureCluster,
+  start: () => measureProcessStart(folder),
   store: measureDisk,
   etcd: () => measureEtcd(folder),
   apiserver: () => measureApiServer(folder),

@@ -36,10 +36,10 @@ const unitMs: Readonly<Record<string, number>> = {
 
 /** Parses a Go duration such as 1h30m into milliseconds. Returns NaN if it is invalid. Go: time.ParseDuration. */
 export function parseDuration(text: string): number {
-  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+)$/.exec(text);
+  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+)$/.exec(text);
   if (match === null) return text === '0' || text === '+0' || text === '-0' ? 0 : Number.NaN;
   let ms = 0;
-  for (const [, count, unit] of (match[2] ?? '').matchAll(/([\d.]+)(ns|us|µs|μs|ms|s|m|h)/g))
+  for (const [, count, unit] of (match[2] ?? '').matchAll(/([\d.]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g))
     ms += Number(count) * (unitMs[unit ?? ''] ?? Number.NaN);
   return match[1] === '-' ? -ms : ms;
 }
@@ -54,7 +54,7 @@ export function durationProblem(text: string): string {
     rest = rest.slice(number.length);
     const unit = /^[^.\d]*/.exec(rest)?.[0] ?? '';
     if (unit === '') return `time: missing unit in duration ${quoted}`;
-    if (!/^(ns|us|µs|μs|ms|s|m|h)$/.test(unit))
+    if (!/^(ns|us|\u00b5s|\u03bcs|ms|s|m|h)$/.test(unit))
       return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
     rest = rest.slice(unit.length);
   }

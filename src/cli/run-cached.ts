@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -30,9 +31,11 @@ type Module = (
  * in cacheFolder is executed, so no other user may write there.
  */
 export function runCached(file: string, cacheFolder: string): CachedProgram {
-  const source = readFileSync(file, 'utf8');
+  const bytes = readFileSync(file);
+  // One letter that is not ASCII, as esbuild leaves it in a regular expression, doubles the memory of the whole text.
+  const source = bytes.toString(isAscii(bytes) ? 'latin1' : 'utf8');
   // V8 compares only the length of the source with the cache, so the file's name has a hash of the content.
-  const hash = createHash('sha256').update(source).digest('hex').slice(0, 16);
+  const hash = createHash('sha1').update(bytes).digest('hex').slice(0, 16);
   const [start, end] = [`${path.basename(file, '.js')}-`, `-${process.version}-${process.arch}.bin`];
   const cacheFile = path.join(cacheFolder, start + hash + end);
   const cachedData = readIfThere(cacheFile);

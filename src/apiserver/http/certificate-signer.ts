@@ -1,23 +1,8 @@
-import 'reflect-metadata'; // must be imported before @peculiar/x509
 import { webcrypto } from 'node:crypto';
-import {
-  AuthorityKeyIdentifierExtension,
-  BasicConstraintsExtension,
-  cryptoProvider,
-  type Extension,
-  ExtendedKeyUsageExtension,
-  KeyUsageFlags,
-  KeyUsagesExtension,
-  Name,
-  PemConverter,
-  SubjectAlternativeNameExtension,
-  SubjectKeyIdentifierExtension,
-  X509Certificate,
-  X509CertificateGenerator,
-} from '@peculiar/x509';
 import { type CertificateRequest, formatTime } from '../../api/index.ts';
 import type { Clock, Random } from '../../world/index.ts';
 import { algorithm, type KeyPair, serialNumber } from './certificates.ts';
+import type * as X509 from './x509.ts';
 
 /** Signs certificate requests with the cluster's authority. */
 export interface AuthoritySigner {
@@ -39,17 +24,17 @@ const backdateMs = 5 * minuteMs;
 /** Only longer certificates end earlier by the same time, so that their total duration is as requested. */
 const shortMs = 8 * 60 * minuteMs;
 
-const keyUsageFlags: ReadonlyMap<string, KeyUsageFlags> = new Map([
-  ['signing', KeyUsageFlags.digitalSignature],
-  ['digital signature', KeyUsageFlags.digitalSignature],
-  ['content commitment', KeyUsageFlags.nonRepudiation],
-  ['key encipherment', KeyUsageFlags.keyEncipherment],
-  ['key agreement', KeyUsageFlags.keyAgreement],
-  ['data encipherment', KeyUsageFlags.dataEncipherment],
-  ['cert sign', KeyUsageFlags.keyCertSign],
-  ['crl sign', KeyUsageFlags.cRLSign],
-  ['encipher only', KeyUsageFlags.encipherOnly],
-  ['decipher only', KeyUsageFlags.decipherOnly],
+const keyUsageFlags: ReadonlyMap<string, keyof typeof X509.KeyUsageFlags> = new Map([
+  ['signing', 'digitalSignature'],
+  ['digital signature', 'digitalSignature'],
+  ['content commitment', 'nonRepudiation'],
+  ['key encipherment', 'keyEncipherment'],
+  ['key agreement', 'keyAgreement'],
+  ['data encipherment', 'dataEncipherment'],
+  ['cert sign', 'keyCertSign'],
+  ['crl sign', 'cRLSign'],
+  ['encipher only', 'encipherOnly'],
+  ['decipher only', 'decipherOnly'],
 ]);
 
 /** The order in which Go writes them. */
@@ -76,32 +61,32 @@ export function createCertificateSigner(
 ): AuthoritySigner {
   return {
     async sign(request, usages, durationMs, groups) {
-      cryptoProvider.set(webcrypto);
-      const issuer = new X509Certificate(authority.certificatePem);
+      const x509 = await import('./x509.ts');
+      const issuer = new x509.X509Certificate(authority.certificatePem);
       const key = await webcrypto.subtle.importKey(
         'pkcs8',
-        PemConverter.decodeFirst(authority.keyPem),
+        x509.PemConverter.decodeFirst(authority.keyPem),
         algorithm,
         false,
         ['sign'],
       );
-      const certificate = await X509CertificateGenerator.create({
+      const subject = new x509.Name(ownBuffer(request.subject));
+      const certificate = await x509.X509CertificateGenerator.create({
         serialNumber: serialNumber(port.random),
-        subject: withGroups(new Name(ownBuffer(request.subject)), groups),
+        subject:
+          groups.length === 0
+            ? subject
+            : new x509.Name([...subject.toJSON(), ...groups.map((group) => ({ O: [group] }))]),
         issuer: issuer.subjectName,
         ...validity(port.clock.nowMs(), durationMs, issuer.notAfter.getTime()),
         signingKey: key,
         publicKey: ownBuffer(request.publicKey),
         signingAlgorithm: algorithm,
-        extensions: extensionsOf(request, usages, issuer),
+        extensions: extensionsOf(x509, request, usages, issuer),
       });
       return `${certificate.toString('pem')}\n`;
     },
   };
-}
-
-function withGroups(subject: Name, groups: readonly string[]): Name {
-  return groups.length === 0 ? subject : new Name([...subject.toJSON(), ...groups.map((group) => ({ O: [group] }))]);
 }
 
 function validity(nowMs: number, durationMs: number, authorityEndMs: number): { notBefore: Date; notAfter: Date } {
@@ -113,15 +98,21 @@ function validity(nowMs: number, durationMs: number, authorityEndMs: number): { 
   return { notBefore: new Date(nowMs - backdateMs), notAfter: new Date(endMs) };
 }
 
-function extensionsOf(request: CertificateRequest, usages: readonly string[], issuer: X509Certificate): Extension[] {
+function extensionsOf(
+  x509: typeof X509,
+  request: CertificateRequest,
+  usages: readonly string[],
+  issuer: X509.X509Certificate,
+): X509.Extension[] {
   const unknown = usages.filter((usage) => !keyUsageFlags.has(usage) && !extendedKeyUsages.has(usage));
   if (unknown.length > 0)
     throw new Error(`unrecognized usage values: [${unknown.map((usage) => JSON.stringify(usage)).join(' ')}]`);
-  const flags = usages.reduce((all, usage) => all | (keyUsageFlags.get(usage) ?? 0), 0);
+  let flags = 0;
+  for (const [usage, flag] of keyUsageFlags) if (usages.includes(usage)) flags |= x509.KeyUsageFlags[flag];
   const purposes = new Set(
     [...extendedKeyUsages].filter(([usage]) => usages.includes(usage)).map(([, purpose]) => purpose),
   );
-  const authorityKey = issuer.getExtension(SubjectKeyIdentifierExtension)?.keyId;
+  const authorityKey = issuer.getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
   const names = [
     ...request.dnsNames.map((value) => ({ type: 'dns' as const, value })),
     ...request.emailAddresses.map((value) => ({ type: 'email' as const, value })),
@@ -130,11 +121,11 @@ function extensionsOf(request: CertificateRequest, usages: readonly string[], is
   ];
   const isNameless = request.subject.length <= 2;
   return [
-    ...(flags === 0 ? [] : [new KeyUsagesExtension(flags, true)]),
-    ...(purposes.size === 0 ? [] : [new ExtendedKeyUsageExtension([...purposes])]),
-    new BasicConstraintsExtension(false, undefined, true),
-    ...(authorityKey === undefined ? [] : [new AuthorityKeyIdentifierExtension(authorityKey)]),
-    ...(names.length === 0 ? [] : [new SubjectAlternativeNameExtension(names, isNameless)]),
+    ...(flags === 0 ? [] : [new x509.KeyUsagesExtension(flags, true)]),
+    ...(purposes.size === 0 ? [] : [new x509.ExtendedKeyUsageExtension([...purposes])]),
+    new x509.BasicConstraintsExtension(false, undefined, true),
+    ...(authorityKey === undefined ? [] : [new x509.AuthorityKeyIdentifierExtension(authorityKey)]),
+    ...(names.length === 0 ? [] : [new x509.SubjectAlternativeNameExtension(names, isNameless)]),
   ];
 }
 

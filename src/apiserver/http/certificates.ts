@@ -1,17 +1,5 @@
-import 'reflect-metadata'; // must be imported before @peculiar/x509
-import { webcrypto } from 'node:crypto';
-import {
-  BasicConstraintsExtension,
-  cryptoProvider,
-  type Extension,
-  ExtendedKeyUsageExtension,
-  KeyUsageFlags,
-  KeyUsagesExtension,
-  PemConverter,
-  SubjectAlternativeNameExtension,
-  X509Certificate,
-  X509CertificateGenerator,
-} from '@peculiar/x509';
+import { webcrypto, X509Certificate } from 'node:crypto';
+import type { Extension } from '@peculiar/x509';
 import { assertDefined, decodeText, encodeText } from '../../base/index.ts';
 import type { Clock, Disk, Random } from '../../world/index.ts';
 
@@ -84,19 +72,19 @@ async function createFrontProxy(port: Port): Promise<FrontProxy> {
 
 /** Makes a certificate that signs others. */
 export async function createAuthority(name: string, port: Port): Promise<KeyPair> {
-  cryptoProvider.set(webcrypto);
+  const x509 = await import('./x509.ts');
   const keys = await newKeys();
   const subject = `CN=${name}`;
-  const certificate = await X509CertificateGenerator.createSelfSigned({
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     serialNumber: serialNumber(port.random),
     name: subject,
     ...validity(port.clock, authorityDays),
     signingAlgorithm: algorithm,
     keys,
     extensions: [
-      new BasicConstraintsExtension(true, undefined, true),
-      new KeyUsagesExtension(
-        KeyUsageFlags.keyCertSign | KeyUsageFlags.digitalSignature | KeyUsageFlags.keyEncipherment,
+      new x509.BasicConstraintsExtension(true, undefined, true),
+      new x509.KeyUsagesExtension(
+        x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyEncipherment,
         true,
       ),
     ],
@@ -111,28 +99,30 @@ export async function issueClientCertificate(
   groups: readonly string[],
   port: Port,
 ): Promise<KeyPair> {
+  const x509 = await import('./x509.ts');
   return issue(
     authority,
     [...groups.map((group) => ({ O: [group] })), { CN: [userName] }],
-    [new ExtendedKeyUsageExtension([clientAuth])],
+    [new x509.ExtendedKeyUsageExtension([clientAuth])],
     port,
   );
 }
 
 /** Signs a certificate for a server with these names and addresses. */
-export function issueServerCertificate(
+export async function issueServerCertificate(
   authority: KeyPair,
   name: string,
   dnsNames: readonly string[],
   ips: readonly string[],
   port: Port,
 ): Promise<KeyPair> {
+  const x509 = await import('./x509.ts');
   return issue(
     authority,
     [{ CN: [name] }],
     [
-      new ExtendedKeyUsageExtension([serverAuth]),
-      new SubjectAlternativeNameExtension([
+      new x509.ExtendedKeyUsageExtension([serverAuth]),
+      new x509.SubjectAlternativeNameExtension([
         ...dnsNames.map((value) => ({ type: 'dns' as const, value })),
         ...ips.map((value) => ({ type: 'ip' as const, value })),
       ]),
@@ -147,19 +137,19 @@ async function issue(
   extensions: readonly Extension[],
   port: Port,
 ): Promise<KeyPair> {
-  cryptoProvider.set(webcrypto);
+  const x509 = await import('./x509.ts');
   const keys = await newKeys();
-  const der = PemConverter.decodeFirst(authority.keyPem);
+  const der = x509.PemConverter.decodeFirst(authority.keyPem);
   const signingKey = await webcrypto.subtle.importKey('pkcs8', der, algorithm, false, ['sign']);
-  const certificate = await X509CertificateGenerator.create({
+  const certificate = await x509.X509CertificateGenerator.create({
     serialNumber: serialNumber(port.random),
     subject,
-    issuer: new X509Certificate(authority.certificatePem).subjectName,
+    issuer: new x509.X509Certificate(authority.certificatePem).subjectName,
     ...validity(port.clock, leafDays),
     signingKey,
     publicKey: keys.publicKey,
     signingAlgorithm: algorithm,
-    extensions: [new KeyUsagesExtension(KeyUsageFlags.digitalSignature, true), ...extensions],
+    extensions: [new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true), ...extensions],
   });
   return { certificatePem: certificate.toString('pem'), keyPem: await privateKeyPem(keys) };
 }
@@ -260,9 +250,9 @@ async function loadFrontProxy(disk: Disk, folder: string, clock: Clock): Promise
 
 function isCurrent(certificatePem: string, clock: Clock): boolean {
   try {
-    const { notBefore, notAfter } = new X509Certificate(certificatePem);
+    const { validFrom, validTo } = new X509Certificate(certificatePem);
     const nowMs = clock.nowMs();
-    return notBefore.getTime() <= nowMs && nowMs + renewBeforeMs < notAfter.getTime();
+    return Date.parse(validFrom) <= nowMs && nowMs + renewBeforeMs < Date.parse(validTo);
   } catch {
     return false;
   }
@@ -273,8 +263,9 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
 }
 
 async function privateKeyPem(keys: webcrypto.CryptoKeyPair): Promise<string> {
+  const x509 = await import('./x509.ts');
   const bytes = await webcrypto.subtle.exportKey('pkcs8', keys.privateKey);
-  return `${PemConverter.encode(bytes, 'PRIVATE KEY')}\n`;
+  return `${x509.PemConverter.encode(bytes, 'PRIVATE KEY')}\n`;
 }
 
 function validity(clock: Clock, days: number): { notBefore: Date; notAfter: Date } {

@@ -34,11 +34,11 @@ export function newTimestamp(nanoseconds: bigint): CelTimestamp | CelError {
 
 /** Parses durations such as 1h30m or -1.5s into nanoseconds. Kubernetes: Go's time.ParseDuration. */
 export function parseGoDuration(text: string): bigint | undefined {
-  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h))+|0)$/.exec(text);
+  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/.exec(text);
   if (match === null) return undefined;
   let total = 0n;
   for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(
-    /(\d*)(?:\.(\d*))?(ns|us|µs|μs|ms|s|m|h)/g,
+    /(\d*)(?:\.(\d*))?(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g,
   )) {
     const size = units[unit] ?? 0n;
     total += BigInt(whole || '0') * size;

@@ -193,7 +193,7 @@ function isDateTime(text: string): boolean {
 /** True for durations in Go's or Scala's format. Kubernetes: strfmt.ParseDuration. */
 function isDuration(text: string): boolean {
   if (!Number.isNaN(parseDuration(text))) return true;
-  for (const [, unit] of text.matchAll(/(?<!\d)\d+\s*([A-Za-zµ]+)/g)) {
+  for (const [, unit] of text.matchAll(/(?<!\d)\d+\s*([A-Za-z\u00b5]+)/g)) {
     const name = (unit ?? '').toLowerCase();
     if (['ns', 'us', 'µs', 'ms', 's', 'm', 'h', 'hr', 'd', 'w', 'wk'].includes(name)) return true;
     if (['nano', 'micro', 'milli', 'sec', 'min', 'hour', 'day', 'week'].some((long) => name.startsWith(long)))

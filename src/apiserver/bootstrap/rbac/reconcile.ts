@@ -16,8 +16,8 @@ export function reconcileRole(current: KubernetesObject, wanted: NewObject<Kuber
   const [existing, expected] = [current as ClusterRole, wanted as NewObject<ClusterRole>];
   let next: ClusterRole = withMetadata(existing, expected);
   // If the role aggregates others, a controller writes its rules.
-  const missing =
-    expected.aggregationRule === undefined ? missingRules(existing.rules ?? [], expected.rules ?? []) : [];
+  const isSettled = expected.aggregationRule !== undefined || jsonEqual(existing.rules, expected.rules);
+  const missing = isSettled ? [] : missingRules(existing.rules ?? [], expected.rules ?? []);
   if (missing.length > 0) next = { ...next, rules: [...(next.rules ?? []), ...missing] };
   const held = existing.aggregationRule?.clusterRoleSelectors ?? [];
   const selectors = (expected.aggregationRule?.clusterRoleSelectors ?? []).filter(
