@@ -134,6 +134,9 @@ explains:
   - lesson: statefulset
     title: { en: Pods with names, ko: 이름이 있는 파드 }
     reasons: [set-waits, set-old-pod, set-name-taken, set-no-service]
+  - lesson: gitops
+    title: { en: As written in Git, ko: 깃에 적힌 대로 }
+    reasons: [application-source, application-sync, application-drift, application-left-over]
   - lesson: admission
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
@@ -142,10 +145,6 @@ coming:
     title: { en: A whole web service, ko: 웹 서비스 한 벌 }
     needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }
     covers: [helm, web-service]
-  gitops:
-    title: { en: As written in Git, ko: 깃에 적힌 대로 }
-    needs: { en: Nothing compares the cluster with a repository yet., ko: 리포지터리와 클러스터를 맞춰 주는 컨트롤러가 아직 없습니다. }
-    covers: [github-actions, argo-cd]
   monitoring:
     title: { en: What to look at, ko: 무엇을 볼 것인가 }
     needs: { en: Nothing collects and draws metrics yet., ko: 메트릭을 모아서 그려 주는 도구가 아직 없습니다. }

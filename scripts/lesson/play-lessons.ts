@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
 import { setSpeed } from '../../src/extension/break.ts';
-import { copyLessonFiles, lessonKubeconfig } from '../../src/extension/lesson-files.ts';
+import { unlessGone } from '../../src/controllers/shared/retry.ts';
+import { copyLessonFiles, lessonKubeconfig, terminalFolderOf } from '../../src/extension/lesson-files.ts';
 import { createLessonReach } from '../../src/extension/lesson-reach.ts';
 import { createLessonScene } from '../../src/extension/lesson-scene.ts';
 import { type LabSession, connectSession } from '../../src/extension/session.ts';
@@ -98,12 +99,19 @@ async function playLesson(
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
   const scripts = parseLearnerScript(await readFile(path.join(source, 'learner.yaml'), 'utf8').catch(() => ''), lesson);
-  await copyLessonFiles(source, folder, true);
+  await copyLessonFiles(source, folder, true, lesson.repository);
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
   const terminal = store.add(
-    createTerminal(folder, cliPath, kubeconfig, kubectl, await labFolderIn(path.dirname(folder))),
+    createTerminal(
+      folder,
+      cliPath,
+      kubeconfig,
+      kubectl,
+      await labFolderIn(path.dirname(folder)),
+      terminalFolderOf(lesson, folder),
+    ),
   );
   const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
   const open = (told: Lesson) =>
@@ -167,7 +175,9 @@ async function contentsOf({ client, discovery }: LabSession): Promise<readonly s
   const contents: string[] = [];
   for (const served of discovery.resources) {
     if (!served.verbs.has('watch') || records.includes(served.resource)) continue;
-    for (const object of (await client.resource(served).list()).items) {
+    // The kind Application goes with the lesson that has asked for it.
+    const list = await unlessGone(client.resource(served).list());
+    for (const object of list?.items ?? []) {
       const { namespace = '', name, labels } = object.metadata;
       contents.push(`${served.kind} ${namespace}/${name} ${JSON.stringify([labels, valueAt(object, 'spec')])}`);
     }

@@ -32,6 +32,7 @@ export function createTerminal(
   kubeconfig: string,
   kubectl?: string,
   labFolder = '',
+  cwd = folder,
 ): Terminal {
   const builtIn = (...words: readonly string[]) => [process.execPath, '--', cliPath, ...words];
   const programs = new Map([
@@ -70,14 +71,14 @@ export function createTerminal(
         };
         if (!keepsRunning && kubectl === undefined && canRunHere([name, ...words])) {
           setTimeout(resolve, commandMsMax, { output, hasFailed: true }).unref();
-          return void runHere([name, ...words], { cwd: folder, env }).then((ended) => {
+          return void runHere([name, ...words], { cwd, env }).then((ended) => {
             note(ended.output);
             resolve({ output, hasFailed: ended.exitCode !== 0 });
           }, reject);
         }
         const [program = '', ...args] = [...(programs.get(name) ?? [name]), ...words];
         const child = spawn(program, args, {
-          cwd: folder,
+          cwd,
           env: { ...env, LEARNER_EDIT: JSON.stringify(edit ?? {}) },
           stdio: ['ignore', 'pipe', 'pipe'],
           timeout: keepsRunning ? 0 : commandMsMax,

@@ -22,6 +22,9 @@ export const gatewayApiLabel = 'lab.drydock.dev/gateway-api';
 /** A namespace of this name asks the lab to install Argo CD's kind Application. */
 export const argoCdNamespace = 'argocd';
 
+/** So does a namespace with this label set to `on`. A lesson uses it, and leaves the namespace argocd to its user. */
+export const argoCdLabel = 'lab.drydock.dev/argo-cd';
+
 /** With this setting in its own git config, Applications may read a repository. */
 export const sharedRepositorySetting = 'drydock.shared';
 

@@ -21,6 +21,12 @@ export interface FixTools {
   readonly refused: RefusedManifests;
 }
 
+const applicationFixes = {
+  sync: 'drydock.syncApplication',
+  diff: 'drydock.diffApplication',
+  share: 'drydock.shareRepository',
+} as const;
+
 /** Does what the button of a fix says. */
 export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fix): Promise<void> {
   const { language, objects } = tools;
@@ -36,6 +42,8 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       return forRefused(session, tools, fix.object, fix.what);
     case 'repair':
       return repairMembers(session.client, fix.member);
+    case 'application':
+      return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
     case 'trust':
       return void (await vscode.commands.executeCommand('drydock.trustFolder'));
     case 'open':

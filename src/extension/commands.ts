@@ -2,6 +2,7 @@ import type { TreeEntry } from './cluster-tree-model.ts';
 import { showQuickMenu } from './quick-menu.ts';
 import type { Parts } from './parts.ts';
 import type { Commands } from './command-ids.ts';
+import { applicationCommands } from './application-commands.ts';
 import { labCommands } from './lab-commands.ts';
 import { lessonCommands } from './lesson-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
@@ -15,6 +16,7 @@ export function createCommands(parts: Parts): Commands {
     ...labCommands(parts),
     ...chooseCommands(parts),
     ...objectCommands(parts),
+    ...applicationCommands(parts),
     ...lessonCommands(parts),
     ...workflowCommands(parts),
     'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),

@@ -1,3 +1,4 @@
+import * as vscode from 'vscode';
 import type { GraphDoAction } from '../protocol/index.ts';
 import { setControlPlanes } from './break-members.ts';
 import { setSpeed } from './break.ts';
@@ -22,7 +23,7 @@ export async function doForGraph(
   }
 }
 
-function actOnObject(
+async function actOnObject(
   objects: Parts['objects'],
   session: ClusterSession,
   { action, ref }: GraphDoAction,
@@ -38,6 +39,12 @@ function actOnObject(
       return objects.shell(session, ref);
     case 'scale':
       return objects.scale(session, ref);
+    case 'sync':
+      return vscode.commands.executeCommand('drydock.syncApplication', { ref });
+    case 'diff':
+      return vscode.commands.executeCommand('drydock.diffApplication', { ref });
+    case 'history':
+      return vscode.commands.executeCommand('drydock.rollBackApplication', { ref });
     case 'delete':
       return objects.remove(session, ref);
   }

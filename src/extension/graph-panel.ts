@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { apiVersionOf, type KubernetesObject, type ObjectRef, type PacketTrace } from '../api/index.ts';
+import { apiVersionOf, applications, type KubernetesObject, type ObjectRef, type PacketTrace } from '../api/index.ts';
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import {
   type GraphFix,
@@ -16,6 +16,7 @@ import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import type { Course } from '../lessons/index.ts';
+import { followApplications } from './follow-applications.ts';
 import { abilitiesOf, choose, findChoices } from './graph-choices.ts';
 import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
@@ -429,6 +430,15 @@ class GraphHost implements Disposable {
         }),
       );
     }
+    const addApplication = (object: KubernetesObject) =>
+      objects.upsert(object, apiVersionOf(applications), applications.kind);
+    this.feed.add(
+      followApplications(session, {
+        onAdd: addApplication,
+        onUpdate: (_, object) => addApplication(object),
+        onDelete: (object) => objects.delete(object.metadata.uid ?? ''),
+      }),
+    );
     const lists = resources.map((resource) => session.objects.informer(resource).waitForSync());
     void Promise.all(lists).then(() => objects.endList());
   }

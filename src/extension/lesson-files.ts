@@ -1,19 +1,31 @@
 import { existsSync } from 'node:fs';
 import { cp, mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { Lesson } from '../lessons/index.ts';
 import { inNamespace } from './kubeconfig.ts';
+import { makeLessonRepository } from './lesson-repository.ts';
 
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
  * true. The lesson's own folders always stay, because a terminal may be open in one: it would lose its folder, and
  * Windows refuses to delete it.
  */
-export async function copyLessonFiles(lesson: string, folder: string, fresh: boolean): Promise<void> {
+export async function copyLessonFiles(
+  lesson: string,
+  folder: string,
+  fresh: boolean,
+  isRepository = false,
+): Promise<void> {
   await mkdir(folder, { recursive: true });
   if (fresh) await empty(folder, lesson);
   const files = path.join(lesson, 'files');
   if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: fresh });
+  if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
 }
+
+/** The folder in which the terminals of a lesson open. */
+export const terminalFolderOf = ({ repository }: Pick<Lesson, 'repository'>, folder: string): string =>
+  repository ? path.join(folder, 'files') : folder;
 
 /**
  * The value of KUBECONFIG in a lesson's terminal. Its first file names the lesson's namespace, and keeps what the learner

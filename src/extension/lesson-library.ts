@@ -154,7 +154,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
         onLog: (line) => log.info(line),
       }),
     async folderOf(lesson, fresh = false) {
-      const copy = () => copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh);
+      const copy = () => copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository);
       copied = copied.then(copy, copy);
       await copied;
       return copyOf(lesson);

@@ -28,7 +28,7 @@ import type { Cluster } from './cluster.ts';
 import { lessonColumn } from './editor-column.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import { currentLanguage, t } from './l10n.ts';
-import { lessonKubeconfig } from './lesson-files.ts';
+import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import { pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
@@ -457,7 +457,8 @@ class LessonHost implements Disposable {
   async place(name: string): Promise<TerminalPlace> {
     const folder = await this.options.library.folderOf(this.lesson);
     const { kubeconfigPath } = await this.options.cluster.start();
-    return { name, folder, kubeconfig: await lessonKubeconfig(folder, this.lesson.namespace, kubeconfigPath) };
+    const kubeconfig = await lessonKubeconfig(folder, this.lesson.namespace, kubeconfigPath);
+    return { name, folder: terminalFolderOf(this.lesson, folder), kubeconfig };
   }
 
   /** Opens a file of the lesson beside it, and marks a text in it. */

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import {
+  applications,
   hasReason,
   isPodReady,
   type KubernetesObject,
@@ -10,7 +11,7 @@ import {
   type Pod,
   resourceRefs,
 } from '../api/index.ts';
-import type { Disposable } from '../base/index.ts';
+import { argoCdLabel, type Disposable } from '../base/index.ts';
 import { type Client, createClient } from '../client/index.ts';
 import { withLastApplied } from '../kubectl/index.ts';
 import { type Lesson, type LessonKind, type LessonResource, type LessonScene, valueAt } from '../lessons/index.ts';
@@ -78,6 +79,10 @@ export function createLessonScene(
         await healControlPlanes(session);
         if (await hasLostFault(session, lesson)) await clearScene(session, lesson);
         await setScene(session, lesson, source);
+        const isServed = async () =>
+          (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
+        if (lesson.repository)
+          await until(async () => (await isServed()) !== undefined, 'not ready', applications.kind);
         await second?.start();
         return (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
       }),
@@ -137,6 +142,7 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
   const applyNamespace = (labels: Readonly<Record<string, string>>) =>
     apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } }, 'kubectl create namespace');
   const labels: Record<string, string> = { [lessonLabel]: lesson.id };
+  if (lesson.repository) labels[argoCdLabel] = 'on';
   if (lesson.usesWholeCluster) labels[wholeClusterLabel] = lesson.id;
   if (lesson.controlPlanes !== undefined)
     labels[planesBeforeLabel] =

@@ -18,6 +18,8 @@ import { createHealthView, type HealthSources } from './health-view.ts';
 export interface ReasonKeeperOptions extends Pick<HealthSources, 'informer' | 'warnings' | 'isWhole'> {
   /** Its time is the cluster's. */
   readonly clock: Clock;
+  /** Gives a handler the Applications, once the cluster has that kind. */
+  followApplications?(handler: EventHandler<KubernetesObject>): Disposable;
   /** The end of what a container has written. */
   readLog(pod: Pod, container: string): Promise<string>;
 }
@@ -132,6 +134,8 @@ export function createReasonKeeper(options: ReasonKeeperOptions): ReasonKeeper {
     const informer: Informer<KubernetesObject> = options.informer<KubernetesObject>(viewedResources[kind]);
     disposables.add(informer.addEventHandler(suspectsOf(kind, suspects, changed)));
   }
+  if (options.followApplications)
+    disposables.add(options.followApplications(suspectsOf('Application', suspects, changed)));
   return {
     get current() {
       return current;

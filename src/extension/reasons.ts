@@ -4,6 +4,7 @@ import { type Fix, isProblem, type Reason, viewedResources } from '../health/ind
 import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import { realClock } from '../world/real/index.ts';
+import { followApplications } from './follow-applications.ts';
 import { podPath } from './pod-logs.ts';
 import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
@@ -129,12 +130,14 @@ export function createReasons(
   };
 }
 
-function keepReasonsOf({ objects, transport, other }: ClusterSession): ReasonKeeper {
+function keepReasonsOf(session: ClusterSession): ReasonKeeper {
+  const { objects, transport, other } = session;
   return createReasonKeeper({
     clock: { ...realClock, nowMs: () => transport.nowMs() },
     informer: (ref) => objects.informers.informer(ref),
     warnings: () => objects.informers.informer<Event>(viewedResources.Event, { fieldSelector: 'type=Warning' }),
     ...(other && { isWhole: (ref, namespace) => isWhole({ other }, ref, namespace) }),
+    followApplications: (handler) => followApplications(session, handler),
     async readLog(pod, container) {
       const path = `${podPath({ pod, container })}/log?container=${encodeURIComponent(container)}&${logQuery}`;
       const log = await transport.get(path);

@@ -1,6 +1,7 @@
 import type { PolicyDirection } from '../api/index.ts';
 import type { App } from './app.ts';
 import type {
+  ApplicationItem,
   DockerItem,
   FaultItem,
   FlowItem,
@@ -53,6 +54,7 @@ export class Census {
   private waitingSinceMs: number | undefined;
   private lostNodes: ReadonlySet<string> | undefined;
   private sortedNodes: readonly NodeItem[] | undefined;
+  private applicationItems: readonly ApplicationItem[] | undefined;
   private dockerItems: readonly DockerItem[] | undefined;
   private claimVolumes: ReadonlyMap<string, string> | undefined;
   private activeFaults: readonly FaultItem[] | undefined;
@@ -123,6 +125,10 @@ export class Census {
   /** What the user has broken and not mended yet. */
   get faults(): readonly FaultItem[] {
     return (this.activeFaults ??= this.all('Fault').filter(({ isOver }) => isOver !== true));
+  }
+
+  get applications(): readonly ApplicationItem[] {
+    return (this.applicationItems ??= this.all('Application'));
   }
 
   /** What Docker has, outside of the cluster. */
@@ -303,6 +309,7 @@ export class Census {
     this.sortedNodes = undefined;
     this.activeFaults = undefined;
     this.dockerItems = undefined;
+    this.applicationItems = undefined;
     this.claimVolumes = undefined;
     this.knownPolicies = undefined;
   }

@@ -17,6 +17,7 @@ export type GraphItem =
   | FaultItem
   | ClockItem
   | FlowItem
+  | ApplicationItem
   | DockerItem;
 
 interface ItemBase {
@@ -193,6 +194,23 @@ export interface FlowItem extends ItemBase {
   readonly count: number;
   /** Set while NetworkPolicies drop these requests: at the caller (Egress), or at the pod (Ingress). */
   readonly barredAt?: PolicyDirection;
+}
+
+/** Argo CD's Application. States are its own words: `OutOfSync`, `Progressing`. */
+export interface ApplicationItem extends ItemBase {
+  readonly kind: 'Application';
+  /** The last part of the repository's address. */
+  readonly repository: string;
+  /** The short hash. Empty if no commit was found. */
+  readonly commit: string;
+  readonly subject: string;
+  readonly sync: string;
+  readonly health: string;
+  readonly isAutomated: boolean;
+  readonly destination: string;
+  /** The first of its objects. */
+  readonly objects: readonly Readonly<Record<'kind' | 'name' | 'sync' | 'health', string>>[];
+  readonly objectCount: number;
 }
 
 /** A container or an image of Docker, outside of the cluster. */

@@ -1,5 +1,6 @@
 import {
   annotationDeploymentRevision,
+  type Application,
   controllerOf,
   type CronJob,
   type DaemonSet,
@@ -25,6 +26,7 @@ import {
   type StatefulSet,
   type TrafficFlow,
 } from '../api/index.ts';
+import { applicationParts } from './application-item.ts';
 import {
   type FaultItem,
   type GraphItem,
@@ -88,6 +90,8 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
   switch (kind) {
     case 'Pod':
       return { ...base, kind, ...podParts(object as Pod) };
+    case 'Application':
+      return { ...base, kind, ...applicationParts(object as Application) };
     case 'Node':
       return { ...base, kind, ...nodeParts(object as Node) };
     case 'Service': {

@@ -1,4 +1,5 @@
 import {
+  type Application,
   controllerOf,
   type CronJob,
   type DaemonSet,
@@ -18,6 +19,7 @@ import {
 } from '../api/index.ts';
 import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
+import { applicationReason } from './rules/application.ts';
 import { autoscalerReason } from './rules/autoscaler.ts';
 import { claimReason } from './rules/claim.ts';
 import { cronJobReason } from './rules/cron-job.ts';
@@ -37,7 +39,7 @@ import { volumeReason } from './rules/volume.ts';
 import { stateOf } from './state.ts';
 import type { HealthView, ViewedKinds } from './viewed-objects.ts';
 
-/** The kinds whose objects can have a reason. */
+/** The kinds whose objects can have a reason. Applications can, too, but not every cluster has that kind. */
 export const explainedKinds = [
   'ConfigMap',
   'CronJob',
@@ -57,7 +59,7 @@ export const explainedKinds = [
   'Service',
   'StatefulSet',
 ] as const satisfies readonly (keyof ViewedKinds)[];
-export type ExplainedKind = (typeof explainedKinds)[number];
+export type ExplainedKind = (typeof explainedKinds)[number] | 'Application';
 
 /** False if the object alone shows that nothing is wrong. This is so for nearly all objects. */
 export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolean {
@@ -78,6 +80,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
     case 'ConfigMap':
     case 'Namespace':
       return undefined;
+    case 'Application':
+      return applicationReason(object as Application, view);
     case 'CronJob':
       return cronJobReason(object as CronJob, view);
     case 'Job':

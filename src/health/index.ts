@@ -11,3 +11,4 @@ export { outsideAddresses } from './outside-address.ts';
 export * from './new-object.ts';
 export * from './members.ts';
 export { quorumReason } from './rules/quorum.ts';
+export { unsharedFolderOf } from './rules/application.ts';

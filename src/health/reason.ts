@@ -71,6 +71,13 @@ export type Fix =
       readonly member?: string;
     }
   | {
+      /** Syncs an Application, shows its diff, or asks the user to share its repository with the lab. */
+      readonly kind: 'application';
+      readonly title: Message;
+      readonly object: ObjectRef;
+      readonly what: 'sync' | 'diff' | 'share';
+    }
+  | {
       /** Asks the user to trust the folder that programs wait for. */
       readonly kind: 'trust';
       readonly title: Message;

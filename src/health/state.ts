@@ -1,4 +1,5 @@
 import {
+  type Application,
   type Deployment,
   type HorizontalPodAutoscaler,
   isPodReady,
@@ -50,6 +51,8 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
     }
     case 'Service':
       return serviceState(object as Service);
+    case 'Application':
+      return applicationState(object as Application) ?? conditionState(status);
     case 'Ingress':
       return { health: 'none', text: outsideAddresses(object, kind).join(', ') };
     case 'HorizontalPodAutoscaler':
@@ -64,6 +67,16 @@ export function stateOf(object: KubernetesObject, kind: string): ObjectState {
     default:
       return conditionState(status);
   }
+}
+
+/** Undefined for a kind of this name that is not Argo CD's. */
+function applicationState({ status, operation }: Application): ObjectState | undefined {
+  if (status?.sync === undefined) return undefined;
+  const [sync, health = 'Unknown'] = [status.sync.status, status.health?.status];
+  const text = `${sync} · ${health}`;
+  if (health === 'Degraded') return { health: 'error', text };
+  if (sync !== 'Synced' && operation === undefined) return { health: 'warning', text };
+  return { health: health === 'Healthy' && operation === undefined ? 'ok' : 'busy', text };
 }
 
 const brokenPod =

@@ -1,4 +1,6 @@
 import {
+  type Application,
+  applications,
   type ConfigMap,
   type CronJob,
   type DaemonSet,
@@ -30,6 +32,7 @@ import type { LogFacts } from './log-facts.ts';
 
 /** The kinds that the rules read. */
 export interface ViewedKinds {
+  readonly Application: Application;
   readonly ConfigMap: ConfigMap;
   readonly CronJob: CronJob;
   readonly DaemonSet: DaemonSet;
@@ -56,7 +59,10 @@ export interface ViewedKinds {
 }
 
 /** How the server calls the kinds that the rules read. */
-export const viewedResources: { readonly [K in keyof ViewedKinds]: ResourceRef<ViewedKinds[K]> } = resourceRefs;
+export const viewedResources: { readonly [K in keyof ViewedKinds]: ResourceRef<ViewedKinds[K]> } = {
+  ...resourceRefs,
+  Application: applications,
+};
 
 /** Pods of one controller, which are alike. A pod without a controller is a group of its own. */
 export interface PodGroup {

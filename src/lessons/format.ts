@@ -13,6 +13,7 @@ export const fields = {
     'controlPlanes',
     'nodeLabels',
     'secondCluster',
+    'repository',
     'steps',
   ],
   steps: [

@@ -20,6 +20,8 @@ export interface Lesson {
   readonly nodeLabels: readonly string[];
   /** The name of the context of a second cluster, which runs while the lesson is open. */
   readonly secondCluster: string | undefined;
+  /** The folder `files` is a git repository, terminals open in it, and the cluster has the kind Application. */
+  readonly repository: boolean;
   readonly steps: readonly LessonStep[];
   /** Other objects that the lesson can create. A reset deletes them, too. */
   readonly resources: readonly LessonResource[];

@@ -40,7 +40,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
   const namespace = structure.has('namespace') ? structure.at('namespace').like(plainName, 'my-lesson') : 'default';
   if (namespace.startsWith('kube-'))
     structure.at('namespace').fail('this namespace belongs to Kubernetes, and a reset would delete it');
-  for (const field of ['start', 'broken', 'usesWholeCluster'])
+  for (const field of ['start', 'broken', 'usesWholeCluster', 'repository'])
     if (namespace === 'default' && structure.has(field))
       structure.at(field).fail(`${field} needs a namespace of the lesson's own`);
   const steps: LessonStep[] = [];
@@ -73,6 +73,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
       : undefined,
+    repository: structure.at('repository').flag(),
     resources: structure
       .at('resources')
       .items()

@@ -159,7 +159,7 @@ export type GraphHostMessage =
   | GraphShowStory;
 
 /** What the user can do with an object from the graph. `details` opens the description. */
-const graphActions = ['details', 'openYaml', 'logs', 'shell', 'scale', 'delete'] as const;
+const graphActions = ['details', 'openYaml', 'logs', 'shell', 'scale', 'delete', 'sync', 'diff', 'history'] as const;
 export type GraphAction = (typeof graphActions)[number];
 
 export interface GraphDoAction {

@@ -31,7 +31,7 @@ export async function openCommit(folder: string, target: string, dependOn: Depen
   const found = await git(folder, 'rev-parse', '--verify', '--quiet', `${target}^{commit}`);
   if ('failure' in found)
     throw new Error(
-      target === 'HEAD'
+      target === 'HEAD' || (await isEmpty(folder))
         ? 'The repository has no commit yet. Only what is committed counts: run git add . and then git commit.'
         : `Unable to resolve '${target}' to a commit SHA. git branch and git tag list the names; HEAD is the current branch.`,
     );
@@ -45,6 +45,11 @@ export async function openCommit(folder: string, target: string, dependOn: Depen
     files: new CommitFiles(listed.out, (hash) => objects.read(hash)),
     dispose: () => objects.dispose(),
   };
+}
+
+async function isEmpty(folder: string): Promise<boolean> {
+  const commits = await git(folder, 'rev-parse', '--all');
+  return 'out' in commits && commits.out === '';
 }
 
 const refsCalled = (name: string): readonly string[] =>

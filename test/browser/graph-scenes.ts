@@ -1,6 +1,7 @@
 import { labelHelper } from '../../src/api/index.ts';
 import type { FaultItem, GraphItem, NodeItem, PodItem, WorkloadItem } from '../../src/graph/index.ts';
 import type { GraphHostMessage, GraphReason, ObjectRef } from '../../src/protocol/index.ts';
+import { applicationItems } from './application-scene.ts';
 
 /** A cluster to draw, as the messages that the extension would send. */
 export interface GraphScene {
@@ -298,6 +299,12 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
     return draft;
   },
   five: small,
+  gitops() {
+    const draft = new Draft();
+    draft.nodes(3);
+    draft.app('board', 'Deployment', [{ node: 'node-1' }, { node: 'node-2' }, { node: 'node-3' }]);
+    return { items: [...draft.items, ...applicationItems] };
+  },
   fourteen() {
     const draft = fourteen();
     draft.pod('crasher', { node: 'node-3', state: 'broken', status: 'CrashLoopBackOff', restarts: 3 });

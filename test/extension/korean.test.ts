@@ -17,6 +17,7 @@ const english = new Set(
   backoffLimit podFailurePolicy restartPolicy concurrencyPolicy Forbid startingDeadlineSeconds
   PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
   ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp
+  Actions Argo CD CI repoURL
   DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft CRI CNI NAT REST RBAC EKS AKS GKE
   GitHub AWS GCP Enter Ctrl-C A B MB Gi Mi m
   `

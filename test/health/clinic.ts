@@ -119,7 +119,8 @@ const tellProof = ({ label, parts, but }: Proof): string =>
 
 function tellFix(fix: Fix): string {
   const title = `(${say(fix.title)})`;
-  if (fix.kind === 'trust' || fix.kind === 'repair' || fix.kind === 'refused') return title;
+  if (fix.kind === 'trust' || fix.kind === 'repair' || fix.kind === 'refused' || fix.kind === 'application')
+    return title;
   if (fix.kind === 'create') return `${title} ${JSON.stringify(fix.manifest)}`;
   if (fix.kind === 'open') return `${title} ${fix.what} of ${fix.object.kind}`;
   const changes = fix.changes.map(({ path, value }) => `${path.join('.')} = ${JSON.stringify(value)}`);

@@ -85,7 +85,7 @@ describe('the repo server', () => {
       'The lab may not read REPO yet. To allow it, run this in that folder: git config drydock.shared true',
     );
     await isNoticed('HEAD', () => git('config', 'drydock.shared', 'true'));
-    expect(await read(folder)).toBe(
+    expect(await read(folder, { targetRevision: 'main' })).toBe(
       'The repository has no commit yet. Only what is committed counts: run git add . and then git commit.',
     );
     await isNoticed('HEAD', () => commit('One', { 'k8s/a.yaml': configMap('a') }));

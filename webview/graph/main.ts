@@ -3,6 +3,7 @@ import type { GraphHostMessage, GraphPanelMessage } from '../../src/protocol/ind
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { setStrings, translate } from '../shared/translate.ts';
+import { applicationStyles, showApplications } from './applications.ts';
 import { forgetInk } from './cells.ts';
 import { showDocker } from './docker-view.ts';
 import { showFaults, showFirstSteps, showState, showTrust } from './notices.ts';
@@ -18,7 +19,7 @@ import { onThemeChange } from './theme.ts';
 import { createTimeLine } from './time-line.ts';
 
 performance.mark('script'); // for benchmarks, together with the mark 'picture'
-addStyles(graphStyles);
+addStyles(graphStyles + applicationStyles);
 const channel = openChannel<GraphHostMessage, GraphPanelMessage>(onMessage);
 const post = (message: GraphPanelMessage) => channel.post(message);
 
@@ -29,6 +30,7 @@ const trust = element('div', { class: 'notice trust', role: 'note', hidden: true
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
 const past = element('div', { class: 'notice past', role: 'status', hidden: true });
 const docker = element('details', { class: 'docker', hidden: true });
+const applications = element('div', { class: 'applications', hidden: true });
 /** The namespace of the open lesson. */
 let lessonPlace: string | undefined;
 let isGuided = false;
@@ -39,7 +41,7 @@ let raft: RaftPart | undefined;
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
   stage.build();
-  delete docker.dataset['shown'];
+  for (const box of [docker, applications]) delete box.dataset['shown'];
   showFirstSteps(stage.empty, isGuided, post);
   const context: PanelContext = {
     post,
@@ -65,6 +67,7 @@ function build(): void {
     planes.root,
     past,
     docker,
+    applications,
     grid,
     list.root,
     ...below,
@@ -122,8 +125,15 @@ function onMessage(message: GraphHostMessage): void {
       faults.style.display = message.hidesFaults === true ? 'none' : '';
       break;
   }
+  if (message.type === 'objects' || message.type === 'point') showOwnApplications();
   for (const part of parts) part.receive(message);
   stage.requestFrame();
+}
+
+/** Beside a lesson, only its own Applications are shown. */
+function showOwnApplications(): void {
+  const own = live.applications.filter(({ destination }) => destination === (lessonPlace ?? destination));
+  showApplications(applications, own, post);
 }
 
 function showView(view: View): void {

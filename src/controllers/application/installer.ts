@@ -1,14 +1,13 @@
 import { applications, customResourceDefinitions, type Namespace, namespaces } from '../../api/index.ts';
-import { argoCdNamespace, DisposableStore } from '../../base/index.ts';
+import { argoCdLabel, argoCdNamespace, DisposableStore } from '../../base/index.ts';
 import { onEveryChange, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { createUnlessThere, unlessGone } from '../shared/retry.ts';
 import { whenNeeded } from '../shared/when-needed.ts';
 import { applicationDefinition, ownDefinitionLabel } from './definition.ts';
 
-/** The label is for a lesson, which must leave the namespace argocd to its user. */
 function asksForApplications({ metadata }: Namespace): boolean {
-  return metadata.name === argoCdNamespace || metadata.labels?.['lab.drydock.dev/argo-cd'] === 'on';
+  return metadata.name === argoCdNamespace || metadata.labels?.[argoCdLabel] === 'on';
 }
 
 const startInstaller: StartController = (context) => {

@@ -1,0 +1,85 @@
+id: gitops
+minutes: 15
+namespace: gitops
+repository: true
+resources:
+  - dockerimages.lab.drydock.dev -l name=notice-board
+steps:
+  - id: guess
+    type: predict
+    options: [five, three, error]
+    right: three
+  - id: connect
+    type: do
+    files: [files/k8s/board.yaml, files/application.yaml]
+    commands:
+      - git add .
+      - git commit -m "First version"
+      - { run: kubectl apply -f application.yaml, hasButton: true }
+      - kubectl get applications
+    checks:
+      - { id: read, object: applications.argoproj.io/board, has: [status.sync.revision] }
+      - { id: synced, object: applications.argoproj.io/board, has: [status.history.0] }
+      - { id: ready, after: synced, pods: app=board, ready: 3 }
+    covers: [argo-cd]
+  - id: pipeline
+    type: do
+    ask:
+      - { id: word, pattern: "[a-z][a-z0-9]{3,15}" }
+    files: [files/.github/workflows/release.yml, files/index.html]
+    commands:
+      - git commit -am "Change the notice"
+      - drydock workflow run
+      - git log --oneline
+    options: [apply, order, early]
+    right: order
+    checks:
+      - id: released
+        object: applications.argoproj.io/board
+        equals: { status.resources.0.differences.0.path: "spec.template.spec.containers[0].image" }
+    covers: [github-actions]
+  - id: sync
+    type: do
+    files: [files/application.yaml]
+    commands:
+      - { run: kubectl apply -f application.yaml, hasButton: true }
+      - { run: kubectl exec deploy/board -- curl -s localhost, shown: "" }
+    checks:
+      - { id: automated, object: applications.argoproj.io/board, equals: { spec.syncPolicy.automated.enabled: true } }
+      - id: synced
+        after: automated
+        object: applications.argoproj.io/board
+        equals: { status.sync.status: Synced, status.health.status: Healthy }
+      - { id: shown, http: "http://localhost", from: app=board, contains: "{{word}}" }
+    picture: pictures/hops.svg
+  - id: drift
+    type: do
+    guess: guess
+    commands:
+      - { run: kubectl scale deployment board --replicas=5, shown: "" }
+    checks:
+      - id: healed
+        object: applications.argoproj.io/board
+        has: [status.operationState.operation.sync.autoHealAttemptsCount]
+      - { id: three, after: healed, object: deployments.apps/board, equals: { spec.replicas: 3 } }
+  - id: revert
+    type: do
+    commands:
+      - git revert --no-edit HEAD
+      - git log --oneline
+    checks:
+      - id: committed
+        object: applications.argoproj.io/board
+        equals: { status.subject: 'Revert "Release the new image"' }
+      - id: old
+        after: committed
+        object: deployments.apps/board
+        equals: { spec.template.spec.containers.0.image: "nginx:1.28" }
+      - id: synced
+        after: old
+        object: applications.argoproj.io/board
+        equals: { status.sync.status: Synced, status.health.status: Healthy }
+  - id: recap
+    type: recap
+    questions:
+      - { id: who, options: [workflow, controller, git], right: controller }

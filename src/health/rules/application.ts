@@ -1,0 +1,147 @@
+import { type Application, automationOf, type ManagedResource } from '../../api/index.ts';
+import { changeField, openManifest } from '../fixes.ts';
+import { type Message, message } from '../message.ts';
+import type { Fix, Proof, Reason } from '../reason.ts';
+import { refOf } from '../template-of.ts';
+import type { HealthView } from '../viewed-objects.ts';
+
+/** Right after a sync, the status still shows the comparison from before it. */
+const afterSyncQuietMs = 3_000;
+
+/** Why an Application can't read its commit, can't sync it, or no longer matches it. */
+export function applicationReason(application: Application, view: HealthView): Reason | undefined {
+  const unread = unreadMessage(application);
+  if (unread !== undefined) return unreadReason(application, unread);
+  if (application.status?.sync?.status !== 'OutOfSync') return undefined;
+  return failedSyncReason(application) ?? driftReason(application, view);
+}
+
+/** The folder that an Application waits for its user to share. It comes from the controller's message. */
+export function unsharedFolderOf(application: Application): string | undefined {
+  return /^The lab may not read (.+) yet\. To allow it/.exec(unreadMessage(application) ?? '')?.[1];
+}
+
+const unreadMessage = ({ status }: Application) =>
+  status?.conditions?.find(({ type }) => type === 'InvalidSpecError' || type === 'ComparisonError')?.message;
+
+const says = (text: string): Proof => ({ label: message('The controller says'), parts: [{ text }] });
+
+function button(application: Application, title: Message, what: 'sync' | 'diff' | 'share'): Fix {
+  return { kind: 'application', title, what, object: refOf(application, 'Application') };
+}
+
+function unreadReason(application: Application, said: string): Reason {
+  const object = refOf(application, 'Application');
+  const folder = unsharedFolderOf(application);
+  if (said.startsWith('This Application comes from a folder that is not trusted'))
+    return {
+      id: 'application-trust',
+      health: 'warning',
+      object,
+      sentence: message('This Application starts once you trust the folder that it came from.'),
+      short: message('waits for trust'),
+      proof: says(said),
+      fixes: [{ kind: 'trust', title: message('Trust this folder') }],
+    };
+  if (folder !== undefined)
+    return {
+      id: 'application-not-shared',
+      health: 'warning',
+      object,
+      sentence: message('The lab may not read this repository yet.'),
+      more: message('You decide for each repository, so that no pod can read your other projects.'),
+      short: message('repository not shared'),
+      proof: { label: message('Repository'), parts: [{ text: folder }] },
+      fixes: [button(application, message('Share the repository…'), 'share'), openManifest(object)],
+    };
+  const more = adviceFor(said);
+  return {
+    id: 'application-source',
+    health: 'error',
+    object,
+    sentence: message('This Application gets no manifests from Git.'),
+    ...(more && { more }),
+    short: message('no manifests from Git'),
+    proof: says(said),
+    fixes: [openManifest(object)],
+  };
+}
+
+/** The controller speaks English. These are its most common problems in the user's language. */
+function adviceFor(said: string): Message | undefined {
+  if (said.startsWith('git is not installed')) return message('Install Git, and then start VS Code again.');
+  if (/is not on this computer|is not a full path|^repository not found/.test(said))
+    return message('In the lab, repoURL is the full path of a repository on this computer.');
+  if (/has no commit yet|app path does not exist/.test(said))
+    return message('Only files that are committed count. Check path, and commit the files.');
+  if (said.startsWith('Unable to resolve')) return message('The repository has no branch or tag of this name.');
+  return said.startsWith('Failed to unmarshal') ? message('Mend the file, and commit it.') : undefined;
+}
+
+function failedSyncReason(application: Application): Reason | undefined {
+  const { spec, status: { operationState: state, sync, conditions } = {} } = application;
+  const isOfThisCommit = (state?.syncResult?.revision || sync?.revision) === sync?.revision;
+  const said =
+    isOfThisCommit && (state?.phase === 'Failed' || state?.phase === 'Error')
+      ? state.message
+      : conditions?.find(({ type }) => type === 'SyncError')?.message;
+  if (said === undefined) return undefined;
+  const object = refOf(application, 'Application');
+  const options = spec.syncPolicy?.syncOptions ?? [];
+  const creates = 'CreateNamespace=true';
+  const lacksNamespace = said.includes(`namespaces "${spec.destination?.namespace}" not found`);
+  const path = lacksNamespace && !options.includes(creates) ? ['spec', 'syncPolicy', 'syncOptions'] : undefined;
+  return {
+    id: 'application-sync',
+    health: 'error',
+    object,
+    sentence: message('The commit {0} could not be synced.', sync?.revision?.slice(0, 7) ?? ''),
+    short: message('sync failed'),
+    proof: says(said),
+    fixes: [
+      ...changeField(message('Let it create the namespace'), object, path, [...options, creates]),
+      button(application, message('Sync again'), 'sync'),
+    ],
+  };
+}
+
+/** The commit was synced, and yet the cluster differs. A new commit that waits for its sync is no problem. */
+function driftReason(application: Application, view: HealthView): Reason | undefined {
+  const { sync, history, operationState: state, resources = [] } = application.status ?? {};
+  if (history?.at(-1)?.revision !== sync?.revision || state?.finishedAt === undefined) return undefined;
+  const heals = automationOf(application)?.selfHeal === true;
+  const differing = resources.find(
+    ({ status, requiresPruning }) => status === 'OutOfSync' && (requiresPruning || !heals),
+  );
+  if (differing === undefined || !view.isPast(Date.parse(state.finishedAt) + afterSyncQuietMs)) return undefined;
+  const name = `${differing.kind} ${differing.name}`;
+  const common = {
+    health: 'warning',
+    object: refOf(application, 'Application'),
+    short: message('differs from Git'),
+    fixes: [button(application, message('Sync'), 'sync'), button(application, message('Show Diff'), 'diff')],
+  } as const;
+  if (differing.requiresPruning)
+    return {
+      id: 'application-left-over',
+      ...common,
+      sentence: message('{0} is no longer in Git, but still in the cluster.', name),
+      more: message('Only a sync that prunes deletes it.'),
+    };
+  return {
+    id: 'application-drift',
+    ...common,
+    sentence: message('{0} is not as Git says.', name),
+    more: message('A sync undoes the change. To keep it, commit it.'),
+    ...proofOf(differing),
+  };
+}
+
+function proofOf({ differences: [first] = [] }: ManagedResource): { readonly proof?: Proof } {
+  if (first === undefined) return {};
+  const { path, live = '–', desired = '–' } = first;
+  const but = { label: message('but Git says'), parts: [{ text: desired }] };
+  return {
+    proof: { label: message('The cluster has'), parts: [{ text: `${path}: ` }, { text: live, isWrong: true }], but },
+  };
+}

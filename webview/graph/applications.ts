@@ -1,0 +1,95 @@
+import type { ApplicationItem } from '../../src/graph/index.ts';
+import type { GraphAction, GraphPanelMessage } from '../../src/protocol/index.ts';
+import { element } from '../shared/dom.ts';
+import { translate } from '../shared/translate.ts';
+
+type Post = (message: GraphPanelMessage) => void;
+type State = Pick<ApplicationItem, 'sync' | 'health'>;
+
+/** A cluster at work may have hundreds. The tree has them all. */
+const shownMax = 20;
+
+/** Fills the box above the cluster with a line for each Application: its commit → itself → its objects. */
+export function showApplications(root: HTMLElement, items: readonly ApplicationItem[], post: Post): void {
+  const shown = items
+    .toSorted((a, b) => Number(lookOf(a) === '') - Number(lookOf(b) === '') || (a.name < b.name ? -1 : 1))
+    .slice(0, shownMax);
+  const now = JSON.stringify([shown, items.length]);
+  if (root.dataset['shown'] === now) return;
+  root.dataset['shown'] = now;
+  root.hidden = shown.length === 0;
+  const focused = root.querySelector<HTMLElement>(':focus')?.dataset['key'];
+  root.replaceChildren(...shown.map((item) => lineOf(item, post)));
+  if (items.length > shown.length) root.append(translate('{0} more', items.length - shown.length));
+  for (const button of root.querySelectorAll('button')) if (button.dataset['key'] === focused) button.focus();
+}
+
+function lineOf(item: ApplicationItem, post: Post): HTMLElement {
+  const { apiVersion, kind, name, namespace = '', commit, subject, objects, objectCount } = item;
+  const button = (action: GraphAction, text: string) => {
+    const onclick = () => post({ type: 'action', action, ref: { apiVersion, kind, name, namespace } });
+    return element('button', { class: 'link', 'data-key': `${item.uid} ${action}`, onclick }, text);
+  };
+  const stop = (title: string, ...parts: readonly (Node | string)[]) =>
+    element('div', { class: 'hop' }, element('span', { class: 'k', title }, title), ...parts);
+  const rest = objectCount - objects.length;
+  return element(
+    'div',
+    { class: 'application', role: 'group', 'aria-label': `${kind} ${name}` },
+    stop(
+      `${translate('Repository')} ${item.repository}`,
+      commit === '' ? chip('waiting', translate('no commit'), '') : chip('commit', commit, subject),
+    ),
+    stop(
+      item.isAutomated ? translate('Application, automated') : translate('Application, manual'),
+      chip(lookOf(item), name, `${item.sync} · ${item.health}`),
+    ),
+    stop(
+      translate('Its objects in {0}', item.destination),
+      ...objects.map((each) => chip(lookOf(each), `${each.kind} ${each.name}`, wordOf(each))),
+      ...(rest > 0 ? [element('span', { class: 'k' }, translate('{0} more', rest))] : []),
+    ),
+    element(
+      'div',
+      { class: 'actions' },
+      button('sync', translate('Sync')),
+      button('diff', translate('Show Diff')),
+      button('history', translate('History and Roll Back…')),
+    ),
+  );
+}
+
+/** The looks of pods serve here, too. */
+function lookOf({ sync, health }: State): string {
+  if (health === 'Degraded') return 'broken';
+  if (health === 'Missing' || sync === 'Unknown') return 'waiting';
+  if (sync === 'OutOfSync') return 'notReady';
+  return sync === 'Syncing' || health !== 'Healthy' ? 'starting' : '';
+}
+
+/** Nothing, if all is well. */
+const wordOf = ({ sync, health }: State): string =>
+  health !== 'Missing' && sync !== 'Synced' ? sync : health === 'Healthy' ? '' : health;
+
+function chip(look: string, name: string, words: string): HTMLElement {
+  const text = element('span', { class: 't' }, name, ...(words === '' ? [] : [element('small', {}, words)]));
+  return element('span', { class: `pod ${look}`, title: `${name} ${words}`.trim() }, element('i', {}), text);
+}
+
+/** The style of the box. Arrows lead from each hop to the next. */
+export const applicationStyles = `
+.applications { flex: none; max-height: 34vh; overflow: auto; padding: 0 12px; border-bottom: 1px solid var(--line); color: var(--muted); }
+/* They are about the cluster as it is now. */
+body:has(> .past:not([hidden]), > .grid[hidden]) .applications, .has-packet .applications { display: none; }
+.application { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr) minmax(0, 4.5fr); gap: 3px 22px; max-width: 820px; padding: 6px 0; font-size: 12px; color: var(--vscode-foreground); }
+.application .hop { position: relative; display: flex; flex-direction: column; gap: 3px; }
+.application .hop:nth-child(3) { grid-row: span 2; }
+.application .hop + .hop::before { content: '→' / ''; position: absolute; left: -22px; top: 26px; width: 22px; text-align: center; font-size: 14px; color: var(--muted); }
+.application .k { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.application .pod { position: static; padding: 2px 8px; cursor: default; }
+.application .hop > .pod:nth-child(2) { min-height: 36px; }
+.application .commit { --app: var(--muted); }
+.application .commit i { background: none; border-width: 2.5px; }
+.application .actions { grid-column: 1 / 3; gap: 0 14px; align-self: start; }
+.application .actions .link { margin: 0; }
+`;
