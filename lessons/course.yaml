@@ -141,10 +141,6 @@ explains:
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
 coming:
-  web-service:
-    title: { en: A whole web service, ko: 웹 서비스 한 벌 }
-    needs: { en: Helm is missing., ko: Helm이 아직 없습니다. }
-    covers: [helm, web-service]
   monitoring:
     title: { en: What to look at, ko: 무엇을 볼 것인가 }
     needs: { en: Nothing collects and draws metrics yet., ko: 메트릭을 모아서 그려 주는 도구가 아직 없습니다. }

@@ -72,6 +72,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { 'language-server': 'src/language/server.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { cli: 'src/cli/launch.ts', drydock: 'src/cli/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { kubectl: 'src/kubectl/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { helm: 'src/helm/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/docker/cli/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/repo-server/main.ts' }, outdir: 'dist' },

@@ -1,8 +1,8 @@
-# Makes sure that kubectl, docker and etcdctl are Drydock's, even if a profile has changed them. Bash and zsh run this
-# before each prompt, other shells when they start.
+# Makes sure that kubectl, helm, docker and etcdctl are Drydock's, even if a profile has changed them. Bash and zsh run
+# this before each prompt, other shells when they start.
 __drydock_status=$?
-unalias kubectl docker docker-compose etcdctl 2>/dev/null
-unset -f kubectl docker etcdctl 2>/dev/null
+unalias kubectl helm docker docker-compose etcdctl 2>/dev/null
+unset -f kubectl helm docker etcdctl 2>/dev/null
 [ -z "${BASH_VERSION:-}${ZSH_VERSION:-}" ] || unset -f docker-compose 2>/dev/null # other shells refuse this name
 if [ -n "${DRYDOCK_READY:-}" ]; then # the first prompt of this terminal
   export KUBECONFIG="$DRYDOCK_KUBECONFIG"

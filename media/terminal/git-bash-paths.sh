@@ -1,4 +1,4 @@
-# kubectl, docker and etcdctl read this in Git Bash. It changes their arguments.
+# kubectl, helm, docker and etcdctl read this in Git Bash. It changes their arguments.
 # Git Bash would change /bin/sh to C:/Program Files/Git/bin/sh. Only paths such as /c/Users belong to this machine.
 export MSYS2_ARG_CONV_EXCL='*'
 inside=

@@ -24,7 +24,7 @@ export const inquiryMs = 300;
 /** A wrong turn has to be refused for so long. */
 const refusalMs = 2 * inquiryMs;
 /** Commands that can be run again without changing objects. */
-const looking = /^(kubectl (get|describe|logs|exec)|etcdctl (get|endpoint|member list)) /;
+const looking = /^(kubectl (get|describe|logs|exec)|helm (list|history)|etcdctl (get|endpoint|member list)) /;
 
 /** Waits until something holds. Rejects with `what` after a minute. */
 export async function until(what: () => string, holds: () => boolean | Promise<boolean>, periodMs = 25): Promise<void> {

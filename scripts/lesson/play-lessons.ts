@@ -16,7 +16,7 @@ import { type Program, startCluster } from '../../test/kubectl/cluster.ts';
 import { readLessonAt } from './course.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { type Desk, inquiryMs, takeStep, until } from './learner.ts';
-import { createTerminal } from './terminal.ts';
+import { createTerminal, type InstalledPrograms } from './terminal.ts';
 
 /** A lesson mostly waits, so several are played at a time, each on a cluster of its own. */
 const clustersMax = 6;
@@ -39,10 +39,8 @@ const records = [
   'dockerimages',
 ];
 
-export interface PlayOptions {
+export interface PlayOptions extends InstalledPrograms {
   readonly program: Program;
-  /** The path of another kubectl than the built-in one. */
-  readonly kubectl?: string;
   readonly start?: typeof startCluster;
   log(line: string): void;
 }
@@ -94,7 +92,7 @@ async function playLesson(
   source: string,
   folder: string,
   cluster: LabSession,
-  { program: { cliPath }, kubectl, killAndRestart }: PlayOptions & Pick<Desk, 'killAndRestart'>,
+  { program: { cliPath }, killAndRestart, ...installed }: PlayOptions & Pick<Desk, 'killAndRestart'>,
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
@@ -108,7 +106,7 @@ async function playLesson(
       folder,
       cliPath,
       kubeconfig,
-      kubectl,
+      installed,
       await labFolderIn(path.dirname(folder)),
       terminalFolderOf(lesson, folder),
     ),

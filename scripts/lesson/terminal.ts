@@ -22,21 +22,28 @@ export interface Terminal {
   dispose(): void;
 }
 
+/** The paths of programs to use in place of the built-in ones. */
+export interface InstalledPrograms {
+  readonly kubectl?: string;
+  readonly helm?: string;
+}
+
 /**
- * cliPath: Drydock's program, which has kubectl, docker and etcdctl. kubectl: the path of another kubectl. labFolder:
- * where etcdctl finds the lab. It is etcd's guest there, because lessons have to work in folders that are not trusted.
+ * cliPath: Drydock's program, which has kubectl, helm, docker and etcdctl. labFolder: where etcdctl finds the lab. It is
+ * etcd's guest there, because lessons have to work in folders that are not trusted.
  */
 export function createTerminal(
   folder: string,
   cliPath: string,
   kubeconfig: string,
-  kubectl?: string,
+  { kubectl, helm }: InstalledPrograms = {},
   labFolder = '',
   cwd = folder,
 ): Terminal {
   const builtIn = (...words: readonly string[]) => [process.execPath, '--', cliPath, ...words];
   const programs = new Map([
     ['kubectl', kubectl === undefined ? builtIn('kubectl') : [kubectl]],
+    ['helm', builtIn('helm')],
     ['docker', builtIn('docker')],
     ['etcdctl', builtIn('etcdctl')],
     ['drydock', builtIn()],
@@ -49,6 +56,7 @@ export function createTerminal(
     HOME: path.dirname(folder),
     KUBECONFIG: kubeconfig,
     DRYDOCK_KUBECONFIG: kubeconfig,
+    DRYDOCK_HELM: helm ?? '',
     DRYDOCK_LAB: labFolder,
     DRYDOCK_ETCD_USER: 'guest',
     KUBE_EDITOR: 'node editor.cjs',
@@ -69,7 +77,7 @@ export function createTerminal(
           terminal.output += text;
           terminal.transcript += text;
         };
-        if (!keepsRunning && kubectl === undefined && canRunHere([name, ...words])) {
+        if (!keepsRunning && (kubectl ?? helm) === undefined && canRunHere([name, ...words])) {
           setTimeout(resolve, commandMsMax, { output, hasFailed: true }).unref();
           return void runHere([name, ...words], { cwd, env }).then((ended) => {
             note(ended.output);

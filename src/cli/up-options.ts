@@ -107,6 +107,7 @@ drydock restore FILE | FOLDER | --revision N
 drydock files [--find TEXT] [--data-dir DIR]
                       etcd's files on disk, and where they hold a text
 drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
+drydock helm …        helm, built in, for the same lab
 drydock docker …      docker, built in, for the same lab
 drydock etcdctl …     etcdctl, built in, for the same lab
 drydock docker-env    the variables that point other Docker tools at that lab

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { platform } from '../world/real/systems/index.ts';
 
 /**
- * Finds the first kubectl, docker or etcdctl on a PATH that is a real program. Returns undefined if there is none.
+ * Finds the first program of a name, such as kubectl, on a PATH. Returns undefined if there is none.
  * Ignores scripts, because a script may use another cluster than it is told.
  */
 export async function findProgram(

@@ -17,7 +17,7 @@ export interface TerminalShellOptions {
   readonly plain: boolean;
   /** The environment variables that terminals start with. */
   readonly inherited: Readonly<Record<string, string | undefined>>;
-  /** The folder with our kubectl, docker and etcdctl, which is a copy of media/terminal. */
+  /** The folder with our kubectl, helm, docker and etcdctl, which is a copy of media/terminal. */
   readonly bin: string;
   /** The folder with our bundled programs. */
   readonly programs: string;
@@ -29,6 +29,8 @@ export interface TerminalShellOptions {
   readonly kubectl: string | undefined;
   /** The path of the user's own docker. Undefined: the built-in one is used. */
   readonly docker?: string | undefined;
+  /** The path of the user's own helm. Undefined: the built-in one is used. */
+  readonly helm?: string | undefined;
   /** The path of the user's own etcdctl. Undefined: the built-in one is used. */
   readonly etcdctl?: string | undefined;
   /** The lab's folder, the addresses that its etcd has now, and who this window is there. */
@@ -45,7 +47,7 @@ const posixShells = new Set(['bash', 'zsh', 'fish', 'sh', 'dash', 'ash', 'ksh'])
 /** PowerShell runs this after the profile. It removes the alias curl, which is another program. */
 const powershellStart = [
   'Remove-Item Alias:kubectl, Function:kubectl, Alias:etcdctl, Function:etcdctl, Alias:curl -Force -ErrorAction SilentlyContinue',
-  'Remove-Item Alias:docker, Function:docker, Alias:docker-compose, Function:docker-compose -Force -ErrorAction SilentlyContinue',
+  'Remove-Item Alias:docker, Function:docker, Alias:docker-compose, Function:docker-compose, Alias:helm, Function:helm -Force -ErrorAction SilentlyContinue',
   "$env:Path = $env:DRYDOCK_BIN + ';' + $env:Path",
   '$env:KUBECONFIG = $env:DRYDOCK_KUBECONFIG',
   "if ($env:NO_PROXY -notlike '*localhost*') { $env:NO_PROXY += ',localhost,127.0.0.1' }",
@@ -71,6 +73,7 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     DRYDOCK_NODE: options.node,
     DRYDOCK_KUBECTL: options.kubectl ?? '',
     DRYDOCK_DOCKER: options.docker ?? '',
+    DRYDOCK_HELM: options.helm ?? '',
     DRYDOCK_ETCDCTL: options.etcdctl ?? '',
     DRYDOCK_LAB: etcd.labFolder,
     DRYDOCK_ETCD_USER: etcd.user,

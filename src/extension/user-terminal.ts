@@ -83,8 +83,8 @@ export function createUserTerminal(
       node: process.execPath,
       kubectl: await chosenKubectl(),
       docker: await chosenDocker(),
-      // Lessons quote what the built-in one prints, and newer ones lack some of its commands.
-      etcdctl: place.folder === undefined ? await findProgram('etcdctl', process.env['PATH'] ?? '') : undefined,
+      helm: await ownUnlessInLesson('helm', place),
+      etcdctl: await ownUnlessInLesson('etcdctl', place),
       etcd: {
         labFolder,
         endpoints: (await readEtcdEndpoints(labFolder).catch(() => undefined)) ?? '',
@@ -177,6 +177,10 @@ export function createUserTerminal(
     dispose: () => disposables.dispose(),
   };
 }
+
+/** Lessons quote what the built-in programs print, and other versions have other commands and flags. */
+const ownUnlessInLesson = async (name: string, { folder }: TerminalPlace) =>
+  folder === undefined ? findProgram(name, process.env['PATH'] ?? '') : undefined;
 
 /** The path of the user's kubectl for terminals. Undefined: they use the built-in one. */
 async function chosenKubectl(): Promise<string | undefined> {

@@ -18,3 +18,15 @@ export { toYaml } from './printers/go-yaml.ts';
 export { TabWriter } from './printers/tab-writer.ts';
 export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from './resources/tar.ts';
 export { yamlProblem } from './resources/yaml-problem.ts';
+
+// So is helm, which also talks to the cluster as kubectl does.
+export { type GlobalValues, globalFlags } from './command/global-flags.ts';
+export { takeOverFields } from './commands/apply/server-side.ts';
+export { acceptTable, toTable } from './commands/get/print-tables.ts';
+export { CommandError, textInside } from './errors.ts';
+export { createKubectl, type Kubectl } from './kubectl.ts';
+export { createLocalTimes } from './printers/local-times.ts';
+export { TablePrinter } from './printers/table.ts';
+export { patchSchemaOf } from './resources/patch-schema.ts';
+export * from './server/changes.ts';
+export { pathOf } from './server/mapping.ts';

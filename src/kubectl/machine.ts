@@ -149,7 +149,8 @@ export class UpgradeRefused extends Error {
 export interface ProgramCall {
   readonly command: string;
   readonly args: readonly string[];
-  readonly environment?: Readonly<Record<string, string>>;
+  /** Added to this process's own variables. Undefined removes one. */
+  readonly environment?: Readonly<Record<string, string | undefined>>;
   /** Text for its standard input. By default it reads this process's own. */
   readonly input?: string;
   /** True: collects its output instead of printing it. */

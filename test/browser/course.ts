@@ -38,7 +38,6 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await closeWelcome(page);
     const map = await openMap('Recommended order');
     await map.locator('[aria-current=step]', { hasText: 'Why containers' }).waitFor();
-    await map.locator('li.coming', { hasText: 'Helm is missing.' }).waitFor();
     await picture('60-course-map');
     await map.getByRole('searchbox').fill('축출');
     assert.deepEqual(await map.locator('dt, .lesson strong').allTextContents(), ['eviction', 'A node dies']);

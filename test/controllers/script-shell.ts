@@ -27,10 +27,11 @@ const kubeconfig = JSON.stringify({
   'current-context': 'lab',
 });
 
-/** Our kubectl reaches the cluster over HTTP in memory, so that the seed still decides everything. */
+/** Our kubectl reaches the cluster over HTTP in memory, so that the seed still decides everything. So do the other programs. */
 export async function openScriptShell(
   fixture: ConformanceCluster,
   files: Readonly<Record<string, string>> = {},
+  programs: Readonly<Record<string, typeof runKubectl>> = {},
 ): Promise<ScriptShell> {
   const { world, cluster } = fixture;
   const server = await startHttpServer({
@@ -56,7 +57,7 @@ export async function openScriptShell(
     }
   }
 
-  async function kubectl(args: readonly string[], input: string): Promise<string> {
+  async function runProgram(program: typeof runKubectl, args: readonly string[], input: string): Promise<string> {
     let activity = 0;
     const agent = new Agent();
     agent.createConnection = () => {
@@ -69,7 +70,7 @@ export async function openScriptShell(
     };
     const machine = createFakeMachine({ files: { ...files, '/none': kubeconfig }, input });
     let exitCode: number | undefined;
-    void runKubectl(
+    void program(
       {
         ...machine,
         clock: world.clock,
@@ -111,7 +112,8 @@ export async function openScriptShell(
 
   async function runOne([name, ...args]: readonly string[], input: string): Promise<string> {
     const [first = ''] = args;
-    if (name === 'kubectl') return kubectl(args, input);
+    const program = name === 'kubectl' ? runKubectl : programs[name ?? ''];
+    if (program !== undefined) return runProgram(program, args, input);
     if (name === 'curl') return curl(first);
     if (name === 'events') return events.take(args);
     if (name === 'sleep') await pass(parseDuration(first));

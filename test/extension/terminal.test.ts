@@ -22,6 +22,7 @@ const probe = `const args = process.argv.slice(3);
 if (args[0] === 'completion') console.log(${JSON.stringify(scripts)}[args[1]]);
 else if (args[0] === '__complete') console.log('get');
 else if (process.argv[2] === 'docker') console.log(JSON.stringify({ config: process.env.DRYDOCK_KUBECONFIG, docker: args }));
+else if (process.argv[2] === 'helm') console.log(JSON.stringify({ config: process.env.DRYDOCK_KUBECONFIG, helm: args }));
 else if (process.argv[2] === 'etcdctl') console.log(JSON.stringify({ config: process.env.DRYDOCK_LAB, etcdctl: args }));
 else console.log(JSON.stringify({ config: process.env.KUBECONFIG, args }));`;
 /** What a learner who works with clusters may have in a profile, all of it against us. */
@@ -29,6 +30,7 @@ const profile = `
 export KUBECONFIG="$HOME/production"
 export PATH="$HOME/own:/usr/bin:/bin"
 alias kubectl='kubectl --context=production'
+alias helm='helm --kube-context=production'
 alias docker='sudo docker'
 alias etcdctl='etcdctl --endpoints=production:2379'
 export ETCDCTL_ENDPOINTS=production:2379
@@ -107,6 +109,7 @@ describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock'
             "kubectl get pods -l 'app in (a, b)'",
             'docker ps',
             'docker-compose up',
+            'helm list',
             'etcdctl get /registry',
             `printf one,two,three > '${home}/etcd-endpoints'`,
             'echo "<$ETCDCTL_ENDPOINTS>"',
@@ -115,6 +118,7 @@ describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock'
             { config: path.join(home, 'lab'), args: ['get', 'pods', '-l', 'app in (a, b)'] },
             { config: path.join(home, 'lab'), docker: ['ps'] },
             { config: path.join(home, 'lab'), docker: ['compose', 'up'] },
+            { config: path.join(home, 'lab'), helm: ['list'] },
             { config: home, etcdctl: ['get', '/registry'] },
           ]);
           expect(output).toContain('<one,two,three>');

@@ -16,7 +16,7 @@ export interface Program {
 export async function buildProgram(): Promise<Program> {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-program-'));
   await buildParts(
-    ['cli', 'kubectl', 'docker', 'workflow', 'repo-server', 'etcdctl', 'yaml', 're2js', 'edit', 'pod-preload'],
+    ['cli', 'kubectl', 'helm', 'docker', 'workflow', 'repo-server', 'etcdctl', 'yaml', 're2js', 'edit', 'pod-preload'],
     folder,
   );
   return { cliPath: path.join(folder, 'cli.js'), remove: () => rm(folder, { recursive: true, force: true }) };

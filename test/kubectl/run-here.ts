@@ -6,6 +6,7 @@ import { toDisposable } from '../../src/base/index.ts';
 import { createDockerMachine } from '../../src/docker/cli/node/docker-machine.ts';
 import { runDocker } from '../../src/docker/cli/run-docker.ts';
 import { runEtcdctl } from '../../src/etcdctl/run-etcdctl.ts';
+import { runHelm } from '../../src/helm/commands/run-helm.ts';
 import { createNodeFiles } from '../../src/kubectl/node/files.ts';
 import { toInput } from '../../src/kubectl/node/terminal.ts';
 import { runKubectl } from '../../src/kubectl/run.ts';
@@ -21,11 +22,13 @@ globalThis.require ??= createRequire(import.meta.url);
 /** As long as a program takes to start. Scripts count on controllers having worked in between. */
 const startMs = 150;
 const thisMachine = createDockerMachine();
+const programs = { docker: runDocker, etcdctl: runEtcdctl, helm: runHelm, kubectl: runKubectl };
 
-/** True for commands of our kubectl, docker and etcdctl that start no other program. */
+/** True for commands of our kubectl, helm, docker and etcdctl that start no other program. */
 export const canRunHere = ([name, ...args]: readonly string[]): boolean =>
   name === 'docker' ||
   name === 'etcdctl' ||
+  name === 'helm' ||
   (name === 'kubectl' && !args.some((word) => /^(edit|diff$|--edit)/.test(word)));
 
 /** Runs one of them in this process, which needs a tenth of the processor's time. */
@@ -46,7 +49,7 @@ export async function runHere([name, ...args]: readonly string[], { cwd, env }: 
     errors: output,
     onInterrupt: never,
   };
-  const exitCode = await (name === 'docker' ? runDocker : name === 'etcdctl' ? runEtcdctl : runKubectl)(machine, args);
+  const exitCode = await programs[name as keyof typeof programs](machine, args);
   return { exitCode, output: Buffer.concat(chunks).toString() };
 }
 

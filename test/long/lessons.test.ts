@@ -6,6 +6,7 @@ import { launchChromium } from '../../scripts/browser.ts';
 import { lessonsFolder, readLessons } from '../../scripts/lesson/course.ts';
 import { type PlayOptions, playLessons } from '../../scripts/lesson/play-lessons.ts';
 import { packageVsix } from '../../scripts/package.ts';
+import { findProgram } from '../../src/extension/find-program.ts';
 import { takeLesson } from '../browser/take-lesson.ts';
 import { startVsCode } from '../browser/walk.ts';
 import { findWindowsNode, startOnWindows } from '../cli/windows-host.ts';
@@ -28,6 +29,11 @@ it('plays every lesson with the real kubectl', async ({ skip }) => {
       { kubectl },
     ),
   ).toEqual([]);
+});
+
+it('plays the lesson about Helm with the real helm', async ({ skip }) => {
+  const helm = (await findProgram('helm', process.env['PATH'] ?? '')) ?? skip('there is no helm on the PATH');
+  expect(await play(['web-service'], { helm })).toEqual([]);
 });
 
 it('plays the first lessons on a Windows process', async ({ skip }) => {

@@ -39,7 +39,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   cli: ['cluster', 'protocol', 'world', 'base', 'api', 'client', 'etcd', 'apiserver'],
   etcdctl: ['etcd', 'kubectl', 'template', 'api', 'base', 'world'],
   kubectl: ['client', 'api', 'base', 'world', 'template'],
-  helm: ['kubectl', 'template', 'client', 'api', 'base', 'world'],
+  helm: ['kubectl', 'docker', 'template', 'client', 'api', 'base', 'world'],
   'repo-server': ['helm', 'kubectl', 'api', 'base', 'world'],
   health: ['api', 'base'],
   prometheus: ['template', 'api', 'base', 'world'],

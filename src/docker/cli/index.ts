@@ -6,3 +6,7 @@ export { findEngine, findLabAccess, type LabAccess } from './lab-engine.ts';
 export { createDockerMachine } from './node/docker-machine.ts';
 export { outputFrames } from './output/container-streams.ts';
 export { runDocker } from './run-docker.ts';
+
+// Helm uses the lab's registry, and its logins.
+export { dockerVariables } from './installed-docker.ts';
+export { changeClientSettings, loginKey } from './saved-logins.ts';

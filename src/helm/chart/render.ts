@@ -78,7 +78,8 @@ export function renderFiles(loaded: Chart, options: RenderOptions): RenderedFile
   };
 }
 
-function crdsOf({ files, subcharts }: Chart, path: string): RenderedFiles['crds'] {
+/** The files in `crds/` of a chart and its subcharts. Their sources begin with the path. */
+export function crdsOf({ files, subcharts }: Chart, path: string): RenderedFiles['crds'] {
   return [
     ...files
       .filter(({ name }) => name.startsWith('crds/') && /\.(ya?ml|json)$/i.test(name))

@@ -1,8 +1,8 @@
-# Makes sure before each prompt that kubectl, docker and etcdctl are Drydock's, even if a profile has changed them.
+# Makes sure before each prompt that kubectl, helm, docker and etcdctl are Drydock's, even if a profile has changed them.
 status is-interactive; and set -q DRYDOCK_BIN; or return
 
 function __drydock_prompt --on-event fish_prompt
-    for name in kubectl docker docker-compose etcdctl
+    for name in kubectl helm docker docker-compose etcdctl
         functions -q $name; and functions -e $name
     end
     test "$PATH[1]" = "$DRYDOCK_BIN"; or set -gx PATH $DRYDOCK_BIN $PATH

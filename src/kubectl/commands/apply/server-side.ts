@@ -5,7 +5,7 @@ import type { Kubectl } from '../../kubectl.ts';
 import { toCompactJson } from '../../printers/go-json.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
 import type { LoadedTarget } from '../../resources/select.ts';
-import { type ChangeOptions, patchObject, placePath } from '../../server/changes.ts';
+import { type ChangeOptions, patchObject, type Place, placePath } from '../../server/changes.ts';
 import { type Applied, warnIfDeleting } from './client-side.ts';
 
 const triesMax = 5;
@@ -38,7 +38,7 @@ export async function applyOnServer(
   const { force: _, ...plain } = options;
   try {
     object = await keepLastApplied(kubectl, target, object, plain);
-    const migrated = await takeOverFields(kubectl, target, object, plain);
+    const migrated = await takeOverFields(kubectl, target, object, plain, ownsLastApplied);
     // Apply again: now that the fields are ours, the server drops those that are no longer in the file.
     if (migrated !== undefined) object = await send();
   } catch (error) {
@@ -79,17 +79,21 @@ async function keepLastApplied(
   });
 }
 
-/** Takes over client-side apply's fields. Returns undefined if it has none. Kubernetes: client-go/util/csaupgrade. */
-async function takeOverFields(
+/**
+ * Takes over the fields that these owners have written without server-side apply. Returns undefined if there are none.
+ * Kubernetes: client-go/util/csaupgrade.
+ */
+export async function takeOverFields(
   kubectl: Kubectl,
-  target: LoadedTarget,
+  target: Place,
   object: KubernetesObject,
   options: ChangeOptions & { readonly fieldManager: string },
+  isFormer: (owner: Owner) => boolean,
 ): Promise<KubernetesObject | undefined> {
   let current = object;
   for (let tries = 1; ; tries++) {
     const owners = current.metadata.managedFields ?? [];
-    const managers = owners.filter((owner) => owner.operation === 'Update' && ownsLastApplied(owner));
+    const managers = owners.filter((owner) => owner.operation === 'Update' && isFormer(owner));
     if (managers.length === 0) return undefined;
     let value = owners;
     for (const name of new Set(managers.map(({ manager }) => manager)))

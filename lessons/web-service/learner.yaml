@@ -1,0 +1,32 @@
+outside:
+  wrong:
+    - do: [kubectl expose deployment frontend --port=80]
+      meets: inside
+      undo: [kubectl delete service frontend]
+  instead:
+    - kubectl expose deployment frontend --type=NodePort --port=80
+    - { passed: door }
+    - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", until: 502 Bad Gateway }
+backend:
+  instead:
+    - kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3
+    - { passed: endpoints }
+    - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", until: This is v2 running in pod backend- }
+helm:
+  wrong:
+    - do: [helm install shop ./files/chart]
+      meets: one
+      undo: [helm uninstall shop --cascade=foreground --wait]
+  sees: ["replicas: 2", "STATUS: deployed"]
+  instead:
+    - helm template shop ./files/chart --set replicas=2
+    - helm install shop ./files/chart --set replicas=2
+    - { passed: two }
+    - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", until: This is v2 running in pod shop-backend- }
+rollback:
+  sees: ["STATUS: deployed", Rollback to 1]
+  instead:
+    - helm upgrade shop ./files/chart --reuse-values --set tag=v9
+    - { passed: broken }
+    - helm rollback shop
+    - helm history shop

@@ -1,0 +1,81 @@
+id: web-service
+minutes: 15
+namespace: web-service
+steps:
+  - id: guess
+    type: predict
+    options: [restart, name]
+    right: name
+  - id: frontend
+    type: do
+    files: [files/default.conf, files/frontend.yaml]
+    commands:
+      - kubectl create service clusterip backend --tcp=80:8080
+      - { run: kubectl create configmap frontend --from-file=files/default.conf, shown: "" }
+      - { run: kubectl apply -f files/frontend.yaml, shown: "" }
+    checks:
+      - { id: name, object: services/backend, equals: { spec.ports.0.port: 80, spec.ports.0.targetPort: 8080 } }
+      - { id: settings, object: configmaps/frontend, has: [data.default\.conf] }
+      - { id: running, after: name, pods: app=frontend, ready: 1 }
+    covers: [web-service]
+  - id: outside
+    type: observe
+    commands:
+      - { run: kubectl expose deployment frontend --type=NodePort --port=80, shown: "" }
+      - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", shown: "" }
+    objects:
+      - { id: door, object: services/frontend }
+      - { id: front, object: pods -l app=frontend }
+    options: [entrance, nginx, backend]
+    right: nginx
+    checks:
+      - { id: door, object: services/frontend, equals: { spec.type: NodePort } }
+      - { id: asked, logs: app=frontend, contains: "GET / HTTP", grows: true }
+    mistakes:
+      - { id: inside, object: services/frontend, equals: { spec.type: ClusterIP } }
+  - id: backend
+    type: do
+    guess: guess
+    commands:
+      - { run: kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3, shown: "" }
+      - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", hasButton: true }
+    checks:
+      - { id: endpoints, endpoints: backend, ready: 3 }
+      - { id: asked, logs: app=backend, contains: Received request, grows: true }
+    picture: pictures/path.svg
+    covers: [web-service]
+  - id: helm
+    type: do
+    files: [files/chart/templates/backend.yaml, files/chart/values.yaml]
+    commands:
+      - helm template shop ./files/chart --set replicas=2
+      - helm install shop ./files/chart --set replicas=2
+      - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", shown: "" }
+    objects:
+      - { id: shop, object: services/shop-frontend }
+    checks:
+      - { id: release, object: secrets/sh.helm.release.v1.shop.v1 }
+      - { id: two, endpoints: shop-backend, ready: 2 }
+      - { id: asked, logs: app=shop-backend, contains: Received request, grows: true }
+    mistakes:
+      - { id: one, object: deployments.apps/shop-backend, equals: { spec.replicas: 1 } }
+    covers: [helm]
+  - id: rollback
+    type: do
+    commands:
+      - helm upgrade shop ./files/chart --reuse-values --set tag=v9
+      - { run: kubectl get pods, shown: "" }
+      - helm rollback shop
+      - helm history shop
+    checks:
+      - { id: broken, event: Failed, about: pods/shop-backend- }
+      - { id: revision, after: broken, object: secrets/sh.helm.release.v1.shop.v3 }
+      - id: back
+        after: revision
+        object: deployments.apps/shop-backend
+        equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2", spec.replicas: 2 }
+    covers: [helm]
+  - id: recap
+    type: recap
+    questions:
+      - { id: gone, options: [stop, unhealed, nothing], right: nothing }

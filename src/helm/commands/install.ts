@@ -1,0 +1,198 @@
+import { flag } from '../../kubectl/index.ts';
+import type { Chart, Values } from '../chart/chart.ts';
+import { fillTable } from '../chart/coalesce.ts';
+import { resolveDependencies } from '../chart/dependencies.ts';
+import { crdsOf, renderChart } from '../chart/render.ts';
+import { fail, failWith } from '../errors.ts';
+import { checkName, checkNameForm, installDefinitions, install as installRelease } from '../release/install.ts';
+import type { Release } from '../release/release.ts';
+import { historyOf, systemLabels } from '../release/store.ts';
+import { computedValues } from '../release/stored-chart.ts';
+import { baseOfUpgrade, methodAfter, upgrade as upgradeRelease } from '../release/upgrade.ts';
+import { type Call, command } from './command.ts';
+import { mannerOf, releaseFlags, revisionFlags } from './manner.ts';
+import { checkFormat, outputFlag, printAs } from './output.ts';
+import {
+  capabilitiesOf,
+  contentOf,
+  givenValues,
+  installableChart,
+  nameAndChart,
+  renderFlags,
+  renderWith,
+} from './prepare.ts';
+import { statusText } from './status.ts';
+
+const sharedFlags = {
+  ...outputFlag,
+  ...releaseFlags,
+  ...renderFlags,
+  'create-namespace': flag.boolean('create the namespace if it is missing'),
+  'hide-notes': flag.boolean("do not print the chart's notes"),
+  'hide-secret': flag.boolean('with --dry-run: do not print Secrets'),
+  labels: flag.list('labels for the release: team=a', { short: 'l' }),
+  'skip-crds': flag.boolean('do not install the files in crds/'),
+};
+
+type SharedCall = Call<typeof sharedFlags>;
+
+export const install = command({
+  usage: '[NAME] [CHART]',
+  summary: 'install a chart under a name',
+  takes: [1, Infinity],
+  flags: {
+    ...sharedFlags,
+    'generate-name': flag.boolean('make up a name', { short: 'g' }),
+    replace: flag.boolean('use the name of a release that has failed or was uninstalled'),
+  },
+  async run(call) {
+    checkFlags(call);
+    const run = async () => installChart(call, ...nameAndChart(call), call.flags.replace);
+    await show(call, await run().catch(failWith('INSTALLATION FAILED')));
+  },
+});
+
+const upgradeFlags = {
+  ...sharedFlags,
+  ...revisionFlags,
+  install: flag.boolean('install the release if it does not exist', { short: 'i' }),
+  'reset-then-reuse-values': flag.boolean('keep the values that you gave before, on the defaults of the new chart'),
+  'reset-values': flag.boolean('forget the values that you gave before'),
+  'reuse-values': flag.boolean('keep all values of the last revision, and add the new ones'),
+};
+
+export const upgrade = command({
+  usage: '[RELEASE] [CHART]',
+  summary: 'change a release: other values, or another version of its chart',
+  takes: [2, 2],
+  flags: upgradeFlags,
+  async run(call) {
+    const { args, flags } = call;
+    const [name = '', chartName = ''] = args;
+    const say = (line: string) => (flags.output === 'table' ? call.print(line) : undefined);
+    checkFlags(call);
+    const history = await historyOf(await call.cluster(), name);
+    if (flags.install && (history.at(-1)?.info.status ?? 'uninstalled') === 'uninstalled') {
+      await say(`Release "${name}" does not exist. Installing it now.`);
+      return show(call, await installChart(call, name, chartName, true));
+    }
+    const [chart, values] = [await installableChart(call, chartName), await givenValues(call)];
+    const release = await upgradeChart(call, history, chart, values).catch(failWith('UPGRADE FAILED'));
+    await say(`Release "${name}" has been upgraded. Happy Helming!`);
+    await show(call, release);
+  },
+});
+
+function checkFlags({ flags }: SharedCall): void {
+  checkFormat(flags.output);
+  if (flags['hide-secret'] && !mannerOf(flags).isDryRun) fail('hiding Kubernetes secrets requires a dry-run mode');
+}
+
+async function installChart(call: SharedCall, name: string, chartName: string, replaces: boolean): Promise<Release> {
+  const { flags } = call;
+  const manner = mannerOf(flags);
+  const [chart, values] = [await installableChart(call, chartName), await givenValues(call)];
+  const cluster = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : await call.cluster();
+  checkNameForm(name);
+  const replaced = cluster && !manner.isDryRun ? await checkName(cluster, name, replaces) : undefined;
+  if (cluster && !manner.isDryRun && !flags['skip-crds']) {
+    const crds = crdsOf(
+      resolveDependencies(chart, values, () => undefined),
+      chart.metadata.name,
+    );
+    await installDefinitions(cluster, crds, manner.isServerSide ?? true);
+  }
+  const namespace = await call.namespace();
+  const given = {
+    release: { name, namespace },
+    values,
+    ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
+  };
+  const rendered = await renderWith(call, given, cluster, (options) => renderChart(chart, options));
+  const now = call.now();
+  const release: Release = {
+    name,
+    info: {
+      first_deployed: now,
+      last_deployed: now,
+      description: manner.isDryRun ? 'Dry run complete' : 'Initial install underway',
+      status: 'pending-install',
+      notes: rendered.notes || undefined,
+    },
+    ...contentOf(rendered, values, flags['hide-secret']),
+    version: (replaced?.version ?? 0) + 1,
+    namespace,
+    apply_method: manner.isServerSide === false ? 'csa' : 'ssa',
+    labels: labelsOf(call, {}),
+  };
+  if (cluster)
+    await installRelease(cluster, release, manner, { createsNamespace: flags['create-namespace'], replaced });
+  return release;
+}
+
+async function upgradeChart(
+  call: Call<typeof upgradeFlags>,
+  history: readonly Release[],
+  loaded: Chart,
+  newValues: Values,
+): Promise<Release> {
+  const { flags } = call;
+  const manner = mannerOf(flags);
+  const cluster = await call.cluster();
+  const base = baseOfUpgrade(call.args[0] ?? '', history);
+  const last = history.at(-1) ?? base;
+  const { name, namespace } = base;
+  const { chart, values } = withEarlierValues(flags, base, loaded, newValues);
+  const given = {
+    release: { name, namespace, revision: last.version + 1, isUpgrade: true },
+    values,
+    capabilities: await capabilitiesOf(cluster),
+  };
+  const asked = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : cluster;
+  const rendered = await renderWith(call, given, asked, (options) => renderChart(chart, options));
+  const release: Release = {
+    name,
+    info: {
+      first_deployed: base.info.first_deployed,
+      last_deployed: call.now(),
+      description: manner.isDryRun ? 'Dry run complete' : 'Preparing upgrade',
+      status: 'pending-upgrade',
+      notes: rendered.notes || undefined,
+    },
+    ...contentOf(rendered, values, flags['hide-secret']),
+    version: given.release.revision,
+    namespace,
+    apply_method: methodAfter(last, manner),
+    labels: labelsOf(call, last.labels),
+  };
+  await upgradeRelease(cluster, base, release, manner);
+  return release;
+}
+
+/** Without a flag, the earlier values stay only if no new one is given. Helm: Upgrade.reuseValues. */
+function withEarlierValues(flags: Call<typeof upgradeFlags>['flags'], base: Release, chart: Chart, values: Values) {
+  const earlier = (base.config ?? {}) as Values;
+  const both = () => fillTable(values, earlier, '', { keepsNulls: false, warn: () => undefined });
+  if (flags['reset-values']) return { chart, values };
+  if (flags['reuse-values']) return { chart: { ...chart, values: computedValues(base) as Values }, values: both() };
+  return { chart, values: flags['reset-then-reuse-values'] || Object.keys(values).length === 0 ? both() : values };
+}
+
+/** The value null removes a label. */
+function labelsOf({ flags }: SharedCall, earlier: Release['labels']): Release['labels'] {
+  const given = flags.labels.map((text) => {
+    const [, key = '', value = ''] = /^([^=]+)=(.*)$/.exec(text) ?? fail(`${text} must be formatted as key=value`);
+    if (systemLabels.includes(key))
+      fail(`user supplied labels contains system reserved label name. System labels: [${systemLabels.join(' ')}]`);
+    return [key, value] as const;
+  });
+  return Object.fromEntries(
+    [...new Map([...Object.entries(earlier), ...given])].filter(([, value]) => value !== 'null'),
+  );
+}
+
+function show(call: SharedCall, release: Release): Promise<void> {
+  const { labels: _, ...data } = release;
+  const parts = { showsValues: call.flags.debug, hidesNotes: call.flags['hide-notes'] };
+  return printAs(call, data, () => statusText(release, parts));
+}

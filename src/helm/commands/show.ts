@@ -1,0 +1,41 @@
+import { decodeText } from '../../base/index.ts';
+import type { Chart } from '../chart/chart.ts';
+import { crdsOf } from '../chart/render.ts';
+import { metadataText } from './chart-files.ts';
+import { command } from './command.ts';
+import { findChart, sourceFlags } from './find-chart.ts';
+
+/** A command that prints parts of a chart, with `---` between those that it has. */
+const shower = (summary: string, ...parts: readonly ((chart: Chart) => string)[]) =>
+  command({
+    usage: '[CHART]',
+    summary,
+    takes: [1, 1],
+    flags: sourceFlags,
+    async run(call) {
+      const chart = await findChart(call, call.args[0] ?? '');
+      const texts = parts.map((part) => part(chart)).filter(Boolean);
+      await call.machine.output.write(texts.map((text) => `${text}\n`).join('---\n'));
+    },
+  });
+
+const fileText = (pattern: RegExp) => (chart: Chart) =>
+  decodeText(chart.raw.find(({ name }) => pattern.test(name))?.data ?? new Uint8Array());
+const values = fileText(/^values\.yaml$/);
+const readme = fileText(/^readme(\.md|\.txt)?$/i);
+const crds = (chart: Chart) =>
+  crdsOf(chart, '')
+    .map(({ text }) => text.replace(/^---\r?\n/, ''))
+    .join('\n---\n');
+
+export const showAll = shower(
+  'print Chart.yaml, the values, the README and the CRDs',
+  metadataText,
+  values,
+  readme,
+  crds,
+);
+export const showChart = shower('print Chart.yaml', metadataText);
+export const showCrds = shower('print the files in crds/', (chart) => crds(chart).replace(/^(?=.)/s, '---\n'));
+export const showReadme = shower('print the README', readme);
+export const showValues = shower('print values.yaml: what you can set', values);

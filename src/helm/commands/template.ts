@@ -1,0 +1,106 @@
+import { flag, textInside } from '../../kubectl/index.ts';
+import { defaultCapabilities } from '../chart/capabilities.ts';
+import { compileGlob } from '../chart/glob.ts';
+import { manifestText, sortManifests, splitManifests } from '../chart/manifests.ts';
+import { type RenderedFiles, renderFiles } from '../chart/render.ts';
+import { fail } from '../errors.ts';
+import { checkNameForm } from '../release/install.ts';
+import { writeAnew } from './chart-files.ts';
+import { type Call, command } from './command.ts';
+import { commonFlags } from './manner.ts';
+import { capabilitiesOf, givenValues, installableChart, nameAndChart, renderFlags, renderWith } from './prepare.ts';
+
+const templateFlags = {
+  ...renderFlags,
+  'api-versions': flag.list('more entries for .Capabilities.APIVersions', { short: 'a' }),
+  'create-namespace': flag.boolean('has no effect here', { hidden: true }),
+  'dry-run': flag.text('with =server, templates can ask the cluster', { bare: 'client' }),
+  'generate-name': flag.boolean('has no effect here', { short: 'g', hidden: true }),
+  'include-crds': flag.boolean('also print the files in crds/'),
+  'is-upgrade': flag.boolean('set .Release.IsUpgrade'),
+  'kube-version': flag.text('the version for .Capabilities.KubeVersion'),
+  'no-hooks': commonFlags['no-hooks'],
+  'output-dir': flag.text('write files into this folder'),
+  'show-only': flag.texts('print only this template: templates/service.yaml', { short: 's' }),
+  'skip-tests': flag.boolean('leave out the tests'),
+  validate: flag.boolean('', { deprecated: "use '--dry-run=server' instead" }),
+};
+
+type TemplateCall = Call<typeof templateFlags>;
+type Document = { readonly source: string; readonly text: string };
+
+export const template = command({
+  usage: '[NAME] [CHART]',
+  summary: 'print the manifests of a chart, and change nothing',
+  takes: [1, Infinity],
+  flags: templateFlags,
+  async run(call) {
+    const { flags, machine } = call;
+    const rendered = await render(call);
+    const { manifests, hooks } = await sorted(call, rendered);
+    const plain = [...(flags['include-crds'] ? rendered.crds : []), ...manifests];
+    const shown = hooks.filter(({ events }) => !flags['no-hooks'] && !(flags['skip-tests'] && events.includes('test')));
+    if (flags['output-dir'] !== '') return writeFiles(call, [...plain, ...shown]);
+    const text = `${manifestText(plain).trim()}\n${manifestText(shown)}`;
+    await machine.output.write(flags['show-only'].length === 0 ? text : only(text, flags['show-only']));
+  },
+});
+
+async function render(call: TemplateCall): Promise<RenderedFiles> {
+  const { flags } = call;
+  const [name, chartName] = nameAndChart(call, 'release-name');
+  const [chart, values] = [await installableChart(call, chartName), await givenValues(call)];
+  checkNameForm(name);
+  const cluster = flags.validate || flags['dry-run'] === 'server' ? await call.cluster() : undefined;
+  const capabilities = cluster
+    ? await capabilitiesOf(cluster)
+    : {
+        kubeVersion: flags['kube-version'] || defaultCapabilities.kubeVersion,
+        apiVersions: [...defaultCapabilities.apiVersions, ...flags['api-versions']],
+      };
+  const release = { name, namespace: await call.namespace(), isUpgrade: flags['is-upgrade'] };
+  return renderWith(call, { release, values, capabilities }, cluster, (options) => renderFiles(chart, options)).catch(
+    (error: unknown) => {
+      // Helm adds its advice only to errors of templates, not to those of values.
+      throw /^(values don't meet|chart dependencies)/.test(textInside(error)) ? error : withAdvice(call, error);
+    },
+  );
+}
+
+/** With --debug, prints what is not YAML before it rejects. */
+async function sorted(call: TemplateCall, { files }: RenderedFiles) {
+  try {
+    return sortManifests(files, (text) => void call.tell(text));
+  } catch (error) {
+    const written = files.filter(({ text }) => text.trim() !== '').map(({ name, text }) => ({ source: name, text }));
+    if (call.flags.debug) await call.print(manifestText(written).trim());
+    throw withAdvice(call, error);
+  }
+}
+
+const withAdvice = ({ flags }: TemplateCall, error: unknown) =>
+  flags.debug ? error : new Error(`${textInside(error)}\n\nUse --debug flag to render out invalid YAML`);
+
+function only(text: string, patterns: readonly string[]): string {
+  const documents = splitManifests(text);
+  return patterns
+    .flatMap((typed) => {
+      const pattern = typed.replaceAll('\\', '/');
+      const matches = compileGlob(pattern, 'path');
+      const found = documents.filter((one) => matches?.(/# Source: [^/]+\/(.+)/.exec(one.text)?.[1] ?? ''));
+      return found.length > 0 ? found : fail(`could not find template ${pattern} in chart`);
+    })
+    .map((one) => `---\n${one.text}\n`)
+    .join('');
+}
+
+async function writeFiles({ machine, flags, print }: TemplateCall, documents: readonly Document[]): Promise<void> {
+  const texts = new Map<string, string>();
+  for (const document of documents) {
+    const path = machine.files.join(flags['output-dir'], document.source);
+    texts.set(path, (texts.get(path) ?? '') + manifestText([document]));
+    await print(`wrote ${path}`);
+  }
+  for (const [path, text] of texts) await writeAnew(machine.files, path, text);
+  await print('');
+}

@@ -1,0 +1,41 @@
+import { textInside } from '../kubectl/index.ts';
+
+/** Ends a command. The message is Helm's. The hint is ours, and is printed below it. */
+export class HelmError extends Error {
+  readonly hint: string;
+  constructor(message: string, hint = '') {
+    super(message);
+    this.hint = hint;
+  }
+}
+
+/** Ends the command with exit code 1. */
+export function fail(message: string, hint = ''): never {
+  throw new HelmError(message, hint);
+}
+
+/** The hint of an error, or ''. */
+export const hintOf = (error: unknown): string => (error instanceof HelmError ? error.hint : '');
+
+/** Puts words before an error's message, and keeps its hint. */
+export const wrapped = (words: string, error: unknown) =>
+  new HelmError(`${words}: ${textInside(error)}`, hintOf(error));
+
+/** For `catch`: throws the error again with these words before it. */
+export const failWith =
+  (words: string) =>
+  (error: unknown): never => {
+    throw wrapped(words, error);
+  };
+
+/** Throws the errors as one, if there are any. */
+export function failWithAll(errors: readonly unknown[], separator: string, words = ''): void {
+  if (errors.length > 0) fail(words + errors.map(textInside).join(separator), errors.map(hintOf).find(Boolean));
+}
+
+/** Refuses something that only the real helm has. */
+export const lacking = (what: string): never =>
+  fail(
+    `Drydock's built-in helm does not have ${what}`,
+    'Install the real helm. The terminal "Drydock" then uses it for the lab, and your releases stay.',
+  );

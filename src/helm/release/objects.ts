@@ -1,0 +1,127 @@
+/** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
+import { hasReason, isJsonObject, type KubernetesObject } from '../../api/index.ts';
+import { messageOf } from '../../base/index.ts';
+import { CommandError, type Place, placePath, readDocuments } from '../../kubectl/index.ts';
+import { fail, failWith } from '../errors.ts';
+import type { Cluster, Release } from './release.ts';
+
+/** An object as a manifest has it, and its place in the cluster. */
+export interface Item extends Place {
+  readonly object: KubernetesObject;
+}
+
+/** Reads a manifest. Rejects if the server does not know one of its kinds. */
+export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly Item[]> {
+  const items: Item[] = [];
+  for await (const document of readDocuments(manifest)) {
+    if (!isJsonObject(document)) continue;
+    const isList = String(document['kind']).endsWith('List') && Array.isArray(document['items']);
+    for (const object of (isList ? document['items'] : [document]) as readonly KubernetesObject[])
+      items.push(await itemOf(cluster, object));
+  }
+  return items;
+}
+
+async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesObject): Promise<Item> {
+  const { apiVersion, kind, metadata } = object;
+  if (!apiVersion || !kind) {
+    const missing = [...(apiVersion ? [] : ['apiVersion not set']), ...(kind ? [] : ['kind not set'])];
+    fail(`error validating "": error validating data: ${missing.length === 1 ? missing : `[${missing.join(', ')}]`}`);
+  }
+  const name: unknown = metadata?.name ?? '';
+  if (typeof name !== 'string')
+    fail(
+      `unable to decode "": json: cannot unmarshal ${typeof name === 'boolean' ? 'bool' : typeof name} into Go struct field ObjectMeta.metadata.name of type string`,
+      'YAML reads y, no and 123 as other things than texts. Put the name in quotes.',
+    );
+  const mapping = await mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
+    if (!(error instanceof CommandError)) throw error;
+    return fail(
+      `resource mapping not found for name: "${name}" namespace: "${metadata?.namespace ?? ''}" from "": ${messageOf(error)}\nensure CRDs are installed first`,
+    );
+  });
+  const namespace = mapping.namespaced ? metadata?.namespace || usual : '';
+  const { namespace: _, ...rest } = metadata ?? {};
+  return { mapping, namespace, name, object: { ...object, metadata: namespace ? { ...rest, namespace } : rest } };
+}
+
+/** The objects of a release, with the label and the annotations that say whose they are. */
+export async function ownItems(cluster: Cluster, release: Release, whose: string): Promise<readonly Item[]> {
+  const items = await plainItems(cluster, release, whose);
+  const marks = marksOf(release);
+  return items.map(({ object: { metadata, ...object }, ...place }) => ({
+    ...place,
+    object: {
+      ...object,
+      metadata: {
+        ...metadata,
+        labels: { ...metadata.labels, ...marks.labels },
+        annotations: { ...metadata.annotations, ...marks.annotations },
+      },
+    },
+  }));
+}
+
+/** The objects of a release as its manifest has them. `whose` is for the error: 'current release'. */
+export const plainItems = (cluster: Cluster, { manifest }: Release, whose: string) =>
+  itemsOf(cluster, manifest).catch(failWith(`unable to build kubernetes objects from ${whose} manifest`));
+
+const marksOf = ({ name, namespace }: Release) => ({
+  labels: { 'app.kubernetes.io/managed-by': 'Helm' },
+  annotations: { 'meta.helm.sh/release-name': name, 'meta.helm.sh/release-namespace': namespace },
+});
+
+/** The same for all versions of a kind. */
+export const keyOf = ({ mapping, namespace, name }: Place) => `${mapping.group}/${mapping.kind}/${namespace}/${name}`;
+
+/** The object as the cluster has it now, or undefined. */
+export async function liveObject({ api }: Cluster, place: Place): Promise<KubernetesObject | undefined> {
+  if (place.name === '') return undefined;
+  return api.get(placePath(place)).catch((error: unknown) => {
+    if (hasReason(error, 'NotFound')) return undefined;
+    throw error;
+  });
+}
+
+/** True if Helm must not delete the object. */
+export const isKept = ({ metadata }: KubernetesObject): boolean =>
+  String(metadata.annotations?.['helm.sh/resource-policy']).trim().toLowerCase() === 'keep';
+
+/** Returns those of the items that exist already. Rejects if one is somebody else's, unless the release may take it. */
+export async function adoptable(
+  cluster: Cluster,
+  release: Release,
+  items: readonly Item[],
+  takesOwnership: boolean,
+): Promise<readonly Item[]> {
+  const existing: Item[] = [];
+  for (const item of items) {
+    const what = `${item.mapping.kind} "${item.name}" in namespace "${item.namespace}"`;
+    const live = await liveObject(cluster, item).catch(
+      failWith(`could not get information about the resource ${what}`),
+    );
+    if (live === undefined) continue;
+    const problems = takesOwnership ? [] : ownershipProblems(live, release);
+    if (problems.length > 0)
+      fail(
+        `${what} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`,
+        `This release did not create the ${item.mapping.kind}. Delete it, give yours another name, or add --take-ownership.`,
+      );
+    existing.push(item);
+  }
+  return existing;
+}
+
+function ownershipProblems({ metadata }: KubernetesObject, release: Release): readonly string[] {
+  return (['labels', 'annotations'] as const).flatMap((part) =>
+    Object.entries(marksOf(release)[part]).flatMap(([key, wanted]) => {
+      const actual = metadata[part]?.[key];
+      if (actual === wanted) return [];
+      const problem =
+        actual === undefined
+          ? `missing key "${key}": must be set to "${wanted}"`
+          : `key "${key}" must equal "${wanted}": current value is ${JSON.stringify(actual)}`;
+      return `${part.slice(0, -1)} validation error: ${problem}`;
+    }),
+  );
+}

@@ -1,0 +1,3 @@
+settings:
+  colour: blue
+  size: 2

@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: {{ .Values.kind }}
+metadata:
+  name: {{ required "give a name" .Values.name }}
+{{ .Values.line }}

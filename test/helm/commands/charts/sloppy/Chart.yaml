@@ -1,0 +1,5 @@
+apiVersion: v1
+name: sloppy
+version: 1.0
+type: application
+owner: me

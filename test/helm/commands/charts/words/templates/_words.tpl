@@ -1,0 +1,1 @@
+{{- define "words.hello" }}hello from {{ .Chart.Name }}{{ end }}
