@@ -70,6 +70,7 @@ export const bundles: readonly BuildOptions[] = [
   },
   { ...node, entryPoints: { 'extension-main': 'src/extension/main.ts' }, external: ['vscode'], outdir: 'dist' },
   { ...node, entryPoints: { 'language-server': 'src/language/server.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { 'chart-language': 'src/language/chart/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { cli: 'src/cli/launch.ts', drydock: 'src/cli/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { kubectl: 'src/kubectl/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { helm: 'src/helm/main.ts' }, outdir: 'dist' },

@@ -46,6 +46,7 @@ export const commandIds = [
   'drydock.showMore',
   'drydock.refresh',
   'drydock.newManifest',
+  'drydock.showRendered',
   'drydock.runWorkflow',
   'drydock.openLesson',
   'drydock.resetLesson',

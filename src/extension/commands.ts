@@ -7,6 +7,7 @@ import { labCommands } from './lab-commands.ts';
 import { lessonCommands } from './lesson-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
 import { objectCommands } from './object-commands.ts';
+import { chartCommands } from './chart-preview.ts';
 import { workflowCommands } from './workflow-commands.ts';
 
 /** What each command of command-ids.ts does. A feature with several commands has a file of its own. */
@@ -19,6 +20,7 @@ export function createCommands(parts: Parts): Commands {
     ...applicationCommands(parts),
     ...lessonCommands(parts),
     ...workflowCommands(parts),
+    ...chartCommands(parts),
     'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),
     'drydock.openGraph': () => graph.show(),
     'drydock.openTerminal': async () => terminal.open(await lessonPanel.terminalPlace()),

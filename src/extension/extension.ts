@@ -77,8 +77,8 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
       used();
   };
   // Other extensions give workflows and the templates of charts a language of their own.
-  const isYaml = ({ languageId }: vscode.TextDocument) =>
-    ['yaml', 'github-actions-workflow', 'helm'].includes(languageId);
+  const isYaml = ({ languageId, fileName }: vscode.TextDocument) =>
+    ['yaml', 'github-actions-workflow', 'helm'].includes(languageId) || fileName.endsWith('_helpers.tpl');
   context.subscriptions.push(
     clusterView,
     lessonView,

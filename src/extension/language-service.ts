@@ -9,6 +9,8 @@ import {
   type LanguageServerOptions,
   type ExplainResult,
   type FieldProblem,
+  type FileParams,
+  type RenderedResult,
   type LineRange,
   type ManifestsParams,
   type ManifestsResult,
@@ -16,6 +18,7 @@ import {
   questions,
   requests,
 } from '../language/index.ts';
+import { readChart } from './chart-folder.ts';
 import { currentLanguage } from './l10n.ts';
 import type { LanguageAnswers } from './language-answers.ts';
 import { givesAnswer, type Riddle } from './riddle.ts';
@@ -32,6 +35,8 @@ export interface LanguageService extends Disposable {
   /** How a text changes if fields of one of its documents change. */
   change(text: string, index: number, changes: readonly FieldChange[]): Promise<ChangeResult['edit']>;
   stringify(object: unknown): Promise<string>;
+  /** The output of an open template of a Helm chart. */
+  rendered(uri: vscode.Uri): Promise<RenderedResult>;
   setCustomKinds(kinds: readonly CustomKind[]): Promise<void>;
   /** Tells the server, if it runs, that the cluster may now say something else about manifests. */
   clusterChanged(): void;
@@ -61,11 +66,17 @@ export function createLanguageService(
         'Drydock',
         { run: { module, transport: TransportKind.ipc }, debug: { module, transport: TransportKind.ipc } },
         {
-          documentSelector: [{ language: 'yaml' }],
+          documentSelector: [
+            { language: 'yaml' },
+            { language: 'helm' },
+            { scheme: 'file', pattern: '**/templates/**/{_*.tpl,NOTES.txt}' },
+          ],
           outputChannel: log,
           initializationOptions: options,
           synchronize: {
-            fileEvents: vscode.workspace.createFileSystemWatcher('{**/*.yaml,**/*.yml,**/lessons/*/*.md}'),
+            fileEvents: vscode.workspace.createFileSystemWatcher(
+              '{**/*.yaml,**/*.yml,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
+            ),
           },
           middleware: {
             handleDiagnostics: (uri, all, show) =>
@@ -79,6 +90,7 @@ export function createLanguageService(
       client.onRequest(questions.dryRun, answers.dryRun);
       client.onRequest(questions.liveObjects, answers.liveObjects);
       client.onRequest(questions.neighbours, answers.neighbours);
+      client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
       client.onDidChangeState(({ newState }) => {
         if (newState === State.Stopped) log.warn('the language server stopped'); // the client starts it again
         if (newState === State.Running && customKinds.length > 0)
@@ -115,6 +127,7 @@ export function createLanguageService(
       return result.edit;
     },
     stringify: async (object) => (await start()).sendRequest<string>(requests.stringify, { object }),
+    rendered: async (uri) => (await start()).sendRequest<RenderedResult>(requests.rendered, { uri: uri.toString() }),
     async setCustomKinds(kinds) {
       customKinds = kinds;
       await (await start()).sendNotification(requests.customKinds, { kinds });

@@ -19,6 +19,7 @@ import type { LabSession } from './session.ts';
 import { readSettings } from './settings.ts';
 import { createStatusBar } from './status-bar.ts';
 import type { Texts } from './texts.ts';
+import { createChartLenses } from './chart-preview.ts';
 import { createWorkflowLenses } from './workflow-commands.ts';
 import { findPlaces } from './window-lab.ts';
 import { createParts, type Parts } from './parts.ts';
@@ -144,6 +145,7 @@ function startWatchers({
   );
   keep(createGlossaryHover(library.glossary));
   keep(createWorkflowLenses());
+  keep(createChartLenses());
   keep(createStatusBar(chosen, reasons, shell.status));
   keep(
     reasons.onDidChange(() => {

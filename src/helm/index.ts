@@ -30,6 +30,6 @@ export {
 export { compareVersions, isInRange, parseVersion } from './chart/semver.ts';
 export { mergeValues, toPlain } from './chart/tables.ts';
 export { parseValues, userValues, type ValueFlags } from './chart/user-values.ts';
-export type { Lookup } from './functions/chart-functions.ts';
+export { chartFunctions, type Lookup } from './functions/chart-functions.ts';
 export { jsonText, yamlText } from './functions/write.ts';
 export { nodeChartHost } from './node/chart-host.ts';

@@ -7,7 +7,7 @@ import { snippets } from './snippets.ts';
 /** One suggestion of what to write. */
 export interface Completion {
   readonly label: string;
-  readonly kind: 'field' | 'value' | 'kind' | 'snippet';
+  readonly kind: 'field' | 'value' | 'kind' | 'snippet' | 'function';
   /** Shown beside the label, e.g. the type. */
   readonly detail: string;
   readonly replace: TextRange;
@@ -19,6 +19,8 @@ export interface Completion {
    * Names the type or field whose documentation belongs here. It is only loaded if the user looks at this suggestion.
    */
   readonly documents?: { readonly type: string; readonly field?: string };
+  /** Documentation that is known already. */
+  readonly markdown?: string;
 }
 
 /** The suggestions for an offset of the file. None in documents that are not manifests. */

@@ -78,6 +78,7 @@ export type ProblemCode =
   | 'bad-value'
   | 'rule'
   | 'lesson'
+  | 'template'
   | 'selects-nothing'
   | 'not-there'
   | 'same-name'

@@ -13,6 +13,8 @@ export const requests = {
   change: 'drydock/change',
   /** StringifyParams → string */
   stringify: 'drydock/stringify',
+  /** FileParams → RenderedResult */
+  rendered: 'drydock/rendered',
   /** KindsParams, a notification: kinds that the cluster serves beyond the built-in ones. */
   customKinds: 'drydock/customKinds',
   /** A notification: the cluster has started, stopped or changed. */
@@ -27,6 +29,8 @@ export const questions = {
   liveObjects: 'drydock/liveObjects',
   /** NeighboursParams → NeighboursResult */
   neighbours: 'drydock/neighbours',
+  /** FileParams → ChartResult */
+  chart: 'drydock/chart',
 } as const;
 
 /** An error of the API server. The field is empty if the error is about the whole object. */
@@ -62,6 +66,25 @@ export interface NeighboursResult {
   /** The texts by URI. */
   readonly texts: Readonly<Record<string, string>>;
 }
+
+export interface FileParams {
+  readonly uri: string;
+}
+
+/** The Helm chart that a file belongs to: its folder's URI, the file's path there, and all its files in base64. */
+export interface ChartResult {
+  readonly chart?: { readonly folder: string; readonly file: string; readonly files: Readonly<Record<string, string>> };
+}
+
+/** The output of a chart's template, or why it has none. */
+export type RenderedResult = { readonly text: string } | { readonly error: string };
+
+/** True for the URI of a file that belongs to a chart if there is a Chart.yaml at the right place. */
+export const mayBeOfChart = (uri: string): boolean => /^file:.*\/(templates\/|(values|Chart)\.yaml$)/.test(uri);
+
+/** The paths of read-only texts that show a template's output begin with this. The template has their problems. */
+export const chartPreviewFolder = 'rendered';
+export const isChartPreview = (uri: string): boolean => uri.startsWith(`drydock-text:/${chartPreviewFolder}/`);
 
 /** The manifests in a text. */
 export interface ManifestsParams {

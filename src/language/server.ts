@@ -29,11 +29,15 @@ import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
 import { isLiveFile } from './live-file.ts';
 import { listManifests } from './manifests.ts';
 import type { SharedWord } from './navigate.ts';
+import { OpenCharts } from './open-charts.ts';
 import { inPlainWords } from './plain-words.ts';
 import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
 import {
   type ChangeParams,
   type ChangeResult,
+  type ChartResult,
+  type FileParams,
+  type RenderedResult,
   type KindsParams,
   type LanguageServerOptions,
   type DryRunParams,
@@ -45,6 +49,7 @@ import {
   type LiveObjectsResult,
   type NeighboursParams,
   type NeighboursResult,
+  mayBeOfChart,
   questions,
   type ManifestsParams,
   type ManifestsResult,
@@ -62,17 +67,24 @@ const files = new Map<string, TextFile>();
 /** Files that were deleted, and not edited since. VS Code may keep them open for minutes, also without a tab. */
 const deleted = new Set<string>();
 const baseSchema = loadApiSchema();
+let schema = baseSchema;
 let translate: Translate = inEnglish;
 let workspace: LanguageWorkspace = createLanguageWorkspace(baseSchema, translate);
 /** The texts of the files around the open ones, by URI. */
 let neighbours: ReadonlyMap<string, string> = new Map();
 
+/** These open the suggestions only inside the {{ }} of a chart. */
+const templateTriggers = ['.', '"', '$'];
 const fixAllKind = `${CodeActionKind.SourceFixAll}.drydock`;
 const severities: Readonly<Record<Problem['severity'], DiagnosticSeverity>> = {
   error: DiagnosticSeverity.Error,
   warning: DiagnosticSeverity.Warning,
   information: DiagnosticSeverity.Information,
   faded: DiagnosticSeverity.Hint,
+};
+const schedule = (delayMs: number, run: () => void) => {
+  const timer = setTimeout(run, delayMs);
+  return { dispose: () => clearTimeout(timer) };
 };
 const checks = createClusterChecks(
   () => workspace,
@@ -83,18 +95,29 @@ const checks = createClusterChecks(
       (await connection.sendRequest<LiveObjectsResult>(questions.liveObjects, { kind } satisfies LiveObjectsParams))
         .objects,
   },
-  (delayMs, run) => {
-    const timer = setTimeout(run, delayMs);
-    return { dispose: () => clearTimeout(timer) };
-  },
+  schedule,
   (uri) => publishSoon(uri),
 );
+const charts = new OpenCharts({
+  ask: (uri) => connection.sendRequest<ChartResult>(questions.chart, { uri } satisfies FileParams),
+  load() {
+    const file = './chart-language.js'; // a bundle of its own, which the bundler must not follow
+    return (require(file) as typeof import('./chart/main.ts')).openChart;
+  },
+  textOf: (uri) => files.get(uri)?.text,
+  schema: () => schema,
+  translate: (...message) => translate(...message),
+  schedule,
+  show: (uri) => publishSoon(uri),
+  release: (uri) => changedFile(uri),
+});
 
 const completionKinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
   field: CompletionItemKind.Property,
   value: CompletionItemKind.EnumMember,
   kind: CompletionItemKind.Class,
   snippet: CompletionItemKind.Snippet,
+  function: CompletionItemKind.Function,
 };
 
 connection.onInitialize((params) => {
@@ -104,7 +127,7 @@ connection.onInitialize((params) => {
   return {
     capabilities: {
       textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
-      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ':', '-'] },
+      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ':', '-', ...templateTriggers] },
       hoverProvider: true,
       codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix, fixAllKind] },
       definitionProvider: true,
@@ -116,6 +139,7 @@ connection.onInitialize((params) => {
 
 connection.onDidOpenTextDocument(({ textDocument }) => {
   setFile(textDocument.uri, createTextFile(textDocument.text));
+  void charts.read(textDocument.uri);
   changedFile(textDocument.uri);
   if (workspace.manifests(textDocument.text).length > 0) void readNeighbours();
 });
@@ -136,6 +160,7 @@ connection.onDidCloseTextDocument(({ textDocument }) => {
   files.delete(textDocument.uri);
   deleted.delete(textDocument.uri);
   workspace.close(textDocument.uri);
+  charts.close(textDocument.uri);
   void connection.sendDiagnostics({ uri: textDocument.uri, diagnostics: [] });
 });
 
@@ -161,6 +186,7 @@ function setFile(uri: string, file: TextFile): void {
 
 function changedFile(uri: string): void {
   deleted.delete(uri);
+  if (charts.has(uri)) return charts.changed(uri);
   publishSoon(uri);
   if (!isLiveFile(uri)) checks.changed(uri);
 }
@@ -182,7 +208,7 @@ function publishChanged(): void {
     }
     void connection.sendDiagnostics({
       uri,
-      diagnostics: workspace.problems(uri).map((problem) => toDiagnostic(file, problem)),
+      diagnostics: (charts.has(uri) ? charts : workspace).problems(uri).map((problem) => toDiagnostic(file, problem)),
     });
   }
 }
@@ -249,7 +275,7 @@ connection.onCodeAction(({ textDocument: { uri }, context }): CodeAction[] => {
 
 function fixAllAction(uri: string): CodeAction[] {
   const file = files.get(uri);
-  if (file === undefined) return [];
+  if (file === undefined || charts.has(uri)) return [];
   const mended = workspace.fixAll(file.text);
   if (mended === file.text) return [];
   const { range, newText } = differenceOf(file.text, mended);
@@ -257,7 +283,11 @@ function fixAllAction(uri: string): CodeAction[] {
   return [{ title: translate('Fix all problems'), kind: fixAllKind, edit: { changes: { [uri]: edits } } }];
 }
 
-connection.onDefinition(({ textDocument, position }) => toLocations(wordAt(textDocument.uri, position)?.definitions));
+connection.onDefinition(({ textDocument: { uri }, position }) => {
+  const inChart = charts.definition(uri, textOf(uri).offsetAt(position));
+  if (inChart === undefined) return toLocations(wordAt(uri, position)?.definitions);
+  return { uri: inChart.uri, range: createTextFile(inChart.text).rangeAt(inChart.range) };
+});
 connection.onReferences(({ textDocument, position }) => toLocations(wordAt(textDocument.uri, position)?.places));
 connection.onPrepareRename(({ textDocument, position }) => {
   const word = wordAt(textDocument.uri, position);
@@ -278,13 +308,17 @@ function wordAt(uri: string, position: Place): SharedWord | undefined {
 const toLocations = (places: SharedWord['places'] = []) =>
   places.map(({ file, range }) => ({ uri: file, range: textOf(file).rangeAt(range) }));
 
-connection.onCompletion(({ textDocument, position }): CompletionItem[] => {
+connection.onCompletion(({ textDocument, position, context }): CompletionItem[] => {
   const file = files.get(textDocument.uri);
   if (file === undefined) return [];
   const offset = file.offsetAt(position);
-  const items = isLessonFile(textDocument.uri)
-    ? completeLesson(file.text, offset)
-    : workspace.complete(textDocument.uri, offset);
+  const isForTemplate = templateTriggers.includes(context?.triggerCharacter ?? '');
+  if (isForTemplate && !charts.has(textDocument.uri)) return [];
+  const items = charts.has(textDocument.uri)
+    ? charts.complete(textDocument.uri, offset, isForTemplate)
+    : isLessonFile(textDocument.uri)
+      ? completeLesson(file.text, offset)
+      : workspace.complete(textDocument.uri, offset);
   return items.map((item) => ({
     label: item.label,
     kind: completionKinds[item.kind],
@@ -295,6 +329,7 @@ connection.onCompletion(({ textDocument, position }): CompletionItem[] => {
     insertTextMode: InsertTextMode.adjustIndentation,
     textEdit: { range: file.rangeAt(item.replace), newText: item.insert },
     ...(item.documents === undefined ? {} : { data: item.documents }),
+    ...(item.markdown ? { documentation: { kind: MarkupKind.Markdown, value: item.markdown } } : {}),
     // after "key: ", suggestions for the value open at once
     ...(item.kind === 'field' && item.insert.endsWith(': ')
       ? { command: { title: '', command: 'editor.action.triggerSuggest' } }
@@ -310,7 +345,10 @@ connection.onCompletionResolve(async (item) => {
 
 connection.onHover(async ({ textDocument, position }) => {
   const file = files.get(textDocument.uri);
-  const hover = file === undefined ? undefined : await workspace.hover(textDocument.uri, file.offsetAt(position));
+  const hover =
+    file === undefined
+      ? undefined
+      : await (charts.has(textDocument.uri) ? charts : workspace).hover(textDocument.uri, file.offsetAt(position));
   return file === undefined || hover === undefined
     ? null
     : { range: file.rangeAt(hover.range), contents: { kind: MarkupKind.Markdown, value: hover.markdown } };
@@ -355,15 +393,24 @@ function editOf(before: string, after: string): LineEdit {
   return { range: createTextFile(before).rangeAt(range), newText };
 }
 
+connection.onRequest<RenderedResult, void>(
+  requests.rendered,
+  async ({ uri }: FileParams): Promise<RenderedResult> =>
+    (await charts.rendered(uri)) ?? { error: 'Chart.yaml file is missing' },
+);
+
 connection.onRequest(requests.stringify, ({ object }: StringifyParams): string => stringifyObject(object));
 
 connection.onNotification(requests.customKinds, ({ kinds }: KindsParams) => {
-  workspace.setSchema(withCustomKinds(baseSchema, kinds));
+  schema = withCustomKinds(baseSchema, kinds);
+  workspace.setSchema(schema);
   for (const uri of files.keys()) changed.add(uri);
   setImmediate(publishChanged);
 });
 
-connection.onNotification(requests.clusterChanged, () => checks.restart(files.keys()));
+connection.onNotification(requests.clusterChanged, () =>
+  checks.restart([...files.keys()].filter((uri) => !charts.has(uri))),
+);
 
 connection.onDidChangeWatchedFiles(({ changes }) => {
   for (const { uri, type } of changes) {
@@ -373,6 +420,8 @@ connection.onDidChangeWatchedFiles(({ changes }) => {
     void connection.sendDiagnostics({ uri, diagnostics: [] });
   }
   void readNeighbours();
+  if (changes.some(({ uri }) => mayBeOfChart(uri) || uri.endsWith('.tgz')))
+    for (const uri of files.keys()) void charts.read(uri);
 });
 
 connection.listen();

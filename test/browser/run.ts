@@ -13,6 +13,7 @@ import {
   webviewWith,
 } from '../../scripts/browser.ts';
 import { backupWalk } from './backup.ts';
+import { chartWalk } from './chart.ts';
 import { courseWalk } from './course.ts';
 import { firstMinuteWalk } from './first-minute.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
@@ -30,7 +31,7 @@ import { root } from '../../scripts/root.ts';
 
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] [workflow] takes only these walks.
+ * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] [workflow] [chart] takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -49,6 +50,7 @@ const walks = {
   raft: raftWalk,
   backup: backupWalk,
   workflow: workflowWalk,
+  chart: chartWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))

@@ -8,6 +8,7 @@ beforeAll(async () => void (await packageVsix()));
 
 it.each([
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
+  ['a chart in the editor', ['test/browser/run.ts', 'chart']],
   ['a workflow', ['test/browser/run.ts', 'workflow']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],

@@ -43,7 +43,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   'repo-server': ['helm', 'kubectl', 'api', 'base', 'world'],
   health: ['api', 'base'],
   prometheus: ['template', 'api', 'base', 'world'],
-  language: ['health', 'lessons', 'world', 'api', 'base', 'client'],
+  language: ['helm', 'template', 'health', 'lessons', 'world', 'api', 'base', 'client'],
   graph: ['health', 'api', 'base', 'client'],
   stories: ['health', 'api', 'base', 'client'],
   lessons: ['health', 'api', 'base', 'client'],

@@ -1,0 +1,4 @@
+{{/* The labels of all objects. */}}
+{{- define "web.labels" -}}
+app: {{ .Chart.Name }}
+{{- end }}
