@@ -1,4 +1,4 @@
-# The order of the course, and the lessons that do not exist yet. `needs` says what the cluster lacks for them.
+# The order of the course.
 chapters:
   - title: { en: Meeting Kubernetes, ko: 처음 만나는 쿠버네티스 }
     lessons: [why-containers, many-containers, desired-state, cluster-tour]
@@ -140,8 +140,3 @@ explains:
   - lesson: admission
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
     reasons: [refused-quota, refused]
-coming:
-  monitoring:
-    title: { en: What to look at, ko: 무엇을 볼 것인가 }
-    needs: { en: Nothing collects and draws metrics yet., ko: 메트릭을 모아서 그려 주는 도구가 아직 없습니다. }
-    covers: [prometheus, grafana, which-metrics]

@@ -106,6 +106,7 @@ export const bundles: readonly BuildOptions[] = [
     ...browser,
     entryPoints: {
       'webview/course': 'webview/course/main.ts',
+      'webview/dashboard': 'webview/dashboard/main.ts',
       'webview/graph': 'webview/graph/main.ts',
       'webview/lesson': 'webview/lesson/main.ts',
       'webview/welcome': 'webview/welcome/main.ts',

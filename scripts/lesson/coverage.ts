@@ -28,7 +28,7 @@ export function coverageOf({ coming }: Course, lessons: readonly Lesson[]): stri
   return [
     '# Where the course teaches what',
     '',
-    `Lessons teach ${count} of the ${known.size} concepts of the five study documents. The others belong to lessons that are coming.`,
+    `Lessons teach ${count} of the ${known.size} concepts of the five study documents.${coming.size === 0 ? '' : ' The others belong to lessons that are coming.'}`,
     '',
     '`npm run lesson -- coverage` makes this page from `concepts.yaml` and the `covers` of each step.',
     ...lines,

@@ -156,7 +156,7 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
 
 function copyValue({ sessions }: Desk, id: string, output: string): void {
   const ask = sessions[0].state.step.asks.find((other) => other.id === id);
-  const word = output.split(/\s+/).find((other) => ask?.fits(other));
+  const word = output.split(/[\s"]+/).find((other) => ask?.fits(other));
   assert(word !== undefined, `no printed word fits "${id}"`);
   for (const session of sessions) session.write(id, word);
 }

@@ -19,6 +19,8 @@ export const commandIds = [
   'drydock.deleteManifests',
   'drydock.showInGraph',
   'drydock.openGraph',
+  'drydock.openDashboard',
+  'drydock.connectMonitoring',
   'drydock.showRaft',
   'drydock.follow',
   'drydock.followPacket',

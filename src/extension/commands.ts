@@ -6,6 +6,7 @@ import { applicationCommands } from './application-commands.ts';
 import { labCommands } from './lab-commands.ts';
 import { lessonCommands } from './lesson-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
+import { monitoringCommands } from './monitoring-commands.ts';
 import { objectCommands } from './object-commands.ts';
 import { chartCommands } from './chart-preview.ts';
 import { workflowCommands } from './workflow-commands.ts';
@@ -19,6 +20,7 @@ export function createCommands(parts: Parts): Commands {
     ...objectCommands(parts),
     ...applicationCommands(parts),
     ...lessonCommands(parts),
+    ...monitoringCommands(parts),
     ...workflowCommands(parts),
     ...chartCommands(parts),
     'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),

@@ -10,11 +10,20 @@ export function editorColumn(): vscode.ViewColumn {
 
 /** Finds a column for a lesson: beside the graph if that is in sight, and otherwise beside the user's editor. */
 export function lessonColumn(): vscode.ViewColumn {
-  const graph = vscode.window.tabGroups.all.find(
-    ({ activeTab }) =>
-      activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith('drydock.graph'),
-  );
-  return graph === undefined || graph.viewColumn === vscode.ViewColumn.One
+  return (graphColumn() ?? vscode.ViewColumn.One) === vscode.ViewColumn.One
     ? vscode.ViewColumn.Beside
     : vscode.ViewColumn.One;
+}
+
+/** Finds a column for dashboards: that of the graph, so that a lesson stays in sight, or else beside the user's editor. */
+export function dashboardColumn(): vscode.ViewColumn {
+  const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;
+  return graphColumn() ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
+}
+
+function graphColumn(): vscode.ViewColumn | undefined {
+  return vscode.window.tabGroups.all.find(
+    ({ activeTab }) =>
+      activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith('drydock.graph'),
+  )?.viewColumn;
 }

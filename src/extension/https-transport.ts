@@ -200,7 +200,8 @@ function toStatusError(code: number, answer: unknown): StatusError {
     return newStatusError(
       code,
       reasonOf(code),
-      typeof answer === 'string' && answer !== '' ? answer : `the server answered ${code}`,
+      [answer, fields?.['error']].find((text): text is string => typeof text === 'string' && text !== '') ??
+        `the server answered ${code}`,
     );
   return new StatusError({
     ...(fields as ConstructorParameters<typeof StatusError>[0]),

@@ -1,5 +1,6 @@
 import type { LessonReach } from '../lessons/index.ts';
 import { openExec } from './exec-channel.ts';
+import { askPrometheus } from './prometheus-services.ts';
 import type { ClusterSession } from './session.ts';
 
 /** A page that a lesson reads may take this long. */
@@ -7,7 +8,7 @@ const pageMsMax = 2000;
 /** Checks read only the start of an answer, in bytes: a server may send without end. */
 const answerBytesMax = 64 * 1024;
 
-/** How the checks of a lesson reach logs, pages on this machine, and programs in pods. */
+/** How the checks of a lesson reach logs, pages on this machine, Prometheus, and programs in pods. */
 export function createLessonReach({ transport }: Pick<ClusterSession, 'transport'>): LessonReach {
   const podPath = (namespace: string, pod: string) =>
     `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(pod)}`;
@@ -30,6 +31,11 @@ export function createLessonReach({ transport }: Pick<ClusterSession, 'transport
         if (length > answerBytesMax) break;
       }
       return Buffer.concat(start).toString('utf8');
+    },
+    async countSeries(namespace, query) {
+      const service = { namespace, name: 'prometheus', port: 9090 };
+      const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);
+      return (JSON.parse(answer) as { readonly data: { readonly result: readonly unknown[] } }).data.result.length;
     },
     runInPod: (namespace, pod, command) =>
       new Promise((resolve, reject) => {

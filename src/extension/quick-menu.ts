@@ -43,6 +43,7 @@ export async function showQuickMenu(
         ]
       : [
           item('type-hierarchy', t('Open Graph'), 'drydock.openGraph'),
+          item('graph-line', t('Open Dashboard'), 'drydock.openDashboard'),
           item('terminal', t('Open Drydock Terminal'), 'drydock.openTerminal'),
           item('new-file', t('New Manifest'), 'drydock.newManifest'),
           item('map', t('Course Map'), 'drydock.openCourse'),

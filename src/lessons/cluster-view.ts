@@ -9,7 +9,7 @@ export interface ClusterView {
   logLines(podUid: string): readonly string[];
   /** The latest requests to the API server that a check asks for, oldest first. */
   requests(checkId: string): readonly RequestTrace[];
-  /** What was answered to the question of a check: a page, or `yes` and `no`. */
+  /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
   /** What the learner has written for a check. */
   written(checkId: string): string | undefined;

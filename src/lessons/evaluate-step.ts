@@ -142,6 +142,10 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
         ? passed
         : missing('{0} answers, but without “{1}”.', check.url, check.contains);
     }
+    case 'promql':
+      if (check.query.includes('…')) return missing('Your answer is missing.');
+      if (view.answer(check.id) === undefined) return missing('Prometheus does not answer yet.');
+      return view.answer(check.id) === '0' ? missing('Prometheus does not show this yet.') : passed;
     case 'access': {
       const answer = view.answer(check.id);
       if (answer === (check.allowed ? 'yes' : 'no')) return passed;

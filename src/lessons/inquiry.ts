@@ -16,6 +16,8 @@ export interface LessonReach {
   readLog(namespace: string, pod: string, sinceTime: string | undefined, container: string): Promise<string>;
   /** Reads a page from this machine. Rejects if nothing answers. */
   readPage(url: string): Promise<string>;
+  /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
+  countSeries(namespace: string, query: string): Promise<number>;
   /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */
   runInPod(namespace: string, pod: string, command: readonly string[]): Promise<string>;
 }
@@ -43,7 +45,7 @@ interface LogSoFar {
 
 const emptyLog: LogSoFar = { lines: [], unfinished: [], lastTime: undefined, lastCount: 0 };
 
-const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'access'];
+const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access'];
 
 /** True if a step needs an inquiry. */
 export function needsInquiry(checks: readonly LessonCheck[]): boolean {
@@ -114,6 +116,8 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
       for (const check of checks) {
         if (check.kind === 'request') await readRequests(check).catch(noAnswer);
         else if (check.kind === 'http') found.set(check.id, await readPages(check, view).catch(noAnswer));
+        else if (check.kind === 'promql')
+          found.set(check.id, await reach.countSeries(check.namespace, check.query).then(String, noAnswer));
         else if (check.kind === 'access') found.set(check.id, await mayAccess(check).catch(noAnswer));
       }
       // If a right has changed meanwhile, the answers may never have been true together.

@@ -33,6 +33,8 @@ export type LessonCheck = {
   | { readonly kind: 'packet'; readonly labelSelector: string }
   | RequestCheck
   | HttpCheck
+  /** The Service `prometheus` of the namespace finds at least one series for the query. */
+  | { readonly kind: 'promql'; readonly query: string }
   | AccessCheck
   | AnswerCheck
 );

@@ -124,6 +124,7 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
       times: check.has('times') ? Math.min(Number(numberAt(check.at('times'))), timesMax) : 1,
     }),
   },
+  promql: { fields: [], read: (check) => ({ kind: 'promql', query: check.at('promql').text() }) },
   access: {
     fields: ['user', 'allowed'],
     read(check) {

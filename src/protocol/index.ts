@@ -1,5 +1,6 @@
 export type { ObjectRef, SchedulingDecision } from '../api/index.ts';
 export * from './cluster-host.ts';
+export * from './dashboard-panel.ts';
 export * from './graph-panel.ts';
 export * from './lesson-panel.ts';
 export * from './menu-words.ts';

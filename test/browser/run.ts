@@ -15,11 +15,13 @@ import {
 import { backupWalk } from './backup.ts';
 import { chartWalk } from './chart.ts';
 import { courseWalk } from './course.ts';
+import { dashboardWalk } from './dashboard.ts';
 import { firstMinuteWalk } from './first-minute.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
+import { monitoringWalk } from './monitoring.ts';
 import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { restrictedWalk } from './restricted.ts';
@@ -31,7 +33,7 @@ import { root } from '../../scripts/root.ts';
 
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
- * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] [workflow] [chart] takes only these walks.
+ * With names from `walks` as its arguments, it takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -48,6 +50,8 @@ const walks = {
   course: courseWalk,
   windows: twoWindowsWalk,
   raft: raftWalk,
+  dashboard: dashboardWalk,
+  monitoring: monitoringWalk,
   backup: backupWalk,
   workflow: workflowWalk,
   chart: chartWalk,

@@ -18,7 +18,7 @@ const english = new Set(
   PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
   ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp
   Actions Argo CD CI repoURL
-  DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft CRI CNI NAT REST RBAC EKS AKS GKE
+  DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft PromQL CRI CNI NAT REST RBAC EKS AKS GKE
   GitHub AWS GCP Enter Ctrl-C A B MB Gi Mi m
   `
     .split(/\s+/)

@@ -28,6 +28,7 @@ describe('what users read', () => {
     ...textsIn('src/extension', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/health', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/graph', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
+    ...textsIn('src/dashboard', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/stories', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/language', /\btranslate\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('webview', /\btranslate\('((?:\\'|[^'])*)'/g),

@@ -16,7 +16,20 @@ export interface Program {
 export async function buildProgram(): Promise<Program> {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-program-'));
   await buildParts(
-    ['cli', 'kubectl', 'helm', 'docker', 'workflow', 'repo-server', 'etcdctl', 'yaml', 're2js', 'edit', 'pod-preload'],
+    [
+      'cli',
+      'kubectl',
+      'helm',
+      'docker',
+      'workflow',
+      'repo-server',
+      'etcdctl',
+      'yaml',
+      're2js',
+      'prometheus',
+      'edit',
+      'pod-preload',
+    ],
     folder,
   );
   return { cliPath: path.join(folder, 'cli.js'), remove: () => rm(folder, { recursive: true, force: true }) };

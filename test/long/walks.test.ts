@@ -10,6 +10,8 @@ it.each([
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
   ['a chart in the editor', ['test/browser/run.ts', 'chart']],
   ['a workflow', ['test/browser/run.ts', 'workflow']],
+  ['the dashboards', ['test/browser/run.ts', 'dashboard']],
+  ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],

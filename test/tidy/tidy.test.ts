@@ -45,6 +45,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   prometheus: ['template', 'api', 'base', 'world'],
   language: ['helm', 'template', 'health', 'lessons', 'world', 'api', 'base', 'client'],
   graph: ['health', 'api', 'base', 'client'],
+  dashboard: ['health', 'base'],
   stories: ['health', 'api', 'base', 'client'],
   lessons: ['health', 'api', 'base', 'client'],
   protocol: ['health', 'graph', 'api', 'base'],
@@ -61,7 +62,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
     'base',
     'world',
   ],
-  webview: ['protocol', 'health', 'graph', 'base'],
+  webview: ['protocol', 'health', 'graph', 'dashboard', 'base'],
 };
 
 /** Folders that may use Node's own modules. */

@@ -21,6 +21,10 @@ export function element(tag: string, attributes: Attributes, ...children: readon
   return result;
 }
 
+/** A text whose parts between backticks are code. */
+export const withCode = (text: string): readonly (Node | string)[] =>
+  text.split('`').map((part, index) => (index % 2 === 0 ? part : element('code', {}, part)));
+
 /** Makes an SVG element. */
 export function svg(tag: string, attributes: Readonly<Record<string, string | number>> = {}): SVGElement {
   const made = document.createElementNS('http://www.w3.org/2000/svg', tag);

@@ -1,4 +1,4 @@
-import { withParticles } from '../../src/base/index.ts';
+import { ownValue, withParticles } from '../../src/base/index.ts';
 
 let table: Readonly<Record<string, string>> = {};
 
@@ -10,6 +10,6 @@ export function setStrings(strings: Readonly<Record<string, string>>): void {
 /** An English text in the user's language, with {0}, {1} … filled in. */
 export function translate(text: string, ...values: readonly (string | number)[]): string {
   return withParticles(
-    (table[text] ?? text).replace(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)] ?? '')),
+    (ownValue(table, text) ?? text).replace(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)] ?? '')),
   );
 }

@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/index.ts';
 import type { Process, Program } from '../process/process.ts';
+import { countingShop } from './counting-shop.ts';
 import { flag, serve, text } from './demo-servers.ts';
 import { type App, escapeHtml, htmlPage } from './http/html-page.ts';
 import { digitsMax, pi } from './perl.ts';
@@ -44,6 +45,7 @@ const apps = new Map(
     ...storingApps,
     page,
     todo: todoApp,
+    shop: countingShop,
     placeholder: (process) => {
       process.post(1, readText(process, '/pages/index') ?? '');
       return page(process);

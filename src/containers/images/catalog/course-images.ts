@@ -95,6 +95,7 @@ export const courseImages: readonly ImageSpec[] = [
   placeholder('registry.k8s.io/goproxy:0.1 k8s.gcr.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080),
   page('registry.k8s.io/serve_hostname k8s.gcr.io/serve_hostname', 9376, '{hostname}'),
   app('registry.k8s.io/hpa-example k8s.gcr.io/hpa-example', 'hpa-example', 80),
+  app('lab.drydock.dev/shop', 'shop', 8080),
   image(
     'registry.k8s.io/liveness k8s.gcr.io/liveness',
     { command: ['/server'] },

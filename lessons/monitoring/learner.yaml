@@ -1,0 +1,42 @@
+top:
+  first: [{ speed: 20 }, { run: kubectl top pods, until: shop- }, { run: kubectl top nodes, until: node-1 }]
+  more: [{ passed: broken }, kubectl top pods, kubectl top nodes]
+query:
+  values: { code: "200" }
+  wrong:
+    # Has written the code of success.
+    - { do: [{ speed: 20 }], meets: success }
+  instead:
+    - { speed: 20 }
+    # Times 0, so that no value looks like a code.
+    - run: &failing kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=0*http_requests_total%7Bcode%21=%22200%22%7D"
+      until: '"code"'
+    - { run: *failing, copies: code }
+dashboard:
+  values: { sick: shop-0-00000 }
+  wrong:
+    - do:
+        - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=shop_database_up==1"
+          copies: sick
+      meets: well
+  instead:
+    - run: kubectl get --raw "/api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/query?query=http_requests_total%7Bcode=%22503%22%7D"
+      copies: sick
+alert:
+  wrong:
+    # Applies the rule as it is, so that it fires at once.
+    - do: [{ speed: 20 }, kubectl apply -f files/alert.yaml]
+      meets: hasty
+      undo:
+        - kubectl delete -f files/alert.yaml
+        - { run: "kubectl get --raw /api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/rules", until: '"groups":[]' }
+  first:
+    - { speed: 20 }
+    - { file: files/alert.yaml, replace: "for: 0s", with: "for: 30s" }
+mend:
+  wrong:
+    # Without orders, none fails.
+    - do: [kubectl scale deployment customers --replicas=0]
+      meets: customers
+      undo: [kubectl scale deployment customers --replicas=1]
+  more: [{ speed: 20 }]

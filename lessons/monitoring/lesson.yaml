@@ -1,0 +1,69 @@
+id: monitoring
+minutes: 12
+# Not `monitoring`: that one belongs to the Prometheus that the dashboard installs.
+namespace: signals
+start: [start/prometheus.yaml, start/shop.yaml, start/customers.yaml]
+steps:
+  - id: guess
+    type: predict
+    options: [good, bad, unknown]
+    right: unknown
+  - id: top
+    type: do
+    commands:
+      - { run: kubectl top pods, shown: "" }
+      - { run: "kubectl exec deployment/customers -- wget -q -O- http://shop.signals.svc.cluster.local/break", hasButton: true }
+      - { run: kubectl top nodes, shown: "" }
+    checks:
+      - { id: pods, request: { command: kubectl top pod } }
+      - { id: broken, promql: shop_database_up == 0 }
+      - { id: nodes, request: { command: kubectl top node } }
+    covers: [which-metrics]
+  - id: query
+    type: do
+    guess: guess
+    ask:
+      - { id: code, pattern: "[1-5][0-9][0-9]" }
+    checks:
+      - { id: failing, promql: 'http_requests_total{code="{{code}}", code!="200"}' }
+    mistakes:
+      - { id: success, promql: 'http_requests_total{code="{{code}}", code="200"}' }
+      # A pod that could not be scraped does not count as well.
+      - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
+    covers: [prometheus]
+  - id: dashboard
+    type: observe
+    ask:
+      - { id: sick, pattern: "shop-[a-z0-9]+-[a-z0-9]{5}" }
+    checks:
+      - { id: found, promql: 'shop_database_up{pod="{{sick}}"} == 0' }
+    mistakes:
+      - { id: well, promql: 'shop_database_up{pod="{{sick}}"} == 1' }
+      - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
+    covers: [grafana]
+  - id: alert
+    type: do
+    files: [files/alert.yaml]
+    commands:
+      - { run: kubectl apply -f files/alert.yaml, shown: "" }
+    checks:
+      - { id: pending, promql: 'count_over_time(ALERTS{alertname="ShopErrors", alertstate="pending"}[1h])' }
+      - { id: firing, promql: 'ALERTS{alertname="ShopErrors", alertstate="firing"}', after: pending }
+    mistakes:
+      - id: hasty
+        promql: 'ALERTS{alertstate="firing"} unless on (alertname) count_over_time(ALERTS{alertstate="pending"}[1h])'
+      - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
+  - id: mend
+    type: repair
+    commands:
+      - { run: "kubectl delete pod {{sick}}", shown: "" }
+    checks:
+      - { id: well, promql: sum(shop_database_up) >= 3 and min(shop_database_up or 0 * up) == 1 }
+      - { id: resolved, promql: 'absent(ALERTS{alertname="ShopErrors"})', after: well }
+    keeps:
+      - { id: customers, object: deployments.apps/customers, equals: { spec.replicas: 1 } }
+      - { id: rule, object: configmaps/prometheus-rules }
+  - id: recap
+    type: recap
+    questions:
+      - { id: wake, options: [cpu, errors], right: errors }

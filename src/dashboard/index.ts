@@ -1,0 +1,10 @@
+export type * from './dashboard.ts';
+export * from './panel-data.ts';
+export * from './parse-dashboard.ts';
+export * from './parse-panel.ts';
+export * from './prometheus.ts';
+export * from './table.ts';
+export * from './time-range.ts';
+export * from './units.ts';
+export * from './values.ts';
+export * from './variables.ts';

@@ -1,0 +1,104 @@
+import type { Columns, Panel, PanelKind, Target } from './dashboard.ts';
+import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf, within } from './loose-json.ts';
+import { parseLook, parseOverride } from './parse-look.ts';
+import { isCalculation } from './values.ts';
+
+/** `graph` and `singlestat` are the names before Grafana 8. Many shared dashboards still have them. */
+const kinds = new Map<string, PanelKind>([
+  ['timeseries', 'timeseries'],
+  ['graph', 'timeseries'],
+  ['stat', 'stat'],
+  ['singlestat', 'stat'],
+  ['gauge', 'gauge'],
+  ['bargauge', 'bargauge'],
+  ['table', 'table'],
+  ['text', 'text'],
+]);
+/** A table always joins the rows that have the same labels, so these need no work of their own. */
+const tableTransformations = ['merge', 'joinByField', 'seriesToColumns', 'organize'];
+const targetsMax = 26;
+const heightMax = 60;
+
+/** Reads a panel. Its place is still that in the whole dashboard. */
+export function parsePanel(panel: Fields): Panel {
+  const type = textOf(panel['type']) || 'libraryPanel';
+  const kind = kinds.get(type);
+  const { reduceOptions, content } = fieldsOf(panel, 'options');
+  const calculation = textOf(listOf(fieldsOf(reduceOptions)['calcs'])[0]) || 'lastNotNull';
+  const overrides = objectsOf(fieldsOf(panel, 'fieldConfig')['overrides']).map(parseOverride);
+  const transformations = objectsOf(panel['transformations']).filter(({ disabled }) => disabled !== true);
+  const targets = kind === 'text' ? [] : objectsOf(panel['targets']).filter(({ hide }) => hide !== true);
+  const sourceOf = (target: Fields) => otherSource(target['datasource'] ?? panel['datasource']);
+  const leftOut = [
+    ...targets.flatMap((target) => sourceOf(target) ?? []),
+    ...transformations
+      .map(({ id }) => textOf(id))
+      .filter((id) => kind !== 'table' || !tableTransformations.includes(id))
+      .map((id) => `transformation ${id}`),
+    ...overrides.filter((override) => typeof override === 'string'),
+    ...['repeat', 'timeFrom', 'timeShift'].filter((name) => textOf(panel[name]) !== ''),
+    ...(isCalculation(calculation) ? [] : [`calculation ${calculation}`]),
+    ...(targets.length > targetsMax ? [`targets > ${targetsMax}`] : []),
+  ];
+  return {
+    type,
+    kind,
+    title: textOf(panel['title']),
+    description: textOf(panel['description']),
+    place: parsePlace(fieldsOf(panel, 'gridPos')),
+    targets: targets
+      .slice(0, targetsMax)
+      .filter((target) => sourceOf(target) === undefined && textOf(target['expr']).trim() !== '')
+      .map((target) => parseTarget(target, textOf(panel['interval']))),
+    look: { ...parseLook(oldDefaults(panel)), ...parseLook(fieldsOf(panel, 'fieldConfig', 'defaults')) },
+    overrides: overrides.filter((override) => typeof override !== 'string'),
+    calculation,
+    columns: parseColumns(
+      fieldsOf(
+        transformations.find(({ id }) => id === 'organize'),
+        'options',
+      ),
+    ),
+    content: textOf(content ?? panel['content']),
+    leftOut: [...new Set(leftOut)],
+  };
+}
+
+/** Names a data source that is not a Prometheus. One that has only a name is taken for a Prometheus. */
+function otherSource(source: unknown): string | undefined {
+  const type = textOf(fieldsOf(source)['type']);
+  return type === '' || type.includes('prometheus') ? undefined : `datasource ${type}`;
+}
+
+function parseTarget(target: Fields, panelInterval: string): Target {
+  const legendFormat = textOf(target['legendFormat']);
+  return {
+    refId: textOf(target['refId']) || 'A',
+    expr: textOf(target['expr']),
+    legendFormat: legendFormat === '__auto' ? '' : legendFormat,
+    isInstant: target['instant'] === true && target['range'] !== true,
+    interval: textOf(target['interval']) || panelInterval,
+  };
+}
+
+function parsePlace(place: Fields): Panel['place'] {
+  const whole = (name: string, usual: number) => Math.round(numberOf(place[name]) ?? usual);
+  const w = within(whole('w', 12), 1, 24);
+  return { x: within(whole('x', 0), 0, 24 - w), y: whole('y', 0), w, h: within(whole('h', 8), 2, heightMax) };
+}
+
+/** What `graph` and `singlestat` have in other places. */
+function oldDefaults(panel: Fields): Fields {
+  const { format = panel['format'], min, max } = objectsOf(panel['yaxes'])[0] ?? {};
+  const stacking = panel['stack'] === true ? { mode: 'normal' } : undefined;
+  return { unit: format, min, max, decimals: panel['decimals'], custom: { stacking } };
+}
+
+function parseColumns(options: Fields): Columns {
+  const entries = (name: string) => Object.entries(fieldsOf(options, name));
+  return {
+    hidden: new Set(entries('excludeByName').flatMap(([name, isHidden]) => (isHidden === true ? name : []))),
+    names: new Map(entries('renameByName').map(([name, other]) => [name, textOf(other) || name])),
+    order: new Map(entries('indexByName').map(([name, index]) => [name, numberOf(index) ?? 0])),
+  };
+}

@@ -1,0 +1,96 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Frame } from 'playwright-core';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { setSpeed } from '../../src/extension/break.ts';
+import { connectSession } from '../../src/extension/session.ts';
+import { goOn, openLesson } from './take-lesson.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+
+/** A learner who reads Korean takes the lesson on monitoring with the dashboard, in a folder that is not trusted. */
+export async function monitoringWalk(walk: Walk): Promise<void> {
+  const { scratch, step } = walk;
+  const code = await startVsCode(walk, 'monitoring', {
+    settings: {
+      'drydock.language': 'ko',
+      'drydock.lessonButtons': 'all',
+      'terminal.integrated.allowInUntrustedWorkspace': true,
+      'security.workspace.trust.enabled': true,
+      'security.workspace.trust.startupPrompt': 'always',
+    },
+    asksForTrust: true,
+  });
+  try {
+    const page = await code.open(path.join(scratch, 'signals'));
+    const { picture } = partsOf(page);
+    await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
+    await webviewWith(page, '.summary');
+    const lesson = await openLesson(page, '무엇을 볼 것인가');
+    const cluster = await connectSession(path.join(code.lab, 'kubeconfig'), waitMsMax, () => undefined);
+    const press = (index: number) => lesson.locator('.command button').nth(index).click();
+    const printed = (text: string | RegExp) => page.locator('.xterm-rows', { hasText: text }).first().waitFor();
+    let board!: Frame;
+    let sick = '';
+    const tab = (name: RegExp) => board.getByRole('tab', { name });
+
+    await step('kubectl top shows one quiet pod', async () => {
+      await lesson.locator('.option').first().click();
+      await goOn(lesson);
+      await lesson.locator('.command button').first().waitFor();
+      await setSpeed(cluster.client, 10);
+      await page.waitForTimeout(12_000); // two healthy minutes, for the pictures
+      await press(1);
+      await printed('Something has happened');
+      await page.waitForTimeout(7000);
+      await setSpeed(cluster.client, 1);
+      await press(0);
+      await printed(/shop-\S+\s+\dm/);
+      await picture('80-top');
+      await press(2);
+      await goOn(lesson);
+      await page.locator('[aria-label^="Hide Panel"]').first().click();
+    });
+    await step('a query finds the errors, and the dashboard their pod', async () => {
+      await runCommand(page, 'Drydock: Open Dashboard');
+      board = await webviewWith(page, '.legend button');
+      await tab(/쿼리/).click();
+      await board.getByRole('textbox').fill('sum by (code) (rate(http_requests_total[1m]))');
+      await board.getByRole('textbox').press('Enter');
+      await board.getByRole('cell', { name: '503', exact: true }).waitFor();
+      await picture('81-query');
+      await lesson.locator('input[pattern]').fill('503');
+      await goOn(lesson);
+      await tab(/대시보드/).click();
+      const failing = board
+        .getByRole('group', { name: '오류', exact: true })
+        .locator('.legend button', { hasText: '100%' });
+      sick = await failing.locator('span').innerText();
+      await lesson.locator('input[pattern]').fill(sick);
+      await lesson.locator('[data-focus=next]:not([aria-disabled])').waitFor();
+      await picture('82-golden-signals');
+      await goOn(lesson);
+    });
+    await step('the alert waits, fires, and ends when the pod is replaced', async () => {
+      const file = path.join(code.lab, '..', 'lessons', 'monitoring', 'files', 'alert.yaml');
+      writeFileSync(file, readFileSync(file, 'utf8').replace('for: 0s', 'for: 30s'));
+      await tab(/알림/).click();
+      await press(0);
+      await board.locator('.rule.pending').waitFor();
+      await picture('83-pending');
+      await setSpeed(cluster.client, 10);
+      await board.locator('.rule.firing').waitFor();
+      await picture('84-firing');
+      await goOn(lesson);
+      await page.locator('.terminal-wrapper.active .xterm').first().click();
+      await page.keyboard.type(`kubectl delete pod ${sick}\n`);
+      await board.locator('.rule.inactive').waitFor();
+      await page.locator('[aria-label^="Hide Panel"]').first().click();
+      await tab(/대시보드/).click();
+      await goOn(lesson);
+      await picture('85-mended');
+    });
+    cluster.dispose();
+  } finally {
+    await code.stop();
+  }
+}

@@ -1,0 +1,107 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { parse, parseAllDocuments } from 'yaml';
+import { root } from '../../scripts/root.ts';
+import type { KubernetesObject } from '../../src/api/index.ts';
+import { DisposableStore } from '../../src/base/index.ts';
+import { type Ask, loadPanel, readNowMs, resolveVariables } from '../../src/dashboard/index.ts';
+import { createHttpsTransport } from '../../src/extension/https-transport.ts';
+import { grafanaLines, grantAccess, prometheusLines } from '../../src/extension/outside-monitoring.ts';
+import { sendManifest, targetIn } from '../../src/extension/send-manifest.ts';
+import { connectSession } from '../../src/extension/session.ts';
+import { builtInDashboards } from '../../src/protocol/index.ts';
+import { dashboardOf } from '../dashboard/small-prometheus.ts';
+import { buildProgram, startCluster } from '../kubectl/cluster.ts';
+import { freePort, realVersion } from '../prometheus/real-prometheus.ts';
+
+const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
+const folder = mkdtempSync(path.join(tmpdir(), 'monitoring-'));
+const patience = { timeout: 120_000, interval: 2000 };
+const store = new DisposableStore();
+let session: Awaited<ReturnType<typeof connectSession>>;
+
+beforeAll(async () => {
+  const program = await buildProgram();
+  const cluster = await startCluster(program, folder);
+  session = store.add(await connectSession(cluster.kubeconfig, 30_000, () => undefined));
+  const files = [
+    'media/monitoring/stack.yaml',
+    'lessons/monitoring/start/shop.yaml',
+    'lessons/monitoring/start/customers.yaml',
+  ];
+  for (const document of files.flatMap((file) => [...parseAllDocuments(read(file))])) {
+    const body = document.toJS() as Required<KubernetesObject>;
+    await sendManifest(session, targetIn(session, await session.resourceOf(body), body), {});
+  }
+  return async () => {
+    await cluster.stop();
+    await program.remove();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+  };
+});
+afterAll(() => store.dispose());
+
+/** The panels of the four dashboards that fail or are empty. In a healthy cluster, only two have nothing to show. */
+async function emptyPanels(ask: Ask): Promise<readonly string[]> {
+  const toMs = await readNowMs(ask);
+  const scope = { ask, range: { fromMs: toMs - 300_000, toMs }, scrapeMs: 15_000 };
+  const empty: string[] = [];
+  for (const name of builtInDashboards) {
+    const { variables, sections } = dashboardOf(JSON.parse(read(`media/monitoring/dashboards/${name}.json`)) as object);
+    const choices = await resolveVariables(variables, new Map(), scope);
+    empty.push(...choices.filter(({ options }) => options.length === 0).map(({ variable }) => variable.query));
+    for (const panel of sections.flatMap(({ panels }) => panels)) {
+      const { lines, errors } = await loadPanel(panel, { ...scope, choices });
+      if (new Set(lines.map(({ refId }) => refId)).size < panel.targets.length)
+        empty.push([panel.title, ...errors].join());
+    }
+  }
+  return empty;
+}
+const quietPanels = ['Waiting containers', 'Restarts'];
+
+it('fills the four dashboards through the data source for Grafana, whose token can do nothing else', async () => {
+  const access = await grantAccess(session, 'grafana', read('media/monitoring/outside.yaml'));
+  const [{ url, secureJsonData }] = parse(
+    grafanaLines(access, session.credentials.certificateAuthority ?? ''),
+  ).datasources;
+  const { origin, pathname } = new URL(url);
+  const credentials = {
+    certificateAuthority: secureJsonData.tlsCACert,
+    token: secureJsonData.httpHeaderValue1.slice('Bearer '.length),
+  };
+  const transport = store.add(createHttpsTransport({ server: origin, namespace: '', context: '', ...credentials }));
+  const ask: Ask = (below, parameters) =>
+    transport.get(`${pathname}/api/v1/${below}?${new URLSearchParams(parameters)}`);
+  await expect.poll(() => emptyPanels(ask), patience).toEqual(quietPanels);
+  for (const other of ['/api/v1/secrets', '/api/v1/pods', '/api/v1/namespaces/default/services/shop:80/proxy/'])
+    await expect(transport.get(other)).rejects.toThrow('forbidden');
+});
+
+it('fills the four dashboards from a real Prometheus that scrapes the lab', async ({ skip }) => {
+  skip(realVersion() === undefined, 'there is no prometheus on the PATH');
+  const access = await grantAccess(session, 'prometheus', read('media/monitoring/outside.yaml'));
+  const caFile = path.join(folder, 'lab ca.crt');
+  writeFileSync(caFile, session.credentials.certificateAuthority ?? '');
+  writeFileSync(path.join(folder, 'prometheus.yml'), prometheusLines(access, caFile));
+  const address = `127.0.0.1:${await freePort()}`;
+  const child = spawn(
+    'prometheus',
+    ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`],
+    { cwd: folder, stdio: 'ignore' },
+  );
+  const ended = once(child, 'exit');
+  const ask: Ask = async (below, parameters) =>
+    (await fetch(`http://${address}/api/v1/${below}?${new URLSearchParams(parameters)}`)).json();
+  try {
+    await expect.poll(() => emptyPanels(ask), patience).toEqual(quietPanels);
+    expect(await ask('query', { query: 'up == 0' })).toMatchObject({ data: { result: [] } });
+  } finally {
+    child.kill();
+    await ended;
+  }
+});

@@ -1,0 +1,182 @@
+import { messageOf } from '../../src/base/index.ts';
+import { type Ask, durationMs, rangeAt, readAlertRules, readNowMs, readScrapeMs } from '../../src/dashboard/index.ts';
+import type { DashboardPanelMessage, PrometheusService } from '../../src/protocol/index.ts';
+import { element } from '../shared/dom.ts';
+import { translate } from '../shared/translate.ts';
+import { alertsSummary, alertsView } from './alerts.ts';
+import { Board } from './board.ts';
+import { select } from './controls.ts';
+import { refill, timeText } from './drawing.ts';
+import { QueryBox } from './query-box.ts';
+import type { Requests } from './requests.ts';
+import { Shelf } from './shelf.ts';
+import { type Tab, tabList, type Times, timeControls } from './tools.ts';
+
+const retryMs = 2000;
+/** Grafana's own lower limit. */
+const refreshMsMin = 5000;
+/** A clock that differs from this machine's by more is pointed out. */
+const skewMsMax = 60_000;
+
+const idOf = ({ namespace, name }: PrometheusService) => `${namespace}/${name}`;
+
+/** What the user sees of a Prometheus: tools, and below them a dashboard, the user's query, or the alerts. */
+export class Page {
+  readonly shelf = new Shelf();
+  private readonly tools = element('div', { class: 'tools' });
+  private readonly trouble = element('p', { class: 'error', role: 'status' });
+  private readonly content = element('div', { role: 'tabpanel' });
+  private readonly foot = element('p', { class: 'note' });
+  readonly root = element(
+    'div',
+    { class: 'page' },
+    this.tools,
+    element('main', {}, this.trouble, this.content, this.foot),
+  );
+  private readonly badge = element('span', { class: 'badge', role: 'status' });
+  private readonly alerts = element('div', {});
+  private readonly wanted = new Map<string, readonly string[]>();
+  private readonly requests: Requests;
+  private readonly post: (message: DashboardPanelMessage) => void;
+  private board: Board | undefined;
+  private query: QueryBox | undefined;
+  private sources: readonly PrometheusService[] = [];
+  private source = '';
+  private scrapeMs: number | undefined;
+  private tab: Tab = 'board';
+  private times: Times = { from: 'now-15m', to: 'now', refresh: '5s' };
+  private isActive = false;
+  private timer: number | undefined;
+  /** Counts the refreshes. Only the latest one goes on. */
+  private turn = 0;
+
+  constructor(requests: Requests, post: (message: DashboardPanelMessage) => void) {
+    this.requests = requests;
+    this.post = post;
+  }
+
+  /** The Prometheus that is shown stays, as long as it is there. */
+  setSources(sources: readonly PrometheusService[]): void {
+    this.sources = sources;
+    if (sources.some((source) => idOf(source) === this.source)) this.drawTools();
+    else this.chooseNewest();
+  }
+
+  /** So a lesson's Prometheus is shown while the lesson runs. */
+  chooseNewest(): void {
+    const [newest] = this.sources;
+    if (newest !== undefined && idOf(newest) !== this.source) this.chooseSource(idOf(newest));
+  }
+
+  /** Only an active page asks Prometheus. */
+  setActive(isActive: boolean): void {
+    if (isActive === this.isActive) return;
+    this.isActive = isActive;
+    this.refresh();
+  }
+
+  /** Shows a dashboard of the shelf, with its own times and variables. */
+  open(name: string | undefined): void {
+    this.shelf.choose(name);
+    const { from, to, refresh } = this.shelf.dashboard ?? this.times;
+    this.times =
+      rangeAt(from, to, Date.now()) === undefined ? { from: 'now-6h', to: 'now', refresh } : { from, to, refresh };
+    this.tab = 'board';
+    this.wanted.clear();
+    this.rebuild();
+  }
+
+  /** Makes everything anew, for another cluster, file, language or theme. */
+  rebuild(): void {
+    const { dashboard, chosen } = this.shelf;
+    const say = chosen === 'file' ? (text: string) => text : translate;
+    this.scrapeMs = undefined;
+    this.alerts.replaceChildren();
+    this.board?.dispose();
+    this.query?.dispose();
+    this.board = dashboard && new Board(dashboard, say, this.wanted, this.refresh);
+    this.query = new QueryBox(this.query?.query ?? '', this.refresh);
+    this.showTab(this.tab);
+  }
+
+  private chooseSource(id: string): void {
+    this.source = id;
+    const { dashboard } = this.sources.find((source) => idOf(source) === id) ?? {};
+    this.open(this.shelf.chosen === 'file' ? 'file' : dashboard);
+  }
+
+  private showTab(tab: Tab): void {
+    this.tab = tab;
+    this.content.replaceChildren({ board: this.board?.root, query: this.query?.root, alerts: this.alerts }[tab] ?? '');
+    this.drawTools();
+    this.refresh();
+  }
+
+  private drawTools(): void {
+    const { shelf, tab } = this;
+    const name = shelf.chosen;
+    const sources = this.sources.map((source) => [idOf(source), idOf(source)] as const);
+    const edit = () => name !== 'file' && this.post({ type: 'openJson', name });
+    const title = translate('Change a copy of this dashboard');
+    refill(
+      this.tools,
+      tabList(tab, this.badge, (other) => this.showTab(other)),
+      tab === 'board' ? select(translate('Dashboard'), shelf.options, name, (other) => this.open(other)) : '',
+      tab === 'board' && name !== 'file' ? element('button', { class: 'link', title, onclick: edit }, 'JSON') : '',
+      element(
+        'div',
+        { class: 'times' },
+        sources.length > 1 ? select('Prometheus', sources, this.source, (id) => this.chooseSource(id)) : '',
+        ...timeControls(this.times, (times) => {
+          this.times = { ...this.times, ...times };
+          this.drawTools();
+          this.refresh();
+        }),
+      ),
+    );
+  }
+
+  /** Reads everything now, and plans the next time. */
+  private readonly refresh = (): void => {
+    const turn = ++this.turn;
+    clearTimeout(this.timer);
+    if (!this.isActive || this.source === '') return;
+    const finish = (trouble: string, againMs: number | undefined) => {
+      if (turn !== this.turn) return;
+      setText(this.trouble, trouble && `✕ ${trouble}`);
+      if (againMs !== undefined) this.timer = setTimeout(this.refresh, againMs);
+    };
+    const periodMs = durationMs(this.times.refresh);
+    this.load(turn).then(
+      () => finish(this.tab === 'board' ? this.shelf.problem : '', periodMs && Math.max(periodMs, refreshMsMin)),
+      (error) => finish(translate('Prometheus does not answer yet: {0}', messageOf(error)), retryMs),
+    );
+  };
+
+  private async load(turn: number): Promise<void> {
+    const { source } = this;
+    const ask: Ask = (path, parameters) =>
+      this.requests.make((id) =>
+        this.post({ type: 'ask', id, source, path, search: `${new URLSearchParams(parameters)}` }),
+      );
+    const nowMs = await readNowMs(ask);
+    const scrapeMs = this.scrapeMs ?? (await readScrapeMs(ask));
+    const rules = await readAlertRules(ask).catch(() => []);
+    const range = rangeAt(this.times.from, this.times.to, nowMs);
+    if (turn !== this.turn || range === undefined) return;
+    this.scrapeMs = scrapeMs;
+    setText(this.badge, alertsSummary(rules));
+    this.badge.classList.toggle('firing', rules[0]?.state === 'firing');
+    this.alerts.replaceChildren(...alertsView(rules, nowMs));
+    const isSkewed = Math.abs(nowMs - Date.now()) > skewMsMax;
+    this.foot.textContent = isSkewed
+      ? translate('Read from {0} at {1}, by the clock of the cluster.', source, timeText(nowMs))
+      : translate('Read from {0} at {1}.', source, timeText(nowMs));
+    await { board: this.board, query: this.query, alerts: undefined }[this.tab]?.load({ ask, range, scrapeMs });
+  }
+}
+
+/** A screen reader would read the same text again. */
+function setText(region: HTMLElement, text: string): void {
+  if (region.textContent !== text) region.textContent = text;
+}

@@ -1,0 +1,121 @@
+import { fillText, loadPanel, type Panel, type PanelData, type Scope } from '../../src/dashboard/index.ts';
+import { renderMarkdown } from '../lesson/markdown.ts';
+import { element } from '../shared/dom.ts';
+import { translate } from '../shared/translate.ts';
+import type { Drawing } from './drawing.ts';
+import { numbers } from './numbers.ts';
+import { table } from './table.ts';
+import { TimeSeries } from './time-series.ts';
+
+/** Translates a text of a dashboard, if it is one of Drydock's own. */
+export type Say = (text: string) => string;
+
+/** The frame of one panel: its title, what went wrong, and behind ⓘ its description and its queries. */
+export class PanelView {
+  readonly root: HTMLElement;
+  private readonly panel: Panel;
+  private readonly say: Say;
+  private readonly drawing: Drawing | undefined;
+  private readonly title = element('h3', {});
+  private readonly queries = element('pre', {});
+  private readonly notes = element('div', { class: 'notes' });
+  private data: PanelData | undefined;
+  /** Counts the loads. The answer to an older one may come later. */
+  private turn = 0;
+
+  constructor(panel: Panel, say: Say) {
+    this.panel = panel;
+    this.say = say;
+    const title = say(panel.title);
+    this.drawing = drawingOf(panel, title, say);
+    this.title.textContent = title;
+    const about = element(
+      'div',
+      { class: 'about', hidden: true },
+      element('p', {}, say(panel.description)),
+      this.queries,
+    );
+    const toggle = () => button.setAttribute('aria-expanded', String(!about.toggleAttribute('hidden')));
+    const label = translate('What “{0}” shows', title);
+    const button = element(
+      'button',
+      { 'aria-label': label, title: label, 'aria-expanded': 'false', onclick: toggle },
+      'ⓘ',
+    );
+    const head = element('header', {}, this.title, panel.targets.length > 0 ? button : '');
+    const inside = this.drawing?.root ?? (panel.kind === 'text' ? textOf(say(panel.content)) : '');
+    this.root = element(
+      'div',
+      { class: `panel ${panel.kind ?? 'unknown'}-panel`, role: 'group', 'aria-label': title },
+      head,
+      about,
+      this.notes,
+      inside,
+    );
+    const { x, y, w, h } = panel.place;
+    for (const [name, value] of Object.entries({ x: x + 1, y: y + 1, w, h }))
+      this.root.style.setProperty(`--${name}`, `${value}`);
+    this.root.classList.toggle('small', w <= 6 && (panel.kind === 'stat' || panel.kind === 'gauge'));
+    this.draw();
+  }
+
+  /** Resolves with false if its queries have found nothing. */
+  async load(scope: Scope): Promise<boolean> {
+    this.title.textContent = fillText(this.say(this.panel.title), scope.choices, translate('All'));
+    if (this.drawing === undefined) return false;
+    const turn = ++this.turn;
+    const data = await loadPanel(this.panel, scope);
+    if (turn === this.turn) {
+      this.data = { ...data, lines: data.lines.map((line) => ({ ...line, name: this.say(line.name) })) };
+      this.draw();
+    }
+    return data.lines.length + data.errors.length > 0;
+  }
+
+  dispose(): void {
+    this.turn++;
+    this.drawing?.dispose?.();
+  }
+
+  private draw(): void {
+    const { panel, data, drawing } = this;
+    const { lines = [], errors = [], moreCount = 0, queries = [] } = data ?? {};
+    const note = (text: string, kind = 'note') => element('p', { class: kind }, text);
+    const isEmpty = data !== undefined && lines.length + errors.length === 0;
+    this.notes.replaceChildren(
+      panel.kind === undefined
+        ? note(translate('Drydock does not draw panels of the type “{0}”. Grafana does.', panel.type))
+        : '',
+      ...errors.map((error) => note(`✕ ${error}`, 'error')),
+      panel.kind !== undefined && panel.leftOut.length > 0 ? note(leftOutText(panel.leftOut)) : '',
+      moreCount > 0 ? note(translate('{0} more are not shown.', moreCount)) : '',
+      isEmpty ? note(this.say(panel.look.noValue ?? '') || translate('No data'), 'empty') : '',
+    );
+    if (this.queries.textContent !== queries.join('\n')) this.queries.textContent = queries.join('\n'); // keeps a selection
+    if (drawing === undefined) return;
+    drawing.root.hidden = lines.length === 0;
+    if (data !== undefined && lines.length > 0) drawing.draw(data);
+  }
+}
+
+/** Names what a dashboard asks for and Drydock does not do. */
+export const leftOutText = (names: readonly string[]): string =>
+  translate('Only Grafana does this: {0}', names.join(', '));
+
+function drawingOf(panel: Panel, title: string, say: Say): Drawing | undefined {
+  if (panel.kind === undefined || panel.kind === 'text') return undefined;
+  if (panel.kind === 'timeseries') return new TimeSeries(title);
+  return panel.kind === 'table' ? table(panel, title, say) : numbers(panel);
+}
+
+/** Links stay text: the file may come from anywhere. */
+function textOf(markdown: string): HTMLElement {
+  const nothing = () => undefined;
+  const text = element(
+    'div',
+    { class: 'text', tabindex: '0' },
+    ...renderMarkdown(markdown, { terms: [], open: nothing, point: nothing }),
+  );
+  for (const link of text.querySelectorAll('button')) link.replaceWith(link.textContent ?? '');
+  return text;
+}
