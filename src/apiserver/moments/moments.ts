@@ -120,6 +120,7 @@ export class Moments implements ComputedResource {
     const { user, verb, command, group, resource, subresource, namespace, name = '' } = note;
     if (!this.isStarted || note.revision === 0 || user.name.startsWith('system:') || group === labGroup) return;
     if (subresource === 'status' || subresource === 'binding' || resource === 'events' || resource === 'leases') return;
+    if (resource === 'secrets' && name.startsWith('sh.helm.release.')) return; // Helm's notes about its changes
     const object = {
       ...(group === '' ? {} : { group }),
       resource,

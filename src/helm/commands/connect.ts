@@ -8,9 +8,11 @@ import {
   parseFlags,
   textInside,
 } from '../../kubectl/index.ts';
-import { fail } from '../errors.ts';
+import { fail, failWith } from '../errors.ts';
 import type { Cluster } from '../release/release.ts';
 import type { Call, GlobalValues } from './command.ts';
+
+const unreachable = 'kubernetes cluster unreachable';
 
 /** The machine's time, in RFC 3339 with the offset of its zone. */
 function timeNow({ clock, environment }: Machine): string {
@@ -43,9 +45,16 @@ export function createConnection(
       command,
     );
   const connect = async (): Promise<Cluster> => {
-    const kubectl = await open().catch(unreachable);
+    const kubectl = await open().catch(failWith(unreachable));
     store.add({ dispose: () => kubectl.end() });
-    await kubectl.api.get('/version').catch(unreachable);
+    await kubectl.api
+      .get('/version')
+      .catch((error: unknown) =>
+        fail(
+          `${unreachable}: ${textInside(error)}`,
+          'Is the cluster running? Start it in VS Code, or with: drydock up',
+        ),
+      );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };
   };
   let cluster: Promise<Cluster> | undefined;
@@ -57,11 +66,8 @@ export function createConnection(
   };
 }
 
-const unreachable = (error: unknown): never =>
-  fail(
-    `kubernetes cluster unreachable: ${textInside(error)}`,
-    'Is the cluster running? Start it in VS Code, or with: drydock up',
-  );
+/** One Ctrl-C may arrive twice, and people often press it twice. */
+const sameInterruptMs = 1000;
 
 /**
  * The first Ctrl-C ends the next pause, so that the release is marked as failed. The second one ends the process, which
@@ -69,15 +75,18 @@ const unreachable = (error: unknown): never =>
  */
 function createPause(machine: Machine, store: DisposableStore): Cluster['pause'] {
   let stop = new AbortController();
+  let isInterrupted = false;
   const listener = store.add(
     machine.onInterrupt(() => {
-      listener.dispose();
+      if (isInterrupted) return;
+      isInterrupted = true;
+      store.add(machine.clock.schedule(sameInterruptMs, () => listener.dispose()));
       stop.abort();
       void machine.errors.write('Stopping. Another Ctrl-C ends helm at once, and may leave the release pending.\n');
     }),
   );
   return async (delayMs) => {
-    await machine.clock.sleep(delayMs, stop.signal).catch(() => undefined);
+    if (delayMs > 0) await machine.clock.sleep(delayMs, stop.signal).catch(() => undefined);
     if (!stop.signal.aborted) return;
     stop = new AbortController();
     fail('context canceled');

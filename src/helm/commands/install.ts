@@ -43,6 +43,7 @@ export const install = command({
   flags: {
     ...sharedFlags,
     'generate-name': flag.boolean('make up a name', { short: 'g' }),
+    'server-side': flag.text('with =false, the API server does not merge the changes', { bare: 'true' }),
     replace: flag.boolean('use the name of a release that has failed or was uninstalled'),
   },
   async run(call) {

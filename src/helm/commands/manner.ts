@@ -21,7 +21,7 @@ export const applyFlags = {
   force: flag.boolean('', { deprecated: 'use --force-replace instead' }),
   'force-conflicts': flag.boolean('overwrite fields that others have changed'),
   'force-replace': flag.boolean('replace objects as a whole. Needs --server-side=false'),
-  'server-side': flag.text('true, false or auto: whether the API server merges the changes', { bare: 'true' }),
+  'server-side': flag.text('true, false or auto: whether the API server merges the changes'),
   'wait-for-jobs': flag.boolean('with --wait: also wait until Jobs have ended'),
 };
 

@@ -1,4 +1,5 @@
 /** Charts in the lab's registry. OCI: distribution-spec; Helm: pkg/registry. */
+import { formatTime } from '../../api/index.ts';
 import { concatBytes, decodeText, encodeText, messageOf, sha256 } from '../../base/index.ts';
 import { findEngine } from '../../docker/cli/index.ts';
 import type { HttpRequest, Machine } from '../../kubectl/index.ts';
@@ -58,6 +59,7 @@ export async function pushChart(
   const config = await upload(configType, encodeText(JSON.stringify(metadata)));
   const layers = [await upload(chartType, archive)];
   const annotations = {
+    'org.opencontainers.image.created': formatTime(machine.clock.nowMs()),
     'org.opencontainers.image.title': metadata.name,
     'org.opencontainers.image.version': metadata.version,
   };

@@ -37,6 +37,7 @@ export async function revisionOf(cluster: Cluster, name: string, version = 0): P
 
 /** Stores a new revision. This fails if another helm was faster. Old revisions make room, but never the deployed one. */
 export async function addRevision(cluster: Cluster, release: Release, revisionsMax = 0): Promise<void> {
+  await cluster.pause(0); // after Ctrl-C, nothing begins
   const history = revisionsMax > 0 ? await historyOf(cluster, release.name) : [];
   const deployed = history.findLast(({ info }) => info.status === 'deployed');
   const surplus = Math.max(0, history.length + 1 - revisionsMax);

@@ -33,6 +33,7 @@ export async function uninstall(
     'uninstall',
   );
   const deleted = items.filter(({ object }) => !isKept(object));
+  await cluster.pause(0); // after Ctrl-C, nothing begins
   release.info.deleted = cluster.now();
   await saveRevision(cluster, release, 'uninstalling', 'Deletion in progress (or silently failed)');
   await runHooks(cluster, release, 'pre-delete', manner);

@@ -42,6 +42,13 @@ describe('moments', () => {
     ]);
   });
 
+  it('leave out the Secrets in which Helm keeps its releases', async () => {
+    const { send, moments } = await startSmallCluster();
+    for (const name of ['sh.helm.release.v1.shop.v1', 'password'])
+      await send({ verb: 'create', ...deployments, group: '', resource: 'secrets', body: { metadata: { name } } });
+    expect((await moments()).map(show)).toEqual(['Start 0 ready', 'Change password 0 ready']);
+  });
+
   it('are known after a restart, as far as the past goes back', async () => {
     const world = createSimulatedWorld(1);
     const first = await startSmallCluster({ world, momentsDisk: world.disk });

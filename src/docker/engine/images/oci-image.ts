@@ -14,7 +14,14 @@ const documentBytesMax = 256 * 1024;
 const oci = 'application/vnd.oci.image';
 
 const descriptor = struct({ mediaType: text, digest: text, size: count });
-const manifestShape = struct({ mediaType: text, config: descriptor, layers: listOf(descriptor) });
+const createdKey = 'org.opencontainers.image.created';
+const annotationsShape = struct({ [createdKey]: text });
+const manifestShape = struct({
+  mediaType: text,
+  config: descriptor,
+  layers: listOf(descriptor),
+  annotations: annotationsShape,
+});
 const historyLine = struct({ created: text, created_by: text, empty_layer: flag });
 const configShape = struct({
   created: text,
@@ -57,13 +64,15 @@ export class ImageFormat {
 
   /** Reads the image of a manifest. Throws DockerError if a part is missing. */
   async read(digest: string): Promise<OciImage> {
-    const { mediaType, config, layers } = parseAs(manifestShape, await this.document(digest), 'manifest');
+    const { mediaType, config, layers, annotations } = parseAs(manifestShape, await this.document(digest), 'manifest');
     if (config.digest === '') refuse(400, 'the lab takes images for one platform, not lists of them');
     if (layers.length > layersMax) refuse(400, 'max depth exceeded');
     for (const layer of layers)
       if (this.blobs.sizeOf(layer.digest) !== layer.size) refuse(400, `blob unknown to registry: ${layer.digest}`);
+    const described = parseAs(configShape, await this.document(config.digest), 'config');
     return {
-      ...parseAs(configShape, await this.document(config.digest), 'config'),
+      ...described,
+      created: described.created || annotations[createdKey], // the config of a Helm chart has no time
       id: config.digest,
       manifest: { mediaType: mediaType || `${oci}.manifest.v1+json`, digest, size: this.blobs.sizeOf(digest) ?? 0 },
       layers,
