@@ -14,6 +14,7 @@ export * from './freeze.ts';
 export * from './heap.ts';
 export * from './http2.ts';
 export * from './json-equal.ts';
+export * from './json-error.ts';
 export * from './message-of.ts';
 export * from './metrics/families.ts';
 export * from './metrics/registry.ts';

@@ -18,7 +18,7 @@ export {
 } from './chart/manifests.ts';
 export { metadataProblem, readMetadata } from './chart/metadata.ts';
 export type { ReleaseInfo } from './chart/objects.ts';
-export { readYaml } from './chart/read-yaml.ts';
+export { readYaml } from './chart/yaml/read-yaml.ts';
 export {
   type Rendered,
   type RenderedFiles,

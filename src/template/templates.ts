@@ -54,7 +54,8 @@ export class Templates {
       right: right || '}}',
       isFunction: (word) => this.findFunction(word) !== undefined || builtins.has(word),
     });
-    for (const [key, tree] of trees) if (!this.has(key) || !isEmptyTree(tree)) this.trees.set(key, tree);
+    for (const [key, tree] of trees)
+      if (!isEmptyTree(tree) || !(key === name ? this.trees.has(key) : this.has(key))) this.trees.set(key, tree);
   }
 
   has(name: string): boolean {

@@ -78,8 +78,12 @@ export function typeOf(value: GoValue): GoType | undefined {
   return types.get(value as object);
 }
 
-/** The parameter types of functions. `value` accepts everything, and keeps missing and nil values apart. */
-export type ParameterType = 'any' | 'value' | 'string' | 'bool' | 'int' | 'int64' | 'float64' | 'list' | 'map';
+/**
+ * The parameter types of functions. `value` accepts everything, and keeps missing and nil values apart. A name with a
+ * dot, such as `time.Time`, is the type of a GoObject.
+ */
+export type ParameterType =
+  'any' | 'value' | 'string' | 'bool' | 'int' | 'int64' | 'float64' | 'list' | 'map' | `${string}.${string}`;
 
 /** A function for templates. Create it with goFunction. */
 export class GoFunction {
@@ -122,6 +126,7 @@ interface ParameterValues {
   float64: number;
   list: readonly GoValue[];
   map: GoMap;
+  [name: `${string}.${string}`]: GoObject;
 }
 
 type ArgumentsOf<P extends readonly string[]> = P extends readonly [

@@ -4,6 +4,8 @@ export type GoUrl =
       readonly scheme: string;
       readonly host: string;
       readonly user: string | undefined;
+      /** Still escaped. After a scheme without a slash it is the opaque part. */
+      readonly path: string;
       readonly query: string;
       readonly fragment: string;
     }
@@ -25,7 +27,14 @@ export function parseGoUrl(text: string): GoUrl {
   if (mark >= 0) rest = rest.slice(0, mark);
   if (!rest.startsWith('/')) {
     if (scheme !== '')
-      return { scheme: scheme.toLowerCase(), host: '', user: undefined, query, fragment: unescape(fragment) };
+      return {
+        scheme: scheme.toLowerCase(),
+        host: '',
+        user: undefined,
+        path: rest,
+        query,
+        fragment: unescape(fragment),
+      };
     if (rest.split('/')[0]?.includes(':')) return fail('first path segment in URL cannot contain colon');
   }
   let authority = '';
@@ -43,7 +52,7 @@ export function parseGoUrl(text: string): GoUrl {
   }
   const problem = hostProblem(authority) ?? escapeProblem(rest) ?? escapeProblem(fragment);
   if (problem !== undefined) return fail(problem);
-  return { scheme: scheme.toLowerCase(), host: authority, user, query, fragment: unescape(fragment) };
+  return { scheme: scheme.toLowerCase(), host: authority, user, path: rest, query, fragment: unescape(fragment) };
 }
 
 function hostProblem(host: string): string | undefined {

@@ -12,3 +12,4 @@ export type { RuleChecks } from './validation-options.ts';
 export { structuralProblem } from './structural/convertible.ts';
 export { validateStructural } from './structural/invariants.ts';
 export { prune, pruneNulls } from './structural/prune.ts';
+export { formatCheck } from './values/formats.ts';

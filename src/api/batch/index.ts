@@ -2,4 +2,4 @@ export { cronJobSchedule, parseCronSchedule, type CronSchedule, type ParsedSched
 export { cronJobs } from './cron-job.ts';
 export { jobs } from './job.ts';
 export { hasJobCondition, isJobFinished, jobCondition } from './job-status.ts';
-export { formatZonedTime } from './time-zone.ts';
+export { formatZonedTime, loadTimeZone, type TimeZone, utc } from './time-zone.ts';

@@ -1,10 +1,9 @@
 import { parse as parseYaml, parseDocument, YAMLError } from 'yaml';
-import { messageOf } from '../../base/index.ts';
+import { describeJsonError, messageOf } from '../../base/index.ts';
 import { splitApiVersion, duplicateFields, newStatusError, openProtobuf, type StatusError } from '../../api/index.ts';
 import type { PatchType } from '../../client/index.ts';
 import { newBadRequest } from '../errors.ts';
 import { mediaType } from './accept.ts';
-import { describeJsonError } from './json-error.ts';
 
 /** Kubernetes' objects have a few dozen levels at most. A deeper body could overflow the stack. */
 const depthMax = 1000;

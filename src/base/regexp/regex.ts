@@ -27,6 +27,8 @@ export interface Regex {
   findAll(text: string, limit: number): string[];
   /** Prepares a search for the leftmost match at `from` or later, and the longest that begins there. */
   searchLongest(text: string, from: number): RegexSearch;
+  /** The same for the match that Go prefers: earlier choices win, and `*?` takes as little as it can. */
+  searchFirst(text: string, from: number): RegexSearch;
 }
 
 /** A search that the caller can pause and continue. */
@@ -51,6 +53,7 @@ export function compileRegex(pattern: string, options: { readonly wordEdges?: bo
   if (known !== undefined) return known;
   const [node, plain] = parseAndCompile(pattern, wordEdges);
   let grouped: Machine | undefined;
+  const withGroups = () => (grouped ??= new Machine(compile(node, pattern, true)));
   const regex: Regex = {
     size: plain.program.length,
     test(text) {
@@ -59,10 +62,8 @@ export function compileRegex(pattern: string, options: { readonly wordEdges?: bo
       return search.end >= 0;
     },
     findAll: (text, limit) => findAll(plain, text, limit),
-    searchLongest(text, from) {
-      grouped ??= new Machine(compile(node, pattern, true));
-      return new Search(grouped, text, from, 'longest');
-    },
+    searchLongest: (text, from) => new Search(withGroups(), text, from, 'longest'),
+    searchFirst: (text, from) => new Search(withGroups(), text, from, 'first'),
   };
   if (regex.size > rememberedSizeMax) return regex;
   if (remembered.size >= rememberedMax) remembered.clear();

@@ -1,7 +1,7 @@
 import type { GoValue } from '../../template/index.ts';
 import type { Values } from './chart.ts';
 import { ChartError } from './error.ts';
-import { scalarText } from './read-yaml.ts';
+import { scalarText } from './yaml/scalars.ts';
 import { isTable, put, toPlain } from './tables.ts';
 
 /** A type of Go that YAML or JSON is decoded into. Its name appears in error messages. */
@@ -60,7 +60,7 @@ function decodeFields(table: Values, shape: Extract<Shape, { fields: unknown }>,
 }
 
 /** The name of a value's kind in the errors of Go's JSON. */
-function jsonKind(value: GoValue): string {
+export function jsonKind(value: GoValue): string {
   if (typeof value === 'object') return Array.isArray(value) ? 'array' : 'object';
   return typeof value === 'string' ? 'string' : typeof value === 'boolean' ? 'bool' : 'number';
 }

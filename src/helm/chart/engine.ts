@@ -2,10 +2,11 @@ import { decodeText, messageOf } from '../../base/index.ts';
 import { compareText, type GoValue, type Piece, TemplateError, Templates } from '../../template/index.ts';
 import { type ChartFunctionOptions, chartFunctions } from '../functions/chart-functions.ts';
 import { createMeter } from '../functions/meter.ts';
+import { valuesObject } from '../functions/values-object.ts';
 import { type Capabilities, capabilitiesObject } from './capabilities.ts';
 import type { Chart, Values } from './chart.ts';
 import { ChartError, type Place } from './error.ts';
-import { chartObject, filesObject, type ReleaseInfo, releaseObject, valuesObject } from './objects.ts';
+import { chartObject, filesObject, type ReleaseInfo, releaseObject } from './objects.ts';
 import { baseName } from './paths.ts';
 import { isTable } from './tables.ts';
 import { executionError, parseError } from './template-error.ts';
@@ -24,6 +25,8 @@ export interface RenderedFile {
 export interface EngineOptions extends ChartFunctionOptions {
   readonly release: ReleaseInfo;
   readonly capabilities: Capabilities;
+  /** How long the templates may run. Default: 30 seconds. */
+  readonly timeMsMax?: number;
 }
 
 interface Source {
@@ -38,6 +41,7 @@ interface Source {
 /** Runs all templates of a chart with its final values. The templates may change these. Helm: pkg/engine. */
 export function runTemplates(chart: Chart, values: Values, options: EngineOptions): RenderedFile[] {
   const spend = createMeter();
+  const endMs = options.host.nowMs() + (options.timeMsMax ?? 30_000);
   const shared = { Release: releaseObject(options.release), Capabilities: capabilitiesObject(options.capabilities) };
   const sources = new Map<string, Source>();
   const collect = (part: Chart, own: GoValue, path: string): Values => {
@@ -70,6 +74,7 @@ export function runTemplates(chart: Chart, values: Values, options: EngineOption
   const templates: Templates = new Templates({
     name: 'gotpl',
     missingKey: 'zero',
+    limits: { steps: 5_000_000, isOverdue: () => options.host.nowMs() > endMs },
     functions: chartFunctions(() => templates, spend, options),
   });
   for (const { name, file, text } of ordered)
@@ -86,9 +91,10 @@ export function runTemplates(chart: Chart, values: Values, options: EngineOption
         const pieces: Piece[] = [];
         const output = attempt(
           file,
-          () => templates.execute(name, top, pieces),
+          () => templates.execute(name, valuesObject(top), pieces),
           (message) => executionError(message, fileOf),
         );
+        spend(output.length * 2); // it will be read as YAML
         const placeOf = (line: number) => placeOfLine(output, pieces, line, fileOf) ?? { file };
         return { name, file, text: output.replaceAll('<no value>', ''), placeOf };
       }),

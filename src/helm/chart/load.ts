@@ -8,7 +8,7 @@ import type { ChartHost } from './host.ts';
 import { parseIgnore } from './ignore.ts';
 import { metadataProblem, readMetadata } from './metadata.ts';
 import { baseName } from './paths.ts';
-import { readYaml } from './read-yaml.ts';
+import { readYaml } from './yaml/read-yaml.ts';
 import { parseValues } from './user-values.ts';
 
 const subchartsMax = 500;

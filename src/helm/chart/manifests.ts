@@ -5,7 +5,7 @@ import type { Values, Warn } from './chart.ts';
 import { decode, type Shape, shapes } from './decode.ts';
 import type { RenderedFile } from './engine.ts';
 import { ChartError } from './error.ts';
-import { readYaml } from './read-yaml.ts';
+import { readYaml } from './yaml/read-yaml.ts';
 import { toPlain } from './tables.ts';
 
 /** One YAML document of a rendered file. */
@@ -79,11 +79,11 @@ export function splitManifests(text: string): { readonly text: string; readonly 
   const documents: { text: string; line: number }[] = [];
   const start = trimSpace(text, 'start');
   let line = linesIn(text) - linesIn(start) + 1;
-  const parts = start.split(/(?<=^|\n)---/);
+  // Documents and what separates them take turns.
+  const parts = start.split(/((?:^|\n)---[\t\n\f\r ]*)/);
   for (const [index, part] of parts.entries()) {
-    const content = trimSpace(part, 'start');
-    const first = line + linesIn(part) - linesIn(content);
-    if (content !== '') documents.push({ text: index < parts.length - 1 ? content.trimEnd() : content, line: first });
+    if (index % 2 === 0 && trimSpace(part) !== '')
+      documents.push({ text: index < parts.length - 1 ? part.trimEnd() : part, line });
     line += linesIn(part);
   }
   return documents;

@@ -1,7 +1,7 @@
 import { type GoValue, mapOf } from '../../template/index.ts';
 import type { Metadata, Values } from './chart.ts';
 import { decode, type Shape, shapes } from './decode.ts';
-import { readYaml } from './read-yaml.ts';
+import { readYaml } from './yaml/read-yaml.ts';
 import { parseVersion } from './semver.ts';
 
 const maintainer = { name: 'v2.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } } as const;

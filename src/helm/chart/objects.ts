@@ -1,6 +1,5 @@
 import { encodeBase64 } from '../../base/index.ts';
-import { GoObject, type GoValue, goFunction, goInt, withType } from '../../template/index.ts';
-import { textOf } from '../functions/bytes.ts';
+import { textOf, GoObject, type GoValue, goFunction, goInt } from '../../template/index.ts';
 import { byteList, textList, textTable } from '../functions/convert.ts';
 import { yamlText } from '../functions/write.ts';
 import type { Chart, ChartFile, Values } from './chart.ts';
@@ -8,7 +7,6 @@ import type { Shape } from './decode.ts';
 import { compileGlob } from './glob.ts';
 import { metadataShape } from './metadata.ts';
 import { baseName } from './paths.ts';
-import { isTable, valueAt } from './tables.ts';
 
 export interface ReleaseInfo {
   readonly name: string;
@@ -53,25 +51,6 @@ function withGoNames(value: GoValue, shape: Shape): GoValue {
       withGoNames((value as Values)[name], field),
     ]),
   );
-}
-
-/** Makes a table the `.Values` of a chart, which has methods. */
-export function valuesObject(values: Values): Values {
-  const methods = {
-    AsMap: goFunction([], () => values),
-    YAML: goFunction([], () => `${yamlText(values)}\n`),
-    Table: goFunction(['string'], (path) => {
-      const table = valueAt(values, path);
-      if (isTable(table)) return table;
-      throw new Error(`"${path.split('.').at(-1)}" is not a table`);
-    }),
-    PathValue: goFunction(['string'], (path) => {
-      const value = valueAt(values, path);
-      if (value !== undefined && !isTable(value)) return value;
-      throw new Error(`"${path.split('.').at(-1)}" is not a value`);
-    }),
-  };
-  return withType(values, { name: 'common.Values', methods });
 }
 
 /** `.Files`. spend is told how much work each method does. */

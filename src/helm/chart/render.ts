@@ -1,18 +1,17 @@
 import { decodeText } from '../../base/index.ts';
-import type { ChartFunctionOptions, Lookup } from '../functions/chart-functions.ts';
+import type { Lookup } from '../functions/chart-functions.ts';
 import { type Capabilities, defaultCapabilities, plainKubeVersion } from './capabilities.ts';
 import type { Chart, Values } from './chart.ts';
 import { coalesceValues } from './coalesce.ts';
 import { resolveDependencies } from './dependencies.ts';
-import { type RenderedFile, runTemplates } from './engine.ts';
+import { type EngineOptions, type RenderedFile, runTemplates } from './engine.ts';
 import { ChartError, explained } from './error.ts';
 import { type Hook, type Manifest, sortManifests } from './manifests.ts';
-import type { ReleaseInfo } from './objects.ts';
+import { checkValues } from './schema.ts';
 import { isInRange } from './semver.ts';
 import { copyValues } from './tables.ts';
 
-export interface RenderOptions extends ChartFunctionOptions {
-  readonly release: ReleaseInfo;
+export interface RenderOptions extends Omit<EngineOptions, 'capabilities'> {
   /** What the user gave: see `userValues`. */
   readonly values?: Values;
   readonly capabilities?: Capabilities;
@@ -54,6 +53,7 @@ export function renderFiles(loaded: Chart, options: RenderOptions): RenderedFile
     resolveDependencies(loaded, given, warn),
   );
   const values = coalesceValues(chart, given, { warn });
+  if (!options.skipsSchema) checkValues(chart, values);
   const { name, kubeVersion } = chart.metadata;
   if (
     kubeVersion !== undefined &&

@@ -52,9 +52,9 @@ class Parser {
   }
 
   /** Reads `0]…` and returns the list with that item set. */
-  private readItem(old: GoValue = [], depth: number): GoValue[] {
+  private readItem(old: GoValue = [], depth: number): GoValue {
     const [digits, end] = this.until(']');
-    if (end === undefined) throw new Error('error parsing index: EOF');
+    if (end === undefined) return undefined; // Helm takes this for the end of the text
     if (!/^[-+]?\d+$/.test(digits))
       throw new Error(`error parsing index: strconv.Atoi: parsing "${digits}": invalid syntax`);
     if (!Array.isArray(old)) throw conflict(old, '[]interface {}');
@@ -67,7 +67,7 @@ class Parser {
     if (stop === undefined) return old;
     while (old.length <= index) old.push(null);
     if (stop === '=') old[index] = this.readValue();
-    else if (stop === '[') old[index] = this.readItem(old[index] ?? [], depth);
+    else if (stop === '[') old[index] = this.readItem(old[index] ?? [], depth) ?? null;
     else {
       if (!isTable(old[index])) old[index] = {};
       this.readKey(old[index], depth);

@@ -2,7 +2,7 @@ import { messageOf } from '../../base/index.ts';
 import type { Values } from './chart.ts';
 import { decode, shapes } from './decode.ts';
 import { ChartError, explained } from './error.ts';
-import { readYaml } from './read-yaml.ts';
+import { readYaml } from './yaml/read-yaml.ts';
 import { setValues } from './set-values.ts';
 import { mergeValues } from './tables.ts';
 

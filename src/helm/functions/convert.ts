@@ -1,4 +1,5 @@
 import {
+  textOf,
   GoInteger,
   GoObject,
   type GoValue,
@@ -9,7 +10,6 @@ import {
   withType,
 } from '../../template/index.ts';
 import type { Values } from '../chart/chart.ts';
-import { textOf } from './bytes.ts';
 
 const types = {
   texts: { name: '[]string' },
@@ -23,6 +23,9 @@ export const textList = (texts: string[]): string[] => withType(texts, types.tex
 
 /** Makes a table a `map[string]string`. A nil one is written as null. */
 export const textTable = (table: Values, isNil = false): Values => withType(table, { ...types.textTable, isNil });
+
+/** A nil `[]interface {}`: it is empty, and is written as null. */
+export const nilList = (name = '[]interface {}'): GoValue[] => withType([], { name, isNil: true });
 
 /** A `[]uint8`. */
 export function byteList(bytes: Uint8Array): GoValue {
@@ -69,7 +72,8 @@ export function toFloat(value: GoValue): number {
   if (typeof value !== 'string') return Number(toWhole(value));
   if (/^[-+]?inf(inity)?$/i.test(value)) return value[0] === '-' ? -Infinity : Infinity;
   if (/^nan$/i.test(value)) return Number.NaN;
-  return /^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(value) && Number.isFinite(Number(value)) ? Number(value) : 0;
+  const text = value.replace(/(?<=\d)_(?=\d)/g, '');
+  return /^[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(text) && Number.isFinite(Number(text)) ? Number(text) : 0;
 }
 
 /** The kind of a value in Go's reflect, such as `slice`. */
@@ -83,7 +87,7 @@ export function kindOf(value: GoValue): string {
 const space = /\p{White_Space}/u;
 
 /** Removes the characters for which a test holds from the ends of a text. */
-function trimBy(text: string, isCut: (character: string) => boolean, side?: 'start'): string {
+export function trimBy(text: string, isCut: (character: string) => boolean, side?: 'start'): string {
   let [start, end] = [0, text.length];
   while (start < end && isCut(text[start] as string)) start++;
   while (side === undefined && end > start && isCut(text[end - 1] as string)) end--;

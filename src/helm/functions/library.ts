@@ -1,34 +1,60 @@
-import { type GoFunction, goFunction } from '../../template/index.ts';
+import type { GoFunction } from '../../template/index.ts';
 import type { ChartHost } from '../chart/host.ts';
-import { toFloat, toText, toTexts, toWhole, kindOf } from './convert.ts';
-import { type Spend, spendOnAll } from './meter.ts';
-import { yamlText } from './write.ts';
+import { certificateFunctions } from './certificates.ts';
+import { chanceFunctions } from './chance.ts';
+import { cryptoFunctions } from './crypto.ts';
+import { dateFunctions } from './dates.ts';
+import { dictFunctions } from './dicts.ts';
+import { encodingFunctions } from './encodings.ts';
+import { listFunctions } from './lists.ts';
+import { logicFunctions } from './logic.ts';
+import type { Spend } from './meter.ts';
+import { numberFunctions } from './numbers.ts';
+import { pathFunctions } from './paths.ts';
+import { regexFunctions } from './regex.ts';
+import { textFunctions } from './texts.ts';
+import { versionFunctions } from './versions.ts';
+import { wordFunctions } from './words.ts';
+
+export type Functions = Record<string, GoFunction>;
+
+/** Other names of functions. Sprig has `must…` twins even of functions that fail without them too. */
+const aliases: Readonly<Record<string, string>> = {
+  biggest: 'max',
+  date_in_zone: 'dateInZone',
+  date_modify: 'dateModify',
+  must_date_modify: 'mustDateModify',
+  mustPush: 'append',
+  push: 'append',
+  trimall: 'trimAll',
+  tuple: 'list',
+  ...twins('must', 'append prepend first rest last initial reverse uniq without has slice chunk compact'),
+  ...twins('must', 'deepCopy merge mergeOverwrite toRawJson'),
+  ...twins('os', 'base clean dir ext isAbs'),
+};
+
+function twins(prefix: string, names: string): Record<string, string> {
+  return Object.fromEntries(names.split(' ').map((name) => [prefix + name[0]?.toUpperCase() + name.slice(1), name]));
+}
 
 /** Sprig's functions, and those of Helm that don't depend on the chart. */
-export function libraryFunctions(_host: ChartHost, spend: Spend): Record<string, GoFunction> {
-  const indent = (width: bigint, text: string) => `\n${text}`.replaceAll('\n', `\n${' '.repeat(Number(width))}`);
-  return {
-    default: goFunction(['any', '...any'], (fallback, value) => value || fallback),
-    trunc: goFunction(['int', 'string'], (length, text) => text.slice(0, Number(length))),
-    trimSuffix: goFunction(['string', 'string'], (end, text) =>
-      text.endsWith(end) ? text.slice(0, -end.length) : text,
-    ),
-    contains: goFunction(['string', 'string'], (part, text) => text.includes(part)),
-    replace: goFunction(['string', 'string', 'string'], (old, fresh, text) => text.split(old).join(fresh)),
-    quote: goFunction(['...any'], (...values) =>
-      toTexts(values)
-        .map((text) => JSON.stringify(text))
-        .join(' '),
-    ),
-    nindent: goFunction(['int', 'string'], indent),
-    indent: goFunction(['int', 'string'], (width, text) => indent(width, text).slice(1)),
-    toString: goFunction(['any'], toText),
-    int64: goFunction(['any'], toWhole),
-    float64: goFunction(['any'], toFloat),
-    kindOf: goFunction(['any'], kindOf),
-    toYaml: goFunction(['any'], (value) => {
-      spendOnAll(value, spend);
-      return yamlText(value);
-    }),
+export function libraryFunctions(host: ChartHost, spend: Spend): Functions {
+  const functions: Functions = {
+    ...certificateFunctions(host, spend),
+    ...chanceFunctions(host, spend),
+    ...cryptoFunctions(host, spend),
+    ...dateFunctions(host, spend),
+    ...dictFunctions(spend),
+    ...encodingFunctions(spend),
+    ...listFunctions(spend),
+    ...logicFunctions(spend),
+    ...numberFunctions(spend),
+    ...pathFunctions,
+    ...regexFunctions(spend),
+    ...textFunctions(spend),
+    ...versionFunctions,
+    ...wordFunctions(spend),
   };
+  for (const [alias, name] of Object.entries(aliases)) functions[alias] = functions[name] as GoFunction;
+  return functions;
 }

@@ -51,7 +51,21 @@ function quoted(text: string, { isRaw }: JsonStyle): string {
     .replace(isRaw ? /[\u2028\u2029]/g : /[<>&\u2028\u2029]/g, escaped);
 }
 
-/** A value as Helm's `toYaml` writes it, without the last line break. As in Helm, it goes through JSON. */
-export function yamlText(value: GoValue): string {
-  return toYaml(JSON.parse(jsonText(value))).replace(/\n$/, '');
+/** A value as `toYaml` writes it, without the last line break. `toYamlPretty` uses version 3 of Go's library. */
+export function yamlText(value: GoValue, version: 2 | 3 = 2): string {
+  return toYaml(yamlData(value), version).replace(/\n$/, '');
+}
+
+/** What JSON would keep of a value, which is the way that Helm takes. Whole numbers become bigints. */
+function yamlData(value: GoValue): unknown {
+  if (typeof value === 'string') return value.replace(/\p{Cs}/gu, '\ufffd');
+  if (typeof value === 'number' && !Number.isFinite(value))
+    throw new Error(`error marshaling into JSON: json: unsupported value: ${printText([value])}`);
+  if (typeof value !== 'object' || value === null) return value ?? null;
+  if (value instanceof Struct || typeOf(value)?.isNil || bytesIn(value)) return JSON.parse(jsonText(value));
+  if (Array.isArray(value)) return value.map(yamlData);
+  const fields = value instanceof GoObject ? value.fields : value;
+  return (
+    wholeNumberOf(value) ?? Object.fromEntries(Object.entries(fields).map(([key, inner]) => [key, yamlData(inner)]))
+  );
 }

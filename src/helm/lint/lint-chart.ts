@@ -7,7 +7,7 @@ import type { RenderedFile } from '../chart/engine.ts';
 import { loadChart } from '../chart/load.ts';
 import { type Manifest, sortManifests } from '../chart/manifests.ts';
 import { metadataShape, readMetadata } from '../chart/metadata.ts';
-import { readYaml } from '../chart/read-yaml.ts';
+import { readYaml } from '../chart/yaml/read-yaml.ts';
 import { type RenderOptions, renderFiles } from '../chart/render.ts';
 import { isInRange } from '../chart/semver.ts';
 

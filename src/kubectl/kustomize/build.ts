@@ -30,7 +30,7 @@ export async function buildKustomization(machine: BuildMachine, folder: string):
   return fixReferences(built, named)
     .map(({ object }) => object)
     .sort((a, b) => rankOf(a) - rankOf(b) || (keyOf(a) < keyOf(b) ? -1 : 1))
-    .map(toYaml)
+    .map((object) => toYaml(object))
     .join('---\n');
 }
 

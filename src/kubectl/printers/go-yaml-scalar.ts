@@ -44,6 +44,11 @@ export function writeText(text: string, indent: number, column: number): string 
 /** A number as Go prints it in YAML. Whole numbers are written in full; others have an exponent from a million on. */
 export function writeNumber(value: number): string {
   if (Number.isInteger(value) && value > -(2 ** 63) && value < 2 ** 64) return BigInt(value) === 0n ? '0' : `${value}`;
+  return writeFloat(value);
+}
+
+/** A float64 as Go prints it: with an exponent from a million on. */
+export function writeFloat(value: number): string {
   const [digits = '', exponent = '0'] = value.toExponential().split('e');
   const power = Number(exponent);
   if (power >= -4 && power < 6) return `${value}`;

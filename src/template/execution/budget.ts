@@ -6,6 +6,8 @@ export interface Limits {
   readonly depth: number;
   /** The number of characters that the template writes and its functions create. */
   readonly characters: number;
+  /** Asked every 64 steps. If it returns true, the execution ends. */
+  readonly isOverdue?: () => boolean;
 }
 
 /** Enough for a list of thousands of objects. An endless template fails within seconds, before the stack is full. */
@@ -14,6 +16,7 @@ export const limits: Limits = { steps: 2_000_000, depth: 500, characters: 64 * 1
 /** Counts what an execution uses. Each method returns an error message if its limit is exceeded. */
 export class Budget {
   private steps = 0;
+  private calls = 0;
   private characters = 0;
   depth = 0;
 
@@ -26,6 +29,7 @@ export class Budget {
   /** Counts one step, and one more for each 1,024 characters of the text that is processed. */
   step(length = 0): string | undefined {
     this.steps += 1 + (length >> 10);
+    if (++this.calls % 64 === 0 && this.limits.isOverdue?.()) return 'exceeded maximum time';
     return this.steps > this.limits.steps ? `exceeded maximum number of steps (${this.limits.steps})` : undefined;
   }
 

@@ -31,7 +31,7 @@ function escapeCharacter(character: string, quote: string, onlyAscii: boolean): 
   if (escaped !== undefined) return escaped;
   const code = character.codePointAt(0) as number;
   if (isPrintable(character) && (code < 0x80 || !onlyAscii)) return character;
-  if (code < 0x20 || code === 0x7f) return `\\x${hex(code, 2)}`;
+  if (code < 0x20 || code === 0x7f || (code >= 0xdc80 && code <= 0xdcff)) return `\\x${hex(code & 0xff, 2)}`;
   return code > 0xffff ? `\\U${hex(code, 8)}` : `\\u${hex(code, 4)}`;
 }
 

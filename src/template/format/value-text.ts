@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { bytesOf, textOf } from '../bytes.ts';
 import {
   GoComplex,
   GoFunction,
@@ -62,15 +62,17 @@ function stringText(text: string, verb: Verb): string | undefined {
 }
 
 function bytesText(text: string, verb: Verb): string {
-  const bytes = [...encodeText(text).slice(0, verb.precision)].map((byte) => byte.toString(16).padStart(2, '0'));
+  const bytes = [...bytesOf(text).slice(0, verb.precision)].map((byte) => byte.toString(16).padStart(2, '0'));
   const prefix = verb.sharp && bytes.length > 0 ? '0x' : '';
   const joined = prefix + bytes.join(verb.space ? ` ${prefix}` : '');
   return pad(verb.letter === 'X' ? joined.toUpperCase() : joined, verb);
 }
 
 function listText(list: readonly GoValue[], verb: Verb): string {
+  if (typeName(list) === '[]uint8' && /^[sqxX]$/.test(verb.letter))
+    return stringText(textOf(Uint8Array.from(list, (byte) => Number(wholeNumberOf(byte)))), verb) as string;
   const items = list.map((item) => nestedText(item, verb));
-  return verb.asSource ? `${typeName(list)}{${items.join(', ')}}` : `[${items.join(' ')}]`;
+  return verb.asSource ? `${typeName(list)}{${joined(items, ', ')}}` : `[${joined(items, ' ')}]`;
 }
 
 function mapText(value: GoMap | GoObject, verb: Verb): string {
@@ -81,8 +83,15 @@ function mapText(value: GoMap | GoObject, verb: Verb): string {
     if (!isStruct) return `${nestedText(key, verb)}:${text}`;
     return verb.asSource || verb.withNames ? `${key}:${text}` : text;
   });
-  if (verb.asSource) return `${typeName(value)}{${items.join(', ')}}`;
-  return isStruct ? `{${items.join(' ')}}` : `map[${items.join(' ')}]`;
+  if (verb.asSource) return `${typeName(value)}{${joined(items, ', ')}}`;
+  return isStruct ? `{${joined(items, ' ')}}` : `map[${joined(items, ' ')}]`;
+}
+
+/** A list can hold the same list twice, and so on. Its text would never end. */
+function joined(items: readonly string[], separator: string): string {
+  if (items.reduce((sum, item) => sum + item.length + 1, 0) > 2 ** 24)
+    throw new Error('the value is too large to print');
+  return items.join(separator);
 }
 
 /** Joins values. Adds a space between two values if neither is a string. Go: fmt.Sprint. */

@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '../../base/index.ts';
+import { bytesOf } from '../bytes.ts';
 import {
   Element,
   GoInteger,
@@ -79,7 +80,7 @@ function lengthOf(item: Operand): number {
     throw new Error(
       item instanceof Element ? 'len of nil pointer' : 'reflect: call of reflect.Value.Type on zero Value',
     );
-  if (typeof value === 'string') return encodeText(value).length;
+  if (typeof value === 'string') return bytesOf(value).length;
   if (Array.isArray(value)) return value.length;
   const map = mapOf(value);
   if (map === undefined) throw new Error(`len of type ${typeName(value)}`);

@@ -1,4 +1,12 @@
-import { createPrivateKey, createPublicKey, generateKeyPair, randomBytes, sign, X509Certificate } from 'node:crypto';
+import {
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPair,
+  type KeyObject,
+  randomBytes,
+  sign,
+  X509Certificate,
+} from 'node:crypto';
 import { isIP, isIPv4 } from 'node:net';
 import { promisify } from 'node:util';
 import { type Certificate, type CertificateSpec, type Tls, TlsError } from '../tls.ts';
@@ -8,6 +16,12 @@ const dayMs = 24 * 60 * 60 * 1000;
 const lastMs = Date.UTC(9999, 11, 31);
 /** The last numbers of the object identifiers 2.5.4.x. */
 const attributes: Readonly<Record<string, number>> = { CN: 3, C: 6, L: 7, ST: 8, O: 10, OU: 11 };
+/** How each type of key signs: sha256WithRSAEncryption, ecdsa-with-SHA256, Ed25519. */
+const algorithms: Readonly<Record<string, string>> = {
+  rsa: '300d06092a864886f70d01010b0500',
+  ec: '300a06082a8648ce3d040302',
+  ed25519: '300506032b6570',
+};
 const curveBits: Readonly<Record<string, number>> = { prime256v1: 256, secp384r1: 384, secp521r1: 521 };
 
 /** See Tls.readCertificate. */
@@ -58,35 +72,64 @@ async function generateKey(rsaBits: number | undefined): Promise<string> {
   return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
-/** See Tls.makeCertificate. As with `openssl req -x509`, the certificate is its own authority. RFC 5280, 4.1. */
+/** See Tls.makeCertificate. As with `openssl req -x509`, the certificate is its own authority. */
 export function makeCertificate({ keyPem, subject, alternativeNames, days }: CertificateSpec): string {
   const key = attempt(() => createPrivateKey(keyPem));
   if (key?.asymmetricKeyType !== 'rsa' && key?.asymmetricKeyType !== 'ec') throw new TlsError('unsupported key');
-  // sha256WithRSAEncryption or ecdsa-with-SHA256
-  const algorithm = hex(
-    key.asymmetricKeyType === 'rsa' ? '300d06092a864886f70d01010b0500' : '300a06082a8648ce3d040302',
-  );
+  const nowMs = Date.now();
+  return writeCertificate({
+    key,
+    subject,
+    hosts: alternativeNames.filter((name) => !isIPv4(name)),
+    addresses: alternativeNames.filter(isIPv4).map((name) => name.split('.').map(Number)),
+    fromMs: nowMs,
+    untilMs: nowMs + days * dayMs,
+    isAuthority: true,
+  });
+}
+
+/** What a certificate says. */
+interface CertificateContent {
+  readonly key: KeyObject;
+  readonly subject: CertificateSpec['subject'];
+  readonly hosts: readonly string[];
+  readonly addresses: readonly (readonly number[])[];
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly isAuthority: boolean;
+  /** More extensions, in DER. */
+  readonly extensions?: Uint8Array;
+  /** Who signs it, with the name in DER. Default: the certificate's own key. */
+  readonly issuer?: { readonly name: Uint8Array; readonly key: KeyObject };
+}
+
+/** Signs a certificate and returns it in PEM. Throws a TlsError. RFC 5280, 4.1. */
+export function writeCertificate({ key, subject, hosts, addresses, issuer, ...rest }: CertificateContent): string {
+  const signer = issuer?.key ?? key;
+  const algorithm = hex(algorithms[signer.asymmetricKeyType ?? ''] ?? '');
+  if (algorithm.length === 0) throw new TlsError('unsupported key');
   const attribute = ([type, value]: readonly [string, string]) =>
     sequence(der(0x06, Buffer.of(0x55, 4, attributes[type] ?? 3)), der(type === 'C' ? 0x13 : 0x0c, Buffer.from(value)));
   const name = sequence(...subject.map((pair) => der(0x31, attribute(pair))));
-  const hosts = alternativeNames.map((host) =>
-    isIPv4(host) ? der(0x87, Buffer.from(host.split('.').map(Number))) : der(0x82, Buffer.from(host)),
-  );
-  const extensions = [hex('300f0603551d130101ff040530030101ff')]; // basicConstraints, critical, CA:TRUE
-  if (hosts.length > 0) extensions.push(sequence(hex('0603551d11'), der(0x04, sequence(...hosts))));
-  const nowMs = Date.now();
+  const names = [
+    ...hosts.map((host) => der(0x82, Buffer.from(host))),
+    ...addresses.map((bytes) => der(0x87, Buffer.from(bytes))),
+  ];
+  // basicConstraints, critical
+  const extensions = [hex(rest.isAuthority ? '300f0603551d130101ff040530030101ff' : '300c0603551d130101ff04023000')];
+  if (names.length > 0) extensions.push(sequence(hex('0603551d11'), der(0x04, sequence(...names))));
   const content = sequence(
     hex('a003020102'), // version 3
     der(0x02, Buffer.of(0x40), randomBytes(19)),
     algorithm,
-    name,
-    sequence(time(nowMs), time(Math.min(lastMs, nowMs + days * dayMs))),
+    issuer?.name ?? name,
+    sequence(time(rest.fromMs), time(Math.min(lastMs, rest.untilMs))),
     name,
     createPublicKey(key).export({ type: 'spki', format: 'der' }),
-    der(0xa3, sequence(...extensions)),
+    der(0xa3, sequence(...extensions, rest.extensions ?? hex(''))),
   );
-  const signature = der(0x03, Buffer.of(0), sign('sha256', content, key));
-  return new X509Certificate(sequence(content, algorithm, signature)).toString();
+  const signature = sign(signer.asymmetricKeyType === 'ed25519' ? null : 'sha256', content, signer);
+  return new X509Certificate(sequence(content, algorithm, der(0x03, Buffer.of(0), signature))).toString();
 }
 
 function time(ms: number): Buffer {

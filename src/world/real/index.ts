@@ -21,6 +21,7 @@ export function createRealWorld(diskFolder: string): World {
   };
 }
 
+export { writeCertificate } from './certificates.ts';
 export { realClock } from './clock.ts';
 export { isAlive } from './is-alive.ts';
 export { lockHolder } from './lock.ts';

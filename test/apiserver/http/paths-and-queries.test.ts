@@ -1,7 +1,7 @@
 import { adler32 } from './adler32.ts';
 import { describe, expect, it } from 'vitest';
 import { negotiate } from '../../../src/apiserver/http/accept.ts';
-import { describeJsonError } from '../../../src/apiserver/http/json-error.ts';
+import { describeJsonError } from '../../../src/base/json-error.ts';
 import { parsePath } from '../../../src/apiserver/http/parse-path.ts';
 import { spdyDictionary } from '../../../src/apiserver/http/spdy/dictionary.ts';
 

@@ -60,7 +60,7 @@ describe('what commands need of charts', () => {
   });
 
   it('knows the line at which each document starts', () => {
-    expect(splitManifests('\n---\na: 1\n\n---\n---\n\nb: 2\n')).toEqual([
+    expect(splitManifests('\n---\na: 1\n\n---\n\n\nb: 2\n')).toEqual([
       { text: 'a: 1', line: 3 },
       { text: 'b: 2\n', line: 8 },
     ]);

@@ -1,0 +1,179 @@
+import { Cursor, type Mark } from './cursor.ts';
+import { scanBlock, scanPlain, scanQuoted } from './scan-text.ts';
+
+/** `list` and `map` start an indented block, and `close` ends it. `?` stands before every key. */
+export type TokenKind =
+  | ('list' | 'map' | 'close' | 'plain' | 'quoted' | 'end')
+  | ('---' | '...' | '%' | '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':' | '*' | '&' | '!');
+
+export interface Token extends Mark {
+  readonly kind: TokenKind;
+  readonly text: string;
+}
+
+/** A token that turns out to be a key if a colon follows it on its line. */
+interface Candidate extends Mark {
+  readonly token: Token;
+  readonly at: number;
+  /** True if nothing but a key can stand there. */
+  readonly isRequired: boolean;
+}
+
+/** Splits YAML into tokens. It looks ahead exactly as far as Go does, so that it meets the same error first. */
+export class Scanner {
+  private readonly cursor: Cursor;
+  private readonly tokens: Token[] = [];
+  private readonly indents = [-1];
+  /** One for the level outside of brackets, and one for each open bracket. */
+  private readonly candidates: (Candidate | undefined)[] = [undefined];
+  private mayStartKey = true;
+
+  constructor(text: string) {
+    this.cursor = new Cursor(text);
+  }
+
+  peek(): Token {
+    for (;;) {
+      const [first] = this.tokens;
+      const level = this.candidates.findIndex((candidate) => candidate !== undefined && candidate.token === first);
+      if (first !== undefined && (level < 0 || this.liveCandidate(level) === undefined)) return first;
+      this.scan();
+    }
+  }
+
+  /** Takes the next token if it is of this kind. */
+  take(kind: TokenKind): Token | undefined {
+    return this.peek().kind === kind ? this.tokens.shift() : undefined;
+  }
+
+  private get level(): number {
+    return this.candidates.length - 1;
+  }
+
+  private get indent(): number {
+    return this.indents.at(-1) as number;
+  }
+
+  private scan(): void {
+    const { cursor } = this;
+    for (;;) {
+      cursor.take(this.level > 0 || !this.mayStartKey ? /[ \t]*(?:#[^\n]*)?/y : / *(?:#[^\n]*)?/y);
+      if (!cursor.takeBreak()) break;
+      if (this.level === 0) this.mayStartKey = true;
+    }
+    this.closeBlocks(cursor.column);
+    const { next } = cursor;
+    const isAlone = /^[ \t\n]?$/.test(cursor.text.charAt(cursor.at + 1));
+    if (next === '' || cursor.isAtDocumentMark || (next === '%' && cursor.column === 0)) this.scanBorder();
+    else if (next === '[' || next === '{') this.scanOpening(next);
+    else if (next === ']' || next === '}' || next === ',') this.scanSign(next, next === ',');
+    else if (next === '-' && isAlone) this.scanEntry(next, 'list', 'block sequence entries');
+    else if (next === '?' && (isAlone || this.level > 0)) this.scanEntry(next, 'map', 'mapping keys');
+    else if (next === ':' && (isAlone || this.level > 0)) this.scanColon();
+    else if ((next === '|' || next === '>') && this.level === 0) {
+      this.dropCandidate();
+      this.mayStartKey = true;
+      this.tokens.push({ kind: 'quoted', ...cursor.mark, text: scanBlock(cursor, this.indent) });
+    } else if ('\t|>%@`'.includes(next)) cursor.fail('found character that cannot start any token');
+    else this.scanValue(next);
+  }
+
+  /** The end of the text, the mark of a document, or a directive. */
+  private scanBorder(): void {
+    const { cursor } = this;
+    if (cursor.next === '' && cursor.column > 0) cursor.startLine(cursor.at);
+    this.closeBlocks(-1);
+    this.dropCandidate();
+    this.mayStartKey = false;
+    const { mark, next } = cursor;
+    const text = cursor.take(next === '%' ? /[^\n]*/y : /.../y);
+    this.tokens.push({ kind: next === '%' ? next : ((text || 'end') as TokenKind), text, ...mark });
+  }
+
+  private scanOpening(kind: '[' | '{'): void {
+    this.addCandidate(kind);
+    this.candidates.push(undefined);
+    this.mayStartKey = true;
+    this.cursor.at++;
+  }
+
+  private scanSign(kind: TokenKind, mayStartKey: boolean): void {
+    this.dropCandidate();
+    if ((kind === ']' || kind === '}') && this.level > 0) this.candidates.pop();
+    this.mayStartKey = mayStartKey;
+    this.tokens.push({ kind, text: '', ...this.cursor.mark });
+    this.cursor.at++;
+  }
+
+  private scanEntry(kind: '-' | '?' | ':', block: 'list' | 'map', what: string): void {
+    if (this.level === 0 && !this.mayStartKey) this.cursor.fail(`${what} are not allowed in this context`);
+    this.openBlock(block, this.cursor.mark, this.tokens.length);
+    this.scanSign(kind, kind === '-' || this.level === 0);
+  }
+
+  private scanColon(): void {
+    const key = this.liveCandidate(this.level);
+    if (key === undefined) return this.scanEntry(':', 'map', 'mapping values');
+    const place = this.tokens.lastIndexOf(key.token);
+    this.tokens.splice(place, 0, { kind: '?', text: '', line: key.line, column: key.column });
+    this.openBlock('map', key, place);
+    this.candidates[this.level] = undefined;
+    this.scanSign(':', false);
+  }
+
+  private scanValue(first: string): void {
+    const { cursor } = this;
+    const kind =
+      first === '*' || first === '&' || first === '!' ? first : first === '"' || first === "'" ? 'quoted' : 'plain';
+    const token = this.addCandidate(kind);
+    this.mayStartKey = false;
+    if (kind === 'quoted') token.text = scanQuoted(cursor);
+    else if (kind === 'plain')
+      ({ text: token.text, endsLine: this.mayStartKey } = scanPlain(cursor, this.indent + 1, this.level > 0));
+    else if (kind === '!') {
+      token.text = cursor.take(/!<[^>\s]*>|[-\w;/?:@&=+$,.!~*'()[\]%]*/y);
+      if (!/^[ \t\n]?$/.test(cursor.next)) cursor.fail('did not find expected whitespace or line break');
+    } else {
+      token.text = cursor.take(/.[\w-]*/y).slice(1);
+      if (token.text === '' || !/^[ \t\n?:,\]}%@`]?$/.test(cursor.next))
+        cursor.fail('did not find expected alphabetic or numeric character');
+    }
+  }
+
+  /** Adds a token that may be the start of a key. */
+  private addCandidate(kind: TokenKind): { text: string } {
+    const { line, column, at } = this.cursor;
+    const token = { kind, text: '', line, column };
+    if (this.mayStartKey) {
+      this.dropCandidate();
+      this.candidates[this.level] = { token, line, column, at, isRequired: this.level === 0 && this.indent === column };
+    }
+    this.tokens.push(token);
+    return token;
+  }
+
+  /** A key ends on its own line, within 1,024 characters. */
+  private liveCandidate(level: number): Candidate | undefined {
+    const candidate = this.candidates[level];
+    if (candidate && (candidate.line < this.cursor.line || candidate.at + 1024 < this.cursor.at))
+      this.dropCandidate(level);
+    return this.candidates[level];
+  }
+
+  private dropCandidate(level = this.level): void {
+    const candidate = this.candidates[level];
+    if (candidate?.isRequired) this.cursor.fail("could not find expected ':'", candidate);
+    this.candidates[level] = undefined;
+  }
+
+  private openBlock(kind: 'list' | 'map', { line, column }: Mark, place: number): void {
+    if (this.level > 0 || this.indent >= column) return;
+    this.indents.push(column);
+    this.tokens.splice(place, 0, { kind, text: '', line, column });
+  }
+
+  private closeBlocks(column: number): void {
+    for (; this.level === 0 && this.indent > column; this.indents.pop())
+      this.tokens.push({ kind: 'close', text: '', ...this.cursor.mark });
+  }
+}

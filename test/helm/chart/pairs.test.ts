@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import { chartFunctions } from '../../../src/helm/functions/chart-functions.ts';
+import { nodeChartHost } from '../../../src/helm/index.ts';
+import { Templates } from '../../../src/template/index.ts';
+import { keyOf, readPairs, readRecords, renderPair } from './pairs.ts';
+
+const pairs = readPairs();
+const records = readRecords();
+
+describe('ours prints what the real Helm printed', () => {
+  for (const pair of pairs)
+    it(pair.name.slice(0, 120), () =>
+      expect(renderPair(pair)).toBe(records[keyOf(pair)] ?? 'Run test/helm/chart/record.ts.'),
+    );
+});
+
+it('has a pair for every function', () => {
+  const lines = pairs.map(({ files }) => files['templates/it.yaml']?.replace(/"(\\.|[^"\\])*"/g, '') ?? '');
+  const used = new Set(lines.join(' ').match(/(?<![.$\w])\w+/g));
+  const names = Object.keys(
+    chartFunctions(
+      () => new Templates(),
+      () => {},
+      { host: nodeChartHost },
+    ),
+  );
+  expect(names.filter((name) => !used.has(name))).toEqual([]);
+  // Sprig 3.3 has 215, of which Helm removes env and expandenv. Helm adds 13.
+  expect(names).toHaveLength(226);
+});
