@@ -133,7 +133,7 @@ describe('the log of a step', () => {
     expect([texts[0], texts.length, texts.at(-1)]).toEqual([
       'is ***',
       20_000,
-      'The lab shows only 20000 lines of a step.',
+      'The step prints too much. The lab leaves out the rest.',
     ]);
   });
 });

@@ -7,8 +7,10 @@ import { pathInside } from '../container/paths.ts';
 import { type Git, textOf } from './git-program.ts';
 import type { Repository } from './repository.ts';
 
-/** Names that some system takes for `.git`, for a way out of a folder, or for a device. */
-const unsafeName = /^(\.git|git~\d+|\.\.?)?[. ]*$|[\\:\p{Cc}\p{Cf}]|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/iu;
+/** True for a name that this system could take for `.git`, for a way out of a folder, or for a device. */
+const isUnsafe = (name: string) =>
+  /^(\.git|git~\d+)?[. ]*$/i.test(name.replace(/\p{Cf}/gu, '')) || // macOS ignores invisible characters
+  (path.sep === '\\' && /[\\:]|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i.test(name));
 
 /**
  * A job's own clone. The lab has no git, so the machine's works on it, in a temporary folder. That git reads none of the
@@ -39,7 +41,13 @@ export class Clone {
   /** Clones the repository, without checking out. The caller must dispose of it. */
   static async create(repository: Repository, container: JobContainer, place: string): Promise<Clone> {
     const clone = new Clone(repository, container, place, await mkdtemp(path.join(tmpdir(), 'drydock-workflow-')));
-    const settings = ['core.symlinks=false', 'core.autocrlf=false', 'core.longpaths=true', 'gpg.program=/dev/null'];
+    const settings = [
+      'core.symlinks=false',
+      'core.autocrlf=false',
+      'core.longpaths=true',
+      'core.quotePath=false',
+      'gpg.program=/dev/null',
+    ];
     const options = ['--quiet', '--shared', '--no-checkout', '--template=', '--origin=origin'];
     const args = [
       ...options,
@@ -112,9 +120,7 @@ export class Clone {
   /** Where the copy of a path of the container is. Undefined if it has none. */
   private copyOf(name: string): string | undefined {
     const parts = pathInside(this.place, name)?.split('/');
-    return parts === undefined || parts.some((part) => unsafeName.test(part))
-      ? undefined
-      : path.join(this.files, ...parts);
+    return parts === undefined || parts.some(isUnsafe) ? undefined : path.join(this.files, ...parts);
   }
 
   private gitAt(folder: string): Git {

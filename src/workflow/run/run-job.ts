@@ -47,7 +47,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
     container = started;
     await container.put([folderEntry(contexts.github.workspace)]);
     const path = [`${runnerFolder}/bin`, ofImage.get('PATH') ?? usualPath];
-    return await runSteps({ run, job, container, git, env, path }, key, scope, limit.signal, current);
+    return await runSteps({ run, job, container, git, env, path, current }, key, scope, limit.signal);
   } finally {
     limit.dispose();
     await container?.remove();
@@ -55,13 +55,7 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
   }
 }
 
-async function runSteps(
-  running: RunningJob,
-  key: string,
-  outer: Scope,
-  signal: AbortSignal,
-  current: { signal: AbortSignal },
-): Promise<JobEnd> {
+async function runSteps(running: RunningJob, key: string, outer: Scope, signal: AbortSignal): Promise<JobEnd> {
   const { run, job, env } = running;
   const steps = new Map<string, StepEnd>();
   let hasFailed = false;
@@ -80,7 +74,6 @@ async function runSteps(
       { job: key, step: index },
       scopeNow(),
       signal.aborted ? undefined : signal,
-      current,
     );
     if (step.id !== undefined) steps.set(step.id, end);
     hasFailed ||= end.conclusion === 'failure';

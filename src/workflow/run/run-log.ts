@@ -4,6 +4,7 @@ import type { Print } from '../container/job-container.ts';
 
 /** A step that prints without end must not fill the editor. */
 const linesMax = 20_000;
+const lengthMax = 4 * 1024 * 1024;
 const lineLengthMax = 16 * 1024;
 
 /** The way out for all that a run tells. It hides secrets. */
@@ -48,6 +49,7 @@ export class PartLog {
     2: { decoder: new TextDecoder(), rest: '' },
   };
   private count = 0;
+  private length = 0;
 
   constructor(run: RunLog, part: RunPart, line: number | undefined) {
     this.run = run;
@@ -82,8 +84,11 @@ export class PartLog {
   }
 
   private take(line: string): void {
-    if (++this.count === linesMax) this.annotate('warning', `The lab shows only ${linesMax} lines of a step.`);
-    if (this.count >= linesMax) return;
+    const isFull = () => this.count >= linesMax || this.length >= lengthMax;
+    if (isFull()) return;
+    this.count++;
+    this.length += line.length;
+    if (isFull()) return this.annotate('warning', 'The step prints too much. The lab leaves out the rest.');
     const [, command, list = '', escaped = ''] = /^\s*::([a-z-]+)(?: (.*?))?::(.*)$/.exec(line) ?? [];
     const value = unescaped(escaped);
     const fields = new Map(

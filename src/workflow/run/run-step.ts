@@ -30,17 +30,13 @@ export function plainName({ name, uses, run }: Step): string {
   return String(name ?? `Run ${uses ?? String(run).trim().split('\n')[0]}`);
 }
 
-/**
- * Runs a step if its condition holds, and reports it. Never rejects. `current` gets the signal of the step, for the docker
- * commands in it.
- */
+/** Runs a step if its condition holds, and reports it. Never rejects. */
 export async function runStep(
   job: RunningJob,
   step: Step,
   part: RunPart,
   outer: Scope,
   jobSignal: AbortSignal | undefined,
-  current: { signal: AbortSignal },
 ): Promise<StepEnd> {
   const { run } = job;
   const { clock } = run.machine;
@@ -62,7 +58,7 @@ export async function runStep(
       const words = (minutes: number) => `The action '${name}' has timed out after ${minutes} minutes.`;
       const limit = timeLimit(clock, expand(step['timeout-minutes'], scope), jobSignal, words);
       const { signal } = limit;
-      current.signal = signal;
+      job.current.signal = signal;
       const own = { ...defaultVariables({ ...run.contexts.github, job: job.job.id }), ...commandFiles };
       const running = { ...job, log, signal, environment: { PATH: job.path.join(':'), ...env, ...own } };
       await (step.uses === undefined

@@ -48,6 +48,8 @@ export interface RunningJob {
   readonly env: Record<string, string>;
   /** The PATH of steps. They add to its beginning. */
   readonly path: string[];
+  /** The signal of the step that runs now, for the docker commands in it. */
+  readonly current: { signal: AbortSignal };
 }
 
 /** A step while it runs. */
