@@ -2,6 +2,7 @@ import { compareText, floatText } from '../../template/index.ts';
 import {
   type Engine,
   type Expression,
+  Meter,
   QueryError,
   type QueryResult,
   instantQuery,
@@ -90,11 +91,14 @@ function* matching(sources: ApiSources, parameters: URLSearchParams): Work<Itera
   const [fromMs, toMs] = [timeParameter(parameters, 'start', -Infinity), timeParameter(parameters, 'end', Infinity)];
   if (!parameters.has('match[]')) return yield* sources.storage.select([], fromMs, toMs);
   const found = new Set<Series>();
+  const meter = new Meter();
   for (const text of parameters.getAll('match[]')) {
     const selector = yield* parsed(sources, 'match[]', text);
     if (selector.kind !== 'selector' || selector.type !== 'instant vector')
       failParameter('match[]', 'expected a selector such as up{job="web"}');
-    for (const [index, one] of (yield* sources.storage.select(selector.matchers, fromMs, toMs)).entries()) {
+    for (const [index, one] of (yield* meter.count(
+      sources.storage.select(selector.matchers, fromMs, toMs),
+    )).entries()) {
       if (index % 2000 === 0) yield;
       found.add(one);
     }

@@ -4,8 +4,8 @@ import type { Selector, Subquery, TimeShift } from './syntax/expression.ts';
 
 /** How far an instant selector looks back for a sample. Prometheus: --query.lookback-delta. */
 const lookbackMs = 5 * 60_000;
-/** One pass over a range, or over the steps of a subquery, can't be paused. 15 days have 86,400 scrapes. */
-const passLengthMax = 100_000;
+/** One pass over a range, or over the steps of a subquery, can't be paused. A day has 5,760 scrapes of 15s. */
+const passLengthMax = 30_000;
 
 /** The samples of one series in the range of one step. There is at least one. */
 export interface Window {
@@ -56,7 +56,7 @@ export function* overWindows(scope: Scope, range: Selector | Subquery, compute: 
       while (to < timesMs.length && (timesMs[to] as number) <= endMs) to++;
       while (from < to && (timesMs[from] as number) < endMs - reachMs) from++;
       if (to - from > passLengthMax) throw tooManySamples();
-      if (scope.query.meter.spend(from === to ? 1 : 10 + to - from)) yield;
+      if (scope.query.meter.spend(from === to ? 1 : 10 + 2 * (to - from))) yield;
       if (from === to) continue;
       const result = compute(
         { timesMs: timesMs.slice(from, to), values: values.slice(from, to), endMs, rangeMs },

@@ -86,7 +86,7 @@ export class Storage {
       if ((chunks[0]?.firstMs ?? Infinity) <= toMs && (chunks.at(-1) as Chunk).lastMs >= fromMs) found.push(series);
     }
     for (const matcher of matchers)
-      if (matcher !== onName)
+      if (matcher !== onName && found.length > 0)
         found = yield* keepMatching(found, matcher, ({ id }) => id.labels.get(matcher.name) ?? '');
     return found;
   }

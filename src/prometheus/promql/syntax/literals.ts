@@ -1,7 +1,7 @@
 import type { parser } from '@prometheus-io/lezer-promql';
 import { RegexError } from '../../../base/index.ts';
 import { characterName, unescapeText } from '../../../template/index.ts';
-import { type Matcher, nameLabel, wholePattern } from '../../storage/index.ts';
+import { type Matcher, type Work, keepMatching, nameLabel } from '../../storage/index.ts';
 import { durationMsMax, readDuration } from '../duration.ts';
 import { type Selector, type Source, failAt } from './expression.ts';
 import { isClosed } from './syntax-error.ts';
@@ -65,8 +65,14 @@ export function readLabelName(source: Source, node: SyntaxNode): string {
 }
 
 /** Reads `name{label="value"}`. */
-export function readSelector(source: Source, node: SyntaxNode): Selector {
-  const matchers = childrenOf(node.getChild('LabelMatchers')).map((child) => readMatcher(source, child));
+export function* readSelector(source: Source, node: SyntaxNode): Work<Selector> {
+  const matchers: Matcher[] = [];
+  let needsLabel = false;
+  for (const child of childrenOf(node.getChild('LabelMatchers'))) {
+    const matcher = readMatcher(source, child);
+    matchers.push(matcher);
+    if (!(yield* fitsEmpty(source, child, matcher))) needsLabel = true;
+  }
   const nameNode = node.getChild('Identifier');
   if (nameNode !== null) {
     const value = textOf(source, nameNode);
@@ -74,28 +80,26 @@ export function readSelector(source: Source, node: SyntaxNode): Selector {
     if (other !== undefined)
       failAt(source, node.from, `metric name must not be set twice: "${value}" or "${other.value}"`);
     matchers.push({ name: nameLabel, operator: '=', value });
-  } else if (matchers.every(fitsEmpty))
-    failAt(source, node.from, 'vector selector must contain at least one non-empty matcher');
+  } else if (!needsLabel) failAt(source, node.from, 'vector selector must contain at least one non-empty matcher');
   return { kind: 'selector', type: 'instant vector', from: node.from, matchers };
 }
 
 function readMatcher(source: Source, node: SyntaxNode): Matcher {
   if (node.name === 'QuotedLabelName') return { name: nameLabel, operator: '=', value: readLabelName(source, node) };
   const [name, operator, value] = childrenOf(node) as [SyntaxNode, SyntaxNode, SyntaxNode];
-  const matcher = {
+  return {
     name: readLabelName(source, name),
     operator: textOf(source, operator) as Matcher['operator'],
     value: readString(source, value),
   };
-  try {
-    if (matcher.operator.endsWith('~')) wholePattern(matcher.value);
-  } catch (error) {
-    if (!(error instanceof RegexError)) throw error;
-    failAt(source, node.from, error.message);
-  }
-  return matcher;
 }
 
-function fitsEmpty({ operator, value }: Matcher): boolean {
-  return (operator.endsWith('~') ? wholePattern(value).test('') : value === '') === operator.startsWith('=');
+/** True if a series without the label fits. This also checks the pattern. */
+function* fitsEmpty(source: Source, node: SyntaxNode, matcher: Matcher): Work<boolean> {
+  try {
+    return (yield* keepMatching([''], matcher, (value) => value)).length > 0;
+  } catch (error) {
+    if (!(error instanceof RegexError)) throw error;
+    return failAt(source, node.from, error.message);
+  }
 }

@@ -72,7 +72,7 @@ function* readOperand(source: Source, node: SyntaxNode, depth: number): Work<Exp
     case 'StringLiteral':
       return { kind: 'string', type: 'string', from, value: readString(source, node) };
     case 'VectorSelector':
-      return readSelector(source, node);
+      return yield* readSelector(source, node);
     case 'ParenExpr':
       return { ...(yield* read(source, first, depth + 1, [])), from, isInParentheses: true };
     case 'AnchoredExpr':
