@@ -16,6 +16,7 @@ import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureEtcd } from './bench/etcd.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
+import { measurePrometheus } from './bench/prometheus.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureProcessStart } from './bench/process-start.ts';
@@ -25,7 +26,7 @@ import { root } from './root.ts';
 
 /*
  * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
- * [containers] [network] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
+ * [containers] [network] [prometheus] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -66,6 +67,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   traffic: measureTraffic,
   network: () => measureNetwork(folder),
+  prometheus: measurePrometheus,
   decisions: measureDecisions,
   workloads: () => bundle('workloads/sample').then(() => measureWorkloads(folder)),
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),

@@ -2,3 +2,4 @@ export { kubeStateMetrics } from './exporters/kube-state-metrics.ts';
 export { nodeExporter } from './exporters/node-exporter.ts';
 export type { ClientTls, GetRequest, GetResponse, Host } from './program/host.ts';
 export { prometheus } from './program/prometheus.ts';
+export { promtool } from './program/promtool.ts';

@@ -26,15 +26,18 @@ describe.skipIf(version === undefined)('beside the real Prometheus (needs promet
     onTestFinished(real.stop);
     const sources = sourcesOf(storageOf(testSeries()), version as string);
     const found: (string | undefined)[] = [];
+    let withSeries = 0;
     // Which of several wrong matches is reported depends on the order of the series.
     const brief = (answer: Answer): Answer => (answer[0] === 422 ? [422, {}] : answer);
     for (let seed = 1; seed <= 2000; seed++) {
       const query = randomQuery(createSeededRandom(seed));
-      for (const request of [instantRequest(query), rangeRequest(query)])
-        found.push(
-          difference(request, brief(await ourAnswer(sources, request)), brief(await realAnswer(real.url, request))),
-        );
+      for (const request of [instantRequest(query), rangeRequest(query)]) {
+        const answer = await realAnswer(real.url, request);
+        if (JSON.stringify(answer).includes('"metric"')) withSeries++;
+        found.push(difference(request, brief(await ourAnswer(sources, request)), brief(answer)));
+      }
     }
+    expect(withSeries).toBeGreaterThan(2500);
     expect(found.filter((text) => text !== undefined)).toEqual([]);
   });
 

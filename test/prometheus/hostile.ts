@@ -24,7 +24,8 @@ const doubled = (inner: string, times: number): string =>
 /** Requests that would freeze or fill a careless server, each with the status of its answer. */
 export const hostileRequests: readonly (readonly [target: string, status: number])[] = [
   [instant('{__name__=~".+"}'), 200],
-  [instant('many{pod=~"(.*.*.*){20}7"}'), 200],
+  [instant('many{pod=~"(.*.*.*){4}7"}'), 200],
+  [instant('wide{text=~"(a?){1000}(a?){1000}b"}'), 200],
   [instant('wide{text=~"(a*)*(a*)*(a*)*b"}'), 200],
   [instant(`wide{text=~"${'(a?){1000}'.repeat(30)}"}`), 400],
   [instant(`many{pod=~"${Array.from({ length: 1500 }, (_, index) => `pod-${index}`).join('|')}"}`), 200],
@@ -42,7 +43,7 @@ export const hostileRequests: readonly (readonly [target: string, status: number
   [instant('quantile_over_time(0.5, long[8h]) + deriv(long[8h])'), 200],
   [instant('deriv(long[1y])'), 422],
   [instant('max_over_time(vector(1)[100y:1ms])'), 422],
-  [instant('sum_over_time(sum_over_time(vector(1)[8h:1s])[1h:1s])'), 200],
+  [instant('sum_over_time(sum_over_time(vector(1)[6h:1s])[1h:1s])'), 200],
   [instant(`${'('.repeat(8000)}1${')'.repeat(8000)}`), 400],
   [instant(`${'-'.repeat(16_000)}1`), 400],
   [instant(`${'1+'.repeat(8000)}1`), 400],

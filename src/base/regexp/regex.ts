@@ -45,13 +45,17 @@ const remembered = new Map<string, Regex>();
  * Compiles a pattern in RE2's syntax. Throws RegexError. Kubernetes: Go's regexp. This engine is slower than RE2JS, but
  * it loads ten times faster and can pause in the middle of a long text.
  * wordEdges: \< matches the beginning of a word and \> its end. RE2 itself does not have these.
+ * sizeMax: a lower limit of instructions, from 1,000 on, for callers that must compile quickly.
  */
-export function compileRegex(pattern: string, options: { readonly wordEdges?: boolean } = {}): Regex {
+export function compileRegex(
+  pattern: string,
+  options: { readonly wordEdges?: boolean; readonly sizeMax?: number } = {},
+): Regex {
   const wordEdges = options.wordEdges === true;
   const key = `${wordEdges ? 'w' : 'r'}${pattern}`;
   const known = remembered.get(key);
   if (known !== undefined) return known;
-  const [node, plain] = parseAndCompile(pattern, wordEdges);
+  const [node, plain] = parseAndCompile(pattern, wordEdges, options.sizeMax);
   let grouped: Machine | undefined;
   const withGroups = () => (grouped ??= new Machine(compile(node, pattern, true)));
   const regex: Regex = {
@@ -71,10 +75,10 @@ export function compileRegex(pattern: string, options: { readonly wordEdges?: bo
   return regex;
 }
 
-function parseAndCompile(pattern: string, wordEdges: boolean): [Node, Machine] {
+function parseAndCompile(pattern: string, wordEdges: boolean, sizeMax: number | undefined): [Node, Machine] {
   try {
     const node = parsePattern(pattern, wordEdges);
-    return [node, new Machine(compile(node, pattern, false))];
+    return [node, new Machine(compile(node, pattern, false, sizeMax))];
   } catch (error) {
     if (error instanceof RangeError) throw new RegexError('expression nests too deeply', pattern); // stack overflow
     throw error;
@@ -98,10 +102,10 @@ function findAll(machine: Machine, text: string, limit: number): string[] {
   return matches;
 }
 
-function compile(node: Node, pattern: string, keepsGroups: boolean): readonly Instruction[] {
+function compile(node: Node, pattern: string, keepsGroups: boolean, sizeMax = programSizeMax): readonly Instruction[] {
   const program: Instruction[] = [];
   const emit = <I extends Instruction>(instruction: I): I => {
-    if (program.length >= programSizeMax) throw new RegexError('expression too large', pattern);
+    if (program.length >= sizeMax) throw new RegexError('expression too large', pattern);
     program.push(instruction);
     return instruction;
   };

@@ -229,6 +229,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],
   ['prometheus', monitoringProgram((all) => all.prometheus)],
+  ['promtool', monitoringProgram((all) => all.promtool)],
   ['kube-state-metrics', monitoringProgram((all) => all.kubeStateMetrics)],
   ['node_exporter', monitoringProgram((all) => all.nodeExporter)],
   ['psql', lazyProgram(async () => (await import('./postgres/psql.ts')).psql)],

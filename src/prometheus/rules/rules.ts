@@ -60,7 +60,6 @@ class RuleManager implements Rules {
       state.dueMs = atMs + state.intervalMs;
       const groupStartMs = elapsedMs();
       for (const ruleState of state.rules) {
-        if (this.groups !== groups) return;
         const startMs = elapsedMs();
         ruleState.error = yield* this.tryRule(state.group, ruleState, atMs);
         ruleState.last = { atMs, tookMs: elapsedMs() - startMs };

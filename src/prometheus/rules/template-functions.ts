@@ -71,7 +71,7 @@ function durationText(value: number): string {
 
 /** The places of all matches and their groups. */
 function matches(pattern: string, text: string): (readonly number[])[] {
-  const regex = compileRegex(pattern);
+  const regex = compileRegex(pattern, { sizeMax: 1000 });
   if (regex.size * text.length > patternStepsMax)
     throw new Error("the pattern and the text are too long for the lab's Prometheus");
   const found: (readonly number[])[] = [];

@@ -89,6 +89,6 @@ export interface Rules {
   load(groups: readonly RuleGroup[], settings: RuleSettings, nowMs: number): void;
   /** When the next group is due. Infinity: there are no groups. */
   nextDueMs(): number;
-  /** Evaluates each group that is due, once. Do not call it again before the work has ended. */
+  /** Evaluates each group that is due, once. Call neither it nor `load` before the work has ended. */
   evaluateDue(nowMs: number): Work<void>;
 }

@@ -10,11 +10,13 @@ export interface Matcher {
 
 /** So many steps of a pattern take about 0.1 ms. */
 const stepsPerPart = 1000;
+/** Compiling can't be paused. A letter of a pattern is about one instruction. */
+const sizeMax = 5000;
 
 /** Compiles a pattern that must match a whole text. Throws RegexError. */
 export function wholePattern(pattern: string): Regex {
-  compileRegex(pattern); // `a)|(b` must not become valid by the parentheses around it
-  return compileRegex(`^(?s:${pattern})$`);
+  compileRegex(pattern, { sizeMax }); // `a)|(b` must not become valid by the parentheses around it
+  return compileRegex(`^(?s:${pattern})$`, { sizeMax });
 }
 
 /** Matches a pattern of `wholePattern`. Returns the places of the match and its groups. */

@@ -43,6 +43,7 @@ export const monitoringFamilies: readonly ImageFamily[] = [
     busyboxLayer,
     {
       '/bin/prometheus': { program: 'prometheus' },
+      '/bin/promtool': { program: 'promtool' },
       '/etc/prometheus/prometheus.yml': defaultConfig,
       '/prometheus/': { owner: 65_534 },
     },
