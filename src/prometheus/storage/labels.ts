@@ -14,7 +14,9 @@ export const nameLabel = '__name__';
 /** Sorts labels and computes their key. Of two labels with one name, the later counts. Keep the result to save time. */
 export function identify(labels: Iterable<readonly [string, string]>): SeriesId {
   const pairs = [...new Map(labels)].filter(([, value]) => value !== '').sort(([a], [b]) => compareText(a, b));
-  return { labels: new Map(pairs), key: JSON.stringify(pairs) };
+  const key = JSON.stringify(pairs);
+  // The texts are copied, because a part of a long text, such as a scrape, would keep all of it in memory.
+  return { labels: new Map(JSON.parse(key) as typeof pairs), key };
 }
 
 /** Prometheus' order of series: label by label. */

@@ -38,7 +38,7 @@ export interface HttpRequest {
   readonly remotePort: number;
   /** Undefined: the request came as plain HTTP. */
   readonly tls: TlsConnection | undefined;
-  readonly life: Pick<RequestLife, 'whenOver' | 'hasClientLeft'>;
+  readonly life: Pick<RequestLife, 'whenOver' | 'hasClientLeft' | 'hold'>;
   header(name: string): string | undefined;
 }
 

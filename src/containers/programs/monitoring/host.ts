@@ -100,6 +100,7 @@ function serve(process: Process, address: string, answer: Parameters<Host['serve
             doWork(process, whileWanted(work, isWanted)),
           );
           const streamBytes = parts.reduce((sum, { length }) => sum + length, 0);
+          request.life.hold(streamBytes); // clients that never read must not fill the memory
           return { status, headers, stream: streamOf(process, parts), streamBytes };
         } catch (error) {
           if (isWanted()) throw error;
