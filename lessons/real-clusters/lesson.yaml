@@ -1,5 +1,5 @@
 id: real-clusters
-minutes: 9
+minutes: 10
 namespace: real-clusters
 secondCluster: harbour
 steps:
@@ -43,6 +43,8 @@ steps:
     type: observe
     questions:
       - { id: test, options: [kubeadm, kind, managed], right: kind }
+      - { id: laptop, options: [managed, kubeadm, minikube], right: minikube }
+      - { id: hospital, options: [kubeadm, managed, kind], right: kubeadm }
       - { id: shop, options: [managed, minikube, kubeadm], right: managed }
     covers: [learning-doing, eks-aks-gke, practice-environment]
   - id: managed

@@ -14,6 +14,7 @@ import {
 } from '../../scripts/browser.ts';
 import { backupWalk } from './backup.ts';
 import { chartWalk } from './chart.ts';
+import { clustersWalk } from './clusters.ts';
 import { courseWalk } from './course.ts';
 import { dashboardWalk } from './dashboard.ts';
 import { firstMinuteWalk } from './first-minute.ts';
@@ -49,6 +50,7 @@ const walks = {
   restricted: restrictedWalk,
   course: courseWalk,
   windows: twoWindowsWalk,
+  clusters: clustersWalk,
   raft: raftWalk,
   dashboard: dashboardWalk,
   monitoring: monitoringWalk,

@@ -83,7 +83,7 @@ export async function startRealEtcd(count: number): Promise<RealEtcd> {
   };
 }
 
-async function freePorts(count: number): Promise<number[]> {
+export async function freePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((each) => once(each, 'listening')));
   const ports = servers.map((each) => (each.address() as AddressInfo).port);

@@ -14,6 +14,7 @@ it.each([
   ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
+  ['another cluster', ['test/browser/run.ts', 'clusters']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
   ['backup and restore', ['test/browser/run.ts', 'backup']],
   ['npm start', ['test/browser/start.ts']],

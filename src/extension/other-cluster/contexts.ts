@@ -30,6 +30,9 @@ export interface UserKubeconfig {
   readonly machine: Machine;
 }
 
+/** Made once, because it listens to the streams of the process. */
+let thisMachine: Machine | undefined;
+
 /** Reads the files of KUBECONFIG, or ~/.kube/config. Runs nothing and writes nothing. Rejects if a file is broken. */
 export async function readUserKubeconfig(places: UserPlaces): Promise<UserKubeconfig> {
   const { environment, homeFolder, platform } = places;
@@ -37,7 +40,8 @@ export async function readUserKubeconfig(places: UserPlaces): Promise<UserKubeco
   const listed = (environment['KUBECONFIG'] ?? '').split(delimiter).filter((file) => file !== '');
   const isOwn = await Promise.all(listed.map((file) => isUsersOwn(file, places)));
   const own = listed.filter((_, index) => isOwn[index]).join(delimiter);
-  const machine = { ...createNodeMachine(), platform, homeFolder, environment: { KUBECONFIG: own } };
+  thisMachine ??= createNodeMachine();
+  const machine = { ...thisMachine, platform, homeFolder, environment: { KUBECONFIG: own } };
   const { files, merged } = await loadKubeconfig(machine, '');
   const contexts = merged.contexts.map(({ name, context }): UserContext => {
     const user = merged.users.find((each) => each.name === context?.user)?.user;

@@ -1,0 +1,164 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { resourceRefs } from '../../src/api/index.ts';
+import { connectSession } from '../../src/extension/session.ts';
+import { createHome } from '../extension/other-cluster/home.ts';
+import { addRestrictedUser } from '../extension/other-cluster/restricted-user.ts';
+import { startCluster } from '../kubectl/cluster.ts';
+import { partsOf, setTheme, startVsCode, waitMsMax, type Walk } from './walk.ts';
+
+const shop = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: shop
+spec:
+  replicas: 2
+  selector:
+    matchLabels: { app: shop }
+  template:
+    metadata:
+      labels: { app: shop }
+    spec:
+      containers:
+        - { name: shop, image: nginx }
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop
+spec:
+  selector: { app: shpo }
+  ports: [{ port: 80 }]
+`;
+
+/** An engineer works on another cluster, which is a second Drydock, first as its administrator and then as a guest. */
+export async function clustersWalk(walk: Walk): Promise<void> {
+  const { scratch, step } = walk;
+  const [workspace, otherFolder] = [path.join(scratch, 'shop'), path.join(scratch, 'other')] as const;
+  for (const folder of [workspace, otherFolder]) mkdirSync(folder);
+  writeFileSync(path.join(workspace, 'shop.yaml'), shop);
+  const other = await startCluster({ cliPath: path.join(root, 'dist', 'cli.js'), remove: async () => {} }, otherFolder);
+  const admin = await connectSession(other.kubeconfig, waitMsMax, () => undefined);
+  const [{ cluster }, { user }] = ['clusters', 'users'].map(
+    (list) => parse(readFileSync(other.kubeconfig, 'utf8'))[list][0],
+  );
+  const home = createHome(scratch);
+  home.grant({ token: await addRestrictedUser(admin) });
+  home.setContexts({
+    production: { cluster, user },
+    'team-shop': { cluster, user: home.pluginUser, namespace: 'team' },
+    'eks-seoul': { cluster, user: { exec: { command: 'no-aws', installHint: 'Install the AWS CLI.' } } },
+  });
+  const kubeconfig = home.read('.kube/config');
+  const settings = { 'drydock.autoStart': 'never', 'window.dialogStyle': 'custom' };
+  const code = await startVsCode(walk, 'clusters', { settings, environment: { KUBECONFIG: '' } });
+  try {
+    const page = await code.open(workspace);
+    const { picture, lens, row } = partsOf(page);
+    const dialog = page.locator('.monaco-dialog-box');
+    const pick = (text: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
+    const status = (text: string) => page.locator('.statusbar-item.warning-kind', { hasText: text });
+    const toast = (text: string) => page.locator('.notification-toast', { hasText: text }).first();
+    const answer = async (question: string, button: string, name?: string) => {
+      await dialog.filter({ hasText: question }).waitFor();
+      if (name !== undefined) await picture(name);
+      await dialog.locator('.monaco-button', { hasText: button }).click();
+    };
+    const choose = async (name: string) => {
+      await runCommand(page, 'Drydock: Choose Cluster');
+      await pick(name).click();
+    };
+    const deployments = admin.client.resource(resourceRefs.Deployment);
+    const replicas = async () => (await deployments.list({ namespace: 'default' })).items[0]?.spec.replicas;
+
+    await step('a context is chosen, and the lab does not start', async () => {
+      await closeWelcome(page);
+      await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
+      await page.locator('.pane-header', { hasText: 'Cluster' }).first().hover();
+      await page.locator('.pane-header [aria-label="Choose Cluster"]').click();
+      await pick('eks-seoul').waitFor();
+      await picture('70-choose');
+      await pick('production').click();
+      await status('production').waitFor();
+      await row('kube-system').waitFor();
+      assert.equal(existsSync(path.join(code.lab, 'kubeconfig')), false);
+    });
+    await step('Apply asks, and a no sends nothing', async () => {
+      await openFile(page, 'shop.yaml');
+      await lens('Apply to production').click();
+      await answer('production: Apply Deployment shop?', 'Cancel');
+      await runCommand(page, 'Drydock: Apply');
+      await dialog.waitFor();
+      assert.equal(await replicas(), undefined);
+      await answer('production: Apply 2 objects?', 'Apply', '71-question');
+      await lens('2/2 ready').waitFor();
+    });
+    await step('the graph shows the cluster and why the Service is empty', async () => {
+      await runCommand(page, 'Drydock: Open Graph');
+      await (await webviewWith(page, '.grid')).locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+      await status('1 problem').waitFor();
+      await picture('72-other-cluster');
+    });
+    await step('a shell asks, and works', async () => {
+      await runCommand(page, 'Drydock: Shell');
+      await pick('shop-').click();
+      await answer('Run commands in pods/shop-', 'Connect');
+      await page.locator('.xterm-rows', { hasText: '#' }).click();
+      await page.keyboard.type('echo $((6 * 7))x\n');
+      await page.locator('.xterm-rows', { hasText: '42x' }).waitFor();
+      await page.locator('[aria-label^="Hide Panel"]').first().click();
+    });
+    await step('faults stay in the lab', async () => {
+      await runCommand(page, 'Drydock: Add Node');
+      await toast('This works only in the lab, and production is chosen.').waitFor();
+      await runCommand(page, 'Notifications: Clear All Notifications');
+    });
+    await step('an open object is saved only to its own cluster, after a question', async () => {
+      await lens('2/2 ready').click();
+      await page.locator('.view-line', { hasText: 'progressDeadlineSeconds' }).click();
+      for (const key of ['ArrowDown', 'End', 'Backspace', '3']) await page.keyboard.press(key);
+      await choose('team-shop');
+      await status('team-shop · team').waitFor();
+      await runCommand(page, 'File: Save');
+      await toast('This file belongs to the cluster production.').waitFor();
+      await runCommand(page, 'Notifications: Clear All Notifications');
+      await choose('production');
+      await row('kube-system').waitFor();
+      assert.equal(await replicas(), 2);
+      await runCommand(page, 'File: Save');
+      await answer('production: Change Deployment shop?', 'Change');
+      await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+      assert.equal(await replicas(), 3);
+      await page.locator('.tab', { hasText: 'shop.yaml' }).first().click();
+    });
+    await step('a guest who logs in with a plugin works in one namespace', async () => {
+      await choose('team-shop');
+      await row('no permission').waitFor();
+      await lens('Apply to team-shop').click();
+      await answer('Namespace team', 'Apply');
+      await (await webviewWith(page, '.grid')).locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+      await setTheme(page, 'Light Modern');
+      await picture('73-one-namespace');
+    });
+    await step('a login that fails says why, and the ways out', async () => {
+      await setTheme(page, 'Dark High Contrast');
+      await choose('eks-seoul');
+      await toast('executable no-aws not found Install the AWS CLI.').waitFor();
+      await status('not connected').waitFor();
+      await picture('74-no-login');
+    });
+    await step('a lesson goes back to the lab, and the kubeconfig is as it was', async () => {
+      await runCommand(page, 'Drydock: Open Lesson');
+      await pick('Your first app').click();
+      await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+      assert.equal(home.read('.kube/config'), kubeconfig);
+    });
+  } finally {
+    admin.dispose();
+    await Promise.all([code.stop(), other.stop()]);
+  }
+}
