@@ -8,6 +8,7 @@ import { diffTexts } from './application-diff.ts';
 import { ask } from './ask.ts';
 import type { Commands } from './command-ids.ts';
 import { t } from './l10n.ts';
+import { afterAsking } from './other-cluster/confirm.ts';
 import type { Parts } from './parts.ts';
 import type { ClusterSession } from './session.ts';
 
@@ -67,13 +68,15 @@ async function rollBack(session: ClusterSession, application: Application): Prom
   if (picked === undefined) return undefined;
   const { revision, source } = picked.deployed;
   const isAutomated = automationOf(application) !== undefined;
-  const answer = await ask({
+  const action = {
     message: t('Roll {0} back to {1}?', application.metadata.name, revision.slice(0, 7)),
     detail: t('Git stays as it is. To go back for good, use git revert.'),
-    choices: [isAutomated ? t('Switch off automated sync and roll back') : t('Roll back')],
-  });
+    yes: isAutomated ? t('Switch off automated sync and roll back') : t('Roll back'),
+  };
   const more = isAutomated ? { spec: { syncPolicy: { automated: null } } } : {};
-  return answer && start(session, application, { revision, ...(source && { source }) }, more);
+  return afterAsking(session, action, (allowed) =>
+    start(allowed, application, { revision, ...(source && { source }) }, more),
+  );
 }
 
 function start(session: ClusterSession, application: Application, wish: SyncOperation['sync'], more = {}) {

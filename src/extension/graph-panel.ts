@@ -12,6 +12,7 @@ import {
 } from '../protocol/index.ts';
 import { realClock } from '../world/real/index.ts';
 import type { Choice } from './other-cluster/connection.ts';
+import { addUnseenNodes, withoutWrongLoad } from './other-cluster/graph-nodes.ts';
 import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
 import type { MissingTrust } from './folder-trust.ts';
@@ -179,21 +180,12 @@ class GraphHost implements Disposable {
     this.disposables.add(
       options.cluster.onDidChange(({ state, message }) => {
         if (this.choice !== options.cluster.other?.choice) return this.load();
-        this.post({
-          type: 'cluster',
-          state,
-          trust: options.trust.notice,
-          ...(message === undefined ? {} : { message }),
-        });
+        this.sendState(message);
         if (state === 'running') this.startFeed();
         this.followRaft();
       }),
     );
-    this.disposables.add(
-      options.trust.onDidChange(() =>
-        this.post({ type: 'cluster', state: options.cluster.state, trust: options.trust.notice }),
-      ),
-    );
+    this.disposables.add(options.trust.onDidChange(() => this.sendState(options.cluster.other?.message)));
     this.disposables.add(options.reasons.onDidChange(() => this.sendReasons()));
     this.disposables.add(options.planes.onDidChange(() => this.sendMembers()));
     this.disposables.add(panel.onDidChangeViewState(() => this.followRaft()));
@@ -347,13 +339,9 @@ class GraphHost implements Disposable {
     this.isRaftOpen = false; // a new page begins with the cluster's tab
     this.followRaft();
     const { language, strings } = currentLanguage();
-    this.post({
-      type: 'init',
-      language,
-      strings,
-      cluster: this.options.cluster.state,
-      trust: this.options.trust.notice,
-    });
+    const { state, other } = this.options.cluster;
+    this.post({ type: 'init', language, strings, cluster: state, isOtherCluster: other !== undefined });
+    this.sendState(other?.message);
     this.guide(this.isGuided);
     if (this.pointed !== undefined) this.point(this.pointed);
     this.sendReasons();
@@ -371,6 +359,12 @@ class GraphHost implements Disposable {
       if (turn !== this.lookCount) return;
       this.post(message);
     }
+  }
+
+  private sendState(message?: string): void {
+    const { cluster, trust } = this.options;
+    const notice = cluster.other === undefined ? trust.notice : undefined;
+    this.post({ type: 'cluster', state: cluster.state, trust: notice, ...(message === undefined ? {} : { message }) });
   }
 
   private sendMembers(): void {
@@ -420,7 +414,8 @@ class GraphHost implements Disposable {
     const resources = resourcesInGraph(session.discovery);
     for (const resource of resources) {
       const apiVersion = apiVersionOf(resource);
-      const add = (object: KubernetesObject) => objects.upsert(object, apiVersion, resource.kind);
+      const add = (object: KubernetesObject) =>
+        objects.upsert(withoutWrongLoad(session, object), apiVersion, resource.kind);
       const informer = session.objects.informer(resource);
       this.feed.add(
         informer.addEventHandler({
@@ -430,6 +425,7 @@ class GraphHost implements Disposable {
         }),
       );
     }
+    this.feed.add(addUnseenNodes(session, (node) => objects.upsert(node, 'v1', 'Node')));
     const addApplication = (object: KubernetesObject) =>
       objects.upsert(object, apiVersionOf(applications), applications.kind);
     this.feed.add(

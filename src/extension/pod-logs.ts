@@ -10,13 +10,17 @@ export const podPath = ({ pod }: PodContainer) =>
 /** Text of ours in a terminal. It is dim, so that it looks different from the program's output. */
 export const dim = (text: string) => `\u001b[2m${text}\u001b[0m\r\n`;
 
+/** A terminal stays open when the choice changes, so that of another cluster has its name. */
+export const terminalName = ({ other }: ClusterSession, { pod, container }: PodContainer) =>
+  `${other === undefined ? '' : `${other.name} · `}${pod.metadata.name ?? ''}/${container}`;
+
 /** Opens a terminal that shows a container's log and follows it. */
 export function openLogs(session: ClusterSession, target: PodContainer): vscode.Terminal {
   const write = new vscode.EventEmitter<string>();
   let stream: Disposable | undefined;
   const query = new URLSearchParams({ container: target.container, tailLines: '1000', follow: 'true' });
   const terminal = vscode.window.createTerminal({
-    name: t('Logs: {0}', `${target.pod.metadata.name ?? ''}/${target.container}`),
+    name: t('Logs: {0}', terminalName(session, target)),
     iconPath: new vscode.ThemeIcon('output'),
     pty: {
       onDidWrite: write.event,

@@ -3,7 +3,7 @@ import { messageOf } from '../base/index.ts';
 import { type ExecChannel, openExec } from './exec-channel.ts';
 import { t } from './l10n.ts';
 import type { PodContainer } from './pod-picker.ts';
-import { dim, podPath } from './pod-logs.ts';
+import { dim, podPath, terminalName } from './pod-logs.ts';
 import type { ClusterSession } from './session.ts';
 
 /** Opens a terminal with a shell in a container. */
@@ -57,7 +57,7 @@ export function openShell(session: ClusterSession, target: PodContainer): vscode
     },
   };
   const terminal = vscode.window.createTerminal({
-    name: t('Shell: {0}', `${target.pod.metadata.name ?? ''}/${target.container}`),
+    name: t('Shell: {0}', terminalName(session, target)),
     iconPath: new vscode.ThemeIcon('terminal'),
     pty,
   });

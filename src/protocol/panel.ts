@@ -17,6 +17,8 @@ export interface PanelInit {
   readonly language: 'en' | 'ko';
   readonly strings: Strings;
   readonly cluster: ClusterState;
+  /** True if the panel shows a cluster that is not the lab. */
+  readonly isOtherCluster?: boolean;
   readonly trust?: TrustNotice | undefined;
 }
 

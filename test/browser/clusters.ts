@@ -97,17 +97,21 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await answer('production: Apply 2 objects?', 'Apply', '71-question');
       await lens('2/2 ready').waitFor();
     });
-    await step('the graph shows the cluster and why the Service is empty', async () => {
+    await step('the graph shows the cluster and why the Service is empty, and its fix asks once', async () => {
       await runCommand(page, 'Drydock: Open Graph');
-      await (await webviewWith(page, '.grid')).locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+      await webviewWith(page, '.pod.ready');
       await status('1 problem').waitFor();
       await picture('72-other-cluster');
+      await page.locator('.view-line', { hasText: 'shpo' }).click();
+      await lens('Change to app=shop').click();
+      await answer('production: Change Service shop?', 'Change');
+      await status('1 problem').waitFor({ state: 'detached' });
     });
     await step('a shell asks, and works', async () => {
       await runCommand(page, 'Drydock: Shell');
       await pick('shop-').click();
       await answer('Run commands in pods/shop-', 'Connect');
-      await page.locator('.xterm-rows', { hasText: '#' }).click();
+      await page.locator('.xterm-rows', { hasText: '#' }).waitFor();
       await page.keyboard.type('echo $((6 * 7))x\n');
       await page.locator('.xterm-rows', { hasText: '42x' }).waitFor();
       await page.locator('[aria-label^="Hide Panel"]').first().click();
@@ -133,14 +137,14 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await answer('production: Change Deployment shop?', 'Change');
       await page.locator('.tab.dirty').waitFor({ state: 'detached' });
       assert.equal(await replicas(), 3);
-      await page.locator('.tab', { hasText: 'shop.yaml' }).first().click();
+      await openFile(page, 'shop.yaml');
     });
     await step('a guest who logs in with a plugin works in one namespace', async () => {
       await choose('team-shop');
       await row('no permission').waitFor();
       await lens('Apply to team-shop').click();
       await answer('Namespace team', 'Apply');
-      await (await webviewWith(page, '.grid')).locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+      await webviewWith(page, '.pod.ready');
       await setTheme(page, 'Light Modern');
       await picture('73-one-namespace');
     });

@@ -5,6 +5,7 @@ import type { GraphAction, GraphReason, ObjectRef } from '../../src/protocol/ind
 import { translate } from '../shared/translate.ts';
 import { podRef, type Scene } from './scene.ts';
 import { countText, stateWord, taskOf } from './state-words.ts';
+import { isOtherCluster } from './notices.ts';
 
 /** A button of a box. It changes something, or opens something to read, or opens a menu. */
 export interface BoxButton {
@@ -119,7 +120,7 @@ function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
           ...(memberOf(ref) === undefined
             ? []
             : [{ text: translate('Show etcd and Raft'), run: () => scene.post({ type: 'begin', with: 'showRaft' }) }]),
-          ...(look === 'ready' || look === 'notReady' ? [followPacket(ref, scene.post)] : []),
+          ...((look === 'ready' || look === 'notReady') && !isOtherCluster() ? [followPacket(ref, scene.post)] : []),
           describe(ref, scene.post),
         ],
   };

@@ -91,6 +91,8 @@ interface Head {
   readonly memory: number;
   /** What is wrong with the node, in a few words. */
   readonly trouble: string;
+  /** False if cpu and memory say nothing. */
+  readonly hasLoad: boolean;
   readonly canHurry: boolean;
   readonly isCordoned: boolean;
 }
@@ -116,6 +118,7 @@ function describeHead(
       cpu: 0,
       memory: 0,
       trouble: '',
+      hasLoad: false,
       canHurry: false,
       isCordoned: false,
     };
@@ -133,6 +136,7 @@ function describeHead(
     cpu: shareOf('cpuMilli'),
     memory: shareOf('memoryBytes'),
     trouble: troubleOf(node, faults, isLost, silent),
+    hasLoad: node.cpuMilli > 0,
     canHurry: isLost && can.hurry && census.all('Clock')[0]?.speed === 1,
     isCordoned: node.isCordoned,
   };
@@ -163,6 +167,7 @@ const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory);
 
 /** The line below the name of a node that is well. */
 function loadText(head: Head, width: number): string {
+  if (!head.hasLoad) return countsText(head);
   const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
   if (width < wordMin && fullness(head) >= fullMin) return scarcer;
   return width < wordMin && head.system > 0 ? countsText(head) : `${countsText(head)} · ${scarcer}`;
@@ -171,7 +176,7 @@ function loadText(head: Head, width: number): string {
 function headText(head: Head, isNode: boolean): string {
   const { name, trouble, isCordoned } = head;
   const parts = [countsText(head)];
-  if (isNode) parts.push(cpuText(head), memoryText(head));
+  if (isNode && head.hasLoad) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
   if (isCordoned) parts.push(translate('takes no new pods'));
   return `${name}: ${parts.join(', ')}`;

@@ -81,6 +81,7 @@ function onMessage(message: GraphHostMessage): void {
     case 'init':
       setStrings(message.strings);
       document.documentElement.lang = message.language;
+      document.body.classList.toggle('other-cluster', message.isOtherCluster === true);
       build();
       stage.isRunning = message.cluster === 'running';
       showState(notice, message.cluster, undefined, post);

@@ -6,6 +6,9 @@ import { actionButton } from './action-button.ts';
 
 type Post = (message: GraphPanelMessage) => void;
 
+/** True while the page shows a cluster that is not the lab. */
+export const isOtherCluster = (): boolean => document.body.classList.contains('other-cluster');
+
 /** Fills the line that says that programs wait for the user's trust. */
 export function showTrust(root: HTMLElement, notice: TrustNotice | undefined, post: Post): void {
   root.hidden = notice === undefined;
@@ -18,7 +21,7 @@ export function showTrust(root: HTMLElement, notice: TrustNotice | undefined, po
 export function showState(root: HTMLElement, state: ClusterState, message: string | undefined, post: Post): void {
   const texts: Readonly<Record<ClusterState, string>> = {
     stopped: translate('The cluster is stopped.'),
-    starting: translate('The cluster is starting …'),
+    starting: isOtherCluster() ? translate('Connecting …') : translate('The cluster is starting …'),
     running: '',
     lost: translate('The cluster has stopped and is being restarted …'),
     stopping: translate('The cluster is stopping …'),
@@ -26,8 +29,8 @@ export function showState(root: HTMLElement, state: ClusterState, message: strin
   const text = message ?? texts[state];
   root.hidden = text === '';
   root.replaceChildren(element('span', {}, text));
-  if (state === 'stopped')
-    root.append(actionButton('primary', translate('Start cluster'), () => post({ type: 'startCluster' })));
+  const start = isOtherCluster() ? translate('Try Again') : translate('Start cluster');
+  if (state === 'stopped') root.append(actionButton('primary', start, () => post({ type: 'startCluster' })));
 }
 
 /** Fills the row that stands for the user's first app. If a welcome page guides the user, it offers nothing itself. */

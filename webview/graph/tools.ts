@@ -71,7 +71,11 @@ export function createTools(actions: ToolsActions): Tools {
     slow.setAttribute('aria-pressed', String(isSlow));
     actions.slowDown(isSlow);
   });
-  const packet = element('button', { class: 'tab', onclick: actions.followPacket }, translate('Follow a packet…'));
+  const packet = element(
+    'button',
+    { class: 'tab follow-packet', onclick: actions.followPacket },
+    translate('Follow a packet…'),
+  );
   const step = (by: number) => () => {
     const next = levels[levels.indexOf(level) + by];
     if (next !== undefined) actions.setLevel(next);

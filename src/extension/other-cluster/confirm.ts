@@ -20,10 +20,10 @@ export async function confirmWrite(name: string, server: string, what: Action | 
 export async function afterAsking(
   session: ClusterSession,
   action: Action,
-  run: (session: ClusterSession) => Promise<void>,
+  run: (session: ClusterSession) => Promise<unknown>,
 ): Promise<void> {
-  if (session.other !== undefined) return session.asOneAction(action, run);
-  if ((await ask({ ...action, choices: [action.yes] })) === action.yes) await run(session);
+  if (session.other !== undefined) await session.asOneAction(action, run);
+  else if ((await ask({ ...action, choices: [action.yes] })) === action.yes) await run(session);
 }
 
 /** The line of a question that names the namespace. */
