@@ -11,7 +11,7 @@ export function addUnseenNodes({ other, objects }: ClusterSession, add: (node: K
     if (disposables.isDisposed || other?.gapOf(resourceRefs.Node) !== 'forbidden') return;
     disposables.add(
       onEveryChange(objects.informer(resourceRefs.Pod), ({ spec: { nodeName: name } }) => {
-        if (name) add({ metadata: { name, uid: `node/${name}` }, status } as Node);
+        if (name) add({ metadata: { name, uid: `node/${name}` }, spec: {}, status } as Node);
       }),
     );
   };

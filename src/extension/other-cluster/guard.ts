@@ -20,8 +20,8 @@ export function guard(transport: HttpsTransport, permit: (write: Write) => Promi
       const { verb, group, query, command, body } = request;
       if (verb === 'get' || verb === 'list' || verb === 'watch') return transport.request(request, accept);
       if (group === labGroup) throw refusal(`${request.resource} belong to the lab, and this is another cluster`);
+      // A delete is never taken for a dry run: the options in its body would replace those of the query.
       if (query?.dryRun !== 'All' || verb === 'delete' || verb === 'deletecollection') {
-        // The options in the body of a delete would replace dryRun.
         const name = request.name ?? (body as { readonly metadata?: { readonly name?: string } })?.metadata?.name;
         await permit({ ...request, verb, ...(name === undefined ? {} : { name }) });
       } else if (command === undefined) throw refusal('drafts are not sent to this cluster');

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { ProgramCall, ProgramEnd } from '../../kubectl/index.ts';
 import { callOf } from '../../world/real/systems/index.ts';
 import type { UserPlaces } from './contexts.ts';
 
 /** How a credential plugin is run. */
-export interface PluginOptions extends Pick<UserPlaces, 'environment' | 'homeFolder'> {
+export interface PluginOptions extends Pick<UserPlaces, 'environment' | 'homeFolder' | 'platform'> {
   /** Ends the plugin. */
   readonly signal: AbortSignal;
   /** Default: two minutes, since a plugin may wait for a login in the browser. */
@@ -16,8 +17,6 @@ export interface PluginOptions extends Pick<UserPlaces, 'environment' | 'homeFol
 
 const outputLengthMax = 1024 * 1024;
 const errorsLengthMax = 2000;
-/** What cmd.exe ends with if it does not find a program. */
-const notFoundOnWindows = 9009;
 /** As a shell reports a program that was killed. */
 const killed = 137;
 
@@ -29,10 +28,11 @@ export function runPlugin({ command, args, environment }: ProgramCall, options: 
   const { signal, pluginMsMax = 120_000 } = options;
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
-    const call = callOf(command, args);
+    const env = { ...withAbsolutePath(options.environment), ...environment };
+    const call = callOf(options.platform === 'win32' ? findOnWindows(command, env) : command, args);
     const child = spawn(call.command, call.args, {
       cwd: options.homeFolder,
-      env: { ...withAbsolutePath(options.environment), ...environment },
+      env,
       stdio: ['ignore', 'pipe', 'pipe'],
       shell: call.shell,
       windowsHide: true,
@@ -68,10 +68,21 @@ export function runPlugin({ command, args, environment }: ProgramCall, options: 
     });
     child.on('close', (code) => {
       cleanUp();
-      if (call.shell && (code === notFoundOnWindows || errors.includes('is not recognized'))) reject(new Error(errors));
-      else resolve({ exitCode: code ?? killed, output, errors });
+      resolve({ exitCode: code ?? killed, output, errors });
     });
   });
+}
+
+/** `aws` is aws.exe, and `az` is az.cmd. The shell would find them too, but not tell if they are missing. */
+function findOnWindows(command: string, environment: UserPlaces['environment']): string {
+  const list = Object.entries(environment).findLast(([name]) => /^path$/i.test(name))?.[1] ?? '';
+  const places = path.isAbsolute(command)
+    ? [command]
+    : list.split(path.delimiter).map((folder) => path.join(folder, command));
+  const endings = /\.(exe|cmd|bat)$/i.test(command) ? [''] : ['.exe', '.cmd', '.bat'];
+  const found = places.flatMap((place) => endings.map((ending) => place + ending)).find(existsSync);
+  if (found === undefined) throw new Error(`${command} was not found`);
+  return found;
 }
 
 function withAbsolutePath(environment: UserPlaces['environment']): UserPlaces['environment'] {

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { symlinkSync } from 'node:fs';
+import { chmodSync, symlinkSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import net, { type AddressInfo } from 'node:net';
@@ -147,6 +147,19 @@ describe('credentials', () => {
     const { certificatePem, keyPem } = await issueClientCertificate(authority, 'jun', [], world);
     home.grant({ clientCertificateData: certificatePem, clientKeyData: keyPem });
     expect(await (await connect(home.pluginUser))()).toBe('jun /api');
+  });
+
+  it('come from a plugin beside the kubeconfig, or from the program with its ending on Windows', async () => {
+    const program = (name: string, token: string) =>
+      chmodSync(home.write(name, `#!/bin/sh\necho '{"status":{"token":"${token}"}}'`), 0o755);
+    program('.kube/bin/login', 'beside');
+    expect(await (await connect({ exec: { command: './bin/login' } }))()).toBe('Bearer beside /api');
+    program('tools/az', 'for Git Bash');
+    program('tools/az.cmd', 'cmd');
+    const options = { platform: 'win32', environment: { Path: path.join(home.folder, 'tools') } };
+    expect(await (await connect({ exec: { command: 'az' } }, { options }))()).toBe('Bearer cmd /api');
+    const relative = { environment: { PATH: 'tools' } };
+    expect(await (await connect({ exec: { command: 'az' } }, { options: relative }))()).toMatch(/az not found$/);
   });
 
   it('are not sent to a server that the context gets later', async () => {
