@@ -161,6 +161,19 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
       assert.equal(home.read('.kube/config'), kubeconfig);
     });
+    await step('in the middle of a lesson, another cluster is chosen and asks in Korean', async () => {
+      const file = path.join(code.lab, '..', '..', '..', 'settings.json');
+      writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), 'drydock.language': 'ko' }));
+      await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
+      await setTheme(page, 'Dark Modern');
+      await choose('team-shop');
+      await row('권한 없음').waitFor();
+      await runCommand(page, 'Drydock: Scale');
+      await pick('shop').click();
+      await page.locator('.quick-input-widget', { hasText: '레플리카 수' }).locator('input[type=text]').fill('5');
+      await page.keyboard.press('Enter');
+      await answer('2개에서 5개로', 'Cancel', '75-korean');
+    });
   } finally {
     admin.dispose();
     await Promise.all([code.stop(), other.stop()]);

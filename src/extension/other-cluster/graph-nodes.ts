@@ -6,12 +6,13 @@ import { type ClusterSession, isWhole } from '../session.ts';
 /** The graph's columns are nodes. For a user who may not list them, this gives one for each name that a pod has. */
 export function addUnseenNodes({ other, objects }: ClusterSession, add: (node: KubernetesObject) => void): Disposable {
   const disposables = new DisposableStore();
+  const metadata = { resourceVersion: '', creationTimestamp: '' };
   const status = { conditions: [{ type: 'Ready', status: 'True' }] }; // a node that is well has only its name
   const follow = () => {
     if (disposables.isDisposed || other?.gapOf(resourceRefs.Node) !== 'forbidden') return;
     disposables.add(
       onEveryChange(objects.informer(resourceRefs.Pod), ({ spec: { nodeName: name } }) => {
-        if (name) add({ metadata: { name, uid: `node/${name}` }, spec: {}, status } as Node);
+        if (name) add({ metadata: { ...metadata, name, uid: `node/${name}` }, status } as KubernetesObject);
       }),
     );
   };
