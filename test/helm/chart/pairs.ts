@@ -71,6 +71,9 @@ export const keyOf = ({ files, flags }: Pair): string =>
     .digest('hex')
     .slice(0, 10);
 
+/** Only `helm install` shows notes, and it does not have all flags of `helm template`. */
+export const showsNotes = (flags: readonly string[]): boolean => !flags.some((flag) => /^(-a|--kube-version|--is-upgrade)$/.test(flag));
+
 export const readRecords = (): Record<string, string> => JSON.parse(gunzipSync(readFileSync(recordFile)).toString());
 
 /** What `helm template web --include-crds` prints, and the notes after it. Or the error. */
@@ -100,7 +103,7 @@ export function renderPair({ files, flags }: Pair): string {
       },
       skipsSchema: flags.includes('--skip-schema-validation'),
     });
-    return `${manifestText([...crds, ...manifests]).trim()}\n${manifestText(hooks)}${notes}`;
+    return `${manifestText([...crds, ...manifests]).trim()}\n${manifestText(hooks)}${showsNotes(flags) ? notes : ''}`;
   } catch (error) {
     if (error instanceof ChartError) return `Error: ${error.message}`.trimEnd();
     throw error;

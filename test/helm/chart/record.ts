@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { keyOf, type Pair, readPairs, readRecords, recordFile, timeZone } from './pairs.ts';
+import { keyOf, type Pair, readPairs, readRecords, recordFile, showsNotes, timeZone } from './pairs.ts';
 
 function askHelm({ files, flags }: Pair): string {
   const folder = mkdtempSync(path.join(tmpdir(), 'helm-pair-'));
@@ -27,7 +27,7 @@ function askHelm({ files, flags }: Pair): string {
         .slice(stderr.search(/^Error: /m))
         .replace(/\n+Use --debug flag.*/, '')
         .trimEnd();
-    if (files['templates/NOTES.txt'] === undefined) return stdout;
+    if (files['templates/NOTES.txt'] === undefined || !showsNotes(flags)) return stdout;
     return (
       stdout + (JSON.parse(helm('install', 'web', './chart', '--dry-run=client', '-o', 'json').stdout).info.notes ?? '')
     );
