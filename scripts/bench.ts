@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { measureApiServer } from './bench/apiserver/suite.ts';
 import { measureContainers } from './bench/containers.ts';
 import { measureGraph } from './bench/graph.ts';
+import { measureHelm } from './bench/helm.ts';
 import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
 import type { Churned } from './bench/churn.ts';
@@ -26,7 +27,8 @@ import { root } from './root.ts';
 
 /*
  * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
- * [containers] [network] [prometheus] [workloads] [largest]: runs these benchmarks; without a name, all but largest.
+ * [helm] [containers] [network] [prometheus] [workloads] [largest]: runs these benchmarks; without a name, all but
+ * largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -64,6 +66,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   etcd: () => measureEtcd(folder),
   apiserver: () => measureApiServer(folder),
   kubectl: () => measureKubectl(folder),
+  helm: () => measureHelm(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   traffic: measureTraffic,
   network: () => measureNetwork(folder),

@@ -1,5 +1,6 @@
 import { ownValue } from '../../base/index.ts';
 import { formatText, printText } from '../../template/index.ts';
+import { createMeter, type Spend, spendOnAll } from '../functions/meter.ts';
 import type { Chart, Values, Warn } from './chart.ts';
 import { ChartError } from './error.ts';
 import { copyValues, isTable, put } from './tables.ts';
@@ -10,16 +11,21 @@ interface Mode {
   readonly warn: Warn;
 }
 
+type MeteredMode = Mode & { readonly spend: Spend };
+
 /**
  * The user's values, filled up with the defaults of the chart and its subcharts. A null deletes a default, and `global`
  * reaches every subchart. Changes neither argument. Throws a ChartError. Helm: CoalesceValues.
  */
-export function coalesceValues(chart: Chart, values: Values, mode: Partial<Mode> = {}): Values {
-  return fillChart(chart, copyValues(values), '', { keepsNulls: false, warn: () => {}, ...mode });
+export function coalesceValues(chart: Chart, values: Values, mode: Partial<MeteredMode> = {}): Values {
+  const { keepsNulls = false, warn = () => {}, spend = createMeter() } = mode;
+  spendOnAll(values, spend);
+  return fillChart(chart, copyValues(values), '', { keepsNulls, warn, spend });
 }
 
-function fillChart(chart: Chart, values: Values, before: string, mode: Mode): Values {
+function fillChart(chart: Chart, values: Values, before: string, mode: MeteredMode): Values {
   const path = `${before}${chart.metadata.name}.`;
+  spendOnAll([chart.values, values.global], mode.spend);
   fillDefaults(chart, values, path, mode);
   for (const subchart of chart.subcharts) {
     const { name } = subchart.metadata;

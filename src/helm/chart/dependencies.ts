@@ -1,5 +1,6 @@
 import { ownValue } from '../../base/index.ts';
 import { type GoValue, printText } from '../../template/index.ts';
+import { createMeter, type Spend, spendOnAll } from '../functions/meter.ts';
 import type { Chart, Dependency, Values, Warn } from './chart.ts';
 import { coalesceValues, fillTable } from './coalesce.ts';
 import { ChartError } from './error.ts';
@@ -20,14 +21,15 @@ export function missingDependencies({ metadata, subcharts }: Chart): string[] {
  * switch off are gone, and imported values are among the defaults. Helm: ProcessDependencies.
  */
 export function resolveDependencies(chart: Chart, values: Values, warn: Warn): Chart {
+  const spend = createMeter();
   let uses = 0;
   const select = (parent: Chart, given: Values, path: string): Chart => {
-    if (++uses > usesMax) throw new ChartError(`the chart uses more than ${usesMax} subcharts`);
     const { metadata } = parent;
     if (metadata.dependencies === undefined) return parent;
+    uses += metadata.dependencies.length;
+    if (uses > usesMax) throw new ChartError(`the chart has more than ${usesMax} dependencies`);
     const subcharts = withAliases(parent.subcharts, metadata.dependencies);
-    if (subcharts.length > usesMax) throw new ChartError(`the chart uses more than ${usesMax} subcharts`);
-    const all = coalesceValues({ ...parent, subcharts }, given, { warn });
+    const all = coalesceValues({ ...parent, subcharts }, given, { warn, spend });
     const named = metadata.dependencies.map((item) => ({ ...item, name: item.alias ?? item.name, enabled: true }));
     const off = new Set(named.filter((item) => !isEnabled(item, all, path, warn)).map(({ name }) => name));
     const { dependencies: _, ...rest } = metadata;
@@ -40,7 +42,7 @@ export function resolveDependencies(chart: Chart, values: Values, warn: Warn): C
         .map((subchart) => select(subchart, all, `${path}${subchart.metadata.name}.`)),
     };
   };
-  return withImports(select(chart, values, ''), warn);
+  return withImports(select(chart, values, ''), warn, spend);
 }
 
 /** First the subcharts that Chart.yaml does not name, then one for each dependency. */
@@ -67,16 +69,17 @@ function isEnabled({ name, condition = '', tags = [] }: Dependency, values: Valu
   return switches.includes(true) || !switches.includes(false);
 }
 
-function withImports(original: Chart, warn: Warn): Chart {
-  const chart = { ...original, subcharts: original.subcharts.map((subchart) => withImports(subchart, warn)) };
+function withImports(original: Chart, warn: Warn, spend: Spend): Chart {
+  const chart = { ...original, subcharts: original.subcharts.map((subchart) => withImports(subchart, warn, spend)) };
   if (chart.metadata.dependencies === undefined) return chart;
-  const mode = { keepsNulls: true, warn };
+  const mode = { keepsNulls: true, warn, spend };
   const defaults = coalesceValues(chart, {}, mode);
   const imported: Values = {};
   const dependencies = chart.metadata.dependencies.map((dependency) => {
     const imports = dependency['import-values']?.flatMap(readImport);
     for (const { child, parent } of imports ?? []) {
       const table = valueAt(defaults, `${dependency.name}.${child}`);
+      spendOnAll(table, spend);
       const keys = parent === '.' ? [] : parent.split('.');
       if (!isTable(table)) warn(`ImportValues missing table from chart ${dependency.name}: ${child}`);
       else

@@ -4,10 +4,14 @@ import { compileGlob } from './glob.ts';
 /** True if a file or a whole folder is left out of the chart. The path starts in the chart's folder. */
 export type Ignore = (path: string, isFolder: boolean) => boolean;
 
+const rulesMax = 1000;
+
 /** Reads a .helmignore. Hidden files in `templates` are always left out. Throws a ChartError. Helm: pkg/ignore. */
 export function parseIgnore(text: string): Ignore {
   const lines = [...text.split('\n'), 'templates/.?*'].map((line) => line.trim());
   const rules = lines.flatMap((rule, index) => (rule === '' || rule[0] === '#' ? [] : [parseRule(rule, index + 1)]));
+  if (rules.length > rulesMax)
+    throw new ChartError(`.helmignore has more than ${rulesMax} rules`, { file: '.helmignore' });
   return (path, isFolder) => rules.some((rule) => rule(path, isFolder));
 }
 

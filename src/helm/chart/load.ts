@@ -1,5 +1,6 @@
 import { decodeText } from '../../base/index.ts';
 import { compareText } from '../../template/index.ts';
+import { createMeter, type Spend } from '../functions/meter.ts';
 import { chartLimits, readArchive } from './archive.ts';
 import type { Chart, ChartFile, ChartFiles, Metadata, Values } from './chart.ts';
 import { decode, shapes } from './decode.ts';
@@ -16,6 +17,7 @@ const subchartsMax = 500;
 /** What is left of the limits while one chart and its subcharts are loaded. */
 interface Loading {
   readonly host: ChartHost;
+  readonly spend: Spend;
   bytes: number;
   subcharts: number;
 }
@@ -25,7 +27,7 @@ interface Loading {
  * ChartError. Helm: chart/v2/loader.
  */
 export function loadChart(source: ChartFiles | Uint8Array, host: ChartHost): Chart {
-  const loading = { host, bytes: chartLimits.chartBytes, subcharts: subchartsMax };
+  const loading = { host, spend: createMeter(), bytes: chartLimits.chartBytes, subcharts: subchartsMax };
   return loadFiles(source instanceof Uint8Array ? unpack(source, loading) : keptFiles(source), '', loading);
 }
 
@@ -64,10 +66,11 @@ function loadFiles(raw: readonly ChartFile[], folder: string, loading: Loading):
     const data = find(name);
     return data && explained(`cannot load ${name}: `, folder + name, () => parse(decodeText(data)));
   };
-  const readLock = (text: string) => (decode(readYaml(text), shapes.table) ?? undefined) as Values | undefined;
+  const readLock = (text: string) =>
+    (decode(readYaml(text, loading.spend), shapes.table) ?? undefined) as Values | undefined;
   const fields = read('Chart.yaml', readMetadata);
   const lock = read('Chart.lock', readLock) ?? read('requirements.lock', readLock);
-  const values = read('values.yaml', parseValues) ?? {};
+  const values = read('values.yaml', (text) => parseValues(text, loading.spend)) ?? {};
   if (fields === undefined) throw new ChartError('Chart.yaml file is missing');
   const metadata = { ...fields, apiVersion: fields.apiVersion ?? 'v1', ...read('requirements.yaml', readMetadata) };
   const problem = metadataProblem(metadata);

@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/index.ts';
 import { compareText } from '../../template/index.ts';
+import { createMeter, type Spend } from '../functions/meter.ts';
 import { trimSpace } from '../functions/convert.ts';
 import type { Values, Warn } from './chart.ts';
 import { decode, type Shape, shapes } from './decode.ts';
@@ -95,9 +96,10 @@ const linesIn = (text: string): number => text.split('\n').length - 1;
 export function sortManifests(files: readonly RenderedFile[], warn: Warn): { manifests: Manifest[]; hooks: Hook[] } {
   const manifests: Manifest[] = [];
   const hooks: Hook[] = [];
+  const spend = createMeter();
   for (const file of files) {
     for (const { text, line } of splitManifests(file.text)) {
-      const { head, object } = readDocument(file, text, line);
+      const { head, object } = readDocument(file, text, line, spend);
       const { apiVersion = '', kind = '', metadata: { name = '', annotations = {} } = {} } = head;
       const manifest = { source: file.name, line, text, apiVersion, kind, name, object };
       const hook = annotations['helm.sh/hook'] === undefined ? undefined : hookOf(manifest, annotations);
@@ -110,9 +112,15 @@ export function sortManifests(files: readonly RenderedFile[], warn: Warn): { man
   return { manifests: sortByKind(manifests, 'install'), hooks: sortByKind(hooks, 'install') };
 }
 
-function readDocument(file: RenderedFile, text: string, line: number): { head: Head; object: Values | undefined } {
+function readDocument(
+  file: RenderedFile,
+  text: string,
+  line: number,
+  spend: Spend,
+): { head: Head; object: Values | undefined } {
   try {
-    const value = readYaml(text);
+    spend(200);
+    const value = readYaml(text, spend);
     return {
       head: (decode(value, headShape) ?? {}) as Head,
       object: (toPlain(value) ?? undefined) as Values | undefined,

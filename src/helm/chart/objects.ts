@@ -1,6 +1,7 @@
 import { encodeBase64 } from '../../base/index.ts';
 import { textOf, GoObject, type GoValue, goFunction, goInt } from '../../template/index.ts';
 import { byteList, textList, textTable } from '../functions/convert.ts';
+import type { Spend } from '../functions/meter.ts';
 import { yamlText } from '../functions/write.ts';
 import type { Chart, ChartFile, Values } from './chart.ts';
 import type { Shape } from './decode.ts';
@@ -54,11 +55,12 @@ function withGoNames(value: GoValue, shape: Shape): GoValue {
 }
 
 /** `.Files`. spend is told how much work each method does. */
-export function filesObject(files: readonly ChartFile[], spend: (work: number) => void): GoValue {
+export function filesObject(files: readonly ChartFile[], spend: Spend): GoValue {
   const read = (data: Uint8Array = new Uint8Array()) => {
-    spend(data.length / 8);
+    spend(data.length / 2);
     return data;
   };
+  spend(files.length * 10);
   const byName = new Map(files.map(({ name, data }) => [name, data]));
   const asYaml = (write: (data: Uint8Array) => string) =>
     goFunction([], () =>

@@ -1,4 +1,5 @@
 import { decodeText } from '../../base/index.ts';
+import { createMeter } from '../functions/meter.ts';
 import type { Lookup } from '../functions/chart-functions.ts';
 import { type Capabilities, defaultCapabilities, plainKubeVersion } from './capabilities.ts';
 import type { Chart, Values } from './chart.ts';
@@ -74,17 +75,17 @@ export function renderFiles(loaded: Chart, options: RenderOptions): RenderedFile
     values,
     files: all.filter((file) => !isNotes(file)),
     notes: notes.map(({ text }) => text).join('\n'),
-    crds: crdsOf(chart, name),
+    crds: explained('', undefined, () => crdsOf(chart, name)),
   };
 }
 
 /** The files in `crds/` of a chart and its subcharts. Their sources begin with the path. */
-export function crdsOf({ files, subcharts }: Chart, path: string): RenderedFiles['crds'] {
+export function crdsOf({ files, subcharts }: Chart, path: string, spend = createMeter()): RenderedFiles['crds'] {
   return [
     ...files
       .filter(({ name }) => name.startsWith('crds/') && /\.(ya?ml|json)$/i.test(name))
-      .map(({ name, data }) => ({ source: `${path}/${name}`, text: decodeText(data) })),
-    ...subcharts.flatMap((subchart) => crdsOf(subchart, `${path}/charts/${subchart.metadata.name}`)),
+      .map(({ name, data }) => ({ source: `${path}/${name}`, text: (spend(data.length / 2), decodeText(data)) })),
+    ...subcharts.flatMap((subchart) => crdsOf(subchart, `${path}/charts/${subchart.metadata.name}`, spend)),
   ];
 }
 

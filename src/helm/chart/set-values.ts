@@ -1,5 +1,6 @@
 import { ownValue } from '../../base/index.ts';
 import { type GoValue, typeName } from '../../template/index.ts';
+import type { Spend } from '../functions/meter.ts';
 import type { Values } from './chart.ts';
 import { isTable, put } from './tables.ts';
 
@@ -10,8 +11,8 @@ const indexMax = 65_536;
 const depthMax = 30;
 
 /** Sets the values of a text such as `a.b=1,c[0]=x,d={y,z}` in a table. Throws Helm's errors. Helm: pkg/strvals. */
-export function setValues(values: Values, text: string, reader: Reader): void {
-  const parser = new Parser(text, reader);
+export function setValues(values: Values, text: string, reader: Reader, spend: Spend): void {
+  const parser = new Parser(text, reader, spend);
   while (!parser.isOver) parser.readKey(values, 0);
 }
 
@@ -19,8 +20,10 @@ class Parser {
   private at = 0;
   private readonly text: string;
   private readonly reader: Reader;
+  private readonly spend: Spend;
 
-  constructor(text: string, reader: Reader) {
+  constructor(text: string, reader: Reader, spend: Spend) {
+    this.spend = spend;
     this.text = text;
     this.reader = reader;
   }
@@ -65,6 +68,7 @@ class Parser {
     if (rest !== '')
       throw new Error(`unexpected data at end of array index: [${[...rest].map((sign) => `'${sign}'`).join(' ')}]`);
     if (stop === undefined) return old;
+    this.spend((index - old.length) * 20);
     while (old.length <= index) old.push(null);
     if (stop === '=') old[index] = this.readValue();
     else if (stop === '[') old[index] = this.readItem(old[index] ?? [], depth) ?? null;

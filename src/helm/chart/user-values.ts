@@ -1,4 +1,5 @@
 import { messageOf } from '../../base/index.ts';
+import { createMeter, type Spend } from '../functions/meter.ts';
 import type { Values } from './chart.ts';
 import { decode, shapes } from './decode.ts';
 import { ChartError, explained } from './error.ts';
@@ -20,12 +21,13 @@ export interface ValueFlags {
 }
 
 /** Reads a file of values. Later documents in it win. Throws a ChartError. Helm: LoadValues. */
-export function parseValues(text: string): Values {
+export function parseValues(text: string, spend: Spend = createMeter()): Values {
   let values: Values = {};
   let linesBefore = 0;
   for (const document of text.split(/^---[ \t]*(?:#.*)?(?:\r?\n|$)/m)) {
     try {
-      values = mergeValues(values, (decode(readYaml(document), shapes.table) ?? {}) as Values);
+      spend(linesBefore * 4); // a merge copies what came before
+      values = mergeValues(values, (decode(readYaml(document, spend), shapes.table) ?? {}) as Values);
     } catch (error) {
       const [place] = error instanceof ChartError ? error.places : [];
       const moved = place === undefined ? [] : [{ ...place, line: linesBefore + (place.line ?? 1) }];
@@ -38,17 +40,18 @@ export function parseValues(text: string): Values {
 
 /** The values that the user gives, merged in Helm's order. Nulls stay in them. Throws a ChartError. */
 export function userValues(flags: ValueFlags): Values {
+  const spend = createMeter();
   let values: Values = {};
   for (const { name, text } of flags.files ?? [])
     values = mergeValues(
       values,
-      explained(`failed to parse ${name}: `, name, () => parseValues(text)),
+      explained(`failed to parse ${name}: `, name, () => parseValues(text, spend)),
     );
   for (const text of flags.setJson ?? []) {
     const isObject = text.trim().startsWith('{');
     try {
       if (isObject) values = mergeValues(values, JSON.parse(text));
-      else setValues(values, text, 'json');
+      else setValues(values, text, 'json', spend);
     } catch {
       throw new ChartError(`failed parsing --set-json data ${isObject ? 'JSON: ' : ''}${text}`);
     }
@@ -61,7 +64,7 @@ export function userValues(flags: ValueFlags): Values {
   ] as const;
   for (const [flag, texts = [], reader] of kinds)
     for (const text of texts)
-      explained(`failed parsing ${flag} data: `, undefined, () => setValues(values, text, reader));
+      explained(`failed parsing ${flag} data: `, undefined, () => setValues(values, text, reader, spend));
   return values;
 }
 

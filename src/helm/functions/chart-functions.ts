@@ -12,7 +12,7 @@ import type { ChartHost } from '../chart/host.ts';
 import { copyValues } from '../chart/tables.ts';
 import { marked } from '../chart/template-error.ts';
 import { libraryFunctions } from './library.ts';
-import type { Spend } from './meter.ts';
+import { type Spend, spendOnAll } from './meter.ts';
 
 /**
  * Answers `lookup` with an object, or with a list if the name is empty. Returns undefined if there is none. If it throws,
@@ -77,8 +77,10 @@ export function chartFunctions(
       value === null || value === '' ? refuse(message, 'missing required value') : value,
     ),
     fail: goFunction(['string'], (message) => refuse(message, 'fail')),
-    lookup: goFunction(['string', 'string', 'string', 'string'], (...question) =>
-      copyValues(fromJson(lookup?.(...question) ?? {}) as Values),
-    ),
+    lookup: goFunction(['string', 'string', 'string', 'string'], (...question) => {
+      const found = fromJson(lookup?.(...question) ?? {});
+      spendOnAll(found, spend);
+      return copyValues(found as Values);
+    }),
   };
 }

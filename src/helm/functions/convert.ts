@@ -10,6 +10,7 @@ import {
   withType,
 } from '../../template/index.ts';
 import type { Values } from '../chart/chart.ts';
+import { type Spend, spendOnAll } from './meter.ts';
 
 const types = {
   texts: { name: '[]string' },
@@ -51,7 +52,8 @@ export function toText(value: GoValue): string {
 }
 
 /** The items of a list as texts, without nils. Any other value is a list of one. Sprig: strslice. */
-export function toTexts(value: GoValue): string[] {
+export function toTexts(value: GoValue, spend: Spend): string[] {
+  spendOnAll(value, spend);
   return (Array.isArray(value) ? value : [value]).filter((item) => item !== null && item !== undefined).map(toText);
 }
 

@@ -57,10 +57,8 @@ export function listFunctions(spend: Spend): Functions {
       );
       return withType(chunks, { name: '[][]interface {}' });
     }),
-    sortAlpha: goFunction(['any'], (list) => {
-      if (!Array.isArray(list)) return textList([toText(list)]);
-      spend(list.length * 10);
-      return textList(toTexts(list).sort(compareText));
-    }),
+    sortAlpha: goFunction(['any'], (list) =>
+      textList(Array.isArray(list) ? toTexts(list, spend).sort(compareText) : [toText(list)]),
+    ),
   };
 }

@@ -30,7 +30,7 @@ export function textFunctions(spend: Spend): Functions {
   return {
     hello: goFunction([], () => 'Hello!'),
     toString: goFunction(['any'], toText),
-    toStrings: goFunction(['any'], (list) => (spend(Array.isArray(list) ? list.length : 1), textList(toTexts(list)))),
+    toStrings: goFunction(['any'], (list) => textList(toTexts(list, spend))),
     quote: each((value) => formatText('%q', [toText(value)])),
     squote: each((value) => `'${printText([value])}'`),
     cat: each((value) => printText([value])),
@@ -66,7 +66,7 @@ export function textFunctions(spend: Spend): Functions {
     wrapWith: goFunction(['int', 'string', 'string'], (width, end, text) =>
       gather(join(wrap(spread(text), Number(width), true), spread(end) || '\n')),
     ),
-    join: goFunction(['string', 'any'], (separator, list) => join(toTexts(list), separator)),
+    join: goFunction(['string', 'any'], (separator, list) => join(toTexts(list, spend), separator)),
     splitList: goFunction(['string', 'string'], (separator, text) => textList(split(text, separator))),
     split: goFunction(
       ['string', 'string'],

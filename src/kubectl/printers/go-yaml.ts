@@ -33,7 +33,7 @@ function writeFields(map: Readonly<Record<string, unknown>>, indent: number, ver
     const value = map[key];
     if (value === undefined) continue;
     if (needsOwnLine(key)) {
-      fields.push(`? ${writeText(key, indent + 2, indent + 2)}`, `: ${writeBeside(value, indent, version)}`);
+      fields.push(`? ${writeScalar(key, indent, indent + 2, version)}`, `: ${writeBeside(value, indent, version)}`);
       continue;
     }
     const keyText = writeKey(key);

@@ -71,27 +71,31 @@ function bytesText(text: string, verb: Verb): string {
 function listText(list: readonly GoValue[], verb: Verb): string {
   if (typeName(list) === '[]uint8' && /^[sqxX]$/.test(verb.letter))
     return stringText(textOf(Uint8Array.from(list, (byte) => Number(wholeNumberOf(byte)))), verb) as string;
-  const items = list.map((item) => nestedText(item, verb));
-  return verb.asSource ? `${typeName(list)}{${joined(items, ', ')}}` : `[${joined(items, ' ')}]`;
+  const items = textsOf(list, (item) => nestedText(item, verb));
+  return verb.asSource ? `${typeName(list)}{${items.join(', ')}}` : `[${items.join(' ')}]`;
 }
 
 function mapText(value: GoMap | GoObject, verb: Verb): string {
   const isStruct = value instanceof GoObject && value.kind === 'struct';
   const fields = value instanceof GoObject ? (value.fields as GoMap) : value;
-  const items = (isStruct ? Object.keys(fields) : sortedKeys(fields)).map((key) => {
+  const items = textsOf(isStruct ? Object.keys(fields) : sortedKeys(fields), (key) => {
     const text = nestedText(fields[key], verb);
     if (!isStruct) return `${nestedText(key, verb)}:${text}`;
     return verb.asSource || verb.withNames ? `${key}:${text}` : text;
   });
-  if (verb.asSource) return `${typeName(value)}{${joined(items, ', ')}}`;
-  return isStruct ? `{${joined(items, ' ')}}` : `map[${joined(items, ' ')}]`;
+  if (verb.asSource) return `${typeName(value)}{${items.join(', ')}}`;
+  return isStruct ? `{${items.join(' ')}}` : `map[${items.join(' ')}]`;
 }
 
-/** A list can hold the same list twice, and so on. Its text would never end. */
-function joined(items: readonly string[], separator: string): string {
-  if (items.reduce((sum, item) => sum + item.length + 1, 0) > 2 ** 24)
-    throw new Error('the value is too large to print');
-  return items.join(separator);
+/** Writes items. A list can hold the same list twice, and so on, so that its text would never end. */
+function textsOf<T>(items: readonly T[], write: (item: T) => string): string[] {
+  let length = 0;
+  return items.map((item) => {
+    const text = write(item);
+    length += text.length + 1;
+    if (length > 2 ** 24) throw new Error('the value is too large to print');
+    return text;
+  });
 }
 
 /** Joins values. Adds a space between two values if neither is a string. Go: fmt.Sprint. */

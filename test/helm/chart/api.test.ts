@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { encodeText } from '../../../src/base/index.ts';
 import {
   helmVersion,
   jsonText,
-  loadChart,
   missingDependencies,
   nodeChartHost as host,
   renderFiles,
@@ -12,18 +10,7 @@ import {
   userValues,
   withLookups,
 } from '../../../src/helm/index.ts';
-
-const release = { name: 'web', namespace: 'default' };
-const chartOf = (files: Record<string, string>) =>
-  loadChart(
-    new Map(
-      Object.entries({ 'Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n', ...files }).map(([name, text]) => [
-        name,
-        encodeText(text),
-      ]),
-    ),
-    host,
-  );
+import { chartOf, release } from './small-chart.ts';
 
 describe('what commands need of charts', () => {
   it('answers a lookup that depends on another one, and asks each question once', async () => {

@@ -25,6 +25,6 @@ it('has a pair for every function', () => {
     ),
   );
   expect(names.filter((name) => !used.has(name))).toEqual([]);
-  // Sprig 3.3 has 215, of which Helm removes env and expandenv. Helm adds 13.
-  expect(names).toHaveLength(226);
+  // Sprig 3.3 has 211, of which Helm removes env and expandenv. Helm adds 13.
+  expect(names).toHaveLength(222);
 });

@@ -72,7 +72,8 @@ export const keyOf = ({ files, flags }: Pair): string =>
     .slice(0, 10);
 
 /** Only `helm install` shows notes, and it does not have all flags of `helm template`. */
-export const showsNotes = (flags: readonly string[]): boolean => !flags.some((flag) => /^(-a|--kube-version|--is-upgrade)$/.test(flag));
+export const showsNotes = (flags: readonly string[]): boolean =>
+  !flags.some((flag) => /^(-a|--kube-version|--is-upgrade)$/.test(flag));
 
 export const readRecords = (): Record<string, string> => JSON.parse(gunzipSync(readFileSync(recordFile)).toString());
 

@@ -1,4 +1,5 @@
 import { type GoValue, printText } from '../../../template/index.ts';
+import { createMeter, type Spend } from '../../functions/meter.ts';
 import type { Values } from '../chart.ts';
 import { ChartError } from '../error.ts';
 import { isTable, put } from '../tables.ts';
@@ -14,13 +15,16 @@ const depthMax = 200;
  * Reads the first document of a text as Helm does. Whole numbers are bigints, and aliases share their value. Throws a
  * ChartError whose place has the line, but no file. Go: sigs.k8s.io/yaml.
  */
-export function readYaml(text: string): GoValue {
+export function readYaml(text: string, spend: Spend = createMeter()): GoValue {
   if (/[\0-\x08\v\f\x0e-\x1f\x7f-\x84\x86-\x9f]/.test(text)) throw yamlError('control characters are not allowed');
-  return new Parser(new Scanner(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'))).readDocument();
+  return new Parser(new Scanner(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')), spend).readDocument();
 }
+
+const notJson = (problem: string) => new ChartError(`error converting YAML to JSON: ${problem}`);
 
 class Parser {
   private readonly tokens: Scanner;
+  private readonly spend: Spend;
   /** An anchor whose value is still being read has none. */
   private readonly anchors = new Map<string, { value: GoValue; size: number } | undefined>();
   private size = 0;
@@ -29,7 +33,8 @@ class Parser {
   /** The first thing that is good YAML, but can't be JSON. Errors of syntax come before it. */
   private misfit: ChartError | undefined;
 
-  constructor(tokens: Scanner) {
+  constructor(tokens: Scanner, spend: Spend) {
+    this.spend = spend;
     this.tokens = tokens;
   }
 
@@ -52,8 +57,8 @@ class Parser {
     const alias = tokens.take('*');
     if (alias !== undefined) return this.readAlias(alias);
     if (++this.depth > depthMax) this.fail(`exceeded max depth of ${depthMax}`);
-    const [early, anchor, late] = [tokens.take('!'), tokens.take('&'), tokens.take('!')];
-    const tag = (early ?? late)?.text;
+    const [early, anchor] = [tokens.take('!'), tokens.take('&')];
+    const tag = (early ?? tokens.take('!'))?.text;
     if (anchor !== undefined) this.anchors.set(anchor.text, undefined);
     const scalar = tokens.take('plain') ?? tokens.take('quoted');
     const value = scalar
@@ -61,7 +66,7 @@ class Parser {
       : (this.readCollection(isInMap) ??
         (anchor || tag ? readScalar('', true, tag) : this.fail('did not find expected node content')));
     if (typeof value === 'number' && !Number.isFinite(value))
-      this.misfit ??= new ChartError(`error converting YAML to JSON: json: unsupported value: ${printText([value])}`);
+      this.misfit ??= notJson(`json: unsupported value: ${printText([value])}`);
     this.size += 1 + ((scalar?.text.length ?? 0) >> 6);
     this.depth--;
     if (anchor !== undefined) this.anchors.set(anchor.text, { value, size: this.size - size });
@@ -75,6 +80,7 @@ class Parser {
     if (size === 0) this.misfit ??= yamlError(`anchor '${name}' value contains itself`, 0, token);
     this.size += size;
     this.aliased += size;
+    this.spend(size * 8);
     if (this.aliased > aliasedMax) throw yamlError('document contains excessive aliasing', 0, token);
     return value;
   }
@@ -125,6 +131,8 @@ class Parser {
         else for (const name of Object.keys(other)) put(table, name, other[name]);
       }
     } else if (typeof key !== 'object') put(table, scalarText(key), value);
+    else if (key === null)
+      this.misfit ??= notJson(`unsupported map key of type: %!s(<nil>), key: <nil>, value: ${sourceText(value)}`);
     else refuse(`invalid map key: ${sourceText(key)}`);
     return table;
   }

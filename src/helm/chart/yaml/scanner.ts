@@ -86,7 +86,8 @@ export class Scanner {
     this.dropCandidate();
     this.mayStartKey = false;
     const { mark, next } = cursor;
-    const text = cursor.take(next === '%' ? /[^\n]*/y : /.../y);
+    const text = cursor.take(next === '%' ? /%(YAML|TAG) [^\n]*/y : /.../y);
+    if (next === '%' && text === '') cursor.fail('found unknown directive name');
     this.tokens.push({ kind: next === '%' ? next : ((text || 'end') as TokenKind), text, ...mark });
   }
 
