@@ -126,6 +126,17 @@ data:
             regex: .+_bucket
             action: drop
 
+      - job_name: coredns
+        kubernetes_sd_configs:
+          - role: pod
+        relabel_configs:
+          - source_labels: [__meta_kubernetes_namespace, __meta_kubernetes_pod_label_k8s_app, __meta_kubernetes_pod_ip]
+            regex: kube-system;kube-dns;.+
+            action: keep
+          - source_labels: [__meta_kubernetes_pod_ip]
+            replacement: $1:9153
+            target_label: __address__
+
       - job_name: pods
         kubernetes_sd_configs:
           - role: pod

@@ -1,4 +1,3 @@
-import type { MetricsRegistry } from '../base/index.ts';
 import type { ComponentHealth, ResourceDefinition } from '../api/index.ts';
 import type { KubeletConnector } from '../client/index.ts';
 import type { Store } from '../etcd/index.ts';
@@ -47,8 +46,6 @@ export interface ApiServerOptions {
   readonly authenticationConfiguration?: AuthenticationConfiguration;
   /** Checks the signatures of those tokens. Default: all are refused. */
   readonly signatures?: JsonWebSignatures;
-  /** The metrics of the other components, which /metrics shows too. */
-  readonly componentMetrics?: MetricsRegistry;
   /** The health of the other components, for componentstatuses. It may list etcd's members too. Default: none. */
   readonly components?: () => ReadonlyMap<string, ComponentHealth>;
   /** The lab's resources whose objects other parts make: traffic flows, and what Docker has. Default: none. */

@@ -254,7 +254,6 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
     resources: endpoints,
     aggregator,
     startHooks: () => hooks,
-    ...(options.componentMetrics === undefined ? {} : { componentMetrics: options.componentMetrics }),
     objectCounts: () => endpoints.counts(),
     ...(flowControl === undefined ? {} : { flowControl }),
   };

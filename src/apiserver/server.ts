@@ -1,4 +1,4 @@
-import type { Disposable, MetricsRegistry } from '../base/index.ts';
+import type { Disposable } from '../base/index.ts';
 import type { KubernetesObject } from '../api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../client/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
@@ -62,8 +62,6 @@ export interface ApiServer {
   startHooks?(): readonly string[];
   /** The number of stored objects of each resource, for the metrics. */
   objectCounts?(): readonly ObjectCount[];
-  /** The metrics of the other components in this process. */
-  readonly componentMetrics?: MetricsRegistry | undefined;
   /** Only a load balancer has it: a new connection, which stays with one API server for as long as that serves. */
   connect?(): ApiServer;
   /** The name of the API server behind a load balancer, if there are several. */

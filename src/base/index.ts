@@ -16,6 +16,7 @@ export * from './http2.ts';
 export * from './json-equal.ts';
 export * from './json-error.ts';
 export * from './message-of.ts';
+export * from './metrics/build-info.ts';
 export * from './metrics/families.ts';
 export * from './metrics/registry.ts';
 export * from './metrics/table.ts';

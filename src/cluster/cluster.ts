@@ -1,4 +1,4 @@
-import { DisposableStore, MetricsRegistry, toDisposable } from '../base/index.ts';
+import { DisposableStore, toDisposable } from '../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../apiserver/index.ts';
 import { type Client, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
 import { Disks } from '../containers/index.ts';
@@ -16,6 +16,7 @@ import { Decisions } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type World } from '../world/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { createComponentLog } from './component-log.ts';
+import { componentPorts } from './component-ports.ts';
 import {
   type ControlPlanes,
   type EtcdHome,
@@ -32,7 +33,6 @@ import { createDockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
-import { createSecurePorts } from './metrics/secure-port.ts';
 import { followNetworkSettings, installNetwork } from './network-addon.ts';
 import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
@@ -112,7 +112,6 @@ export async function startCluster({
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);
   const decisions = new Decisions();
-  const componentMetrics = new MetricsRegistry();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
@@ -126,7 +125,6 @@ export async function startCluster({
     },
   });
   const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {
-    componentMetrics,
     labResources: new Map<string, ComputedResource>([
       ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
@@ -214,7 +212,6 @@ export async function startCluster({
   );
   const leading = leadingComponents({
     world,
-    metrics: componentMetrics,
     controllers: {
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
@@ -240,7 +237,7 @@ export async function startCluster({
     logs,
     planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
     proxyTransport,
-    serveSecurely: createSecurePorts(world, apiServer),
+    openPorts: componentPorts(world, planes),
     transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
   });
   components.add(planes.onChange(machines.showPlanes));

@@ -13,15 +13,14 @@ import {
 import { type Kubelet, type StaticPod, startKubelet } from '../kubelet/index.ts';
 import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type Troubles } from '../network/index.ts';
 import type { Clock, World } from '../world/index.ts';
+import type { ComponentPorts, OpenPorts } from './component-ports.ts';
 import { overControlWire } from './lab/control-wire.ts';
 import { type Damage, lost, noDamage } from './lab/damage.ts';
-import type { ServeSecurely } from './metrics/secure-port.ts';
 import { apiAddress, controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
 import { drydockVersion, type RunningPlane, type SystemLogs, systemPods } from './system-pods.ts';
 
 const secondLookMs = 2000;
-const kubeletPort = 10_250;
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {
@@ -44,8 +43,7 @@ interface Machine {
 
 interface RunningMachine {
   readonly kubelet: Kubelet;
-  /** Where the kubelet serves its metrics. */
-  readonly port: Disposable;
+  readonly ports: ComponentPorts;
   /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
   readonly settled: Promise<void>;
   readonly proxy: Switch;
@@ -69,7 +67,7 @@ export interface MachinesOptions {
   readonly logs: SystemLogs;
   readonly planes: () => readonly RunningPlane[];
   readonly proxyTransport: Transport;
-  readonly serveSecurely: ServeSecurely;
+  readonly openPorts: OpenPorts;
   /** Connects a node's kubelet to the API server. */
   readonly transportOf: (node: string) => Transport;
 }
@@ -123,9 +121,12 @@ export function createMachines(options: MachinesOptions): Machines {
       part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
     return spec.systemPods === false ? [] : systemPods(index, logs, options.planes(), isStopped);
   };
+  const componentsOf = (node: string, pods: readonly StaticPod[]) =>
+    pods.map(({ name }) => name).concat(damage.isKubeletStopped(node) ? [] : 'kubelet');
   const showStaticPods = (name: string, isForced: boolean) => {
     const { index = 0, running } = machines.get(name) ?? {};
     const pods = staticPodsOf(name, index);
+    running?.ports.set(componentsOf(name, pods));
     if (running === undefined || (namesOf(pods) === running.staticPodNames && !isForced)) return;
     running.staticPodNames = namesOf(pods);
     running.kubelet.setStaticPods(pods);
@@ -177,11 +178,11 @@ export function createMachines(options: MachinesOptions): Machines {
       }),
     );
     parts.add(proxy);
-    const service = { node: name, metrics: kubelet.connection.metrics };
-    const port = parts.add(node.host.listen(kubeletPort, (client) => options.serveSecurely(service, client)));
+    const ports = parts.add(options.openPorts(node, kubelet.connection));
+    ports.set(componentsOf(name, staticPods));
     const settled = Promise.race([kubelet.ready, unreadable.promise]);
     const staticPodNames = namesOf(staticPods);
-    machine.running = { kubelet, port, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
+    machine.running = { kubelet, ports, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -203,7 +204,7 @@ export function createMachines(options: MachinesOptions): Machines {
     showStaticPods(name, false);
     if (running.isHeadless === damage.isKubeletStopped(name)) return;
     running.isHeadless = !running.isHeadless;
-    if (running.isHeadless) for (const part of [running.kubelet, running.port]) part.dispose();
+    if (running.isHeadless) running.kubelet.dispose();
     else void stopNode(name).then(() => startNode(name)); // a new kubelet does not know the old containers
   };
   for (const name of machines.keys()) startNode(name);

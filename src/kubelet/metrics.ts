@@ -1,8 +1,8 @@
 // What a kubelet tells Prometheus. Kubernetes: pkg/kubelet/metrics, and cAdvisor.
 import { type Pod, quantityMilliValue, quantityValue } from '../api/index.ts';
-import { type MetricTable, tableText } from '../base/index.ts';
+import { buildInfoText, type MetricTable, tableText } from '../base/index.ts';
 import type { ContainerState, ContainerStats, MachineStats, RuntimeService } from '../containers/index.ts';
-import type { NodeSettings } from './node/node-status.ts';
+import { kubeletVersion, type NodeSettings } from './node/node-status.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
 import { containerSpec } from './pod/pod-facts.ts';
 
@@ -33,9 +33,10 @@ export function kubeletMetrics(path: string, sources: MetricsSources): string | 
   switch (path.replace(/\/$/, '')) {
     case '/metrics': {
       const states = containers.map(({ state }) => state.state);
-      return tableText(ownTable, [
-        { node, staticPodCount, podCount: pods.length, sandboxCount: sandboxes.length, states },
-      ]);
+      return (
+        buildInfoText({ gitVersion: kubeletVersion }) +
+        tableText(ownTable, [{ node, staticPodCount, podCount: pods.length, sandboxCount: sandboxes.length, states }])
+      );
     }
     case '/metrics/resource':
       return (

@@ -1,5 +1,6 @@
 import { type Disposable, DisposableStore } from '../base/index.ts';
 import type { Clock } from '../world/index.ts';
+import { answerPage, metricsPage } from './answer-page.ts';
 import type { ServerBlock } from './corefile.ts';
 import { exchangeOnce } from './dns-client.ts';
 import {
@@ -12,10 +13,12 @@ import {
   frameDns,
   framedDns,
 } from './dns-message.ts';
+import { DnsMetrics } from './dns-metrics.ts';
 import { answerInZone, type ServiceView } from './dns.ts';
 import { NetworkError, type PodConnection, type PodNetwork } from './pod-network.ts';
 
 const dnsPort = 53;
+const metricsPort = 9153;
 /** How long CoreDNS waits for a server to which it forwards. */
 const forwardTimeoutMs = 2_000;
 /** How many forwarded questions may wait. This also ends a loop, in which CoreDNS forwards to itself. */
@@ -40,6 +43,7 @@ export class DnsServer implements Disposable {
   private readonly clock: Clock;
   private readonly source: DnsSource;
   private readonly store = new DisposableStore();
+  private readonly metrics = new DnsMetrics();
   private forwardCount = 0;
 
   constructor(pod: PodNetwork, clock: Clock, source: DnsSource) {
@@ -52,6 +56,8 @@ export class DnsServer implements Disposable {
     });
     this.store.add(socket);
     this.store.add(pod.listen(dnsPort, (connection) => void this.serveConnection(connection)));
+    const page = ({ path }: { path: string }) => metricsPage(path === '/metrics' ? this.metrics.text() : undefined);
+    this.store.add(pod.listen(metricsPort, (connection) => void answerPage(connection, page)));
     for (const zone of source.blocks().flatMap(({ zones }) => zones)) source.log?.(`${zone}.:${dnsPort}`);
     source.log?.('CoreDNS, as simulated by Drydock');
   }
@@ -92,12 +98,14 @@ export class DnsServer implements Disposable {
     const bytesMax = protocol === 'tcp' ? 65_535 : Math.min(Math.max(512, question.udpBytes ?? 0), 4_096);
     const reply = (answer: DnsAnswer) => {
       const encoded = encodeWithin(question, answer, bytesMax);
+      const seconds = (this.clock.elapsedMs() - startMs) / 1000;
+      const zone = closest(block?.zones ?? [], name, (own) => [own]) ?? '';
+      this.metrics.count({ zone, protocol, type: dnsTypeOf(question.type) ?? 'other', rcode: answer.rcode, seconds });
       if (block?.logs === true) {
         const asked = `${dnsTypeOf(question.type) ?? `TYPE${question.type}`} IN ${name}. ${protocol} ${bytes.length} false ${bytesMax}`;
         const flags = answer.isAuthoritative ? 'qr,aa,rd' : 'qr,rd';
-        const seconds = Number(((this.clock.elapsedMs() - startMs) / 1000).toFixed(6));
         this.source.log?.(
-          `[INFO] ${client} - ${question.id} "${asked}" ${answer.rcode} ${flags} ${encoded.length} ${seconds}s`,
+          `[INFO] ${client} - ${question.id} "${asked}" ${answer.rcode} ${flags} ${encoded.length} ${Number(seconds.toFixed(6))}s`,
         );
       }
       send(encoded);

@@ -1,4 +1,10 @@
-import { type Counter, type DisposableStore, exponentialBounds, type MetricsRegistry } from '../base/index.ts';
+import {
+  type Counter,
+  type DisposableStore,
+  exponentialBounds,
+  type Histogram,
+  type MetricsRegistry,
+} from '../base/index.ts';
 import type { Pod } from '../api/index.ts';
 import type { SchedulingQueue } from './queue/scheduling-queue.ts';
 import { schedulerNameOf } from './reports.ts';
@@ -11,7 +17,12 @@ export function countScheduling(registry: MetricsRegistry, queue: SchedulingQueu
     'Pods evicted for one pod.',
     exponentialBounds(1, 2, 7),
   );
-  const counters = new Map<string, Counter>();
+  const durations = registry.histogram(
+    'scheduler_scheduling_attempt_duration_seconds',
+    'How long an attempt took, with its binding.',
+    exponentialBounds(0.001, 2, 15),
+  );
+  const known = new Map<string, readonly [Counter, Histogram]>();
   disposables.add(
     registry.gauge('scheduler_pending_pods', 'Pods that wait for a node, by queue.', () =>
       ['active', 'backoff', 'gated', 'unschedulable'].map((name) => [
@@ -21,11 +32,15 @@ export function countScheduling(registry: MetricsRegistry, queue: SchedulingQueu
     ),
   );
   return {
-    attempted(pod: Pod, result: 'scheduled' | 'unschedulable' | 'error'): void {
+    attempted(pod: Pod, result: 'scheduled' | 'unschedulable' | 'error', tookMs: number): void {
       const profile = schedulerNameOf(pod);
-      const counter = counters.get(result + profile) ?? attempts.with({ profile, result });
-      counters.set(result + profile, counter);
-      counter.value++;
+      const both = known.get(result + profile) ?? [
+        attempts.with({ profile, result }),
+        durations.with({ profile, result }),
+      ];
+      known.set(result + profile, both);
+      both[0].value++;
+      both[1].observe(tookMs / 1000);
     },
     preempted: (count: number): void => victims.with({}).observe(count),
   };

@@ -156,16 +156,17 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       void loading.then(() => queue.get(info.key) === queued && scheduleOne(queued));
       return 0;
     }
+    const startedMs = clock.elapsedMs();
     const decision = decide(table, info, profileOf(info), decisionState, random, [...nominated.values()]);
     const { feasible, diagnosis } = decision.evidence;
     decisions.note(table, info, decision, queued.attempts, clock.nowMs());
-    if (decision.row === undefined) fail(queued, diagnosis);
-    else void bind(queued, decision.row);
+    if (decision.row === undefined) fail(queued, diagnosis, startedMs);
+    else void bind(queued, decision.row, startedMs);
     return feasible.length + diagnosis.rows.length + (decision.row === undefined ? looksPerFailure : 0);
   }
 
   /** Lets a pod wait, and evicts others for it if that helps. */
-  function fail(queued: QueuedPod, diagnosis: Diagnosis): void {
+  function fail(queued: QueuedPod, diagnosis: Diagnosis, startedMs: number): void {
     const { info } = queued;
     const profile = profileOf(info);
     const refused = rowsByPlugin(diagnosis);
@@ -173,7 +174,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       queued,
       profile.map(({ plugin }) => plugin).filter(({ name }) => refused.has(name)),
     );
-    counts.attempted(info.pod, 'unschedulable');
+    counts.attempted(info.pod, 'unschedulable', clock.elapsedMs() - startedMs);
     const message = failureMessage(diagnosis);
     if (diagnosis.nodeCount === 0) return reports.failed(info.pod, 'Unschedulable', message);
     const budgets = (namespace: string) => budgetLister.listNamespace(namespace);
@@ -197,7 +198,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
   }
 
   /** The pod counts on its node at once. The rest happens beside the main loop. Kubernetes: bindingCycle. */
-  async function bind(queued: QueuedPod, row: number): Promise<void> {
+  async function bind(queued: QueuedPod, row: number, startedMs: number): Promise<void> {
     const { info } = queued;
     const { namespace = '', name, uid } = info.pod.metadata;
     const nodeName = table.node(row).metadata.name;
@@ -222,7 +223,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
         metadata: { namespace, name, uid },
         target: { kind: 'Node', name: nodeName },
       });
-      counts.attempted(info.pod, 'scheduled');
+      counts.attempted(info.pod, 'scheduled', clock.elapsedMs() - startedMs);
       if (!disposables.isDisposed) reports.scheduled(info.pod, nodeName);
     } catch (error) {
       if (disposables.isDisposed) return;
@@ -235,7 +236,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       queue.retry(queued);
       if (hasReason(error, 'NotFound')) return;
       onError(error);
-      counts.attempted(info.pod, 'error');
+      counts.attempted(info.pod, 'error', clock.elapsedMs() - startedMs);
       reports.failed(info.pod, 'SchedulerError', `${step}: ${messageOf(error)}`);
     }
   }

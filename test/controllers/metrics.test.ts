@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { startConformanceCluster } from '../conformance/cluster.ts';
 import { openScriptShell } from './script-shell.ts';
 
-it("/metrics has the scheduler's and the controllers' counts, and both hold their Lease", async () => {
+it('the scheduler and the controllers count their work, and both hold their Lease', async () => {
   const cluster = await startConformanceCluster(3);
   const shell = await openScriptShell(cluster);
   await shell.run(`kubectl create job once --image=busybox -- true
@@ -11,20 +11,27 @@ kubectl create -f - <<EOF
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 EOF
 sleep 10s`);
-  const metrics = await shell.run('kubectl get --raw /metrics');
+  const metrics = [...(cluster.cluster.controlPlanes.planes[0]?.metrics.values() ?? [])]
+    .map((registry) => registry.text())
+    .join('');
   const leases = await shell.run(
     'kubectl get leases -n kube-system -o custom-columns=:.metadata.name,:.spec.holderIdentity',
   );
   await shell.close();
   await cluster.stop();
   const wanted =
-    /^(job_controller|pv_collector|scheduler_pending|scheduler_.*"scheduled"|workqueue_(depth|retries).*"job")/;
-  expect(metrics.split('\n').filter((line) => wanted.test(line))).toMatchInlineSnapshot(`
+    /^(job_controller|pv_collector|scheduler_pending|scheduler_schedule.*"scheduled"|workqueue_(depth|retries).*"job")/;
+  expect(
+    metrics
+      .split('\n')
+      .filter((line) => wanted.test(line))
+      .sort(),
+  ).toMatchInlineSnapshot(`
     [
       "job_controller_job_pods_finished_total{completion_mode="NonIndexed",result="failed"} 0",
       "job_controller_job_pods_finished_total{completion_mode="NonIndexed",result="succeeded"} 1",
       "job_controller_jobs_finished_total{completion_mode="NonIndexed",reason="CompletionsReached",result="succeeded"} 1",
-      "pv_collector_unbound_pvc_count{namespace="default",storage_class="standard"} 1",
+      "pv_collector_unbound_pvc_count{namespace="default",storage_class="standard",volume_attributes_class=""} 1",
       "scheduler_pending_pods{queue="active"} 0",
       "scheduler_pending_pods{queue="backoff"} 0",
       "scheduler_pending_pods{queue="gated"} 0",

@@ -71,7 +71,7 @@ interface Route {
 /** Makes the counters. All start at zero. */
 export function createMetrics(
   clock: Clock,
-  apiServer: Pick<ApiServer, 'flowControl' | 'objectCounts' | 'componentMetrics'>,
+  apiServer: Pick<ApiServer, 'flowControl' | 'objectCounts'>,
   auditor: Auditor | undefined,
 ): Metrics {
   const startedAtMs = clock.nowMs();
@@ -198,7 +198,6 @@ export function createMetrics(
       );
       writeObjectCounts(writer, apiServer);
       apiServer.flowControl?.write(writer);
-      apiServer.componentMetrics?.write(writer);
       auditor?.write(writer);
       writeProcessMetrics(writer, startedAtMs);
       return writer.text();

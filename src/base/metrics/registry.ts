@@ -1,6 +1,6 @@
 import { type Disposable, toDisposable } from '../disposable.ts';
 import { CounterFamily, HistogramFamily, labelText } from './families.ts';
-import type { MetricsWriter } from './writer.ts';
+import { MetricsWriter } from './writer.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -28,7 +28,9 @@ export class MetricsRegistry {
     return toDisposable(() => readers.delete(read));
   }
 
-  write(writer: MetricsWriter): void {
+  /** All families, in Prometheus' text format. */
+  text(): string {
+    const writer = new MetricsWriter();
     for (const family of [...this.counters.values(), ...this.histograms.values()]) family.write(writer);
     for (const [name, { help, readers }] of this.gauges) {
       const sums = new Map<string, number>();
@@ -41,6 +43,7 @@ export class MetricsRegistry {
         Array.from(sums, ([labels, value]) => ({ labels, value })),
       );
     }
+    return writer.text();
   }
 }
 

@@ -12,8 +12,8 @@ type MetricValue = number | boolean | undefined;
 /** One sample, or several that differ in their labels. */
 export type MetricRows = MetricValue | readonly (readonly [MetricLabels, MetricValue])[];
 
-/** Gauges and counters by name, each with its help text and how to read it. A counter's name ends with `_total`. */
-export type MetricTable<T> = Readonly<Record<string, readonly [string, (item: T) => MetricRows]>>;
+/** Gauges and counters by name, each with its help text and how to read it. A name with `_total` is a counter, unless it is marked. */
+export type MetricTable<T> = Readonly<Record<string, readonly [string, (item: T) => MetricRows, 'gauge'?]>>;
 
 /** The text of a table for some items, in small parts. Families without samples are not written. */
 export function* tableParts<T>(
@@ -21,8 +21,8 @@ export function* tableParts<T>(
   items: readonly T[],
   labelsOf: (item: T) => MetricLabels = () => ({}),
 ): Iterable<string> {
-  for (const [name, [help, read]] of Object.entries(table)) {
-    let head = `# HELP ${name} ${help}\n# TYPE ${name} ${name.endsWith('_total') ? 'counter' : 'gauge'}\n`;
+  for (const [name, [help, read, type = name.endsWith('_total') ? 'counter' : 'gauge']] of Object.entries(table)) {
+    let head = `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n`;
     for (const item of items) {
       const rows = read(item);
       let part = '';

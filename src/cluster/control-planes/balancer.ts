@@ -96,9 +96,6 @@ export class Balancer {
         onChange: this.changed.event,
       },
       aggregator,
-      get componentMetrics() {
-        return now().componentMetrics;
-      },
       get flowControl() {
         return pick()?.server.flowControl;
       },

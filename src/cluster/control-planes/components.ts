@@ -16,6 +16,7 @@ export interface ComponentContext {
   readonly resources: ResourceTable;
   readonly candidate: Candidate;
   readonly log: ComponentLog;
+  readonly metrics: MetricsRegistry;
 }
 
 /** How to start each component. */
@@ -23,13 +24,12 @@ export type LeadingComponents = Readonly<Record<LeadingName, (context: Component
 
 interface Options {
   readonly world: ControllersOptions['world'];
-  readonly metrics: MetricsRegistry;
   readonly controllers: Omit<ControllersOptions, 'world' | 'transportFor' | 'resources'>;
   readonly scheduler: Pick<SchedulerOptions, 'strategy' | 'decisions'>;
 }
 
 /** The controller manager and the scheduler, with the same settings on each control plane. */
-export function leadingComponents({ world, metrics, controllers, scheduler }: Options): LeadingComponents {
+export function leadingComponents({ world, controllers, scheduler }: Options): LeadingComponents {
   return {
     'kube-controller-manager'({ log, candidate, ...context }) {
       return startControllers({
@@ -37,13 +37,12 @@ export function leadingComponents({ world, metrics, controllers, scheduler }: Op
         ...context,
         candidate: announcing(candidate, () => log.info('controllers started')),
         world,
-        metrics,
         // Another writer was quicker. This is normal: the controller tries again.
         onError: (controller, key, error) =>
           log[hasReason(error, 'Conflict') ? 'info' : 'error'](`${controller} ${key}: ${String(error)}`),
       });
     },
-    'kube-scheduler'({ log, transportFor, candidate }) {
+    'kube-scheduler'({ log, transportFor, candidate, metrics }) {
       return startScheduler({
         ...scheduler,
         transport: transportFor({ name: 'system:kube-scheduler', groups: ['system:authenticated'] }),

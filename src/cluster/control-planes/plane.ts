@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/index.ts';
+import { type Disposable, MetricsRegistry } from '../../base/index.ts';
 import type { ApiServer, UserInfo } from '../../apiserver/index.ts';
 import type { Transport } from '../../client/index.ts';
 import type { Member, Store } from '../../etcd/index.ts';
@@ -46,6 +46,8 @@ export class Plane {
   server: ApiServer | undefined;
   /** The components that hold their Lease. */
   readonly leases = new Set<LeadingName>();
+  /** What each component has counted since it started. */
+  readonly metrics = new Map<LeadingName, MetricsRegistry>();
   private readonly deps: PlaneDeps;
   private readonly onChange: () => void;
   private failedChecks = 0;
@@ -190,6 +192,8 @@ export class Plane {
     const identity = this.number === 1 ? node : `${node}_${this.number}`;
     const candidate = { identity, onLeading, ...(isAlone && { retryMs: aloneRetryMs }) };
     if (!isAlone) log.info(`attempting to acquire leader lease kube-system/${name}...`);
-    return start({ transportFor, resources: server.resources, candidate, log });
+    const metrics = new MetricsRegistry();
+    this.metrics.set(name, metrics);
+    return start({ transportFor, resources: server.resources, candidate, log, metrics });
   }
 }

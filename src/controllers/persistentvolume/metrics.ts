@@ -15,7 +15,13 @@ export function countByBinding(
         .filter(({ status }) => (status?.phase === 'Bound') === (state === 'bound'))
         .map(
           ({ metadata: { namespace }, spec }) =>
-            [{ storage_class: spec.storageClassName ?? '', ...(namespace && { namespace }) }, 1] as const,
+            [
+              {
+                storage_class: spec.storageClassName ?? '',
+                ...(namespace && { namespace, volume_attributes_class: spec.volumeAttributesClassName ?? '' }),
+              },
+              1,
+            ] as const,
         );
     gauges.add(metrics.gauge(`pv_collector_${state}_${kind}_count`, `Objects of this kind that are ${state}.`, read));
   }

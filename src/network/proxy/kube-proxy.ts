@@ -1,11 +1,18 @@
-import { type Disposable, DisposableStore, messageOf, toDisposable } from '../../base/index.ts';
+import {
+  type Disposable,
+  DisposableStore,
+  type MetricTable,
+  messageOf,
+  tableText,
+  toDisposable,
+} from '../../base/index.ts';
 import { createClient, createEventRecorder, type Transport } from '../../client/index.ts';
 import type { World } from '../../world/index.ts';
 import type { Network } from '../network.ts';
 import type { NetworkNode } from '../network-node.ts';
 import type { RuleTable } from './rule-table.ts';
 import { createServiceCatalog, type ServiceCatalog } from './service-catalog.ts';
-import { serveHealthCheck, serveProxyMode } from './status-servers.ts';
+import { serveHealthCheck, serveStatus } from './status-servers.ts';
 
 export interface ProxyOptions {
   /** With the identity system:kube-proxy. */
@@ -55,14 +62,22 @@ export function startProxy({ transport, world, network, nodeName, catalog, log }
     }),
   );
   const node = network.node(nodeName);
-  if (node !== undefined) store.add(keepRules(node, source, warn));
+  if (node !== undefined) store.add(keepRules(node, source, world.clock, warn));
   return { ready: source.waitForSync(), dispose: () => store.dispose() };
 }
+
+const syncTable: MetricTable<number> = {
+  kubeproxy_sync_proxy_rules_last_timestamp_seconds: [
+    'When the node last got new rules, in seconds since 1970.',
+    (atMs) => [[{ ip_family: 'IPv4' }, atMs / 1000]],
+  ],
+};
 
 /** Gives the node each new table, and runs kube-proxy's servers there. */
 function keepRules(
   node: NetworkNode,
   catalog: ServiceCatalog,
+  clock: World['clock'],
   warn: (reason: string, text: string) => void,
 ): Disposable {
   const tryToServe = (reason: string, serve: () => Disposable) => {
@@ -73,11 +88,14 @@ function keepRules(
       return undefined;
     }
   };
-  const modeServer = tryToServe('FailedToStartMetricsServer', () => serveProxyMode(node));
+  let syncedAtMs = 0;
+  const metrics = () => catalog.metrics.text() + tableText(syncTable, [syncedAtMs]);
+  const statusServer = tryToServe('FailedToStartMetricsServer', () => serveStatus(node, metrics));
   const healthChecks = new Map<number, Disposable | undefined>();
   let served: RuleTable['byHealthCheckPort'] | undefined;
   const following = catalog.onTable((table) => {
     node.setRules(table);
+    syncedAtMs = clock.nowMs();
     if (served === table.byHealthCheckPort) return;
     served = table.byHealthCheckPort;
     for (const [port, server] of healthChecks)
@@ -92,6 +110,6 @@ function keepRules(
   node.translator.isProxyRunning = true;
   return toDisposable(() => {
     node.translator.isProxyRunning = false;
-    for (const part of [following, modeServer, ...healthChecks.values()]) part?.dispose();
+    for (const part of [following, statusServer, ...healthChecks.values()]) part?.dispose();
   });
 }

@@ -1,4 +1,10 @@
-import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
+import {
+  type Disposable,
+  DisposableStore,
+  exponentialBounds,
+  MetricsRegistry,
+  toDisposable,
+} from '../../base/index.ts';
 import {
   type EndpointSlice,
   endpointSlices,
@@ -27,6 +33,8 @@ export interface ServiceCatalog extends ServiceView, Disposable {
   readonly table: RuleTable;
   /** Calls the listener with each new table, and at once with the current one if both lists have arrived. */
   onTable(listener: (table: RuleTable) => void): Disposable;
+  /** Counts its work, under the names of kube-proxy. */
+  readonly metrics: MetricsRegistry;
   /** Makes a new table with other settings. */
   configure(config: ProxyConfig): void;
 }
@@ -54,6 +62,21 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
   const sliceInformer = factory.informer(endpointSlices);
   sliceInformer.addIndex('service', serviceKeyOfSlice);
 
+  const metrics = new MetricsRegistry();
+  const prefix = 'kubeproxy_sync_proxy_rules';
+  const serviceChanges = metrics.counter(`${prefix}_service_changes_total`, 'Changes of Services.').with({});
+  const sliceChanges = metrics.counter(`${prefix}_endpoint_changes_total`, 'Changes of EndpointSlices.').with({});
+  const durations = metrics
+    .histogram(`${prefix}_duration_seconds`, 'How long it took to make rules.', exponentialBounds(0.001, 2, 15))
+    .with({ ip_family: 'IPv4' });
+  for (const [informer, changes] of [
+    [serviceInformer, serviceChanges],
+    [sliceInformer, sliceChanges],
+  ] as const) {
+    const count = () => void changes.value++;
+    store.add(informer.addEventHandler({ onAdd: count, onUpdate: count, onDelete: count }));
+  }
+
   const listeners = new Set<(table: RuleTable) => void>();
   const dirty = new Set<string>();
   let table = emptyRuleTable;
@@ -70,6 +93,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
   const compileDirty = () => {
     scheduled = false;
     if (!synced || store.isDisposed) return;
+    const startedMs = world.clock.elapsedMs();
     const changes = new Map<string, readonly ProxiedPort[]>();
     for (const key of dirty) {
       const service = serviceInformer.lister.getByKey(key);
@@ -78,6 +102,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     }
     dirty.clear();
     publish(updateRuleTable(table, changes));
+    durations.observe((world.clock.elapsedMs() - startedMs) / 1000);
   };
   const touch = (key: string | undefined) => {
     if (key === undefined) return;
@@ -117,6 +142,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     compileDirty();
   });
   return {
+    metrics,
     waitForSync: () => ready,
     service: (namespace, name) => serviceInformer.lister.get(namespace, name),
     services: () => serviceInformer.lister.list(),

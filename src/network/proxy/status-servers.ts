@@ -4,10 +4,10 @@ import { answerPage, metricsPage, type Page, type PageRequest, textPage } from '
 import type { NetworkNode } from '../network-node.ts';
 import type { ProxiedPort } from './service-ports.ts';
 
-/** Says the mode at localhost:10249/proxyMode. Throws EADDRINUSE. */
-export function serveProxyMode(node: NetworkNode): Disposable {
+/** Serves /proxyMode and /metrics at localhost:10249. Throws EADDRINUSE. */
+export function serveStatus(node: NetworkNode, metrics: () => string): Disposable {
   const answer = ({ path }: PageRequest): Page =>
-    path === '/proxyMode' ? textPage(node.rules.config.mode) : metricsPage(undefined);
+    path === '/proxyMode' ? textPage(node.rules.config.mode) : metricsPage(path === '/metrics' ? metrics() : undefined);
   return node.host.listen(10_249, (connection) => void answerPage(connection, answer), { loopbackOnly: true });
 }
 

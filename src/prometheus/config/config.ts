@@ -1,5 +1,5 @@
 // prometheus.yml. Prometheus: config/config.go.
-import type { Labels } from '../storage/index.ts';
+import type { Labels, Work } from '../storage/index.ts';
 import { checked, count, decodeYaml, flag, listOf, mapOf, type Struct, struct, text } from './decode.ts';
 import { requireDuration } from './duration.ts';
 import { checkHttpSettings, httpFields } from './http-settings.ts';
@@ -26,7 +26,7 @@ export type KubernetesSearch = ReturnType<typeof kubernetesSearch>;
 const roles = ['pod', 'service', 'endpoints', 'endpointslice', 'node'] as const;
 export type Role = (typeof roles)[number];
 
-const texts = listOf('string', text);
+const texts = listOf('[]string', text);
 const duration = checked(text, requireDuration);
 const labels = checked(mapOf('model.LabelSet', text), (given) => {
   const wrong = [...given.keys()].find((name) => !isLabelName(name));
@@ -48,7 +48,7 @@ const kubernetesSearch = checked(
       api_server: text,
       namespaces: struct('kubernetes.plain', { own_namespace: flag, names: texts }),
       selectors: listOf(
-        'kubernetes.SelectorConfig',
+        '[]kubernetes.SelectorConfig',
         struct('kubernetes.SelectorConfig', { role, label: text, field: text }),
       ),
     },
@@ -77,13 +77,13 @@ const jobFields = {
   sample_limit: count,
   fallback_scrape_protocol: text,
   static_configs: listOf(
-    '*targetgroup.Group',
+    '[]*targetgroup.Group',
     struct('struct { Targets []string "yaml:\\"targets\\""; Labels model.LabelSet "yaml:\\"labels\\"" }', {
       targets: texts,
       labels,
     }),
   ),
-  kubernetes_sd_configs: listOf('*kubernetes.SDConfig', kubernetesSearch),
+  kubernetes_sd_configs: listOf('[]*kubernetes.SDConfig', kubernetesSearch),
   relabel_configs: relabelRules,
   metric_relabel_configs: relabelRules,
 };
@@ -108,7 +108,7 @@ const file = struct(
     ),
     rule_files: texts,
     scrape_configs: listOf(
-      '*config.ScrapeConfig',
+      '[]*config.ScrapeConfig',
       struct(
         'config.ScrapeConfig',
         jobFields,
@@ -122,11 +122,9 @@ const file = struct(
 );
 
 /** Reads the text of a configuration file. Throws Error, with the real one's words. */
-export function readConfig(yaml: string): Config {
-  const { value: { global = {}, rule_files: ruleFiles = [], scrape_configs = [] } = {}, withoutEffect } = decodeYaml(
-    yaml,
-    file,
-  );
+export function* readConfig(yaml: string): Work<Config> {
+  const { value: { global = {}, rule_files: ruleFiles = [], scrape_configs = [] } = {}, withoutEffect } =
+    yield* decodeYaml(yaml, file);
   const intervalMs = global.scrape_interval || 60_000;
   if ((global.scrape_timeout ?? 0) > intervalMs) throw new Error('global scrape timeout greater than scrape interval');
   const wrongPath = ruleFiles.find((path) => !/^[^*]*(\*[^/]*)?$/.test(path));

@@ -1,5 +1,7 @@
 // Reads YAML into types as strictly as Go's yaml.UnmarshalStrict does, and with its errors.
-import { isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, type Node } from 'yaml';
+import type { Work } from '../storage/index.ts';
+import { parseYaml } from './parse-yaml.ts';
 
 /** Reads one value. It notes a wrong type in `reading` and goes on. It throws if the value makes no sense. */
 export type Read<T> = (node: Node, reading: Reading) => T;
@@ -16,18 +18,17 @@ interface Reading {
   readonly withoutEffect: Set<string>;
 }
 
-/** The parser can't pause, and needs about a millisecond for each KiB. */
-const textLengthMax = 64 * 1024;
 /** Aliases can repeat a part of the text very often. */
 const valuesMax = 20_000;
 
 /** Reads a text. Returns its value (undefined if it is empty) and the fields that have no effect. Throws Error. */
-export function decodeYaml<T>(text: string, read: Read<T>): { value: T | undefined; withoutEffect: readonly string[] } {
-  if (text.length > textLengthMax) throw new Error(`the lab's Prometheus reads at most ${textLengthMax / 1024} KiB`);
-  const lineCounter = new LineCounter();
-  const document = parseDocument(text, { schema: 'failsafe', lineCounter, prettyErrors: false, uniqueKeys: false });
-  const [error] = document.errors;
-  if (error !== undefined) throw new Error(`yaml: line ${lineCounter.linePos(error.pos[0]).line}: ${error.message}`);
+export function* decodeYaml<T>(
+  text: string,
+  read: Read<T>,
+): Work<{ value: T | undefined; withoutEffect: readonly string[] }> {
+  const parsed = yield* parseYaml(text, 'failsafe');
+  if (typeof parsed === 'string') throw new Error(parsed);
+  const [document, lineCounter] = parsed;
   const problems: string[] = [];
   const aliases = new Map<Node, Node | undefined>();
   let count = 0;
@@ -81,7 +82,7 @@ export function listOf<T>(goType: string, read: Read<T>): Read<readonly T[]> {
   return (node, reading) =>
     isSeq(node)
       ? node.items.flatMap((item) => reading.resolve(item) ?? []).map((item) => read(item, reading))
-      : wrongType(node, reading, `[]${goType}`, []);
+      : wrongType(node, reading, goType, []);
 }
 
 /** Reads a map with any keys. */

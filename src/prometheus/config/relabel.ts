@@ -27,7 +27,7 @@ export function isLabelName(name: string): boolean {
 }
 
 const fields = struct('relabel.plain', {
-  source_labels: listOf('model.LabelName', text),
+  source_labels: listOf('model.LabelNames', text),
   separator: text,
   regex: text,
   modulus: count,
@@ -37,7 +37,7 @@ const fields = struct('relabel.plain', {
 });
 
 export const relabelRules = listOf(
-  '*relabel.Config',
+  '[]*relabel.Config',
   checked(fields, (given): RelabelRule => {
     const { regex = '(.*)', target_label: targetLabel = '', source_labels: sourceLabels = [] } = given;
     const action = (given.action ?? 'replace').toLowerCase();

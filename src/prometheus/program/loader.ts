@@ -2,6 +2,7 @@ import { messageOf } from '../../base/index.ts';
 import { type Config, readConfig } from '../config/config.ts';
 import { inFolder } from '../config/http-settings.ts';
 import { type RuleGroup, readRuleFile } from '../rules/index.ts';
+import type { Work } from '../storage/index.ts';
 import type { Host } from './host.ts';
 
 /** The texts of the configuration file and of its rule files. */
@@ -35,7 +36,7 @@ export class Loader {
     let ruleFiles: readonly (readonly [string, string])[] = [];
     try {
       host.readFile(path);
-      const config = withPrefix(`parsing YAML file ${path}`, () => readConfig(yaml));
+      const config = await host.run(withPrefix(`parsing YAML file ${path}`, readConfig(yaml)));
       this.patterns = config.ruleFiles;
       ruleFiles = await this.ruleFiles();
       const groups: RuleGroup[] = [];
@@ -71,9 +72,9 @@ export class Loader {
   }
 }
 
-function withPrefix<T>(prefix: string, work: () => T): T {
+function* withPrefix<T>(prefix: string, work: Work<T>): Work<T> {
   try {
-    return work();
+    return yield* work;
   } catch (error) {
     throw new Error(`${prefix}: ${messageOf(error)}`);
   }

@@ -1,6 +1,7 @@
 import { createTurns, type Disposable, type MetricTable, messageOf, tableParts } from '../../base/index.ts';
 import { createApi } from '../api/index.ts';
 import { requireDuration } from '../config/duration.ts';
+import { majorOf } from '../promql/index.ts';
 import { createRules, type Rules } from '../rules/index.ts';
 import { Scraper } from '../scrape/scraper.ts';
 import { Storage } from '../storage/index.ts';
@@ -71,7 +72,7 @@ class Server {
       host,
       log,
       storage,
-      majorVersion: Number.parseInt(version, 10),
+      majorVersion: majorOf(version),
       folder: this.loader.folder,
     });
     this.rules = createRules({

@@ -1,12 +1,11 @@
-import { Composer, Lexer, LineCounter, type Document, Parser, isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
+import { type Document, type LineCounter, isAlias, isMap, isNode, isScalar, isSeq } from 'yaml';
 import { TemplateError } from '../../template/index.ts';
+import { parseYaml } from '../config/parse-yaml.ts';
 import { QueryError, majorOf, parseQuery, readDuration } from '../promql/index.ts';
 import { type Labels, type Work, isLabelName, nameLabel } from '../storage/index.ts';
 import { parseTemplate } from './alert-text.ts';
 import type { Rule, RuleFile, RuleGroup } from './types.ts';
 
-/** The last step of reading YAML can't be paused. */
-const fileLengthMax = 128 * 1024;
 /** Aliases can repeat a part of the file. This many values may be read in all. */
 const valuesMax = 50_000;
 const groupFields = ['name', 'interval', 'query_offset', 'limit', 'rules', 'labels'];
@@ -18,34 +17,15 @@ class ShapeError extends Error {}
 /** Reads and checks a rule file. Each error begins with the path. Prometheus: rulefmt. */
 export function* readRuleFile(path: string, text: string, version: string): Work<RuleFile> {
   try {
-    const reader = new Reader(...(yield* parseYaml(text)), majorOf(version));
+    const parsed = yield* parseYaml(text);
+    if (typeof parsed === 'string') throw new ShapeError(parsed);
+    const reader = new Reader(...parsed, majorOf(version));
     const groups = yield* reader.groups(path);
     return { groups, errors: reader.errors.map((error) => `${path}: ${error}`) };
   } catch (error) {
     if (!(error instanceof ShapeError)) throw error;
     return { groups: [], errors: [`${path}: ${error.message}`] };
   }
-}
-
-function* parseYaml(text: string): Work<[Document, LineCounter]> {
-  if (text.length > fileLengthMax)
-    throw new ShapeError(
-      `the lab's Prometheus reads rule files of at most ${fileLengthMax / 1024} KiB: split this one`,
-    );
-  const lines = new LineCounter();
-  lines.addNewLine(0);
-  const parser = new Parser(lines.addNewLine);
-  const tokens = [];
-  let count = 0;
-  for (const lexeme of new Lexer().lex(text)) {
-    if (++count % 200 === 0) yield;
-    tokens.push(...parser.next(lexeme));
-    if (parser.stack.length > 50) throw new ShapeError('yaml: exceeded max depth of 50');
-  }
-  const [document] = new Composer({ uniqueKeys: false }).compose([...tokens, ...parser.end()], true);
-  const [error] = (document as Document).errors;
-  if (error !== undefined) throw new ShapeError(`yaml: line ${lines.linePos(error.pos[0]).line}: ${error.message}`);
-  return [document as Document, lines];
 }
 
 class Reader {

@@ -1,4 +1,6 @@
 import type { ServerHttp2Stream } from 'node:http2';
+import { metricsType } from '../../../base/index.ts';
+import { etcdMetrics } from '../../metrics.ts';
 import { version } from './maintenance-service.ts';
 import type { Served } from './served.ts';
 
@@ -14,5 +16,6 @@ export function answerHttp(stream: ServerHttp2Stream, path: string | undefined, 
   const [page] = (path ?? '').split('?');
   if (page === '/version') sendJson(200, { etcdserver: version, etcdcluster: version.replace(/\d+$/, '0') });
   else if (page === '/health') sendJson(isHealthy ? 200 : 503, { health: String(isHealthy) });
-  else send(404, 'text/plain', "The lab's etcd serves only gRPC, /version and /health. Use etcdctl.\n");
+  else if (page === '/metrics') send(200, metricsType, etcdMetrics(member));
+  else send(404, 'text/plain', "The lab's etcd serves only gRPC, /version, /health and /metrics. Use etcdctl.\n");
 }

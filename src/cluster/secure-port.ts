@@ -1,7 +1,7 @@
-import type { ApiServer, AuthorizationAttributes, UserInfo } from '../../apiserver/index.ts';
-import { startingWith } from '../../base/index.ts';
-import { answerPage, metricsPage, type Page, type PodConnection, textPage } from '../../network/index.ts';
-import type { TlsSide, World } from '../../world/index.ts';
+import type { ApiServer, AuthorizationAttributes, UserInfo } from '../apiserver/index.ts';
+import { startingWith } from '../base/index.ts';
+import { answerPage, metricsPage, type Page, type PodConnection, textPage } from '../network/index.ts';
+import type { TlsSide, World } from '../world/index.ts';
 
 /** What a component serves over HTTPS. */
 export interface SecureService {
@@ -12,7 +12,7 @@ export interface SecureService {
 }
 
 /** Serves one connection. */
-export type ServeSecurely = (service: SecureService, connection: PodConnection) => void;
+type ServeSecurely = (service: SecureService, connection: PodConnection) => void;
 
 type Gate = Pick<ApiServer, 'authenticateToken' | 'authorize'>;
 
