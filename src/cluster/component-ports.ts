@@ -1,4 +1,4 @@
-import { buildInfoText, type Disposable, tableText } from '../base/index.ts';
+import { componentWriter, type Disposable, tableText } from '../base/index.ts';
 import type { KubeletConnection } from '../client/index.ts';
 import { etcdMetrics } from '../etcd/index.ts';
 import { answerPage, metricsPage, type NetworkNode, NetworkError, type PodConnection } from '../network/index.ts';
@@ -33,7 +33,7 @@ export function componentPorts(world: Pick<World, 'tls'>, planes: ControlPlanes)
     const counts = plane?.metrics.get(name as LeadingName)?.text() ?? '';
     const leads = () => [[{ name }, plane?.leases.has(name as LeadingName)]] as const;
     return (
-      buildInfoText(version) +
+      componentWriter(version.gitVersion).text() +
       tableText({ leader_election_master_status: ['1 if it holds its Lease.', leads] }, [0]) +
       counts
     );

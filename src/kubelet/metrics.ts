@@ -1,6 +1,6 @@
 // What a kubelet tells Prometheus. Kubernetes: pkg/kubelet/metrics, and cAdvisor.
 import { type Pod, quantityMilliValue, quantityValue } from '../api/index.ts';
-import { buildInfoText, type MetricTable, tableText } from '../base/index.ts';
+import { componentWriter, type MetricTable, tableText } from '../base/index.ts';
 import type { ContainerState, ContainerStats, MachineStats, RuntimeService } from '../containers/index.ts';
 import { kubeletVersion, type NodeSettings } from './node/node-status.ts';
 import type { PodDriver } from './pod/pod-driver.ts';
@@ -34,7 +34,7 @@ export function kubeletMetrics(path: string, sources: MetricsSources): string | 
     case '/metrics': {
       const states = containers.map(({ state }) => state.state);
       return (
-        buildInfoText({ gitVersion: kubeletVersion }) +
+        componentWriter(kubeletVersion).text() +
         tableText(ownTable, [{ node, staticPodCount, podCount: pods.length, sandboxCount: sandboxes.length, states }])
       );
     }

@@ -81,6 +81,13 @@ describe('the monitoring stack', () => {
     ).toEqual(['busy 0', 'shop 1']);
   });
 
+  it('gives its last samples to another Prometheus', async () => {
+    const [, text] = await lab.ask(
+      'http://prometheus.monitoring.svc.cluster.local:9090/federate?match[]=up{job="prometheus"}',
+    );
+    expect(text).toMatch(/^# TYPE up untyped\nup\{instance="localhost:9090",job="prometheus"\} 1 \d+\n$/);
+  });
+
   it('shows the state of objects', async () => {
     const shown = (selector: string, labels: string) => lab.query(`sum by (${labels}) (${selector})`);
     expect(await shown('kube_pod_status_phase{namespace="default"} > 0', 'phase')).toEqual([
@@ -145,8 +152,8 @@ describe('the ports of the components', () => {
         "apiserver apiserver_flowcontrol_latest_s gauge priority_level",
         "apiserver apiserver_flowcontrol_request_concurrency_in_use gauge flow_schema,priority_level",
         "apiserver apiserver_flowcontrol_request_concurrency_limit gauge priority_level",
-        "apiserver nodejs_heap_size_used_bytes gauge",
         "apiserver kubernetes_build_info gauge git_version,major,minor",
+        "apiserver nodejs_heap_size_used_bytes gauge",
         "controller-manager kubernetes_build_info gauge git_version,major,minor",
         "scheduler kubernetes_build_info gauge git_version,major,minor",
       ]

@@ -1,10 +1,11 @@
 import {
+  componentWriter,
   type Counter,
   CounterFamily,
   type Histogram,
   HistogramFamily,
   labelText,
-  MetricsWriter,
+  type MetricsWriter,
 } from '../../base/index.ts';
 import type { ResourceDefinition } from '../../api/index.ts';
 import type { Verb } from '../../client/index.ts';
@@ -46,7 +47,7 @@ export interface Metrics {
   timedOut(labels: RequestLabels): void;
   /** Returns a function that counts events of a resource. Keep it as long as the watch runs. */
   watchEvents(definition: ResourceDefinition): (events: number, bytes: number) => void;
-  text(): string;
+  text(gitVersion: string): string;
 }
 
 /** The upper bounds in seconds. Kubernetes: apiserver/pkg/endpoints/metrics, requestLatencies. */
@@ -164,8 +165,8 @@ export function createMetrics(
         (size ??= eventSizes.with(labels)).observe(bytes / number);
       };
     },
-    text() {
-      const writer = new MetricsWriter();
+    text(gitVersion) {
+      const writer = componentWriter(gitVersion);
       for (const family of [totals, durations, slis, sizes, terminations, events, eventSizes]) family.write(writer);
       const byKind = (gauges: { readonly mutating: PeakGauge; readonly readOnly: PeakGauge }) =>
         (['mutating', 'readOnly'] as const).map((kind) => ({

@@ -1,4 +1,3 @@
-import { buildInfoText } from '../../base/index.ts';
 import { newUnknownResource } from '../errors.ts';
 import { dumpPriorityLevels, dumpQueues, dumpRequests } from '../flowcontrol/index.ts';
 import { mediaTypeOf, negotiate, type Negotiated } from './accept.ts';
@@ -73,7 +72,7 @@ function respondMetrics(deps: HttpDeps, exchange: Exchange): void {
   exchange.respond(
     200,
     { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
-    Buffer.from(deps.metrics.text() + buildInfoText(deps.version), 'utf8'),
+    Buffer.from(deps.metrics.text(deps.version.gitVersion), 'utf8'),
   );
 }
 

@@ -1,8 +1,11 @@
-import { tableText } from './table.ts';
+import { labelText } from './families.ts';
+import { MetricsWriter } from './writer.ts';
 
-/** The family that each component of Kubernetes has. `gitVersion` is like v1.36.0. */
-export function buildInfoText({ gitVersion }: { readonly gitVersion: string }): string {
+/** A writer that has the family of every component of Kubernetes. `gitVersion` is like v1.36.0. */
+export function componentWriter(gitVersion: string): MetricsWriter {
   const [major, minor] = gitVersion.slice(1).split('.');
-  const labels = { git_version: gitVersion, major, minor };
-  return tableText({ kubernetes_build_info: ['The version. The value is always 1.', () => [[labels, 1]]] }, [0]);
+  const labels = labelText({ git_version: gitVersion, major, minor });
+  const writer = new MetricsWriter();
+  writer.family('kubernetes_build_info', 'gauge', 'The version. The value is always 1.', [{ labels, value: 1 }]);
+  return writer;
 }

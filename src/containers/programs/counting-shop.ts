@@ -1,4 +1,4 @@
-import { MetricsRegistry, MetricsWriter } from '../../base/index.ts';
+import { MetricsRegistry, metricsType } from '../../base/index.ts';
 import { text } from './demo-servers.ts';
 import type { App } from './http/html-page.ts';
 
@@ -34,15 +34,7 @@ export const countingShop: App = (process) => {
     return text(code === 200 ? 'Thank you for your order.\n' : 'The database does not answer.\n', code);
   };
   return ({ path }) => {
-    if (path === '/metrics') {
-      const writer = new MetricsWriter();
-      metrics.write(writer);
-      return {
-        status: 200,
-        headers: [['Content-Type', 'text/plain; version=0.0.4; charset=utf-8']],
-        body: writer.text(),
-      };
-    }
+    if (path === '/metrics') return { status: 200, headers: [['Content-Type', metricsType]], body: metrics.text() };
     if (path !== '/break') return order();
     hasDatabase = false;
     process.post(1, 'The connection to the database is lost.\n');

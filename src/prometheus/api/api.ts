@@ -1,7 +1,8 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeText, metricsType } from '../../base/index.ts';
 import { QueryError } from '../promql/index.ts';
 import type { RunWork } from '../storage/index.ts';
 import { type Pieces, encodeBody, json } from './body.ts';
+import { federate } from './federate.ts';
 import { page } from './page.ts';
 import { parametersOf } from './parameters.ts';
 import { labels, query, queryRange, series } from './queries.ts';
@@ -74,6 +75,10 @@ async function answer(sources: ApiSources, request: ApiRequest, run: RunWork): P
   const { path, method } = request;
   const location = otherPages.get(path);
   if (location !== undefined) return { status: 302, headers: [['Location', location]], parts: [] };
+  if (path === '/federate') {
+    const parts = await run(encodeBody(federate(sources, parametersOf(request))));
+    return { status: 200, headers: [['Content-Type', metricsType]], parts };
+  }
   const name = /^\/api\/v1\/(.*)$/.exec(path)?.[1] ?? '';
   const label = /^label\/(.+)\/values$/.exec(name)?.[1];
   const endpoint: Endpoint | undefined =

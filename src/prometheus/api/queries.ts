@@ -87,7 +87,7 @@ function* parsed(sources: ApiSources, name: string, text: string): Work<Expressi
 }
 
 /** The series of all `match[]`, or without one all series, between `start` and `end`. */
-function* matching(sources: ApiSources, parameters: URLSearchParams): Work<Iterable<Series>> {
+export function* matching(sources: ApiSources, parameters: URLSearchParams): Work<Iterable<Series>> {
   const [fromMs, toMs] = [timeParameter(parameters, 'start', -Infinity), timeParameter(parameters, 'end', Infinity)];
   if (!parameters.has('match[]')) return yield* sources.storage.select([], fromMs, toMs);
   const found = new Set<Series>();

@@ -82,7 +82,7 @@ async function checkConfig(host: Host, path: string, isSyntaxOnly: boolean): Pro
   const ruleFiles: string[] = [];
   let prefix = `parsing YAML file ${path}: `;
   try {
-    const config = readConfig(host.readFile(path));
+    const config = await host.run(readConfig(host.readFile(path)));
     prefix = '';
     for (const pattern of isSyntaxOnly ? [] : config.ruleFiles) {
       const whole = inFolder(path.slice(0, path.lastIndexOf('/') + 1), pattern);
