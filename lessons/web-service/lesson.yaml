@@ -68,7 +68,7 @@ steps:
       - helm rollback shop
       - helm history shop
     checks:
-      - { id: broken, event: Failed, about: pods/shop-backend- }
+      - { id: broken, event: Failed, about: pods/shop-backend-, contains: Failed to pull image }
       - { id: revision, after: broken, object: secrets/sh.helm.release.v1.shop.v3 }
       - id: back
         after: revision
