@@ -7,13 +7,7 @@ import { bundles } from '../build.ts';
 
 /** Builds the program and runs `drydock up`, with a home of its own. The caller ends the process. */
 export async function startBuiltCluster(folder: string) {
-  const program = path.join(folder, 'program');
-  const parts = bundles.filter(({ entryPoints }) =>
-    /"(cli|kubectl|yaml|pod-preload)"/.test(JSON.stringify(entryPoints)),
-  );
-  await Promise.all(parts.map((options) => build({ ...options, outdir: program })));
-  await writeFile(path.join(program, 'package.json'), '{"type":"commonjs"}');
-  const cli = path.join(program, 'cli.js');
+  const cli = await buildProgram(folder, ['cli', 'kubectl', 'yaml', 'pod-preload']);
   const home = path.join(folder, 'home');
   const lab = path.join(home, '.drydock', 'lab');
   await mkdir(lab, { recursive: true });
@@ -25,4 +19,15 @@ export async function startBuiltCluster(folder: string) {
   });
   await once(cluster.stdout, 'data');
   return { cli, environment, cluster };
+}
+
+/** Builds the bundles with these names into a folder. Returns the path of cli.js. */
+export async function buildProgram(folder: string, names: readonly string[]): Promise<string> {
+  const program = path.join(folder, 'program');
+  const parts = bundles.filter(({ entryPoints }) =>
+    new RegExp(`"(${names.join('|')})"`).test(JSON.stringify(entryPoints)),
+  );
+  await Promise.all(parts.map((options) => build({ ...options, outdir: program })));
+  await writeFile(path.join(program, 'package.json'), '{"type":"commonjs"}');
+  return path.join(program, 'cli.js');
 }

@@ -1,6 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import path from 'node:path';
-import { root } from '../root.ts';
+import { buildProgram } from './built-cluster.ts';
 import { middleOf, type Row } from './row.ts';
 
 const rounds = 11;
@@ -8,7 +7,7 @@ const rounds = 11;
 /** Measures `helm template` of a new chart. Compares this with the real Helm, if HELM names one or the PATH has one. */
 export async function measureHelm(folder: string): Promise<Row[]> {
   const options = { cwd: folder, env: { ...process.env, HOME: folder, DRYDOCK_HELM: undefined } };
-  const ours = [process.execPath, path.join(root, 'dist', 'cli.js'), 'helm'];
+  const ours = [process.execPath, await buildProgram(folder, ['cli', 'helm', 'yaml']), 'helm'];
   const real = process.env.HELM ?? 'helm';
   const run = ([program = '', ...first]: readonly string[], ...args: string[]) => {
     const started = performance.now();
