@@ -1,6 +1,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { starterSettings } from '../../src/helm/starter/settings.ts';
+import { starterTemplates } from '../../src/helm/starter/templates.ts';
+import { findProblems, parseManifestFile } from '../../src/language/index.ts';
 import { loadApiSchema } from '../../src/language/api-schema.ts';
 import { openChart } from '../../src/language/chart/main.ts';
 import { OpenCharts } from '../../src/language/open-charts.ts';
@@ -106,6 +109,17 @@ describe('problems of a template', () => {
   it('are none in a good chart, also with the line ends of Windows', async () => {
     for (const [file, text] of Object.entries(saved))
       expect((await open(text.replaceAll('\n', '\r\n'), file)).problems()).toEqual([]);
+  });
+
+  it('are none in a new chart, also with all its parts switched on', () => {
+    const templates = Object.entries(starterTemplates).map(([file, text]) => [`templates/${file}`, text] as const);
+    const texts = [...Object.entries(starterSettings), ...templates].map(
+      ([file, text]) => [file, text.replaceAll('CHART', 'web').replaceAll('enabled: false', 'enabled: true')] as const,
+    );
+    const chart = openChart(new Map(texts.map(([file, text]) => [file, Buffer.from(text)])), inEnglish);
+    const check = (text: string) => findProblems(parseManifestFile(text), schema, inEnglish);
+    expect(texts.flatMap(([file]) => chart.problems(file, check))).toEqual([]);
+    expect(chart.rendered('templates/ingress.yaml')).toEqual({ text: expect.stringContaining('kind: Ingress') });
   });
 
   it('of parsing and of executing are on their line, in plain words first', async () => {
