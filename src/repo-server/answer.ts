@@ -1,27 +1,26 @@
 import type { Rendered, RenderRequest } from '../api/index.ts';
 import { messageOf } from '../base/index.ts';
-import { type RepoServerOutput, stampOf } from '../world/real/index.ts';
+import { stampOf, type Stamps } from '../world/real/index.ts';
 import { folderOfUrl } from './location.ts';
 import { render } from './render.ts';
-import { type Commit, openCommit } from './repository.ts';
+import { openCommit } from './repository.ts';
 
 const problemLettersMax = 2000;
 
-/** Reads the commit that a request names, and makes its manifests. Never rejects. */
-export async function answer(request: RenderRequest): Promise<RepoServerOutput & { readonly value: Rendered }> {
+/** Reads the commit that a request names, tells on which files that depends, and makes its manifests. Never rejects. */
+export async function answer(request: RenderRequest, tell?: (stamps: Stamps) => unknown): Promise<Rendered> {
+  const { repoURL, targetRevision } = request.source;
   const stamps = new Map<string, string>();
   const dependOn = async (...files: readonly string[]) => {
     for (const file of files) if (!stamps.has(file)) stamps.set(file, await stampOf(file));
   };
-  let commit: Commit | undefined;
-  let value: Rendered;
-  try {
-    commit = await openCommit(folderOfUrl(request.source.repoURL), request.source.targetRevision || 'HEAD', dependOn);
-    value = { revision: commit.revision, subject: commit.subject, ...(await render(commit.files, request)) };
-  } catch (error) {
-    const known = commit && { revision: commit.revision, subject: commit.subject };
-    value = { ...known, problem: messageOf(error).slice(0, problemLettersMax) };
-  }
-  commit?.dispose();
-  return { value, stamps: [...stamps] };
+  const open = async () => openCommit(folderOfUrl(repoURL), targetRevision || 'HEAD', dependOn);
+  const commit = await open().catch(problemOf);
+  await tell?.([...stamps]);
+  if ('problem' in commit) return commit;
+  const made = await render(commit.files, request).catch(problemOf);
+  commit.dispose();
+  return { revision: commit.revision, subject: commit.subject, ...made };
 }
+
+const problemOf = (error: unknown) => ({ problem: messageOf(error).slice(0, problemLettersMax) });

@@ -1,8 +1,11 @@
-// Reads one request from its input, prints the answer, and ends.
+// Reads one request from its input, prints the stamps and the answer, and ends.
 import { json } from 'node:stream/consumers';
 import type { RenderRequest } from '../api/index.ts';
 import { answer } from './answer.ts';
 
+const print = (value: unknown) => new Promise((done) => process.stdout.write(`${JSON.stringify(value)}\n`, done));
+
 void json(process.stdin)
-  .then((request) => answer(request as RenderRequest))
-  .then((output) => process.stdout.write(JSON.stringify(output), () => process.exit(0)));
+  .then((request) => answer(request as RenderRequest, print))
+  .then(print)
+  .then(() => process.exit(0));

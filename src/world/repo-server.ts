@@ -3,7 +3,7 @@ import type { Disposable } from '../base/index.ts';
 /** A program of its own that reads git repositories of this machine, so that no repository can freeze this process. */
 export interface RepoServer {
   /**
-   * Sends a request as JSON. Rejects with a sentence for the user if the program fails or takes too long. Afterwards,
+   * Sends a request as JSON. If the program fails or takes too long, the answer is `{ problem }`. Afterwards,
    * onChange is called once, when the repository may have another answer.
    */
   ask(request: unknown, onChange: () => void): Promise<RepoAnswer>;

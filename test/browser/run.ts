@@ -18,6 +18,7 @@ import { clustersWalk } from './clusters.ts';
 import { courseWalk } from './course.ts';
 import { dashboardWalk } from './dashboard.ts';
 import { firstMinuteWalk } from './first-minute.ts';
+import { gitopsWalk } from './gitops.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
@@ -35,6 +36,7 @@ import { root } from '../../scripts/root.ts';
 /*
  * The whole flow as a person walks it, in a real VS Code in a browser, from the packaged VSIX: start, apply, look, learn.
  * With names from `walks` as its arguments, it takes only these walks.
+ * run.ts [sample] [panels] [first] [restricted] [course] [windows] [raft] [backup] [workflow] [gitops] takes only these walks.
  */
 const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
 assert.ok(vsix !== undefined, 'npm run package comes first');
@@ -57,6 +59,7 @@ const walks = {
   backup: backupWalk,
   workflow: workflowWalk,
   chart: chartWalk,
+  gitops: gitopsWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))
@@ -100,7 +103,7 @@ async function panelsWalk(): Promise<void> {
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
   await step('the graph can be read in all themes and sizes', () =>
-    takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'sixhundred']),
+    takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'gitops', 'sixhundred']),
   );
   await step('the Raft view can be read in all themes and sizes', () => takeRaftPictures(browser));
   await step('the graph shows 10,000 pods on 100 nodes while they change', async () => {

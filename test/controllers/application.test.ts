@@ -24,7 +24,7 @@ for (const name of readdirSync(folder))
         const answered = answer({ ...(request as RenderRequest), source: { ...source, repoURL } });
         cluster.world.clock.holdFor?.(answered);
         waiting.add(onChange);
-        return { value: (await answered).value, dispose: () => void waiting.delete(onChange) };
+        return { value: await answered, dispose: () => void waiting.delete(onChange) };
       },
     };
     const cluster = await startConformanceCluster(1, undefined, { repoServer });

@@ -12,6 +12,7 @@ it.each([
   ['a workflow', ['test/browser/run.ts', 'workflow']],
   ['the dashboards', ['test/browser/run.ts', 'dashboard']],
   ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
+  ['an Application', ['test/browser/run.ts', 'gitops']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],
   ['another cluster', ['test/browser/run.ts', 'clusters']],

@@ -3,20 +3,22 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { ApplicationSource } from '../../src/api/index.ts';
+import { createDeferred } from '../../src/base/index.ts';
 import { answer } from '../../src/repo-server/answer.ts';
 import { folderOfUrl } from '../../src/repo-server/location.ts';
-import { stampOf } from '../../src/world/real/index.ts';
+import { createRepoServer, stampOf, type Stamps } from '../../src/world/real/index.ts';
 import { createRepository } from './repository.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
 const configMap = (name: string, data = '{}') =>
   `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}, data: ${data}}`;
-const ask = (source: ApplicationSource) => answer({ source, name: 'shop', namespace: 'live', apiVersions: ['a/v1'] });
+const ask = (source: ApplicationSource, tell?: (stamps: Stamps) => unknown) =>
+  answer({ source, name: 'shop', namespace: 'live', apiVersions: ['a/v1'] }, tell);
 
 /** The objects in short, or the problem. */
 async function read(repoURL: string, source: Partial<ApplicationSource> = {}): Promise<string> {
-  const { value } = await ask({ repoURL, ...source });
+  const value = await ask({ repoURL, ...source });
   if ('problem' in value) return value.problem.replaceAll(repoURL, 'REPO');
   const short = value.objects.map(({ metadata, apiVersion: _, kind: _kind, ...rest }) => {
     return `${metadata.name} ${JSON.stringify(rest)}`.replace(' {"data":{}}', '');
@@ -70,7 +72,8 @@ describe('the repo server', () => {
   it('says what to do at each step from an empty folder to a commit, and names the files that will change', async () => {
     const { folder, commit, git } = createRepository();
     const isNoticed = async (targetRevision: string, change: () => void) => {
-      const { stamps } = await ask({ repoURL: folder, targetRevision });
+      let stamps: Stamps = [];
+      await ask({ repoURL: folder, targetRevision }, (told) => (stamps = told));
       const isSame = async () =>
         (await Promise.all(stamps.map(([file]) => stampOf(file)))).join() === stamps.map(([, stamp]) => stamp).join();
       expect(await isSame()).toBe(true);
@@ -125,6 +128,19 @@ describe('the repo server', () => {
     expect(await read(folder, { targetRevision: 'a'.repeat(40) })).toMatch(/^Unable to resolve/);
     expect(existsSync(path.join(folder, 'ran'))).toBe(false);
   });
+});
+
+it('notices the next commit also after the program has died', async () => {
+  const { folder, write } = createRepository();
+  write(
+    'dies.cjs',
+    `console.log(${JSON.stringify(JSON.stringify([[path.join(folder, 'next'), '']]))}); process.exitCode = 1;`,
+  );
+  const changed = createDeferred<void>();
+  const { value } = await createRepoServer(path.join(folder, 'dies.cjs')).ask({}, changed.resolve);
+  expect(value).toEqual({ problem: expect.stringMatching(/^Making the manifests ended early\./) });
+  write('next', '');
+  await changed.promise;
 });
 
 describe('a repoURL', () => {

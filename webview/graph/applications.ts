@@ -38,7 +38,7 @@ function lineOf(item: ApplicationItem, post: Post): HTMLElement {
     { class: 'application', role: 'group', 'aria-label': `${kind} ${name}` },
     stop(
       `${translate('Repository')} ${item.repository}`,
-      commit === '' ? chip('waiting', translate('no commit'), '') : chip('commit', commit, subject),
+      commit === '' ? chip('waiting', translate('no commit read'), '') : chip('commit', commit, subject),
     ),
     stop(
       item.isAutomated ? translate('Application, automated') : translate('Application, manual'),
@@ -47,6 +47,7 @@ function lineOf(item: ApplicationItem, post: Post): HTMLElement {
     stop(
       translate('Its objects in {0}', item.destination),
       ...objects.map((each) => chip(lookOf(each), `${each.kind} ${each.name}`, wordOf(each))),
+      ...(objectCount === 0 && item.sync === 'Unknown' ? [chip('waiting', translate('not known yet'), '')] : []),
       ...(rest > 0 ? [element('span', { class: 'k' }, translate('{0} more', rest))] : []),
     ),
     element(

@@ -27,7 +27,7 @@ export function applicationController(served: ServedResources, repoServer: RepoS
     const look = (): void => {
       const isServed = served
         .all()
-        .some(({ group, kind }) => group === applications.group && kind === applications.kind);
+        .some(({ group, resource }) => group === applications.group && resource === applications.resource);
       if (isServed === (running !== undefined)) return;
       running?.dispose();
       running = isServed ? start(context, served, repoServer) : undefined;

@@ -50,7 +50,7 @@ function unreadReason(application: Application, said: string): Reason {
       object,
       sentence: message('The lab may not read this repository yet.'),
       more: message('You decide for each repository, so that no pod can read your other projects.'),
-      short: message('repository not shared'),
+      short: message('not shared'),
       proof: { label: message('Repository'), parts: [{ text: folder }] },
       fixes: [button(application, message('Share the repository…'), 'share'), openManifest(object)],
     };
@@ -61,7 +61,7 @@ function unreadReason(application: Application, said: string): Reason {
     object,
     sentence: message('This Application gets no manifests from Git.'),
     ...(more && { more }),
-    short: message('no manifests from Git'),
+    short: message('no manifests'),
     proof: says(said),
     fixes: [openManifest(object)],
   };

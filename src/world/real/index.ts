@@ -32,4 +32,4 @@ export { toByteReader, toByteWriter } from './streams.ts';
 export { openTextFolder } from './folder.ts';
 export { openMachineFolder } from './machine-folder.ts';
 export { readEtcdEndpoints } from './etcd-endpoints.ts';
-export { createRepoServer, type RepoServerOutput, stampOf } from './repo-server.ts';
+export { createRepoServer, stampOf, type Stamps } from './repo-server.ts';

@@ -9,12 +9,11 @@ const heapMiBMax = 512;
 const answerBytesMax = 8 * 1024 * 1024;
 const lookEveryMs = 1000;
 
-/** What the program prints. */
-export interface RepoServerOutput {
-  readonly value: unknown;
-  /** The files on which the answer depends, each with its stamp from before it was read. */
-  readonly stamps: readonly (readonly [file: string, stamp: string])[];
-}
+/**
+ * The files on which an answer depends, each with its stamp from before it was read. The program prints them as a line of
+ * JSON, and then the answer. So the commit that mends an endless template is noticed, too.
+ */
+export type Stamps = readonly (readonly [file: string, stamp: string])[];
 
 /** A text that changes when the file or the list of a folder does, and when it comes or goes. */
 export async function stampOf(file: string): Promise<string> {
@@ -26,12 +25,15 @@ export async function stampOf(file: string): Promise<string> {
 export function createRepoServer(entryPath: string): RepoServer {
   return {
     async ask(request, onChange) {
-      const { value, stamps } = JSON.parse(await run(entryPath, JSON.stringify(request))) as RepoServerOutput;
-      return { value, ...whenChanged(stamps, onChange) };
+      const [stamps, value] = (await run(entryPath, JSON.stringify(request))).split('\n').slice(0, -1);
+      const limits = `${runSecondsMax} seconds and ${heapMiBMax} MiB of memory, and may give ${answerBytesMax >> 20} MiB`;
+      const problem = `Making the manifests ended early. It may take ${limits}. Does a template loop without end?`;
+      return { value: value ? JSON.parse(value) : { problem }, ...whenChanged(JSON.parse(stamps ?? '[]'), onChange) };
     },
   };
 }
 
+/** Resolves with what the program has printed, however it ends. */
 function run(entryPath: string, input: string): Promise<string> {
   const options = {
     cwd: path.dirname(entryPath), // Windows looks for git in this folder first
@@ -41,17 +43,9 @@ function run(entryPath: string, input: string): Promise<string> {
     maxBuffer: answerBytesMax,
     windowsHide: true,
   } as const;
-  return new Promise((resolve, reject) => {
-    const child = execFile(
-      process.execPath,
-      [`--max-old-space-size=${heapMiBMax}`, entryPath],
-      options,
-      (error, out) => {
-        if (error === null) return resolve(out);
-        const limits = `${runSecondsMax} seconds and ${heapMiBMax} MiB of memory, and may give ${answerBytesMax >> 20} MiB`;
-        reject(new Error(`Making the manifests ended early. It may take ${limits}. Does a template loop without end?`));
-      },
-    );
+  return new Promise((resolve) => {
+    const words = [`--max-old-space-size=${heapMiBMax}`, entryPath];
+    const child = execFile(process.execPath, words, options, (_error, out) => resolve(out));
     child.stdin?.on('error', () => undefined).end(input);
   });
 }
@@ -60,7 +54,7 @@ function run(entryPath: string, input: string): Promise<string> {
  * Looks at the stamps, and starts no program for that. The system's own notifications would hold the folder open on
  * Windows, miss a repository that is made anew, and fail on shared drives.
  */
-function whenChanged(stamps: RepoServerOutput['stamps'], onChange: () => void): Disposable {
+function whenChanged(stamps: Stamps, onChange: () => void): Disposable {
   let timer: NodeJS.Timeout | undefined;
   const look = async () => {
     const now = await Promise.all(stamps.map(([file]) => stampOf(file)));
@@ -69,9 +63,8 @@ function whenChanged(stamps: RepoServerOutput['stamps'], onChange: () => void): 
     else timer.refresh();
   };
   if (stamps.length > 0) timer = setTimeout(look, lookEveryMs).unref();
-  const { dispose } = toDisposable(() => {
+  return toDisposable(() => {
     clearTimeout(timer);
     timer = undefined;
   });
-  return { dispose };
 }
