@@ -24,6 +24,7 @@ export * from './metrics/writer.ts';
 export * from './own-value.ts';
 export { RegexError } from './regexp/syntax-tree.ts';
 export { type Regex, compileRegex } from './regexp/regex.ts';
+export * from './regexp/replace.ts';
 export * from './particles.ts';
 export * from './rate-window.ts';
 export * from './sorted-map.ts';

@@ -124,6 +124,18 @@ describe('rules', () => {
     expect(rules.nextDueMs()).toBe(1e6 * minuteMs + 1000);
   });
 
+  it('stop a template that takes too long, and say so in its text', async () => {
+    const { load, evaluate, rules } = lab();
+    const annotations = `{a: '{{ range 1000 }}{{ end }}', b: '{{ reReplaceAll "a(.*b)?" "" "${'a'.repeat(2000)}" }}'}`;
+    load(`groups: [{name: g, rules: [{alert: A, expr: vector(1), annotations: ${annotations}}]}]`);
+    evaluate(0);
+    const [alert] = rules.groups[0]?.rules[0]?.alerts.values() ?? [];
+    expect([...(alert?.annotations.values() ?? [])].map((text) => text.replace(/.*: /, ''))).toEqual([
+      'exceeded maximum number of steps (500)>',
+      "patterns take too long for the lab's Prometheus>",
+    ]);
+  });
+
   it('show their alerts and errors in the API', async () => {
     const { load, evaluate, data, errors } = lab();
     const two = 'vector(1) or label_replace(vector(2), "a", "b", "", "")';

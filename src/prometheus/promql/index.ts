@@ -3,4 +3,3 @@ export * from './evaluate.ts';
 export { Meter } from './scope.ts';
 export { type Expression, QueryError } from './syntax/expression.ts';
 export { parseQuery } from './syntax/parse.ts';
-export { replacer } from './functions/label-text.ts';

@@ -1,9 +1,10 @@
 import { type GoMap, GoObject, TemplateError, Templates } from '../../template/index.ts';
 import type { Labels } from '../storage/index.ts';
-import { templateFunctions } from './template-functions.ts';
+import { patternFunctions, templateFunctions } from './template-functions.ts';
 
 /** A template can't be paused, so it must be short. */
 const limits = { steps: 500, depth: 20, characters: 32 * 1024 };
+const patternStepsMax = 20_000;
 const textLengthMax = 4096;
 const variables =
   '{{$labels := .Labels}}{{$externalLabels := .ExternalLabels}}{{$externalURL := .ExternalURL}}{{$value := .Value}}';
@@ -21,10 +22,16 @@ export function parseTemplate(alertName: string, text: string): (data: TemplateD
   if (text.length > textLengthMax)
     throw new TemplateError(`the lab's Prometheus reads templates of at most ${textLengthMax} characters`);
   const name = `__alert_${alertName}`;
-  const templates = new Templates({ functions: templateFunctions, limits });
+  let patternSteps = 0;
+  const spend = (steps: number): void => {
+    patternSteps += steps;
+    if (patternSteps > patternStepsMax) throw new Error("patterns take too long for the lab's Prometheus");
+  };
+  const templates = new Templates({ functions: { ...templateFunctions, ...patternFunctions(spend) }, limits });
   templates.parse(name, variables + text);
   return ({ labels, externalLabels, value }) => {
     const fields = { Labels: textMap(labels), ExternalLabels: textMap(externalLabels), ExternalURL: '', Value: value };
+    patternSteps = 0;
     try {
       return templates.execute(name, new GoObject('struct', 'struct', fields));
     } catch (error) {

@@ -1,9 +1,5 @@
-import { compileRegex } from '../../base/index.ts';
+import { compileRegex, matchesOf, replacer } from '../../base/index.ts';
 import { type GoFunction, type GoValue, floatText, goFunction, wholeNumberOf } from '../../template/index.ts';
-import { replacer } from '../promql/index.ts';
-
-/** A template can't be paused, so one call of a function may spend only so many steps on its pattern. */
-const patternStepsMax = 20_000;
 
 const short = (value: number): string => floatText(value, 'g', 4);
 
@@ -23,17 +19,29 @@ export const templateFunctions: Readonly<Record<string, GoFunction>> = {
   toUpper: goFunction(['string'], (text) => text.toUpperCase()),
   toLower: goFunction(['string'], (text) => text.toLowerCase()),
   stripPort: goFunction(['string'], (text) => /^(?:\[(.*)\]|([^:]*)):\d*$/.exec(text)?.slice(1).join('') ?? text),
-  match: goFunction(['string', 'string'], (pattern, text) => matches(pattern, text).length > 0),
-  reReplaceAll: goFunction(['string', 'string', 'string'], (pattern, replacement, text) => {
-    const replace = replacer(pattern, replacement);
-    let [result, end] = ['', 0];
-    for (const match of matches(pattern, text)) {
-      result += text.slice(end, match[0]) + replace(text, match).join('');
-      end = match[1] as number;
-    }
-    return result + text.slice(end);
-  }),
 };
+
+/** The functions with patterns. They count their steps with `spend`, which throws if there are too many. */
+export function patternFunctions(spend: (steps: number) => void): Record<string, GoFunction> {
+  const find = (pattern: string, text: string, count: number) => {
+    const regex = compileRegex(pattern, { sizeMax: 1000 });
+    spend(10 * regex.size);
+    return matchesOf(regex, text, count, spend);
+  };
+  return {
+    match: goFunction(['string', 'string'], (pattern, text) => find(pattern, text, 1).length > 0),
+    reReplaceAll: goFunction(['string', 'string', 'string'], (pattern, replacement, text) => {
+      const replace = replacer(pattern, replacement);
+      let [result, at] = ['', 0];
+      for (const match of find(pattern, text, -1)) {
+        spend(replacement.length * (1 + ((match[1] - match[0]) >> 4)));
+        result += text.slice(at, match[0]) + replace(text, match).join('');
+        at = match[1];
+      }
+      return result + text.slice(at);
+    }),
+  };
+}
 
 function ofNumber(format: (value: number) => string): GoFunction {
   return goFunction(['any'], (given) => {
@@ -67,22 +75,4 @@ function durationText(value: number): string {
   const parts = [`${Math.floor(size / 86_400)}d`, `${Math.floor(size / 3600) % 24}h`, `${Math.floor(size / 60) % 60}m`];
   const first = parts.findIndex((part) => !part.startsWith('0'));
   return `${value < 0 ? '-' : ''}${parts.slice(first).join(' ')} ${Math.floor(size) % 60}s`;
-}
-
-/** The places of all matches and their groups. */
-function matches(pattern: string, text: string): (readonly number[])[] {
-  const regex = compileRegex(pattern, { sizeMax: 1000 });
-  if (regex.size * text.length > patternStepsMax)
-    throw new Error("the pattern and the text are too long for the lab's Prometheus");
-  const found: (readonly number[])[] = [];
-  for (let from = 0; from <= text.length; ) {
-    const search = regex.searchLongest(text, from);
-    search.run(Infinity);
-    const { match } = search;
-    if (match === undefined) break;
-    const [start, end] = match as [number, number];
-    if (end > start || start !== found.at(-1)?.[1]) found.push(match);
-    from = end > start ? end : end + 1;
-  }
-  return found;
 }

@@ -71,5 +71,5 @@ tests:
             exp_annotations:
               labels: map[__name__:size n:b]|__name__,n,||empty
               words: It Is Up_to-You|ab|::1|a|1.5k|2k
-              patterns: a<1>b<22>|-a-b-|true
+              patterns: a<1>b<22>|-a-b-|b|true
               broken: '<error expanding template: error executing template __alert_Words: template: __alert_Words:1:115: executing "__alert_Words" at <humanize "x">: error calling humanize: strconv.ParseFloat: parsing "x": invalid syntax>'

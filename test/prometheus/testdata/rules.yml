@@ -37,7 +37,7 @@ groups:
         annotations:
           labels: '{{ $labels }}|{{ range $name, $_ := .Labels }}{{ $name }},{{ end }}|{{ index $labels "none" }}|{{ if eq $labels.none "" }}empty{{ end }}'
           words: '{{ title "it is up_to-you" }}|{{ toLower "AB" }}|{{ stripPort "[::1]:80" }}|{{ stripPort "a:80" }}|{{ humanize "1500" }}|{{ humanize 2000 }}'
-          patterns: '{{ reReplaceAll "(\\d+)" "<$1>" "a1b22" }}|{{ reReplaceAll "x*" "-" "axb" }}|{{ match "^b" $labels.n }}'
+          patterns: '{{ reReplaceAll "(\\d+)" "<$1>" "a1b22" }}|{{ reReplaceAll "x*" "-" "axb" }}|{{ reReplaceAll "a.*?" "" "ab" }}|{{ match "^b" $labels.n }}'
           broken: '{{ humanize "x" }}'
   - name: limited
     limit: 3

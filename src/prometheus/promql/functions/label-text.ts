@@ -1,4 +1,4 @@
-import { type Regex, RegexError } from '../../../base/index.ts';
+import { type Regex, RegexError, replacer } from '../../../base/index.ts';
 import { type SeriesId, type Work, identify, isLabelName, matchWhole, wholePattern } from '../../storage/index.ts';
 import { type Row, type Scope, relabel, stringOf, tooManySamples } from '../scope.ts';
 import { QueryError } from '../syntax/expression.ts';
@@ -66,23 +66,4 @@ function withLabel(scope: Scope, id: SeriesId, name: string, parts: readonly str
   scope.query.meter.hold(changed.key.length >> 2);
   scope.query.meter.spend(length + 10 * parts.length);
   return changed;
-}
-
-/**
- * Returns a function that gives the parts of a replacement, with the groups of a match for `$1`, `${1}` and `$name`.
- * Go: Regexp.Expand.
- */
-export function replacer(pattern: string, replacement: string): (text: string, match: readonly number[]) => string[] {
-  const names = [...pattern.matchAll(/\\.|\[\^?\]?(?:\\.|[^\]\\])*\]?|(\()(?:\?P?<(\w+)>|(?!\?))/g)]
-    .filter(([, opening]) => opening !== undefined)
-    .map(([, , name]) => name);
-  const parts = replacement.split(/\$(\$|\w+|\{\w+\})/).map((part, index) => {
-    if (index % 2 === 0 || part === '$') return part;
-    const name = part.replace(/[{}]/g, '');
-    return /^\d+$/.test(name) ? Number(name) : names.indexOf(name) + 1 || '';
-  });
-  return (text, match) =>
-    parts.map((part) =>
-      typeof part === 'string' ? part : text.substring(match[2 * part] ?? 0, match[2 * part + 1] ?? 0),
-    );
 }
