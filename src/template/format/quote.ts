@@ -61,7 +61,9 @@ export function unescapeText(text: string, quote: string): string | undefined {
     } else {
       const plain = plainText(part, short ?? long, letter, quote);
       if (plain === undefined) return undefined;
-      for (const byte of encodeText(plain)) bytes.push(byte);
+      // Encoding a short text is slow, and an escape mostly stands for one ASCII character.
+      if (plain.length === 1 && plain < '\x80') bytes.push(plain.charCodeAt(0));
+      else for (const byte of encodeText(plain)) bytes.push(byte);
     }
   }
   return decodeText(Uint8Array.from(bytes));
