@@ -1,11 +1,12 @@
 // Writes src/api/generated/: structure.ts has the schema of every Kubernetes type in one compact text, descriptions.ts
-// has the documentation. The structure comes from src/api/schema/facts.json (see scripts/facts.ts), the documentation
-// from @kubernetes/client-node. Run: node scripts/generate-schema.ts
+// has the documentation, types.ts the TypeScript types. The structure and the types come from src/api/schema/facts.json
+// (see scripts/facts.ts), the documentation from @kubernetes/client-node. Run: npm run generate
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Model, readModels } from './client-node-models.ts';
 import { type FactExtra, type Facts, meta } from './facts.ts';
+import { generateTypes } from './generate-types.ts';
 import { root } from './root.ts';
 
 /** A definition in structure.ts. src/api/schema/structure.ts reads it. */
@@ -92,6 +93,7 @@ export async function generateSchema(): Promise<void> {
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
   const folder = path.join(root, 'src/api/generated');
   mkdirSync(folder, { recursive: true });
+  writeFileSync(path.join(folder, 'types.ts'), generateTypes(facts));
   const structure = writeStructure(definitions);
   const descriptions = writeDescriptions(definitions, models);
   writeFileSync(

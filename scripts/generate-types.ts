@@ -1,7 +1,4 @@
-// Writes src/api/types.ts, the Kubernetes API objects as TypeScript types, from the facts in src/api/schema/facts.json.
-// Run: node scripts/generate-types.ts
-import { readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+// Makes TypeScript types for the Kubernetes API objects from the facts in src/api/schema/facts.json.
 import { type Facts, folderOf, isStringAlias, meta, typedGroups } from './facts.ts';
 
 const metaTypes = [
@@ -70,7 +67,7 @@ const serverFilled = new Set(['name', 'uid', 'resourceVersion', 'creationTimesta
 /** Optional fields that are always written, even if they are empty. The types treat them as required. */
 const alwaysThere = new Set(['PriorityClass.value', 'EndpointSlice.endpoints', 'TokenRequestSpec.audiences']);
 
-const header = `/** The Kubernetes API objects as TypeScript types: field names, shapes and which fields are required. Made by scripts/generate-types from the facts of the Kubernetes API types; do not edit by hand. Quantities, times and base64 are strings; every field is read-only, for objects are frozen and shared. */
+const header = `/** Made by scripts/generate-types. */
 
 export interface TypeMeta {
   readonly apiVersion?: string;
@@ -79,7 +76,7 @@ export interface TypeMeta {
 
 `;
 
-/** The text of src/api/types.ts. */
+/** The text of src/api/generated/types.ts. */
 export function generateTypes(facts: Facts): string {
   const names = shortNames(facts);
   const roots = [
@@ -206,9 +203,4 @@ function shortNames(facts: Facts): ReadonlyMap<string, string> {
 
 function compare(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const facts = JSON.parse(readFileSync(new URL('../src/api/schema/facts.json', import.meta.url), 'utf8')) as Facts;
-  writeFileSync(new URL('../src/api/types.ts', import.meta.url), generateTypes(facts));
 }
