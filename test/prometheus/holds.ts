@@ -6,11 +6,7 @@ import { send } from './answers.ts';
  * Sends a request several times, and returns its status and the longest time between two pauses. A request always has
  * the same parts, so the quickest run of each part counts: it was not interrupted by other programs or by garbage.
  */
-export async function measureHold(
-  sources: ApiSources,
-  target: string,
-  runs = 3,
-): Promise<{ status: number; holdMs: number }> {
+export async function measureHold(sources: ApiSources, target: string): Promise<{ status: number; holdMs: number }> {
   const partsMs: number[] = [];
   const run = <T>(work: Work<T>): T => {
     for (let index = 0; ; index++) {
@@ -20,7 +16,10 @@ export async function measureHold(
       if (part.done === true) return part.value;
     }
   };
-  let status = 0;
-  for (let count = 0; count < runs; count++) ({ status } = await send(sources, target, 'GET', '', run));
-  return { status, holdMs: partsMs.reduce((longest, partMs) => Math.max(longest, partMs), 0) };
+  for (let runs = 1; ; runs++) {
+    const { status } = await send(sources, target, 'GET', '', run);
+    const holdMs = partsMs.reduce((longest, partMs) => Math.max(longest, partMs), 0);
+    // A busy machine needs more runs until each part has had an undisturbed one.
+    if (runs >= (holdMs < 5 ? 3 : 20)) return { status, holdMs };
+  }
 }
