@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { runHelm } from '../../../src/helm/commands/run-helm.ts';
 import type { Machine, ProgramCall } from '../../../src/kubectl/machine.ts';
 import { createNodeFiles } from '../../../src/kubectl/node/files.ts';
 import { createNodeMachine } from '../../../src/kubectl/node/node-machine.ts';
-import { buildProgram, startCluster } from '../../kubectl/cluster.ts';
+import { buildProgram, type Program, startCluster } from '../../kubectl/cluster.ts';
 import { createFakeMachine } from '../../kubectl/fake-machine.ts';
 import { copyCharts } from './play.ts';
 
@@ -41,9 +41,14 @@ it('reads values as Windows PowerShell writes them', async () => {
   expect(await helm(folder, 'template web -f mine.yaml')).toContain('image: 한글\n');
 });
 
+let program: Program;
+beforeAll(async () => {
+  program = await buildProgram();
+  return program.remove;
+});
+
 it("pushes to the lab's registry and pulls from it, and leads an installed helm there", async () => {
-  const [folder, program] = [copyCharts(), await buildProgram()];
-  onTestFinished(program.remove);
+  const folder = copyCharts();
   const cluster = await startCluster(program, folder, ['--memory', '--nodes', '1']);
   onTestFinished(async () => void (await cluster.stop()));
   const { connect } = createNodeMachine();
