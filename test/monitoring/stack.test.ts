@@ -50,6 +50,10 @@ const errorsOfTargets = async () =>
 describe('the monitoring stack', () => {
   it('scrapes all its targets', async () => {
     expect(await errorsOfTargets()).toEqual([]);
+    const { droppedTargets } = await lab.api('targets?state=dropped');
+    expect(droppedTargets).toContainEqual({
+      discoveredLabels: expect.objectContaining({ job: 'pods', __meta_kubernetes_pod_name: 'busy' }),
+    });
     expect(await lab.query('sum by (job) (up)')).toEqual([
       'apiserver 1',
       'cadvisor 2',
@@ -111,6 +115,34 @@ describe('the monitoring stack', () => {
     ]);
     await lab.run('kubectl delete pod shop\nsleep 3s');
     expect(await lab.query('up{job="pods"}')).toEqual([]);
+  });
+
+  it('finds the pod behind a Service in its Endpoints and in its EndpointSlice', async () => {
+    const jobOf = (role: string) => ({
+      job_name: role,
+      kubernetes_sd_configs: [{ role, namespaces: { own_namespace: true } }],
+    });
+    const data = {
+      'prometheus.yml': JSON.stringify({
+        global: { scrape_interval: '15s' },
+        scrape_configs: ['endpoints', 'endpointslice'].map(jobOf),
+      }),
+    };
+    await lab.run(`kubectl patch configmap prometheus -n monitoring -p '${JSON.stringify({ data })}'\nsleep 8s`);
+    const names = [
+      'service_name',
+      'pod_container_port_name',
+      'endpoint_ready',
+      'endpointslice_endpoint_conditions_ready',
+    ];
+    const lineOf = ({ discoveredLabels: labels }: { discoveredLabels: Record<string, string> }) =>
+      [labels['job'], ...names.flatMap((name) => labels[`__meta_kubernetes_${name}`] ?? [])].join(' ');
+    expect((await lab.api('targets')).activeTargets.map(lineOf).sort()).toEqual([
+      'endpoints kube-state-metrics metrics true',
+      'endpoints prometheus web true',
+      'endpointslice kube-state-metrics metrics true',
+      'endpointslice prometheus web true',
+    ]);
   });
 
   it('keeps its configuration if the new one is wrong', async () => {
@@ -184,10 +216,8 @@ describe('the ports of the components', () => {
   it('count the work of kube-proxy and of the DNS', async () => {
     const [, proxy] = await lab.ask('http://127.0.0.1:10249/metrics');
     expect(proxy).toMatch(/^kubeproxy_sync_proxy_rules_service_changes_total 4$/m);
-    expect(await lab.query('sum by (rcode) (coredns_dns_responses_total) > bool 0')).toEqual([
-      'NOERROR 1',
-      'NXDOMAIN 1',
-    ]);
+    const [, dns] = await lab.ask('http://10.244.0.254:9153/metrics');
+    expect(dns.match(/(?<=^coredns_dns_responses_total\{rcode=")\w+/gm)).toEqual(['NOERROR', 'NXDOMAIN']);
   });
 
   it('close while their component is stopped', async () => {

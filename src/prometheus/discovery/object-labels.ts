@@ -15,17 +15,10 @@ export function toLabelName(key: string): string {
 }
 
 /** One target for each port of each container, or for the container if it names no port. */
-export function podTargets(pod: Pod): Meta[] {
-  const ip = pod.status?.podIP;
-  if (!ip) return [];
+export function* podTargets(pod: Pod): Iterable<Meta> {
+  if (!pod.status?.podIP) return;
   const common = podMeta(pod);
-  return containersOf(pod).flatMap((container) =>
-    (container.ports?.length ? container.ports : [undefined]).map((port) => ({
-      ...common,
-      ...containerMeta(pod, container, port),
-      address: port === undefined ? ip : `${ip}:${port.containerPort}`,
-    })),
-  );
+  for (const place of placesOf(pod)) yield { ...common, ...containerMeta(pod, place) };
 }
 
 /** The kubelet of a node. */
@@ -46,22 +39,24 @@ export function nodeTargets(node: Node): Meta[] {
 }
 
 /** One target for each port, at the name of the Service. */
-export function serviceTargets(service: Service): Meta[] {
+export function* serviceTargets(service: Service): Iterable<Meta> {
   const { metadata, spec } = service;
-  return (spec.ports ?? []).map((port) => ({
-    ...objectMeta('service', service),
-    service_port_name: port.name,
-    service_port_number: port.port,
-    service_port_protocol: port.protocol,
-    service_type: spec.type,
-    service_cluster_ip: spec.clusterIP,
-    service_external_name: spec.externalName,
-    address: `${metadata.name}.${metadata.namespace}.svc:${port.port}`,
-  }));
+  const common = objectMeta('service', service);
+  for (const port of spec.ports ?? [])
+    yield {
+      ...common,
+      service_port_name: port.name,
+      service_port_number: port.port,
+      service_port_protocol: port.protocol,
+      service_type: spec.type,
+      service_cluster_ip: spec.clusterIP,
+      service_external_name: spec.externalName,
+      address: `${metadata.name}.${metadata.namespace}.svc:${port.port}`,
+    };
 }
 
 /** One target for each port of each address, and for the other ports of their pods. */
-export function endpointsTargets(endpoints: Endpoints, service: Service | undefined, findPod: FindPod): Meta[] {
+export function endpointsTargets(endpoints: Endpoints, service: Service | undefined, findPod: FindPod): Iterable<Meta> {
   const ends = (endpoints.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }) =>
     [...addresses, ...notReadyAddresses].flatMap(({ ip, hostname, nodeName, targetRef }, index) =>
       ports.map((port) => ({
@@ -84,7 +79,7 @@ export function endpointsTargets(endpoints: Endpoints, service: Service | undefi
 }
 
 /** Like endpointsTargets. */
-export function sliceTargets(slice: EndpointSlice, service: Service | undefined, findPod: FindPod): Meta[] {
+export function sliceTargets(slice: EndpointSlice, service: Service | undefined, findPod: FindPod): Iterable<Meta> {
   const ends = (slice.endpoints ?? []).flatMap(({ addresses, conditions, hostname, nodeName, zone, targetRef }) =>
     (slice.ports ?? []).map((port) => ({
       ip: addresses[0] ?? '',
@@ -117,24 +112,31 @@ interface End {
   readonly meta: Meta;
 }
 
-function withPods(common: Meta, ends: readonly End[]): Meta[] {
-  const served = new Map<Pod, (number | undefined)[]>();
-  const targets = ends.map(({ ip, port, pod, meta }): Meta => {
-    const target = { ...common, ...meta, address: port === undefined ? ip : `${ip}:${port}` };
-    if (pod === undefined) return target;
-    served.set(pod, [...(served.get(pod) ?? []), port]);
-    const own = podTargets(pod).find((other) => other['pod_container_port_number'] === port);
-    return { ...(own ?? podMeta(pod)), ...target };
-  });
+function* withPods(common: Meta, ends: readonly End[]): Iterable<Meta> {
+  const served = new Map<Pod, Set<number | undefined>>();
+  for (const { ip, port, pod, meta } of ends) {
+    if (pod !== undefined) served.set(pod, (served.get(pod) ?? new Set()).add(port));
+    const place = pod && placesOf(pod).find((each) => each.port?.containerPort === port);
+    const ofPod = pod && { ...podMeta(pod), ...(place && containerMeta(pod, place)) };
+    yield { ...ofPod, ...common, ...meta, address: port === undefined ? ip : `${ip}:${port}` };
+  }
   for (const [pod, ports] of served)
-    for (const target of podTargets(pod)) {
-      const port = target['pod_container_port_number'];
-      if (typeof port === 'number' && !ports.includes(port)) targets.push({ ...common, ...target });
-    }
-  return targets;
+    for (const place of placesOf(pod))
+      if (place.port !== undefined && !ports.has(place.port.containerPort))
+        yield { ...common, ...podMeta(pod), ...containerMeta(pod, place) };
 }
 
-const containersOf = ({ spec }: Pod): readonly Container[] => [...spec.containers, ...(spec.initContainers ?? [])];
+/** A port of a container, or a container that names no port. */
+interface Place {
+  readonly container: Container;
+  readonly port: NonNullable<Container['ports']>[number] | undefined;
+}
+
+function placesOf({ spec }: Pod): readonly Place[] {
+  return [...spec.containers, ...(spec.initContainers ?? [])].flatMap((container) =>
+    (container.ports?.length ? container.ports : [undefined]).map((port) => ({ container, port })),
+  );
+}
 
 function podMeta(pod: Pod): Meta {
   const { metadata, spec, status } = pod;
@@ -152,13 +154,10 @@ function podMeta(pod: Pod): Meta {
   };
 }
 
-function containerMeta(
-  pod: Pod,
-  container: Container,
-  port: NonNullable<Container['ports']>[number] | undefined,
-): Meta {
-  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
+function containerMeta(pod: Pod, { container, port }: Place): Meta {
+  const { podIP, containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
   return {
+    address: port === undefined ? podIP : `${podIP}:${port.containerPort}`,
     pod_container_name: container.name,
     pod_container_image: container.image,
     pod_container_id: [...containerStatuses, ...initContainerStatuses].find(({ name }) => name === container.name)

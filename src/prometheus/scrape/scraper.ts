@@ -7,11 +7,8 @@ import type { Labels, Work } from '../storage/index.ts';
 import { type ScrapeContext, ScrapeLoop } from './scrape-loop.ts';
 import { discoveredLabels, type Target, toTarget } from './target.ts';
 
-interface Found {
-  readonly discovered: Labels;
-  /** Undefined: relabeling has dropped it. */
-  readonly target: Target | undefined;
-}
+/** A target with the labels that discovery gave it. Undefined: relabeling has dropped it. */
+type Found = { readonly target: Target; readonly discovered: Labels } | undefined;
 
 /** The targets of one job. */
 interface Pool {
@@ -19,7 +16,8 @@ interface Pool {
   /** What relabeling has made of each group, by the group's own object. */
   readonly groups: WeakMap<object, Pick<TargetGroup, 'sources'> & { readonly found: readonly Found[] }>;
   loops: Map<string, { readonly loop: ScrapeLoop; readonly discovered: Labels }>;
-  dropped: readonly Labels[];
+  /** Most targets are dropped, so their labels are made again when somebody asks. */
+  dropped: readonly TargetGroup[];
 }
 
 /** Changes in the cluster are collected for so long. The real one waits 5 s. */
@@ -73,9 +71,18 @@ export class Scraper {
   }
 
   droppedTargets(): readonly Pick<ActiveTarget, 'discoveredLabels'>[] {
-    return [...this.pools.values()].flatMap(({ dropped }) =>
-      dropped.map((labels) => ({ discoveredLabels: toRecord(labels) })),
-    );
+    return [...this.pools.values()].flatMap(({ job, groups, dropped }) => {
+      const shown: Labels[] = [];
+      for (const { sources, targets } of dropped) {
+        const found = groups.get(sources[0] as object)?.found ?? [];
+        let index = 0;
+        for (const labels of targets()) {
+          if (shown.length >= droppedMax) break;
+          if (found[index++] === undefined) shown.push(discoveredLabels(job, labels));
+        }
+      }
+      return shown.map((labels) => ({ discoveredLabels: toRecord(labels) }));
+    });
   }
 
   *metadata(): Iterable<MetricMetadata> {
@@ -116,11 +123,12 @@ export class Scraper {
 
   private *syncPool(pool: Pool, room: number): Work<void> {
     const loops: Pool['loops'] = new Map();
-    const dropped: Labels[] = [];
+    const dropped: TargetGroup[] = [];
     for (const group of this.discovery.groupsOf(pool.job)) {
-      for (const { discovered, target } of yield* this.targetsOf(pool, group)) {
-        if (target === undefined && dropped.length < droppedMax) dropped.push(discovered);
-        if (target === undefined || loops.has(target.key) || loops.size >= room) continue;
+      const found = yield* this.targetsOf(pool, group);
+      if (found.includes(undefined) && dropped.length < droppedMax) dropped.push(group);
+      for (const { discovered, target } of found.filter((each) => each !== undefined)) {
+        if (loops.has(target.key) || loops.size >= room) continue;
         const loop = pool.loops.get(target.key)?.loop ?? new ScrapeLoop(this.context, pool.job, target);
         loop.setJob(pool.job);
         loops.set(target.key, { loop, discovered });
@@ -137,11 +145,13 @@ export class Scraper {
     const found: Found[] = [];
     for (const labels of targets()) {
       const discovered = discoveredLabels(job, labels);
+      let target: Target | undefined;
       try {
-        found.push({ discovered, target: yield* toTarget(job, discovered, this.context.majorVersion) });
+        target = yield* toTarget(job, discovered, this.context.majorVersion);
       } catch (error) {
         this.context.log('error', 'Creating target failed', { scrape_pool: job.job_name, err: messageOf(error) });
       }
+      found.push(target && { target, discovered });
       yield;
     }
     groups.set(sources[0] as object, { sources, found });
