@@ -11,17 +11,40 @@ import {
 } from '../protocol/index.ts';
 import { dashboardColumn, editorColumn } from './editor-column.ts';
 import { currentLanguage, t } from './l10n.ts';
-import type { Parts } from './parts.ts';
+import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import { askPrometheus, findPrometheus } from './prometheus-services.ts';
 import { panelHtml, panelRoots } from './webview-html.ts';
 
 /** A file is drawn again when the user has not typed for so long. */
 const typingMs = 400;
 
-type Needs = Pick<Parts, 'context' | 'chosen' | 'log' | 'report' | 'withSession'>;
+interface Needs {
+  readonly context: vscode.ExtensionContext;
+  readonly chosen: ChosenCluster;
+  readonly log: vscode.LogOutputChannel;
+  /** Runs something for the user, and shows its error. */
+  report(run: () => Promise<unknown>): unknown;
+}
+
+/** Opens the one dashboard panel when it is needed. */
+export function createDashboards(needs: Needs) {
+  let panel: DashboardPanel | undefined;
+  return {
+    show(file: vscode.Uri | undefined): Promise<void> {
+      panel ??= new DashboardPanel(needs, () => (panel = undefined));
+      return panel.show(file);
+    },
+    /** Brings the panel to the front, unless it would cover this column. False if it is not open. */
+    uncover(besides: vscode.ViewColumn | undefined): boolean {
+      panel?.uncover(besides);
+      return panel !== undefined;
+    },
+    dispose: () => panel?.dispose(),
+  };
+}
 
 /** The panel with dashboards. It passes the page's questions on to Prometheus; the page does all the rest. */
-export class DashboardPanel implements Disposable {
+class DashboardPanel implements Disposable {
   private readonly needs: Needs;
   private readonly panel: vscode.WebviewPanel;
   private readonly disposables = new DisposableStore();
@@ -66,6 +89,10 @@ export class DashboardPanel implements Disposable {
     await this.postFile('open', file);
   }
 
+  uncover(besides: vscode.ViewColumn | undefined): void {
+    if (!this.panel.visible && this.panel.viewColumn !== besides) this.panel.reveal(undefined, true);
+  }
+
   dispose(): void {
     this.panel.dispose();
   }
@@ -86,7 +113,7 @@ export class DashboardPanel implements Disposable {
       case 'problem':
         return this.needs.log.error(`dashboard: ${message.message}`);
       case 'startCluster':
-        return this.needs.withSession(async () => undefined);
+        return this.needs.chosen.start();
       case 'ask':
         return this.answer(message);
       case 'install':

@@ -66,8 +66,8 @@ export interface LessonPanelOptions {
   showObject(ref: ObjectRef): void;
   /** Tells the graph what the lesson's text speaks of. */
   point(point: GraphPoint): void;
-  /** See GraphPanel.uncover. */
-  uncoverGraph(besides: vscode.ViewColumn | undefined): void;
+  /** See GraphPanel.uncover. In a lesson that uses metrics, an open dashboard comes to the front instead. */
+  uncover(besides: vscode.ViewColumn | undefined, usesMetrics: boolean): void;
   /** Keeps the answer of the open step to itself. See Reasons.hide. */
   hide(riddle: Riddle | undefined): void;
   /** Called when the panel is opened (true) or closed (false). */
@@ -408,7 +408,7 @@ class LessonHost implements Disposable {
         return this.session?.revealHint();
       case 'next':
         this.session?.next();
-        return this.state().step.files.length === 0 ? this.options.uncoverGraph(this.panel.viewColumn) : undefined;
+        return this.state().step.files.length === 0 ? this.uncover() : undefined;
       case 'openStep':
         return this.session?.open(message.stepId);
       case 'cleanUp':
@@ -418,7 +418,7 @@ class LessonHost implements Disposable {
       case 'openLesson':
         if (this.lesson.usesWholeCluster && isLessonDone(this.lesson, this.state().progress))
           await this.session?.cleanUp();
-        this.options.uncoverGraph(this.panel.viewColumn);
+        this.options.uncover(this.panel.viewColumn, false);
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
       case 'showObject': {
         const ref = refOfFound(this.state().progress.found[message.object], this.options.cluster.session?.discovery);
@@ -432,6 +432,11 @@ class LessonHost implements Disposable {
     }
   }
 
+  private uncover(): void {
+    const usesMetrics = this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
+    this.options.uncover(this.panel.viewColumn, usesMetrics);
+  }
+
   /** Runs a command in a terminal. Accepts only commands that the shown step offers to run. */
   private async type(text: string): Promise<void> {
     const command = this.state().step.commands.find(({ run }) => run === text);
@@ -439,8 +444,7 @@ class LessonHost implements Disposable {
     const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
     await this.saveFiles();
     // The step's file may cover the graph. Now that it is applied, the graph has more to show.
-    if (/^kubectl (?:apply|create|replace) .*-f\b/.test(text) && !hasUnsavedFile())
-      this.options.uncoverGraph(this.panel.viewColumn);
+    if (/^kubectl (?:apply|create|replace) .*-f\b/.test(text) && !hasUnsavedFile()) this.uncover();
     await this.options.terminal.type(text, true, await this.place(name));
   }
 

@@ -2,7 +2,6 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Commands } from './command-ids.ts';
-import { DashboardPanel } from './dashboard-panel.ts';
 import { t } from './l10n.ts';
 import { grafanaLines, grantAccess, type OutsideProgram, prometheusLines, tokenDays } from './outside-monitoring.ts';
 import type { Parts } from './parts.ts';
@@ -10,13 +9,10 @@ import type { LabSession } from './session.ts';
 
 /** The commands for dashboards, and for a real Prometheus or Grafana. */
 export function monitoringCommands(parts: Parts) {
-  let panel: DashboardPanel | undefined;
-  parts.keep({ dispose: () => panel?.dispose() });
   return {
     'drydock.openDashboard': async ([argument]) => {
       const file = argument instanceof vscode.Uri ? argument : dashboardInEditor();
-      panel ??= new DashboardPanel(parts, () => (panel = undefined));
-      await panel.show(file);
+      await parts.dashboards.show(file);
       await parts.withSession(async () => undefined);
     },
     'drydock.connectMonitoring': () =>
@@ -79,5 +75,6 @@ async function linesFor(
       'Save this as a file, and run: {0}',
       'prometheus --config.file=prometheus.yml --web.listen-address=127.0.0.1:9090',
     ),
+    t('The packages of Debian and Ubuntu cannot find pods. With them, keep only the first job.'),
   );
 }

@@ -10,6 +10,7 @@ import { watchControlPlanes } from './control-planes.ts';
 import { createCoursePanel } from './course-panel.ts';
 import { watchMissingTrust } from './folder-trust.ts';
 import { createForwards } from './forwards.ts';
+import { createDashboards } from './dashboard-panel.ts';
 import { createGraphPanel } from './graph-panel.ts';
 import { initialiseLanguage, t } from './l10n.ts';
 import { createLanguageAnswers } from './language-answers.ts';
@@ -132,7 +133,7 @@ function createActions({ shell, keep, log, cluster, chosen, language, planes, wa
   return { texts, files, forwards, manifests, objects, reasons, withObject };
 }
 
-/** The terminal, the trees and the graph. */
+/** The terminal, the trees, the graph and dashboards. */
 function createViews(parts: Core & Actions) {
   const { shell, context, keep, log, cluster, chosen, language, planes, reasons, texts, report, withSession } = parts;
   const terminal = keep(createUserTerminal(context, cluster, log));
@@ -158,7 +159,8 @@ function createViews(parts: Core & Actions) {
       report: (run) => void report(run),
     }),
   );
-  return { terminal, clusterTree, library, lessonTree, trust, graph };
+  const dashboards = keep(createDashboards(parts));
+  return { terminal, clusterTree, library, lessonTree, trust, graph, dashboards };
 }
 
 /** Lessons, the course map and the welcome page. */
@@ -179,7 +181,7 @@ function createTeaching(parts: Core & Actions & Views) {
       terminal,
       log,
       showObject: (ref) => graph.show(ref),
-      uncoverGraph: (besides) => graph.uncover(besides),
+      uncover: (besides, usesMetrics) => (usesMetrics && parts.dashboards.uncover(besides)) || graph.uncover(besides),
       point: (point) => graph.point(point),
       hide(riddle) {
         reasons.hide(riddle);

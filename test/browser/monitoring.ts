@@ -73,8 +73,8 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
     await step('the alert waits, fires, and ends when the pod is replaced', async () => {
       const file = path.join(code.lab, '..', 'lessons', 'monitoring', 'files', 'alert.yaml');
       writeFileSync(file, readFileSync(file, 'utf8').replace('for: 0s', 'for: 30s'));
-      await tab(/알림/).click();
       await press(0);
+      await tab(/알림/).click();
       await board.locator('.rule.pending').waitFor();
       await picture('83-pending');
       await setSpeed(cluster.client, 10);

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ import { connectSession } from '../../src/extension/session.ts';
 import { builtInDashboards } from '../../src/protocol/index.ts';
 import { dashboardOf } from '../dashboard/small-prometheus.ts';
 import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { freePort, realVersion } from '../prometheus/real-prometheus.ts';
+import { freePort } from '../prometheus/real-prometheus.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const folder = mkdtempSync(path.join(tmpdir(), 'monitoring-'));
@@ -83,11 +83,21 @@ it('fills the four dashboards through the data source for Grafana, whose token c
 });
 
 it('fills the four dashboards from a real Prometheus that scrapes the lab', async ({ skip }) => {
-  skip(realVersion() === undefined, 'there is no prometheus on the PATH');
+  skip(spawnSync('prometheus', ['--version']).status !== 0, 'there is no prometheus on the PATH');
   const access = await grantAccess(session, 'prometheus', read('media/monitoring/outside.yaml'));
   const caFile = path.join(folder, 'lab ca.crt');
   writeFileSync(caFile, session.credentials.certificateAuthority ?? '');
   writeFileSync(path.join(folder, 'prometheus.yml'), prometheusLines(access, caFile));
+  // It reads its configuration first, and then ends because of the address.
+  const { stderr } = spawnSync(
+    'prometheus',
+    ['--config.file=prometheus.yml', '--storage.tsdb.path=data', '--web.listen-address=no:port'],
+    { cwd: folder, encoding: 'utf8' },
+  );
+  skip(
+    stderr.includes('kubernetes_sd_configs not found'),
+    'this prometheus was built without discovery for Kubernetes',
+  );
   const address = `127.0.0.1:${await freePort()}`;
   const child = spawn(
     'prometheus',

@@ -1,6 +1,7 @@
-import { type Alert, type AlertRule, formatValue, seriesText } from '../../src/dashboard/index.ts';
+import { type Alert, type AlertRule, seriesText } from '../../src/dashboard/index.ts';
 import { element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { spanText } from './drawing.ts';
 
 const alertsMax = 50;
 
@@ -28,7 +29,7 @@ export function alertsView(rules: readonly AlertRule[], nowMs: number): readonly
       ),
     ];
   return rules.map(({ name, state, query, forSeconds, error, alerts }) => {
-    const wait = formatValue(forSeconds, 's');
+    const wait = spanText(forSeconds * 1000);
     const words =
       state === 'firing'
         ? `✕ ${translate('The alert is on.')}`
@@ -51,7 +52,7 @@ export function alertsView(rules: readonly AlertRule[], nowMs: number): readonly
 }
 
 function alertLine({ labels, summary, activeAtMs }: Alert, nowMs: number): HTMLElement {
-  const age = formatValue(Math.max(0, Math.round((nowMs - activeAtMs) / 1000)), 's');
+  const age = spanText(Math.max(0, nowMs - activeAtMs));
   return element(
     'p',
     { class: 'alert' },

@@ -1,4 +1,5 @@
 import type { PanelData } from '../../src/dashboard/index.ts';
+import { translate } from '../shared/translate.ts';
 
 /** The inside of a panel. */
 export interface Drawing {
@@ -13,6 +14,15 @@ export function refill(root: HTMLElement, ...children: readonly (Node | string)[
   root.replaceChildren(...children);
   if (typeof key === 'string')
     root.querySelector<HTMLElement>(`[data-key="${CSS.escape(key)}"]`)?.focus({ preventScroll: true });
+}
+
+/** A duration in the largest unit that fits it whole, or nearly. */
+export function spanText(ms: number): string {
+  const count = (unitMs: number) => Math.round(ms / unitMs);
+  const fits = (unitMs: number) => ms >= 5 * unitMs || (ms >= unitMs && ms % unitMs === 0);
+  if (fits(86_400_000)) return translate('{0} d', count(86_400_000));
+  if (fits(3_600_000)) return translate('{0} h', count(3_600_000));
+  return fits(60_000) ? translate('{0} min', count(60_000)) : translate('{0} s', count(1000));
 }
 
 /** A time as the user's clock would show it. */

@@ -1,6 +1,8 @@
+import { durationMs } from '../../src/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { select } from './controls.ts';
+import { spanText } from './drawing.ts';
 
 const tabs = ['board', 'query', 'alerts'] as const;
 export type Tab = (typeof tabs)[number];
@@ -38,9 +40,10 @@ export function timeControls(times: Times, choose: (times: Partial<Times>) => vo
   const ranges = new Set([...spans.map((span) => `now-${span}|now`), `${from}|${to}`]);
   const rangeText = (range: string) => {
     const span = /^now-(\w+)\|now$/.exec(range)?.[1];
-    return span === undefined ? range.replace('|', ' – ') : translate('Last {0}', span);
+    return span === undefined ? range.replace('|', ' – ') : translate('Last {0}', spanText(durationMs(span) ?? 0));
   };
-  const periodText = (period: string) => (period === '' ? translate('Paused') : translate('Every {0}', period));
+  const periodText = (period: string) =>
+    durationMs(period) === undefined ? translate('Paused') : translate('Every {0}', spanText(durationMs(period) ?? 0));
   return [
     select(
       translate('Time range'),
