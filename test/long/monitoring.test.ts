@@ -88,26 +88,20 @@ it('fills the four dashboards from a real Prometheus that scrapes the lab', asyn
   const caFile = path.join(folder, 'lab ca.crt');
   writeFileSync(caFile, session.credentials.certificateAuthority ?? '');
   writeFileSync(path.join(folder, 'prometheus.yml'), prometheusLines(access, caFile));
-  // It reads its configuration first, and then ends because of the address.
-  const { stderr } = spawnSync(
-    'prometheus',
-    ['--config.file=prometheus.yml', '--storage.tsdb.path=data', '--web.listen-address=no:port'],
-    { cwd: folder, encoding: 'utf8' },
-  );
-  skip(
-    stderr.includes('kubernetes_sd_configs not found'),
-    'this prometheus was built without discovery for Kubernetes',
-  );
   const address = `127.0.0.1:${await freePort()}`;
   const child = spawn(
     'prometheus',
     ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`],
-    { cwd: folder, stdio: 'ignore' },
+    { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] },
   );
-  const ended = once(child, 'exit');
+  const ended = once(child, 'close');
+  let log = '';
+  child.stderr.on('data', (text) => (log += text));
   const ask: Ask = async (below, parameters) =>
     (await fetch(`http://${address}/api/v1/${below}?${new URLSearchParams(parameters)}`)).json();
   try {
+    await expect.poll(() => log, patience).toMatch(/ready to receive|Error loading config/);
+    skip(log.includes('kubernetes_sd_configs not found'), 'this prometheus was built without discovery for Kubernetes');
     await expect.poll(() => emptyPanels(ask), patience).toEqual(quietPanels);
     expect(await ask('query', { query: 'up == 0' })).toMatchObject({ data: { result: [] } });
   } finally {

@@ -15,6 +15,8 @@ import { type Tab, tabList, type Times, timeControls } from './tools.ts';
 const retryMs = 2000;
 /** Grafana's own lower limit. */
 const refreshMsMin = 5000;
+/** A timer with a much longer delay would run at once. */
+const refreshMsMax = 86_400_000;
 /** A clock that differs from this machine's by more is pointed out. */
 const skewMsMax = 60_000;
 
@@ -148,7 +150,11 @@ export class Page {
     };
     const periodMs = durationMs(this.times.refresh);
     this.load(turn).then(
-      () => finish(this.tab === 'board' ? this.shelf.problem : '', periodMs && Math.max(periodMs, refreshMsMin)),
+      () =>
+        finish(
+          this.tab === 'board' ? this.shelf.problem : '',
+          periodMs === undefined ? undefined : Math.min(Math.max(periodMs, refreshMsMin), refreshMsMax),
+        ),
       (error) => finish(translate('Prometheus does not answer yet: {0}', messageOf(error)), retryMs),
     );
   };
