@@ -122,9 +122,13 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await runCommand(page, 'Notifications: Clear All Notifications');
     });
     await step('an open object is saved only to its own cluster, after a question', async () => {
-      await lens('2/2 ready').click();
-      await page.locator('.view-line', { hasText: 'progressDeadlineSeconds' }).click();
-      for (const key of ['ArrowDown', 'End', 'Backspace', '3']) await page.keyboard.press(key);
+      await row('Deployments').click();
+      await row(/^shop.*2\/2/).click();
+      await page
+        .locator('.monaco-editor[data-uri^="drydock:"] .view-line', { hasText: /^\s*replicas:\s2/ })
+        .first()
+        .click();
+      for (const key of ['End', 'Backspace', '3']) await page.keyboard.press(key);
       await choose('team-shop');
       await status('team-shop · team').waitFor();
       await runCommand(page, 'File: Save');
@@ -137,13 +141,15 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await answer('production: Change Deployment shop?', 'Change');
       await page.locator('.tab.dirty').waitFor({ state: 'detached' });
       assert.equal(await replicas(), 3);
-      await openFile(page, 'shop.yaml');
     });
     await step('a guest who logs in with a plugin works in one namespace', async () => {
+      await runCommand(page, 'View: Close All Editors');
+      await openFile(page, 'shop.yaml');
       await choose('team-shop');
       await row('no permission').waitFor();
-      await lens('Apply to team-shop').click();
+      await runCommand(page, 'Drydock: Apply');
       await answer('Namespace team', 'Apply');
+      await runCommand(page, 'Drydock: Open Graph');
       await webviewWith(page, '.pod.ready');
       await setTheme(page, 'Light Modern');
       await picture('73-one-namespace');
