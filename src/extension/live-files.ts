@@ -9,9 +9,10 @@ import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ServedResource } from './discovery.ts';
 import { t } from './l10n.ts';
 import type { LanguageService } from './language-service.ts';
+import { findResource, readDirectory } from './live-folders.ts';
 import { resourceKey } from './object-store.ts';
 import { inContext, type ObjectPath, objectPath, parseObjectPath, splitContext } from './object-uri.ts';
-import { type ClusterSession, isWhole, listSome } from './session.ts';
+import { type ClusterSession, isWhole } from './session.ts';
 
 /** The URI scheme of live objects. */
 const liveScheme = 'drydock';
@@ -282,39 +283,4 @@ export function forEditing(object: KubernetesObject): KubernetesObject {
   const { managedFields: _, ...metadata } = object.metadata;
   const { apiVersion, kind, ...rest } = object;
   return { apiVersion, kind, ...rest, metadata } as KubernetesObject;
-}
-
-function findResource(
-  session: ClusterSession,
-  path: { readonly resource: string; readonly group: string },
-): ServedResource | undefined {
-  return session.discovery.resources.find(
-    (resource) => resource.resource === path.resource && resource.group === path.group,
-  );
-}
-
-async function readDirectory(session: ClusterSession, path: ObjectPath): Promise<[string, vscode.FileType][]> {
-  const folder = (name: string): [string, vscode.FileType] => [encodeURIComponent(name), vscode.FileType.Directory];
-  switch (path.kind) {
-    case 'root':
-      return [folder('cluster'), folder('namespaces')];
-    case 'namespaces': {
-      const namespaces = await listSome(session, await session.resourceOf({ apiVersion: 'v1', kind: 'Namespace' }));
-      return namespaces.items.map((item) => folder(item.metadata.name ?? ''));
-    }
-    case 'scope':
-      return session.discovery.resources
-        .filter((resource) => resource.verbs.has('list') && resource.namespaced === (path.namespace !== undefined))
-        .map((resource) =>
-          folder(resource.group === '' ? resource.resource : `${resource.resource}.${resource.group}`),
-        );
-    case 'resource': {
-      const resource = findResource(session, path);
-      if (resource === undefined) return [];
-      const list = await listSome(session, resource, path.namespace);
-      return list.items.map((item) => [`${encodeURIComponent(item.metadata.name ?? '')}.yaml`, vscode.FileType.File]);
-    }
-    case 'object':
-      return [];
-  }
 }
