@@ -72,6 +72,10 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await runCommand(page, 'Drydock: Choose Cluster');
       await pick(name).click();
     };
+    const save = async () => {
+      await page.locator('.tab.dirty').click();
+      await page.keyboard.press('Control+s');
+    };
     const deployments = admin.client.resource(resourceRefs.Deployment);
     const replicas = async () => (await deployments.list({ namespace: 'default' })).items[0]?.spec.replicas;
 
@@ -131,13 +135,13 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       for (const key of ['End', 'Backspace', '3']) await page.keyboard.press(key);
       await choose('team-shop');
       await status('team-shop · team').waitFor();
-      await runCommand(page, 'File: Save');
+      await save();
       await toast('This file belongs to the cluster production.').waitFor();
       await runCommand(page, 'Notifications: Clear All Notifications');
       await choose('production');
       await row('kube-system').waitFor();
       assert.equal(await replicas(), 2);
-      await runCommand(page, 'File: Save');
+      await save();
       await answer('production: Change Deployment shop?', 'Change');
       await page.locator('.tab.dirty').waitFor({ state: 'detached' });
       assert.equal(await replicas(), 3);
