@@ -55,8 +55,8 @@ export async function workflowWalk(walk: Walk): Promise<void> {
       await logged('Workflow Release succeeded');
       assert.match(readFileSync(path.join(folder, 'k8s', 'deployment.yaml'), 'utf8'), /ghcr.io\/learner\/shop:/);
       await picture('71-workflow');
-      await page.locator('.part.panel .monaco-list-row', { hasText: 'Commit the new tag' }).first().click();
-      await logged('main -> main');
+      await page.locator('.part.panel .monaco-list-row', { hasText: 'Run npm test' }).first().click();
+      await logged('The greeting names the shop.');
       await picture('72-workflow-step');
     });
     await step('what the lab lacks is told on its line', async () => {
