@@ -1,5 +1,5 @@
 import type { Disposable } from '../base/index.ts';
-import type { Store } from '../etcd/index.ts';
+import { isSharedStore, type Store } from '../etcd/index.ts';
 import type { Clock } from '../world/index.ts';
 import type { WatchCache } from './watchcache/index.ts';
 
@@ -41,7 +41,7 @@ export function startCompaction({ store, watchCache, clock }: CompactionOptions)
         const { compactRevision } = store.status();
         if (wantedRevision <= compactRevision || disposal.signal.aborted) break;
         // Others may have compacted a shared store without our knowledge. Small steps would all be refused.
-        const step = store.confirm === undefined ? revisionsPerStep : Number.POSITIVE_INFINITY;
+        const step = isSharedStore(store) ? Number.POSITIVE_INFINITY : revisionsPerStep;
         await store.compact(Math.min(wantedRevision, compactRevision + step));
         await clock.sleep(0, disposal.signal);
       }

@@ -1,103 +1,98 @@
 import { DisposableStore } from '../base/index.ts';
-import { builtinResources, useExpressionCompiler } from '../api/index.ts';
-import type { Clock, Random } from '../world/index.ts';
+import { useExpressionCompiler } from '../api/index.ts';
 import type { Transport } from '../client/index.ts';
 import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler } from './admission/index.ts';
 import { createAggregator } from './aggregator/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
-import { CustomResources, withRuleChecks } from './apiextensions/index.ts';
+import { CustomResources } from './apiextensions/index.ts';
 import type { UserInfo } from './attributes.ts';
-import { Impersonator } from './authentication/index.ts';
-import { createAuthorizers } from './authorizers.ts';
-import { bootstrap, keepKubernetesService } from './bootstrap/index.ts';
+import { Impersonator, type TokenChain } from './authentication/index.ts';
 import { infoOf } from './call.ts';
-import { startCompaction } from './compaction.ts';
-import { encryptingStore, noEncryption } from './encryption/index.ts';
 import { createEntrance } from './entrance.ts';
-import { EventExpiry } from './event-expiry.ts';
 import { FlowControl, ObjectStatistics } from './flowcontrol/index.ts';
-import { Freshness } from './freshness.ts';
+import { createFoundation, type Foundation } from './foundation.ts';
 import { metricsServer } from './metricsserver/index.ts';
-import { moveOldKeys } from './old-keys.ts';
-import { noOutbound } from './outbound.ts';
-import { createRecords } from './records.ts';
+import { createRecords, type Records } from './records.ts';
 import { admitConnection } from './registry/admit-connection.ts';
 import { forgetWriteFailure, writeFailureOf } from './registry/commit.ts';
 import { withEtcd } from './registry/component-statuses.ts';
 import { defaultWriteHooks } from './registry/default-write-hooks.ts';
 import type { RegistryDeps } from './registry/deps.ts';
 import { PastReads } from './registry/past-reads.ts';
-import { AddressKeeper } from './registry/services/address-keeper.ts';
-import { numberToIp, parseIpRange } from './registry/services/ip-range.ts';
 import { specialHandlers } from './registry/special.ts';
-import { type CacheOf, Endpoints } from './resource-table.ts';
 import type { ApiServer } from './server.ts';
-import { aggregationHooks, bootstrapHooks, flowControlHooks } from './start-hooks.ts';
+import { startUp } from './start-up.ts';
 import { createTokenChain } from './token-authenticators.ts';
-import { WatchCache } from './watchcache/index.ts';
-import { createWebhookClient } from './webhook-client.ts';
 
-/** The default of clusters that kubeadm creates. */
-const defaultServiceRange = '10.96.0.0/12';
 const flowcontrol = 'flowcontrol.apiserver.k8s.io';
-const defaultAudience = 'https://kubernetes.default.svc.cluster.local';
 /** The API server's own identity. Kubernetes: system:apiserver. */
 const loopbackUser: UserInfo = { name: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
 
 /** Builds an API server on a store. It reads nothing before start(). */
 export function createApiServer(options: ApiServerOptions): ApiServer {
   useExpressionCompiler(policyExpressionCompiler);
-  const { world, encryption } = options;
-  const store = encryption === undefined ? options.store : encryptingStore(options.store, encryption);
-  const { clock, random } = world;
-  const { machineClock = clock } = options;
-  const { onProblem = () => undefined } = options;
-  const watchCache = new WatchCache(store, clock, onProblem);
-  const freshness = new Freshness(store, watchCache, machineClock);
-  const endpoints = new Endpoints(watchCache, encryption ?? noEncryption);
-  for (const definition of options.resources ?? builtinResources) endpoints.add(withRuleChecks(definition));
-  const cacheOf: CacheOf = (group, resource) => endpoints.cacheOf(group, resource);
-  const pods = cacheOf('', 'pods');
-  const services = cacheOf('', 'services');
-  const serviceRange = parseIpRange(options.serviceRange ?? defaultServiceRange);
-  /** The server's own connection to itself. */
-  const transport = (): Transport => path.transportFor(loopbackUser);
-
-  const authorizers = createAuthorizers(cacheOf);
-  const {
-    authorize,
-    checkAllowed,
-    rbac,
-    rbacSources: { roles, clusterRoles },
-    node,
-  } = authorizers;
-
-  const { tokenSigner } = options;
-  const outbound = options.outbound ?? noOutbound;
-  const audiences = options.audiences ?? [tokenSigner?.issuer ?? defaultAudience];
-  const tokenChain = createTokenChain({
-    options,
-    clock,
-    machineClock,
-    outbound,
-    cacheOf,
-    foldersOfRights: (user) => rbac.foldersOfRights(user),
-    audiences,
-    transport,
-  });
+  const transport = (): Transport => entrance.transportFor(loopbackUser);
+  const foundation = createFoundation(options, transport);
+  const { store, clock, onProblem, watchCache, freshness, endpoints, cacheOf } = foundation;
+  const { authorize, checkAllowed } = foundation.authorizers;
+  const tokenChain = createTokenChain(foundation);
   const impersonator = new Impersonator(authorize);
-
-  const webhooks = createWebhookClient(outbound, services);
   const aggregator = createAggregator({
     clock,
-    outbound,
+    outbound: foundation.outbound,
     resources: endpoints,
     cacheOf,
     transport,
-    catchUp: () => path.catchUp?.(),
+    catchUp: () => entrance.catchUp?.(),
     builtIn: options.metricsServers ?? new Map(),
   });
-  const registry: RegistryDeps = {
+  const registry = createRegistry(foundation);
+  const records =
+    options.records ??
+    createRecords({ clock, status: () => store.status(), momentsDisk: options.momentsDisk, onProblem });
+  const entrance = createEntrance({
+    ...records,
+    registry,
+    endpoints,
+    special: createSpecialHandlers(foundation, records, tokenChain),
+    aggregator,
+    checkAllowed,
+    whenServed: () => customResources?.whenServed(),
+  });
+  const customResources = createCustomResources(foundation);
+  const flowControl = options.priorityAndFairness === false ? undefined : createFlowControl(foundation);
+  const running = new DisposableStore();
+  const hooks: string[] = [];
+  return {
+    start: () => startUp(foundation, { ...records, aggregator, customResources, flowControl }, running, hooks),
+    stop() {
+      if (options.records === undefined) records.moments.stop();
+      customResources?.stop();
+      running.dispose();
+      watchCache.stop();
+      freshness.stop();
+      forgetWriteFailure(store);
+    },
+    ...entrance,
+    authorize,
+    admitConnection: (user, { options: connectOptions, ...target }) =>
+      admitConnection(registry, endpoints, user, target, connectOptions),
+    writeFailure: () => writeFailureOf(store),
+    authenticateToken: (token) => tokenChain.authenticate(token),
+    impersonate: (user, wanted, attributes) => impersonator.impersonate(user, wanted, attributes),
+    resources: endpoints,
+    aggregator,
+    startHooks: () => hooks,
+    objectCounts: () => endpoints.counts(),
+    flowControl,
+  };
+}
+
+function createRegistry(foundation: Foundation): RegistryDeps {
+  const { options, store, clock, random, watchCache, freshness, endpoints, cacheOf } = foundation;
+  const { authorizers, webhooks, transport, serviceRange } = foundation;
+  const { authorize, checkAllowed } = authorizers;
+  return {
     store,
     clock,
     random,
@@ -130,10 +125,15 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       verifySignature: options.verifySignature,
     }),
   };
-  const { traces, moments } =
-    options.records ??
-    createRecords({ clock, status: () => store.status(), momentsDisk: options.momentsDisk, onProblem });
-  const special = specialHandlers({
+}
+
+function createSpecialHandlers(foundation: Foundation, { traces, moments }: Records, tokenChain: TokenChain) {
+  const { options, store, clock, endpoints, cacheOf, transport, audiences } = foundation;
+  const { authorize, rbac, node, rbacSources } = foundation.authorizers;
+  const { roles, clusterRoles } = rbacSources;
+  const { tokenSigner } = options;
+  const pods = cacheOf('', 'pods');
+  return specialHandlers({
     traces,
     labResources: options.labResources ?? new Map(),
     metrics: metricsServer({
@@ -157,120 +157,18 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
         ? undefined
         : { signer: tokenSigner, pods, secrets: cacheOf('', 'secrets'), nodes: cacheOf('', 'nodes'), audiences },
   });
-  const path = createEntrance({
-    registry,
-    endpoints,
-    special,
-    aggregator,
-    checkAllowed,
-    traces,
-    moments,
-    whenServed: () => customResources?.whenServed(),
-  });
+}
 
-  const definitions = endpoints.find('apiextensions.k8s.io', 'v1', 'customresourcedefinitions');
-  const customResources =
-    definitions === undefined
-      ? undefined
-      : new CustomResources({
-          endpoints,
-          definitions: definitions.cache,
-          transport: transport(),
-          clock,
-          webhooks,
-          newUid: () => random.uuid(),
-        });
-  const flowControl =
-    options.priorityAndFairness === false
-      ? undefined
-      : createFlowControl({ clock, random, endpoints, transport: transport() });
-  const running = new DisposableStore();
-  const hooks: string[] = [];
-  return {
-    async start() {
-      running.add(traces.addServer(watchCache));
-      await freshness.persistently(async () => {
-        await freshness.confirm();
-        await moveOldKeys(options.store);
-        await watchCache.start();
-      });
-      const keeper = new AddressKeeper({
-        store,
-        clock,
-        random,
-        services,
-        addresses: cacheOf('networking.k8s.io', 'ipaddresses'),
-      });
-      running.add({ dispose: () => keeper.stop() });
-      hooks.push('informer-sync');
-      if (customResources !== undefined) {
-        await customResources.start();
-        hooks.push('poststarthook/start-apiextensions-controllers', 'poststarthook/crd-informer-synced');
-      }
-      const bootstrapOptions = {
-        transport: transport(),
-        store,
-        clock,
-        random,
-        endpoints,
-        address: options.address,
-        kubernetesIp: numberToIp(serviceRange.base + 1),
-        serviceRange: serviceRange.cidr,
-        clientCa: options.clientCa ?? '',
-        requestHeaderCa: options.frontProxyCa ?? '',
-        isEmpty: () => watchCache.isEmpty(),
-        catchUp: () => (freshness.isShared ? freshness.catchUp() : undefined),
-        onProblem,
-      };
-      await freshness.persistently(() => bootstrap(bootstrapOptions));
-      running.add(keepKubernetesService(services, bootstrapOptions));
-      moments.follow(pods, cacheOf('', 'nodes'));
-      const expiry = new EventExpiry({ events: cacheOf('', 'events'), pods, store, clock });
-      expiry.start();
-      running.add({ dispose: () => expiry.stop() });
-      running.add(startCompaction({ store, watchCache, clock: machineClock }));
-      running.add(aggregator.start(options.checksApiServices !== false));
-      hooks.push(...bootstrapHooks, ...aggregationHooks);
-      if (flowControl !== undefined) {
-        running.add(flowControl.start());
-        hooks.push(...flowControlHooks);
-      }
-    },
-    stop() {
-      if (options.records === undefined) moments.stop();
-      customResources?.stop();
-      running.dispose();
-      watchCache.stop();
-      freshness.stop();
-      forgetWriteFailure(store);
-    },
-    ...path,
-    authorize,
-    admitConnection: (user, { options: connectOptions, ...target }) =>
-      admitConnection(registry, endpoints, user, target, connectOptions),
-    writeFailure: () => writeFailureOf(store),
-    authenticateToken: (token) => tokenChain.authenticate(token),
-    impersonate: (user, wanted, attributes) => impersonator.impersonate(user, wanted, attributes),
-    resources: endpoints,
-    aggregator,
-    startHooks: () => hooks,
-    objectCounts: () => endpoints.counts(),
-    ...(flowControl === undefined ? {} : { flowControl }),
-  };
+/** Returns undefined if CustomResourceDefinitions are not served. */
+function createCustomResources({ endpoints, transport, clock, random, webhooks }: Foundation) {
+  const definitions = endpoints.find('apiextensions.k8s.io', 'v1', 'customresourcedefinitions')?.cache;
+  if (definitions === undefined) return undefined;
+  const newUid = () => random.uuid();
+  return new CustomResources({ endpoints, definitions, transport: transport(), clock, webhooks, newUid });
 }
 
 /** Returns undefined if FlowSchema and PriorityLevelConfiguration are not served. */
-function createFlowControl({
-  clock,
-  random,
-  endpoints,
-  transport,
-}: {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly endpoints: Endpoints;
-  readonly transport: Transport;
-}): FlowControl | undefined {
+function createFlowControl({ clock, random, endpoints, transport }: Foundation): FlowControl | undefined {
   const flowSchemas = endpoints.cacheOfAny(flowcontrol, 'flowschemas');
   const priorityLevels = endpoints.cacheOfAny(flowcontrol, 'prioritylevelconfigurations');
   if (flowSchemas === undefined || priorityLevels === undefined) return undefined;
@@ -279,5 +177,5 @@ function createFlowControl({
     const cache = endpoints.cacheOfAny(group, resource);
     return cache === undefined ? undefined : statistics.of(cache);
   };
-  return new FlowControl({ clock, random, flowSchemas, priorityLevels, transport, stats });
+  return new FlowControl({ clock, random, flowSchemas, priorityLevels, transport: transport(), stats });
 }

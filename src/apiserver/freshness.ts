@@ -1,8 +1,8 @@
 import { createDeferred } from '../base/index.ts';
-import { newStatusError, StatusError } from '../api/index.ts';
-import type { Store } from '../etcd/index.ts';
+import { newStatusError, type StatusError } from '../api/index.ts';
+import { isSharedStore, type Store } from '../etcd/index.ts';
 import type { Clock } from '../world/index.ts';
-import { newTooLargeRevision, storeFailure } from './store-errors.ts';
+import { isWorthWaiting, newTooLargeRevision, storeFailure } from './store-errors.ts';
 import type { WatchCache } from './watchcache/index.ts';
 
 /** The caches may need this long for a revision that the store has. etcd gives a request the same time. */
@@ -26,7 +26,7 @@ export class Freshness {
 
   /** False if this server sees each write at once. Then nobody needs the other methods. */
   get isShared(): boolean {
-    return this.store.confirm !== undefined;
+    return isSharedStore(this.store);
   }
 
   /** Waits until the caches have every write that anybody was told of. Rejects with a StatusError without a quorum. */
@@ -67,7 +67,7 @@ export class Freshness {
       try {
         return await this.untilStopped(step());
       } catch (error) {
-        if (this.watchCache.isStopped || !isPassing(storeFailure(error))) throw error;
+        if (this.watchCache.isStopped || !isWorthWaiting(error)) throw error;
         await this.untilStopped(this.clock.sleep(retryMs, this.stopping.signal));
       }
     }
@@ -78,16 +78,6 @@ export class Freshness {
     this.waiting.clear();
     this.stopping.abort();
   }
-}
-
-/** True if the store has no leader, is late or can't be reached. A full or broken store does not get well by waiting. */
-function isPassing(error: unknown): boolean {
-  if (!(error instanceof StatusError)) return false;
-  return (
-    error.code === 429 ||
-    error.code === 504 ||
-    /^etcdserver: (no leader|request timed out|leader changed)/.test(error.message)
-  );
 }
 
 /** The answer of a server that has stopped. Kubernetes: filters/waitgroup.go. */

@@ -1,7 +1,7 @@
 import { type Disposable, toDisposable } from '../base/index.ts';
 import type { NewCall } from './call.ts';
 import type { Freshness } from './freshness.ts';
-import { isNumberTaken } from './registry/services/shared-ranges.ts';
+import { NumberTakenError } from './registry/services/shared-ranges.ts';
 import type { Endpoints } from './resource-table.ts';
 import type { WatchCache } from './watchcache/index.ts';
 
@@ -49,7 +49,7 @@ export function sharedEntrance({ freshness, watchCache, endpoints, whenServed }:
         try {
           return await run(call, failure);
         } catch (error) {
-          if (!isNumberTaken(error) || attempt === attemptsMax) throw error;
+          if (!(error instanceof NumberTakenError) || attempt === attemptsMax) throw error;
           call.warnings = undefined;
         }
       }

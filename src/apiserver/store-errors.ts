@@ -1,11 +1,16 @@
-import { newStatusError, type StatusError } from '../api/index.ts';
+import { newStatusError, StatusError } from '../api/index.ts';
 import { StoreError, storeErrorOf } from '../etcd/index.ts';
 import { newTooLarge } from './registry/size.ts';
 
+/** The members of etcd can't agree now. Clients get it as an ordinary 500. */
+class NoQuorumError extends StatusError {}
+
 /** The client's error message if the store fails. Kubernetes: storeerr.InterpretUpdateError and etcd's own texts. */
-export function storeFailure(error: unknown): StatusError | unknown {
+export function storeFailure(error: unknown): unknown {
   if (!(error instanceof StoreError)) return error;
   if (error.code === 'too-large') return newTooLarge();
+  if (error.code === 'no-leader' || error.code === 'timed-out' || error.code === 'leader-changed')
+    return new NoQuorumError({ status: 'Failure', message: error.message, code: 500 });
   if (error.code === 'compacted')
     return newStatusError(410, 'Expired', 'etcdserver: mvcc: required revision has been compacted');
   if (error.code === 'future-revision')
@@ -17,6 +22,12 @@ export function storeFailure(error: unknown): StatusError | unknown {
     return newStatusError(503, 'ServiceUnavailable', text, { causes: [{ message: error.message }] });
   }
   return newStatusError(500, '', error.message);
+}
+
+/** True if the store has no leader, is late or can't be reached. A full or broken store does not get well by waiting. */
+export function isWorthWaiting(error: unknown): boolean {
+  const failure = storeFailure(error);
+  return failure instanceof NoQuorumError || (failure instanceof StatusError && [429, 504].includes(failure.code));
 }
 
 /** Kubernetes: storage.NewTooLargeResourceVersionError. */

@@ -1,6 +1,3 @@
-import type { Transport } from '../client/index.ts';
-import type { Clock } from '../world/index.ts';
-import type { ApiServerOptions } from './api-server-options.ts';
 import type { UserInfo } from './attributes.ts';
 import {
   bootstrapTokenUser,
@@ -11,34 +8,12 @@ import {
   TokenChain,
   validateAuthenticationConfiguration,
 } from './authentication/index.ts';
-import type { Outbound } from './outbound.ts';
-import type { CacheOf } from './resource-table.ts';
-
-interface Sources {
-  readonly options: ApiServerOptions;
-  readonly clock: Clock;
-  /** The clock of the real machine, which other issuers use. */
-  readonly machineClock: Clock;
-  readonly outbound: Outbound;
-  readonly cacheOf: CacheOf;
-  readonly foldersOfRights: (user: UserInfo) => readonly string[];
-  /** The audiences of tokens if a request names none. */
-  readonly audiences: readonly string[];
-  /** The server's own connection to itself. */
-  readonly transport: () => Transport;
-}
+import type { Foundation } from './foundation.ts';
 
 /** The authenticators for bearer tokens, in order. Throws an Error if the configuration is wrong. */
-export function createTokenChain({
-  options,
-  clock,
-  machineClock,
-  outbound,
-  cacheOf,
-  foldersOfRights,
-  audiences,
-  transport,
-}: Sources): TokenChain {
+export function createTokenChain(foundation: Foundation): TokenChain {
+  const { options, clock, machineClock, outbound, cacheOf, authorizers, audiences, transport } = foundation;
+  const foldersOfRights = (user: UserInfo) => authorizers.rbac.foldersOfRights(user);
   const { tokenSigner, authenticationConfiguration } = options;
   const problem =
     authenticationConfiguration === undefined

@@ -18,6 +18,7 @@ export * from './json-error.ts';
 export * from './message-of.ts';
 export * from './metrics/build-info.ts';
 export * from './metrics/families.ts';
+export * from './metrics/histogram.ts';
 export * from './metrics/registry.ts';
 export * from './metrics/table.ts';
 export * from './metrics/writer.ts';

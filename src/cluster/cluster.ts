@@ -1,44 +1,29 @@
 import { DisposableStore, toDisposable } from '../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../apiserver/index.ts';
 import { type Client, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
-import { Disks } from '../containers/index.ts';
+import { createClusterLogs } from './cluster-logs.ts';
+import { startNetworkServices } from './network-services.ts';
+import { dockerResourcesOf, leadingComponentsOf, openDisks, serverSettingsOf, serviceCidr } from './part-settings.ts';
 import { installStorage } from './storage-addon.ts';
 import type { Store } from '../etcd/index.ts';
-import {
-  createNetwork,
-  createServiceCatalog,
-  LoadBalancers,
-  type Network,
-  startPolicyAgent,
-  Troubles,
-} from '../network/index.ts';
+import { createNetwork, LoadBalancers, type Network, Troubles } from '../network/index.ts';
 import { Decisions } from '../scheduler/index.ts';
 import { type AdjustableClock, createAdjustableClock, type World } from '../world/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
-import { createComponentLog } from './component-log.ts';
 import { componentPorts } from './component-ports.ts';
-import {
-  type ControlPlanes,
-  type EtcdHome,
-  leadingComponents,
-  type PlaneLogs,
-  startControlPlanes,
-} from './control-planes/index.ts';
+import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control-planes/index.ts';
 import { connectionMetrics } from './lab/connection-metrics.ts';
 import { type Damage, noDamage } from './lab/damage.ts';
 import { startLab } from './lab/index.ts';
 import { keepTime } from './lab/kept-time.ts';
 import { PacketTraces } from './lab/packet-traces.ts';
-import { createDockerLists } from './lab/shown-objects.ts';
 import { TrafficFlows } from './lab/traffic-flows.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
-import { followNetworkSettings, installNetwork } from './network-addon.ts';
-import { apiAddress, controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
+import { installNetwork } from './network-addon.ts';
+import { controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
 import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
-import { createSwitch } from './switch.ts';
 
-const serviceCidr = '10.96.0.0/12';
 const authenticated = 'system:authenticated';
 
 export interface Cluster {
@@ -67,55 +52,40 @@ export interface Cluster {
   stop(): Promise<void>;
 }
 
+interface ClusterOptions {
+  readonly world: World;
+  /** With a store of the lab's own, more control planes keep their data in memory. */
+  readonly store: Store | EtcdHome;
+  readonly spec: ClusterSpec;
+}
+
 const admin: UserInfo = { name: 'kubernetes-admin', groups: ['system:masters', authenticated] };
 /** Carries out the lab's own objects, such as faults. */
 const labUser: UserInfo = { name: 'system:lab', groups: ['system:masters', authenticated] };
 
 /** Makes a cluster from a world and a store, and starts it. Resolves when the API answers. */
-export async function startCluster({
-  world: machineWorld,
-  store,
-  spec,
-}: {
-  readonly world: World;
-  /** With a store of the lab's own, more control planes keep their data in memory. */
-  readonly store: Store | EtcdHome;
-  readonly spec: ClusterSpec;
-}): Promise<Cluster> {
-  const clock = createAdjustableClock(machineWorld.clock);
+export async function startCluster({ world: machineWorld, store, spec }: ClusterOptions): Promise<Cluster> {
+  const machineClock = machineWorld.clock;
+  const clock = createAdjustableClock(machineClock);
   const world = { ...machineWorld, clock };
   const components = new DisposableStore();
   const keptTime =
     spec.clockDisk &&
     components.add(
-      await keepTime(spec.clockDisk, clock, machineWorld.clock, (error) =>
+      await keepTime(spec.clockDisk, clock, machineClock, (error) =>
         spec.log?.(`the time that was gained can't be kept: ${String(error)}`),
       ),
     );
-  const log = (component: string) => createComponentLog(component, world.clock, spec.log ?? (() => undefined));
-  const logs = {
-    dns: createComponentLog(undefined, clock, () => undefined), // its own format, and maybe a line for each question
-    proxy: log('kube-proxy'),
-  };
-  const planeLogs: PlaneLogs[] = [];
-  const logsOf = (number: number) => {
-    const own = (component: string) => log(number === 1 ? component : `${component}-${number}`);
-    return (planeLogs[number] ??= {
-      etcd: own('etcd'),
-      'kube-apiserver': own('kube-apiserver'),
-      'kube-controller-manager': own('kube-controller-manager'),
-      'kube-scheduler': own('kube-scheduler'),
-    });
-  };
+  const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
   const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
   const outbound = spec.outbound?.(network);
   const decisions = new Decisions();
-  const trafficFlows = components.add(new TrafficFlows(network, clock, machineWorld.clock));
+  const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
-    machineClock: machineWorld.clock,
+    machineClock,
     planes: () => planes,
     withoutNodes: (work) => machines.whileOff(work),
     async onRestored(revision) {
@@ -129,53 +99,33 @@ export async function startCluster({
       ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
-      ...Object.entries(spec.docker ?? createDockerLists()).map(
-        ([name, list]) => [`${name}.lab.drydock.dev`, list] as const,
-      ),
+      ...dockerResourcesOf(spec),
     ]),
     kubelets: { connect: (name) => machines.kubelets.connect(name) },
     metricsServers: connectionMetrics(network, clock, () => labClient),
-    encryption: spec.encryption,
-    components: () => spec.etcdHealth?.() ?? new Map(),
     schedulingDecisions: () => decisions,
-    ...(spec.momentsDisk === undefined ? {} : { momentsDisk: spec.momentsDisk }),
     ...(outbound === undefined ? {} : { outbound }),
-    ...(spec.frontProxyCa === undefined ? {} : { frontProxyCa: spec.frontProxyCa }),
-    address: apiAddress,
-    serviceRange: serviceCidr,
-    // Courses are written for kind and minikube, where pods get no zone label. `kubectl expose pod` would select by it.
-    admission: { podTopologyLabels: false },
-    ...spec.authentication,
-    ...(spec.tokenSigner === undefined ? {} : { tokenSigner: spec.tokenSigner }),
-    ...(spec.verifySignature === undefined ? {} : { verifySignature: spec.verifySignature }),
-    ...(spec.authorityPem === undefined ? {} : { clientCa: spec.authorityPem }),
+    ...serverSettingsOf(spec),
   };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
-  const {
-    planes,
-    moments,
-    stop: stopPlanes,
-  } = await startControlPlanes({
-    world: { clock, machineClock: machineWorld.clock, random: world.random },
+  const started = await startControlPlanes({
+    world: { clock, machineClock, random: world.random },
     store,
     count: spec.controlPlanes,
     checkStore: spec.checkStore,
     apiServer: serverOptions,
     node: controlPlaneNode,
-    logsOf,
+    logsOf: logs.ofPlane,
     overTransport,
   }).catch((error: unknown) => {
     components.dispose();
     throw error;
   });
+  const { planes, moments } = started;
   const { apiServer } = planes;
   const labClient: Client = createClient(apiServer.transportFor(labUser));
 
-  const onDiskError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
-  const onDamage = (text: string) => spec.log?.(`in the folder volumes, ${text}`);
-  const disks = new Disks(
-    spec.volumesDisk && { disk: spec.volumesDisk, clock: machineWorld.clock, onError: onDiskError, onDamage },
-  );
+  const disks = openDisks(spec, machineClock);
   await installStorage(labClient);
 
   const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
@@ -183,52 +133,23 @@ export async function startCluster({
   const troubles = new Troubles<Damage>(clock);
   components.add(toDisposable(() => troubles.set(undefined)));
   const proxyTransport = transportAs('system:kube-proxy');
-  const catalog = components.add(
-    createServiceCatalog({
-      transport: proxyTransport,
-      world,
-      machineIp: network.machineIp,
-      onError: (error) => logs.proxy.error(String(error)),
-    }),
-  );
-  if (spec.systemPods !== false)
-    components.add(
-      followNetworkSettings({ client: labClient, clock, network, catalog, dnsLog: logs.dns, proxyLog: logs.proxy }),
-    );
-  components.add(
-    startPolicyAgent({
-      transport: transportAs('system:network-policy'),
-      world,
-      network,
-      onChange: () => trafficFlows.judgeAgain(),
-      onError: (error) => spec.log?.(`network-policy: ${String(error)}`),
-    }),
-  );
-  const dns = components.add(
-    createSwitch(() => {
-      network.serveDns(catalog, (line) => logs.dns.info(line));
-      return toDisposable(() => network.serveDns(undefined));
-    }),
-  );
-  const leading = leadingComponents({
+  const { catalog, dns } = startNetworkServices(components, {
     world,
-    controllers: {
-      rootCertificatePem: spec.authorityPem ?? '',
-      loadBalancers,
-      clusterCidr,
-      repoServer: spec.repoServer,
-      disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
-      ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
-      ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
-    },
-    scheduler: { strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated', decisions },
+    spec,
+    network,
+    logs,
+    labClient,
+    proxyTransport,
+    policyTransport: transportAs('system:network-policy'),
+    onPolicyChange: () => trafficFlows.judgeAgain(),
   });
+  const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions });
   planes.run(leading);
   components.add(toDisposable(() => planes.run({})));
 
   const machines = createMachines({
     world,
-    machineClock: machineWorld.clock,
+    machineClock,
     spec,
     network,
     disks,
@@ -262,7 +183,7 @@ export async function startCluster({
       startLab({
         client: labClient,
         clock,
-        machineClock: machineWorld.clock,
+        machineClock,
         onSpeed: () => keptTime?.save(),
         apply: applyDamage,
         fillMemory: machines.fillMemory,
@@ -287,7 +208,7 @@ export async function startCluster({
       isStopping = true;
       await machines.stopAll();
       components.dispose();
-      await stopPlanes();
+      await started.stop();
       await disks.close();
     },
   };

@@ -1,6 +1,8 @@
 import type { ByteDuplex, ByteReader, ByteWriter, Disposable } from '../base/index.ts';
 import type { Traffic } from '../network/index.ts';
 import type { Volume } from './files/volume.ts';
+import type { Privileges } from './process/capabilities.ts';
+import type { RunAs } from './process/user.ts';
 
 /**
  * The interface of the container runtime for the kubelet: pod sandboxes and containers. Kubernetes: the CRI,
@@ -148,7 +150,7 @@ export interface ContainerConfig extends ContainerLimits {
   readonly terminationMessagePath: string;
   readonly readOnlyRootFilesystem: boolean;
   /** The user and the groups of the container's processes. Default: those of the image. */
-  readonly runAs?: { readonly uid?: number; readonly gid?: number; readonly groups: readonly number[] };
+  readonly runAs?: RunAs;
   /** Default: containerd's capabilities. */
   readonly privileges?: Privileges;
   /** The id of a container whose processes this one sees. */
@@ -159,16 +161,6 @@ export interface ContainerConfig extends ContainerLimits {
   readonly layer?: Volume;
   /** For Docker: takes the output instead of the log. The program waits for the result. */
   readonly onOutput?: (stream: 'stdout' | 'stderr', chunk: Uint8Array) => Promise<void> | undefined;
-}
-
-/** What the processes of a container may do. */
-export interface Privileges {
-  readonly isPrivileged: boolean;
-  /** Capabilities without CAP_, or ALL. */
-  readonly add: readonly string[];
-  readonly drop: readonly string[];
-  /** True if a program with the setuid bit does not get the rights of its owner. */
-  readonly noNewPrivileges: boolean;
 }
 
 /**

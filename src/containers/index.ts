@@ -1,7 +1,9 @@
 export * from './cri.ts';
 export { untrustedText } from './process/node-process.ts';
 export { fetchNodeVersion } from './process/node-versions.ts';
-export { type RuntimeOptions, type RuntimeSpec, createRuntime } from './runtime.ts';
+export type { Privileges } from './process/capabilities.ts';
+export { createRuntime } from './create-runtime.ts';
+export type { RuntimeOptions, RuntimeSpec } from './runtime-spec.ts';
 export {
   type Image,
   type ImageConfig,

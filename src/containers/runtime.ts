@@ -1,7 +1,6 @@
-import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter, messageOf } from '../base/index.ts';
-import { type Cni, NetworkError, type Traffic } from '../network/index.ts';
-import type { World } from '../world/index.ts';
-import { Container, execIn } from './container.ts';
+import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter } from '../base/index.ts';
+import { NetworkError, type Traffic } from '../network/index.ts';
+import { Container } from './container.ts';
 import {
   type ContainerConfig,
   type ContainerLimits,
@@ -10,109 +9,34 @@ import {
   type ContainerState,
   type ContainerStats,
   type ExecStreams,
-  type ImageService,
   type MachineStats,
   type PodSandbox,
   type PodSandboxConfig,
   type RuntimeService,
   RuntimeError,
 } from './cri.ts';
-import type { Machine } from './files/proc.ts';
 import { LogFiles } from './logs/log-files.ts';
 import type { Volume } from './files/volume.ts';
-import {
-  type ImageStore,
-  type StoredImage,
-  createImageService,
-  createImageStore,
-  findStoredImage,
-} from './images/node-images.ts';
-import type { Image } from './images/image.ts';
-import type { ImageReference } from './images/reference.ts';
-import type { ImageRegistry } from './images/image-registry.ts';
-import { type ProcessFiles, createNodeProgram, untrustedText } from './process/node-process.ts';
-import { fetchNodeVersion } from './process/node-versions.ts';
+import { type ImageStore, findStoredImage } from './images/node-images.ts';
+import type { User } from './process/capabilities.ts';
+import { createNodeProgram, untrustedText } from './process/node-process.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
 import { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
 import type { Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
-import { containerUser, namedUser, type User } from './process/user.ts';
-import { type FindResult, System, type SystemHost } from './process/system.ts';
+import { containerUser } from './process/user.ts';
+import { System, type SystemHost } from './process/system.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import { programs } from './programs/programs.ts';
+import { commandLine, execCommand, startMain, waitsForTrust } from './run-command.ts';
+import type { RuntimeSpec } from './runtime-spec.ts';
 import { containerFiles, pauseProcesses, type Sandbox } from './sandbox.ts';
-
-export interface RuntimeOptions {
-  /**
-   * What happens if the registry does not have an image: an error, or a container whose log says that it is a
-   * placeholder.
-   */
-  readonly unknownImages?: 'error' | 'placeholder';
-  /** Finds an image that was pushed with Docker. */
-  readonly pushedImage?: (reference: ImageReference) => Promise<Image | undefined>;
-  /** How long a pull takes if the node does not have the image, in lab time. */
-  readonly pullDelayMs?: number;
-  /**
-   * If true, PID 1 ignores signals that it does not handle, as in Linux. By default it ends, as under an init program.
-   */
-  readonly strictInit?: boolean;
-  /** Where Node.js programs get their files. Without this, they can't run. */
-  readonly processFiles?: ProcessFiles;
-}
-
-export interface RuntimeSpec {
-  readonly world: World;
-  readonly cni: Cni;
-  readonly nodeName: string;
-  /** The machine that containers see. */
-  readonly machine: Machine;
-  /** One registry for the whole cluster. */
-  readonly registry: ImageRegistry;
-  /** The images on the node. Default: a new, empty store. */
-  readonly images?: ImageStore;
-  readonly options?: RuntimeOptions;
-}
-
-/** Creates the container runtime of one node. Kubernetes: containerd behind the CRI. */
-export function createRuntime(spec: RuntimeSpec): {
-  readonly runtime: RuntimeService;
-  readonly images: ImageService;
-  /** For Docker, which also sends signals and lists processes. Throws RuntimeError NotFound. */
-  readonly containerOf: (containerId: string) => Container;
-  /**
-   * Kills the first running container of a pod as if it had filled its memory. Returns its name, or undefined if none
-   * is running.
-   */
-  readonly fillMemory: (podUid: string) => string | undefined;
-} {
-  const store = spec.images ?? createImageStore();
-  const images = createImageService({
-    clock: spec.world.clock,
-    registry: spec.registry,
-    store,
-    pushedImage: spec.options?.pushedImage,
-    unknownImages: spec.options?.unknownImages ?? 'error',
-    pullDelayMs: spec.options?.pullDelayMs ?? 0,
-    async fetchNode(reference, version) {
-      const files = spec.options?.processFiles;
-      const note = await fetchNodeVersion(files?.packages, reference, version);
-      if (note !== undefined)
-        files?.onVersionNote?.(`${spec.nodeName} pulled node:${reference.tag ?? version}. ${note}`);
-    },
-  });
-  const runtime = new Runtime(spec, store);
-  return {
-    runtime,
-    images,
-    containerOf: (id) => runtime.container(id),
-    fillMemory: (podUid) => runtime.fillMemory(podUid),
-  };
-}
 
 const sharedUser = createSharing<User>();
 
-class Runtime implements RuntimeService {
+/** The sandboxes and containers of one node. */
+export class Runtime implements RuntimeService {
   private readonly spec: RuntimeSpec;
   private readonly store: ImageStore;
   private readonly host: SystemHost;
@@ -129,19 +53,7 @@ class Runtime implements RuntimeService {
     this.spec = spec;
     this.store = store;
     this.nodeProgram = createNodeProgram(spec.world, spec.options?.processFiles);
-    const ownPrograms = new Map([
-      ...createNpmPrograms(spec.options?.processFiles?.packages),
-      ['node', this.nodeProgram],
-      [
-        'postgres',
-        lazyProgram(async () =>
-          (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(
-            spec.world,
-            spec.options?.processFiles,
-          ),
-        ),
-      ],
-    ]);
+    const ownPrograms = programsOfNode(spec, this.nodeProgram);
     const bootedAtMs = spec.world.clock.nowMs();
     this.host = {
       clock: spec.world.clock,
@@ -264,7 +176,7 @@ class Runtime implements RuntimeService {
       system,
       events: this.events,
     });
-    if (this.waitsForTrust(container)) throw new RuntimeError('Untrusted', untrustedText);
+    if (waitsForTrust(container, this.nodeProgram)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
     sandbox.containers = sandbox.containers.concat(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
@@ -292,27 +204,7 @@ class Runtime implements RuntimeService {
       throw new RuntimeError('CannotRun', `container "${containerId}" is in ${stateName(container.state)} state`);
     if (this.sandboxes.get(container.sandboxId)?.isStopped !== false)
       throw new RuntimeError('NotFound', `sandbox "${container.sandboxId}" is not running`);
-    const args = commandLine(container.image, container.config);
-    const workingFolder = container.config.workingDir ?? container.image.image.config.workingFolder;
-    let found: FindResult;
-    try {
-      // runc creates the working folder if it does not exist.
-      if (workingFolder !== '/') {
-        const { files } = container.system;
-        files.asRoot(() => files.makeFolders(workingFolder));
-      }
-      found = container.system.findExecutable(args, searchPathOf(container), workingFolder);
-    } catch (error) {
-      const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: ${messageOf(error)}: unknown`;
-      container.failToStart(text);
-      throw new RuntimeError('CannotRun', text);
-    }
-    if ('error' in found) {
-      const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${execErrorText(args, found.error)}: unknown`;
-      container.failToStart(text);
-      throw new RuntimeError('CannotRun', text);
-    }
-    container.start(found, () => containerEnvironment(container), workingFolder);
+    startMain(container);
   }
 
   async stopContainer(containerId: string, graceMs: number): Promise<void> {
@@ -396,20 +288,7 @@ class Runtime implements RuntimeService {
         'NotRunning',
         `failed to exec in container: container is in ${stateName(container.state)} state`,
       );
-    const { system: own } = container;
-    const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
-    const environment = new Map([...containerEnvironment(container, io.tty, system), ...(io.environment ?? [])]);
-    const workingFolder = io.workingFolder ?? container.config.workingDir ?? container.image.image.config.workingFolder;
-    const found = container.system.findExecutable(command, environment.get('PATH'), workingFolder);
-    if ('error' in found) {
-      throw new RuntimeError(
-        'CommandNotFound',
-        `failed to exec in container: failed to start exec "${this.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
-      );
-    }
-    if (found.program === this.nodeProgram && !container.isTrustedFor(io))
-      throw new RuntimeError('Untrusted', untrustedText);
-    return execIn(container, system, found, environment, workingFolder, io);
+    return execCommand(container, command, io, { nodeProgram: this.nodeProgram, makeId: () => this.makeId() });
   }
 
   async attach(containerId: string, io: ExecStreams): Promise<number> {
@@ -444,22 +323,6 @@ class Runtime implements RuntimeService {
 
   // --- parts
 
-  /**
-   * True if the container would start a Node.js program that is not part of the image and may not run yet. If a script
-   * starts such a program, this is noticed only then.
-   */
-  private waitsForTrust(container: Container): boolean {
-    const { config, image, system } = container;
-    const { trust } = config;
-    if (trust === undefined || trust.isGiven()) return false;
-    const workingFolder = config.workingDir ?? image.image.config.workingFolder;
-    const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
-    return commands.some((command) => {
-      const found = system.findExecutable(command, searchPathOf(container), workingFolder);
-      return 'program' in found && found.program === this.nodeProgram;
-    });
-  }
-
   container(containerId: string): Container {
     const container = this.containers.get(containerId);
     if (container === undefined)
@@ -484,56 +347,18 @@ class Runtime implements RuntimeService {
 
   /** Makes a container id with 64 hexadecimal digits, as in containerd. */
   private makeId(): string {
-    const parts: string[] = [];
-    for (let part = 0; part < 8; part++)
-      parts.push(
-        Math.floor(this.host.random.next() * 0x1_0000_0000)
-          .toString(16)
-          .padStart(8, '0'),
-      );
-    return parts.join('');
+    const part = () => Math.floor(this.host.random.next() * 0x1_0000_0000).toString(16);
+    return Array.from({ length: 8 }, () => part().padStart(8, '0')).join('');
   }
 }
 
-function commandLine(image: StoredImage, config: ContainerConfig): readonly string[] {
-  const { entrypoint, command } = image.image.config;
-  if (image.isPlaceholder) return entrypoint;
-  if (config.command !== undefined && config.command.length > 0) return [...config.command, ...(config.args ?? [])];
-  return [...entrypoint, ...(config.args !== undefined && config.args.length > 0 ? config.args : command)];
-}
-
-function containerEnvironment(
-  container: Container,
-  tty = container.config.tty,
-  system = container.system,
-): ReadonlyMap<string, string> {
-  const { config, image } = container;
-  const environment = new Map(Object.entries(image.image.config.environment));
-  environment.set('HOSTNAME', system.hostname);
-  if (tty) environment.set('TERM', 'xterm');
-  for (const name in config.environment) environment.set(name, config.environment[name] as string);
-  if (!environment.has('HOME')) environment.set('HOME', system.spec.user.home);
-  return environment;
-}
-
-const searchPathOf = ({ config, image }: Container) =>
-  config.environment['PATH'] ?? image.image.config.environment['PATH'];
-
-/** The error texts of runc and of Go's os/exec. */
-function execErrorText(args: readonly string[], error: string): string {
-  const name = args[0] ?? '';
-  switch (error) {
-    case 'not found':
-      return `exec: "${name}": executable file not found in $PATH`;
-    case 'no such file':
-      return `exec: "${name}": stat ${name}: no such file or directory`;
-    case 'permission denied':
-      return `exec: "${name}": permission denied`;
-    case 'is a directory':
-      return `exec: "${name}": is a directory`;
-    default:
-      return `exec ${name}: exec format error`;
-  }
+/** The programs that need the machine: they run real processes. */
+function programsOfNode({ world, options }: RuntimeSpec, nodeProgram: Program): ReadonlyMap<string, Program> {
+  const files = options?.processFiles;
+  const postgres = lazyProgram(async () =>
+    (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(world, files),
+  );
+  return new Map([...createNpmPrograms(files?.packages), ['node', nodeProgram], ['postgres', postgres]]);
 }
 
 function stateName(state: ContainerState): string {

@@ -72,7 +72,7 @@ export class LeaseTimer implements Disposable {
     const look = () => {
       const leftMs = lease.endMs - this.nowMs();
       lease.timer = this.clock?.schedule(leftMs > 0 ? Math.min(Math.ceil(leftMs), waitMsMax) : retryMs, look);
-      if (leftMs <= 0) this.revoke(id).catch(() => undefined);
+      if (leftMs <= 0) this.revoke(id).catch(() => undefined); // the timer tries again
     };
     this.running.set(id, lease);
     look();

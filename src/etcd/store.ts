@@ -29,6 +29,9 @@ export interface Store {
   close(): Promise<void>;
 }
 
+/** True if others write to the store too: further members of Raft, or the clients of a real etcd. */
+export const isSharedStore = (store: Store): boolean => store.confirm !== undefined;
+
 /**
  * A value that is kept as the writer's own object. It is turned into bytes at most once, when it is first written to
  * disk or sent.

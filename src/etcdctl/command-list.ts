@@ -1,5 +1,5 @@
 import type { Flags } from '../kubectl/index.ts';
-import { type Command, command, globalFlags } from './command.ts';
+import { type Command, command } from './command.ts';
 import { alarmDisarm, alarmList, defrag, endpointHashKv, endpointHealth, endpointStatus } from './commands/endpoint.ts';
 import { compaction, del, get, put } from './commands/keys.ts';
 import { leaseGrant, leaseKeepAlive, leaseList, leaseRevoke, leaseTimeToLive } from './commands/lease.ts';
@@ -7,6 +7,7 @@ import { memberAdd, memberList, memberPromote, memberRemove, memberUpdate, moveL
 import { snapshotRestore, snapshotSave, snapshotStatus } from './commands/snapshot.ts';
 import { txn } from './commands/txn.ts';
 import { watch } from './commands/watch.ts';
+import { globalFlags } from './global-flags.ts';
 
 /** All commands by their names. The first of two words names a group. */
 export const allCommands: Readonly<Record<string, Command>> = {

@@ -1,7 +1,8 @@
 import type { Disposable } from '../base/index.ts';
 import { Code, ConnectError, connectEtcd, type EtcdClient } from '../etcd/wire/index.ts';
 import type { Machine } from '../kubectl/index.ts';
-import { EtcdctlExit, type GlobalValues, problemOf } from './command.ts';
+import { EtcdctlExit, problemOf } from './exit.ts';
+import type { GlobalValues } from './global-flags.ts';
 import { findTarget, labHint, type Target } from './target.ts';
 
 /** Many tutorials write https://[127.0.0.1]:2379. Go takes that, but it is not a URL. */

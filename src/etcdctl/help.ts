@@ -1,8 +1,8 @@
 import { formatDuration } from '../api/index.ts';
 import { ownValue } from '../base/index.ts';
 import type { Flags } from '../kubectl/index.ts';
-import { globalFlags } from './command.ts';
 import { allCommands, lackingCommands } from './command-list.ts';
+import { globalFlags } from './global-flags.ts';
 
 /** The help of a command, of a group, or of etcdctl itself (''). The form is etcdctl's, the words are ours. */
 export function helpLines(name: string): readonly string[] {

@@ -1,8 +1,8 @@
 import { type Machine, parseFlags } from '../kubectl/index.ts';
-import { type GlobalValues, globalFlags } from './command.ts';
 import { wordPlaces } from './command-list.ts';
 import { howToRestore } from './commands/snapshot.ts';
 import { createConnection } from './connection.ts';
+import { globalFlags, type GlobalValues } from './global-flags.ts';
 import { labHint, targetFlags, type TargetValues, withLab } from './target.ts';
 
 /** Commands that ask no member, so that they work while the lab is not running. */

@@ -1,6 +1,7 @@
 import { encodeBase64 } from '../base/index.ts';
 import type { Received } from '../etcd/wire/index.ts';
-import { type Call, EtcdctlExit, type Line, lacking } from './command.ts';
+import type { Call, Line } from './command.ts';
+import { EtcdctlExit, lacking } from './exit.ts';
 
 /** An answer in each format that it has. */
 export interface Shown {

@@ -1,8 +1,10 @@
 import { closest, concatBytes, encodeText, ownValue } from '../base/index.ts';
 import { FlagError, type Machine, type Output, parseFlags } from '../kubectl/index.ts';
-import { type Call, EtcdctlExit, globalFlags, lacking, type Lines, problemOf } from './command.ts';
+import type { Call, Lines } from './command.ts';
 import { allCommands, lackingCommands, lackingFlags, wordPlaces } from './command-list.ts';
 import { createConnection } from './connection.ts';
+import { EtcdctlExit, lacking, problemOf } from './exit.ts';
+import { globalFlags } from './global-flags.ts';
 import { helpLines } from './help.ts';
 import { runInstalledEtcdctl } from './installed-etcdctl.ts';
 import { checkFormat } from './output.ts';

@@ -2,7 +2,7 @@ import { decodeText, etcdVariables } from '../base/index.ts';
 import type { EtcdAddress } from '../etcd/wire/index.ts';
 import type { Machine } from '../kubectl/index.ts';
 import { readEtcdEndpoints } from '../world/real/index.ts';
-import { badArguments, problemOf } from './command.ts';
+import { badArguments, problemOf } from './exit.ts';
 
 /** The flags that say where etcd is, and who asks. */
 export const targetFlags = ['endpoints', 'cacert', 'cert', 'key'] as const;

@@ -61,3 +61,14 @@ export function hashOf(text: string): string {
   for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
+
+export interface AddressRange extends Cidr {
+  /** e.g. 10.244.0.0/16 */
+  readonly text: string;
+}
+
+/** Takes a range, or the text of an address or a CIDR that is known to be right. */
+export function addressRange(range: Cidr | string): AddressRange {
+  const { first, last } = typeof range === 'string' ? parseCidr(range.includes('/') ? range : `${range}/32`) : range;
+  return { first, last, text: `${formatIpv4(first)}/${32 - Math.round(Math.log2(last - first + 1))}` };
+}

@@ -15,7 +15,9 @@ import {
 } from './dns-message.ts';
 import { DnsMetrics } from './dns-metrics.ts';
 import { answerInZone, type ServiceView } from './dns.ts';
-import { NetworkError, type PodConnection, type PodNetwork } from './pod-network.ts';
+import { NetworkError } from './errors.ts';
+import type { PodNetwork } from './pod-network.ts';
+import type { PodConnection } from './sockets.ts';
 
 const dnsPort = 53;
 const metricsPort = 9153;

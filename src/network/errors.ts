@@ -1,4 +1,12 @@
-import { NetworkError } from './pod-network.ts';
+/** A connection, a look-up or a listen failed. The codes are those of Linux and Node.js. */
+export class NetworkError extends Error {
+  readonly code: 'EACCES' | 'EADDRINUSE' | 'ENOTFOUND' | 'ECONNREFUSED' | 'EHOSTUNREACH' | 'ETIMEDOUT' | 'ECONNRESET';
+  constructor(code: NetworkError['code'], message: string) {
+    super(message);
+    this.name = 'NetworkError';
+    this.code = code;
+  }
+}
 
 /** How long Linux looks for a neighbour's address (3 ARP requests, 1 s apart) before it reports EHOSTUNREACH. */
 export const arpTimeoutMs = 3_000;

@@ -1,8 +1,8 @@
 import { type ByteDuplex, type ByteReader, type ByteWriter, createDuplexPair } from '../base/index.ts';
 import { hashOf } from './address.ts';
 import { addressInUseError, resetError } from './errors.ts';
-import type { Packet } from './packet.ts';
-import type { PodConnection, PodListener, SocketState } from './pod-network.ts';
+import type { Packet, PodIdentity } from './packet.ts';
+import type { PodConnection, PodListener, SocketState } from './sockets.ts';
 import type { Trouble, Way } from './trouble.ts';
 import type { UdpSocket } from './udp.ts';
 
@@ -13,15 +13,6 @@ interface Listener {
   readonly owner: string;
   readonly loopbackOnly: boolean;
   readonly onConnection: (connection: PodConnection) => void;
-}
-
-/** A pod, as the runtime has named it to the network. */
-export interface PodIdentity {
-  readonly namespace: string;
-  readonly name: string;
-  readonly uid?: string | undefined;
-  /** Those that it had when it got its address. */
-  readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
 /** One established connection. The namespaces of both ends keep it until it is closed. */

@@ -1,8 +1,9 @@
 import type { ClusterDialer } from '../client/index.ts';
+import { NetworkError } from './errors.ts';
 import { createIpam, type Ipam } from './ipam.ts';
-import { NetNamespace, type PodIdentity } from './net-namespace.ts';
-import type { Packet } from './packet.ts';
-import { type Cni, NetworkError, type PodNetwork, type PortMapping } from './pod-network.ts';
+import { NetNamespace } from './net-namespace.ts';
+import type { Packet, PodIdentity } from './packet.ts';
+import type { Cni, PodNetwork, PortMapping } from './pod-network.ts';
 import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
 import { NodeRules } from './proxy/node-rules.ts';
 import type { RuleTable } from './proxy/rule-table.ts';

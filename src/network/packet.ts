@@ -1,5 +1,4 @@
 import type { PolicyDecision } from '../api/index.ts';
-import type { PodIdentity } from './net-namespace.ts';
 
 /** The first packet of a connection, a datagram or a ping. ICMP has the ports 0. */
 export interface Packet {
@@ -83,4 +82,34 @@ export interface PacketFilter {
     direction: 'Egress' | 'Ingress',
     trace: Trace | undefined,
   ): boolean;
+}
+
+/** A pod, as the runtime has named it to the network. */
+export interface PodIdentity {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid?: string | undefined;
+  /** Those that it had when it got its address. */
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
+
+/** The whole way of one packet. */
+export interface PacketRecord {
+  /** As it was sent. */
+  readonly packet: Packet;
+  /** Undefined: somebody outside of the cluster. */
+  readonly sender: AddressOwner | undefined;
+  readonly servicePortName: string | undefined;
+  /** Whom it was for at the end, also if it did not arrive. */
+  readonly destinationIp: string;
+  readonly receiver: AddressOwner | undefined;
+  readonly hops: readonly Hop[];
+  readonly verdict: Verdict;
+}
+
+/** Keeps the ways of packets that programs send. Those of kubelets and the API server are left out. */
+export interface PacketRecorder {
+  /** Asked for each packet, so it must be quick. */
+  wants(packet: Packet): boolean;
+  add(record: PacketRecord): void;
 }

@@ -3,32 +3,7 @@ import { arpTimeoutMs } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Arrival, Hop, Packet, Trace, Translation, Verdict } from './packet.ts';
 import { newRecord } from './recording.ts';
-import { formatRoute, type Route, type Router, type Topology } from './topology.ts';
-
-/** Who sends a packet: a pod or a node, or the real machine through a node (then namespace is undefined). */
-export interface Sender {
-  readonly node: Router;
-  readonly namespace: NetNamespace | undefined;
-  /** The sandbox, for namespaces that several share. */
-  readonly owner: string;
-  /** See Arrival. */
-  readonly isQuestion?: boolean;
-}
-
-/** What became of a packet. */
-export interface Fate {
-  readonly verdict: Verdict;
-  /** The packet at the end of its way. */
-  readonly packet: Packet;
-  /** The Service rule that matched. */
-  readonly translation: Translation | undefined;
-  /** Where the packet arrived, also if nothing listens there. */
-  readonly receiver: NetNamespace | undefined;
-  /** How many nodes have routed the packet. */
-  readonly nodeCount: number;
-  /** For unreachable: how long the sender waits for that answer. */
-  readonly delayMs: number;
-}
+import { type Fate, formatRoute, type Route, type Router, type Sender, type Topology } from './topology.ts';
 
 /** Makes a packet with the source address that Linux would choose. */
 export function newPacket(

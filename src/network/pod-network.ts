@@ -1,7 +1,8 @@
-import type { ByteDuplex, Disposable } from '../base/index.ts';
+import type { ByteDuplex } from '../base/index.ts';
 import type { DnsMessage, DnsType } from './dns-message.ts';
 import type { Interfaces } from './interfaces.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
+import type { DatagramHandlers, DatagramSocket, PodConnection, PodListener, SocketState } from './sockets.ts';
 
 /** One pod's network namespace. Programs in its containers listen and connect through it. */
 export interface PodNetwork {
@@ -55,13 +56,6 @@ export interface Traffic {
   readonly sentBytes: number;
 }
 
-/** A socket. Its ends are written as ip:port. One that listens has no remote end. */
-export interface SocketState {
-  readonly protocol: 'TCP' | 'UDP';
-  readonly local: string;
-  readonly remote?: string;
-}
-
 /** Which port of the node leads to which port of a pod. */
 export interface PortMapping {
   /** Default: every address of the node. */
@@ -86,44 +80,6 @@ export interface DnsReply extends DnsMessage {
   readonly server: string;
   readonly overTcp: boolean;
   readonly bytes: number;
-}
-
-/** What a UDP socket hears. A handler may be called before `send` returns. */
-export interface DatagramHandlers {
-  readonly onDatagram: (datagram: {
-    readonly data: Uint8Array;
-    readonly remoteIp: string;
-    readonly remotePort: number;
-  }) => void;
-  /** ICMP says that a datagram did not arrive: ECONNREFUSED or EHOSTUNREACH. */
-  readonly onError?: (error: NetworkError) => void;
-  /** The socket was closed, by its program or with its pod. */
-  readonly onClose?: () => void;
-  readonly loopbackOnly?: boolean;
-}
-
-export interface DatagramSocket extends PodListener {
-  /** Sends at most 65,507 bytes to an address. Nothing says that they have arrived. */
-  send(data: Uint8Array, ip: string, port: number): void;
-}
-
-export interface PodConnection extends ByteDuplex {
-  readonly remoteIp: string;
-  readonly remotePort: number;
-}
-
-export interface PodListener extends Disposable {
-  readonly port: number;
-}
-
-/** A connection, a look-up or a listen failed. The codes are those of Linux and Node.js. */
-export class NetworkError extends Error {
-  readonly code: 'EACCES' | 'EADDRINUSE' | 'ENOTFOUND' | 'ECONNREFUSED' | 'EHOSTUNREACH' | 'ETIMEDOUT' | 'ECONNRESET';
-  constructor(code: NetworkError['code'], message: string) {
-    super(message);
-    this.name = 'NetworkError';
-    this.code = code;
-  }
 }
 
 /** The CNI as the container runtime calls it: creates and removes the network namespace of a sandbox. */

@@ -6,21 +6,11 @@ import { type DnsType, dnsTypes, isDnsName } from './dns-message.ts';
 import { notFoundError } from './errors.ts';
 import { type Interfaces, interfacesOf } from './interfaces.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import type { Sender } from './path.ts';
-import type {
-  DatagramHandlers,
-  DatagramSocket,
-  DnsReply,
-  PodConnection,
-  PodListener,
-  PodNetwork,
-  QueryOptions,
-  SocketState,
-  Traffic,
-} from './pod-network.ts';
+import type { DnsReply, PodNetwork, QueryOptions, Traffic } from './pod-network.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './resolver.ts';
-import type { Topology } from './topology.ts';
+import type { DatagramHandlers, DatagramSocket, PodConnection, PodListener, SocketState } from './sockets.ts';
+import type { Sender, Topology } from './topology.ts';
 import type { Wire } from './wire.ts';
 
 /** The address of CoreDNS's pod: the last of the first node. */

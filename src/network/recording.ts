@@ -1,27 +1,5 @@
-import type { AddressOwner, Hop, Packet, Verdict } from './packet.ts';
-import type { Fate, Sender } from './path.ts';
-import type { Topology } from './topology.ts';
-
-/** The whole way of one packet. */
-export interface PacketRecord {
-  /** As it was sent. */
-  readonly packet: Packet;
-  /** Undefined: somebody outside of the cluster. */
-  readonly sender: AddressOwner | undefined;
-  readonly servicePortName: string | undefined;
-  /** Whom it was for at the end, also if it did not arrive. */
-  readonly destinationIp: string;
-  readonly receiver: AddressOwner | undefined;
-  readonly hops: readonly Hop[];
-  readonly verdict: Verdict;
-}
-
-/** Keeps the ways of packets that programs send. Those of kubelets and the API server are left out. */
-export interface PacketRecorder {
-  /** Asked for each packet, so it must be quick. */
-  wants(packet: Packet): boolean;
-  add(record: PacketRecord): void;
-}
+import type { AddressOwner, Hop, Packet, PacketRecord } from './packet.ts';
+import type { Fate, Sender, Topology } from './topology.ts';
 
 /** Puts together what is known of a packet. A way that is cut ends at the last hop before the cut. */
 export function newRecord(

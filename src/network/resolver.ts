@@ -1,6 +1,5 @@
 import { type DnsAnswer, isDnsName } from './dns-message.ts';
-import { noAnswerError, notFoundError } from './errors.ts';
-import { NetworkError } from './pod-network.ts';
+import { NetworkError, noAnswerError, notFoundError } from './errors.ts';
 
 /** The content of /etc/resolv.conf. */
 export interface ResolverConfig {

@@ -1,9 +1,8 @@
 import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import type { Packet, PacketFilter, Translator } from './packet.ts';
+import type { Packet, PacketFilter, PacketRecorder, Translation, Translator, Verdict } from './packet.ts';
 import type { ShownRules } from './proxy/node-rules.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
-import type { PacketRecorder } from './recording.ts';
 import type { Trouble } from './trouble.ts';
 
 /** How packets for pods travel between nodes: by plain routes, or wrapped in UDP. The names are flannel's. */
@@ -134,4 +133,29 @@ function nodeCidrOf(node: Router): string {
 
 function linkRoute(node: Router): Route {
   return { destination: nodeCidrOf(node), device: 'eth0', sourceIp: node.internalIp };
+}
+
+/** Who sends a packet: a pod or a node, or the real machine through a node (then namespace is undefined). */
+export interface Sender {
+  readonly node: Router;
+  readonly namespace: NetNamespace | undefined;
+  /** The sandbox, for namespaces that several share. */
+  readonly owner: string;
+  /** See Arrival. */
+  readonly isQuestion?: boolean;
+}
+
+/** What became of a packet. */
+export interface Fate {
+  readonly verdict: Verdict;
+  /** The packet at the end of its way. */
+  readonly packet: Packet;
+  /** The Service rule that matched. */
+  readonly translation: Translation | undefined;
+  /** Where the packet arrived, also if nothing listens there. */
+  readonly receiver: NetNamespace | undefined;
+  /** How many nodes have routed the packet. */
+  readonly nodeCount: number;
+  /** For unreachable: how long the sender waits for that answer. */
+  readonly delayMs: number;
 }

@@ -1,7 +1,7 @@
 import type { Clock } from '../world/index.ts';
-import { connectError } from './errors.ts';
+import { connectError, NetworkError } from './errors.ts';
 import type { NetNamespace } from './net-namespace.ts';
-import { type DatagramHandlers, type DatagramSocket, NetworkError } from './pod-network.ts';
+import type { DatagramHandlers, DatagramSocket } from './sockets.ts';
 
 /** The largest payload of UDP over IPv4. */
 const datagramBytesMax = 65_507;

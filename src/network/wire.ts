@@ -4,9 +4,10 @@ import { isLoopback } from './address.ts';
 import { connectError, NoEndpointsError, synTimeoutMs } from './errors.ts';
 import { establish, type NetNamespace } from './net-namespace.ts';
 import type { Packet } from './packet.ts';
-import { type Fate, follow, newPacket, type Sender } from './path.ts';
-import type { DatagramHandlers, PodNetwork } from './pod-network.ts';
-import type { Topology } from './topology.ts';
+import { follow, newPacket } from './path.ts';
+import type { PodNetwork } from './pod-network.ts';
+import type { DatagramHandlers } from './sockets.ts';
+import type { Fate, Sender, Topology } from './topology.ts';
 import { type Trouble, Troubles, Way } from './trouble.ts';
 import { type Carrier, UdpSocket } from './udp.ts';
 

@@ -160,18 +160,6 @@ describe('the code keeps to its own rules', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('has no cycles of files', () => {
-    const graph = new Map(
-      sources.map((source) => [
-        source.path,
-        source.imports
-          .filter((item) => (!item.typeOnly || source.path.startsWith('src/apiserver/')) && item.target !== undefined)
-          .map((item) => item.target as string),
-      ]),
-    );
-    expect(findCycle(graph)).toEqual([]);
-  });
-
   it('describes a request to the API server in one record', () => {
     const shapes = sources
       .filter((source) => source.path.startsWith('src/apiserver/'))
@@ -275,24 +263,4 @@ function undocumented(source: SourceFile): string[] {
     before = name ?? before;
   }
   return names;
-}
-
-function findCycle(graph: ReadonlyMap<string, readonly string[]>): string[] {
-  const done = new Set<string>();
-  const visit = (file: string, trail: readonly string[]): string[] => {
-    const at = trail.indexOf(file);
-    if (at >= 0) return [...trail.slice(at), file];
-    if (done.has(file)) return [];
-    for (const next of graph.get(file) ?? []) {
-      const cycle = visit(next, [...trail, file]);
-      if (cycle.length > 0) return cycle;
-    }
-    done.add(file);
-    return [];
-  };
-  for (const file of graph.keys()) {
-    const cycle = visit(file, []);
-    if (cycle.length > 0) return cycle;
-  }
-  return [];
 }

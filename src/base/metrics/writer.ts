@@ -1,4 +1,4 @@
-import type { Histogram } from './families.ts';
+import type { Histogram } from './histogram.ts';
 
 /** One line of a metric family. */
 export interface Sample {

@@ -16,7 +16,12 @@ const drainMs = 100;
 /** After a replacement, requests wait at most so long for the new API servers. */
 const startMsMax = 15_000;
 
-/** All control planes of a cluster. Everybody else sees them as one API server. */
+/**
+ * All control planes of a cluster. Everybody else sees them as one API server.
+ *
+ * It works like a controller. A trouble, a change of size or a health check only notes what is wanted, in `phase` or in
+ * a Plane. Then `update` makes the load balancer, the API servers and their components so.
+ */
 export class ControlPlanes {
   private readonly balancer = new Balancer();
   /** The load balancer. */
@@ -27,12 +32,13 @@ export class ControlPlanes {
   readonly onChange = this.changed.event;
   /** Adds a line to the log of a member's pod. */
   readonly logOfMember = (member: string, line: string) => this.deps.logsOf(planeNumber(member)).etcd.info(line);
-  private readonly etcd: Ensemble | Store;
+  /** Undefined if etcd is outside of the lab. */
   private readonly ensemble: Ensemble | undefined;
   private readonly clock: Clock;
   private readonly deps: PlaneDeps;
   /** Changes run one after the other. */
   private readonly inTurn = createTurns();
+  /** Troubles keep their order, also those that do not wait for a change. */
   private readonly troublesInTurn = createTurns();
   private components: Partial<LeadingComponents> = {};
   /** What runs only with Raft. */
@@ -43,10 +49,10 @@ export class ControlPlanes {
 
   /** A store is an etcd outside of the lab, which its owner closes. The clock is the machine's. */
   constructor(etcd: Ensemble | Store, clock: Clock, deps: PlaneDeps) {
-    this.etcd = etcd;
-    this.ensemble = etcd instanceof Ensemble ? etcd : undefined;
     this.clock = clock;
     this.deps = deps;
+    if (etcd instanceof Ensemble) this.ensemble = etcd;
+    else this.planes = [this.newPlane(etcd)];
     this.followMembers();
   }
 
@@ -66,8 +72,9 @@ export class ControlPlanes {
 
   /** The store of the member that knows the most. */
   get store(): Store {
-    const rank = ({ isReachable, store }: Plane) => store.status().revision + (isReachable ? 2 ** 50 : 0);
-    return this.planes.reduce((best, plane) => (rank(plane) > rank(best) ? plane : best)).store;
+    const reachable = this.planes.filter((plane) => plane.isReachable);
+    const stores = (reachable.length > 0 ? reachable : this.planes).map((plane) => plane.store);
+    return stores.reduce((best, store) => (store.status().revision > best.status().revision ? store : best));
   }
 
   /** Resolves when all API servers serve. If it rejects, call stop(). */
@@ -97,18 +104,12 @@ export class ControlPlanes {
 
   /** Replaces a member's trouble. If it stops or pauses, its whole control plane does. Rejects with a StoreError. */
   setTrouble(name: string, trouble: MemberTrouble): Promise<void> {
-    const find = () => this.planes.find(({ member }) => member?.name === name);
-    const set = async () => {
-      const plane = find();
-      if (plane !== undefined && trouble.state !== undefined && this.ensemble?.hasRaft) plane.isSwitchedOff = true;
-      this.update();
-      await this.members?.setTrouble(name, trouble);
-      if (plane !== undefined && trouble.state === undefined) plane.isSwitchedOff = false;
-      this.update();
-    };
-    // What stops and starts nothing does not wait for a change of etcd, which may itself wait for this repair.
-    const staysOn = () => this.phase === 'up' && trouble.state === undefined && find()?.isSwitchedOff === false;
-    return this.troublesInTurn(() => (staysOn() ? set() : this.inTurn(set)));
+    return this.troublesInTurn(() => {
+      const apply = () => this.applyTrouble(name, trouble);
+      const staysOn = this.phase === 'up' && trouble.state === undefined && this.planeOf(name)?.isSwitchedOff === false;
+      // What stops and starts nothing does not wait for a change of etcd, which may itself wait for this repair.
+      return staysOn ? apply() : this.inTurn(apply);
+    });
   }
 
   /**
@@ -121,16 +122,8 @@ export class ControlPlanes {
 
   /** Changes the number of control planes. Between one and more, it is a replacement. Rejects without a quorum. */
   scale(count: number): Promise<void> {
-    const leave = async (member: Member) => {
-      const plane = this.planes.find((each) => each.member === member);
-      if (plane === undefined) return;
-      plane.isLeaving = true;
-      this.update();
-      await Promise.all([this.clock.sleep(drainMs), plane.resign()]);
-      plane.powerOff();
-    };
     return this.withQuorum(async (ensemble) => {
-      const resize = () => ensemble.resize(count, leave);
+      const resize = () => ensemble.resize(count, (member) => this.retire(member));
       try {
         await (ensemble.needsMove(count) ? this.whileDown(resize) : resize());
       } finally {
@@ -162,6 +155,36 @@ export class ControlPlanes {
     });
   }
 
+  private planeOf(name: string): Plane | undefined {
+    return this.planes.find(({ member }) => member?.name === name);
+  }
+
+  /** A control plane goes off before its member does, and comes on after it. */
+  private async applyTrouble(name: string, trouble: MemberTrouble): Promise<void> {
+    const plane = this.planeOf(name);
+    const stops = trouble.state !== undefined;
+    if (plane !== undefined && stops && this.ensemble?.hasRaft) plane.isSwitchedOff = true;
+    this.update();
+    await this.members?.setTrouble(name, trouble);
+    if (plane !== undefined && !stops) plane.isSwitchedOff = false;
+    this.update();
+  }
+
+  /** Takes the control plane of a member out of the load balancer, and switches it off. */
+  private async retire(member: Member): Promise<void> {
+    const plane = this.planes.find((each) => each.member === member);
+    if (plane === undefined) return;
+    plane.isLeaving = true;
+    await this.drain([plane]);
+  }
+
+  /** Lets requests end and components give their Leases back, then cuts the power. */
+  private async drain(planes: readonly Plane[]): Promise<void> {
+    this.update();
+    await Promise.all([this.clock.sleep(drainMs), ...planes.map((plane) => plane.resign())]);
+    for (const plane of planes) plane.powerOff();
+  }
+
   private withQuorum(change: (ensemble: Ensemble) => Promise<void>): Promise<void> {
     return this.inTurn(async () => {
       const refusal = this.refusal();
@@ -170,12 +193,11 @@ export class ControlPlanes {
     });
   }
 
+  /** Does work while no API server runs. The load balancer holds the requests. A stop() meanwhile is final. */
   private async whileDown(work: () => Promise<void>): Promise<void> {
     const hold = this.balancer.hold();
     this.phase = 'down';
-    this.update();
-    await Promise.all([this.clock.sleep(drainMs), ...this.planes.map((plane) => plane.resign())]);
-    for (const plane of this.planes) plane.powerOff();
+    await this.drain(this.planes);
     try {
       await work();
     } finally {
@@ -195,16 +217,14 @@ export class ControlPlanes {
 
   /** Gives each member a control plane. Returns true if any has come or gone. */
   private followMembers(): boolean {
-    const { etcd, planes: before, deps } = this;
-    const newPlane = (store: Store, member?: Member) =>
-      new Plane(store, member, deps, () => queueMicrotask(() => this.update()));
-    this.planes =
-      etcd instanceof Ensemble
-        ? etcd.members.list().map((each) => before.find(({ member }) => member === each) ?? newPlane(each.etcd, each))
-        : [before[0] ?? newPlane(etcd)];
+    const { ensemble, planes: before } = this;
+    if (ensemble === undefined) return false;
+    this.planes = ensemble.members
+      .list()
+      .map((each) => before.find(({ member }) => member === each) ?? this.newPlane(each.etcd, each));
     const gone = before.filter((plane) => !this.planes.includes(plane));
     for (const plane of gone) plane.powerOff();
-    if (etcd instanceof Ensemble && etcd.hasRaft) this.checking ??= this.startChecks(etcd.members);
+    if (ensemble.hasRaft) this.checking ??= this.startChecks(ensemble.members);
     else {
       this.checking?.dispose();
       this.checking = undefined;
@@ -212,21 +232,28 @@ export class ControlPlanes {
     return gone.length > 0 || before.length !== this.planes.length;
   }
 
+  private newPlane(store: Store, member?: Member): Plane {
+    return new Plane(store, member, this.deps, () => queueMicrotask(() => this.update()));
+  }
+
   private startChecks(members: Members): DisposableStore {
     const checking = new DisposableStore();
     checking.add(logElections(members, this.logOfMember));
     const check = () => {
       timer = this.clock.schedule(checkMs, check);
-      if (this.phase !== 'up') return;
-      const hasNewMembers = this.followMembers(); // etcdctl can add and remove them
-      const { hasQuorum, hadQuorum } = this;
-      const changes = this.planes.filter((plane) => plane.check(hasQuorum));
-      this.hadQuorum = hasQuorum;
-      if (hasNewMembers || hasQuorum !== hadQuorum || changes.length > 0) this.update();
+      if (this.phase === 'up') this.checkHealth();
     };
     let timer = this.clock.schedule(checkMs, check);
     checking.add({ dispose: () => timer.dispose() });
     return checking;
+  }
+
+  private checkHealth(): void {
+    const hasNewMembers = this.followMembers(); // etcdctl can add and remove them
+    const { hasQuorum, hadQuorum } = this;
+    const changes = this.planes.filter((plane) => plane.check(hasQuorum));
+    this.hadQuorum = hasQuorum;
+    if (hasNewMembers || hasQuorum !== hadQuorum || changes.length > 0) this.update();
   }
 
   /** Switches each control plane on or off, as its member is. Returns the starts. They never reject. */

@@ -1,5 +1,5 @@
 import { type Disposable, Emitter, toDisposable } from '../../base/index.ts';
-import { type Etcd, type Member, type Members, type MessageView, StoreError } from '../../etcd/index.ts';
+import { type Etcd, isSharedStore, type Member, type Members, type MessageView, StoreError } from '../../etcd/index.ts';
 import { newestOf } from './archive.ts';
 import type { EtcdHome, EtcdWorld } from './etcd-home.ts';
 
@@ -18,7 +18,7 @@ export class Ensemble {
   }
 
   get hasRaft(): boolean {
-    return this.members.list()[0]?.etcd.confirm !== undefined;
+    return this.members.list().some(({ etcd }) => isSharedStore(etcd));
   }
 
   /** The member with the most changes. Throws StoreError no-leader without a quorum. */

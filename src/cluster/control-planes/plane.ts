@@ -1,7 +1,7 @@
 import { type Disposable, MetricsRegistry } from '../../base/index.ts';
 import type { ApiServer, UserInfo } from '../../apiserver/index.ts';
 import type { Transport } from '../../client/index.ts';
-import type { Member, Store } from '../../etcd/index.ts';
+import { isSharedStore, type Member, type Store } from '../../etcd/index.ts';
 import type { ComponentLog } from '../component-log.ts';
 import { type LeadingComponents, type LeadingName, leadingNames } from './components.ts';
 
@@ -171,7 +171,7 @@ export class Plane {
   private start(name: LeadingName, start: LeadingComponents[LeadingName], server: ApiServer): Disposable {
     const { node, overTransport } = this.deps;
     const log = this.logs[name];
-    const isAlone = this.member === undefined || this.store.confirm === undefined;
+    const isAlone = this.member === undefined || !isSharedStore(this.store);
     const onLeading = (isLeading: boolean) => {
       this.leases[isLeading ? 'add' : 'delete'](name);
       if (!isAlone) log.info(isLeading ? `successfully acquired lease kube-system/${name}` : 'stopped leading');

@@ -1,6 +1,6 @@
 import type { ComponentHealth } from '../../api/index.ts';
 import { type ApiServerOptions, createApiServer, createRecords } from '../../apiserver/index.ts';
-import type { Etcd, Store } from '../../etcd/index.ts';
+import { type Etcd, isSharedStore, type Store } from '../../etcd/index.ts';
 import { ControlPlanes } from './control-planes.ts';
 import { controlPlaneObject } from './control-plane-object.ts';
 import { Ensemble } from './ensemble.ts';
@@ -78,7 +78,7 @@ async function openEtcd(world: EtcdWorld, store: Store | EtcdHome, count: number
 }
 
 /** False for an etcd that others share. */
-const isOwnEtcd = (store: Store): store is Etcd => 'contents' in store && store.confirm === undefined;
+const isOwnEtcd = (store: Store): store is Etcd => 'contents' in store && !isSharedStore(store);
 
 /** For componentstatuses. The API server itself tells of a single member. */
 function healthOf({ planes }: ControlPlanes): ReadonlyMap<string, ComponentHealth> {

@@ -1,3 +1,4 @@
+import type { User } from '../process/capabilities.ts';
 import { folderName, joinPath, withoutEndSlashes } from './path.ts';
 import {
   type FileNode,
@@ -10,7 +11,7 @@ import {
   linkBytes,
   setOwner,
 } from './nodes.ts';
-import { may, type User, rootUser } from '../process/user.ts';
+import { may, rootUser } from '../process/user.ts';
 import type { Volume } from './volume.ts';
 
 const linksFollowedMax = 40; // Linux: MAXSYMLINKS

@@ -1,4 +1,4 @@
-import type { User } from '../process/user.ts';
+import type { User } from '../process/capabilities.ts';
 import type { FileSystem } from './file-system.ts';
 import { encodeText } from '../../base/index.ts';
 

@@ -1,8 +1,8 @@
 import { encodeText } from '../../base/index.ts';
 import type { Process } from '../process/process.ts';
 import type { System } from '../process/system.ts';
-import { capabilityMask } from '../process/capabilities.ts';
-import { may, type User } from '../process/user.ts';
+import { capabilityMask, type User } from '../process/capabilities.ts';
+import { may } from '../process/user.ts';
 import { type FileSystemNode, type FolderEntries, FileError, createGeneratedFile } from './nodes.ts';
 import type { MountPoint } from './file-system.ts';
 import { readOnlyFolder } from './mounts.ts';

@@ -1,7 +1,6 @@
 import type { Clock } from '../../world/index.ts';
 import { type ImageService, type ImageState, ImageError } from '../cri.ts';
-import type { RuntimeOptions } from '../runtime.ts';
-import { type Image, buildImage } from './image.ts';
+import { buildImage, type Image } from './image.ts';
 import type { ImageRegistry } from './image-registry.ts';
 import { type ImageReference, parseImageReference } from './reference.ts';
 
@@ -28,7 +27,7 @@ export function createImageService(options: {
   readonly clock: Clock;
   readonly registry: ImageRegistry;
   readonly store: ImageStore;
-  readonly pushedImage?: RuntimeOptions['pushedImage'];
+  readonly pushedImage?: ((reference: ImageReference) => Promise<Image | undefined>) | undefined;
   readonly unknownImages: 'error' | 'placeholder';
   /** How long a pull takes if the node does not have the image, in lab time. */
   readonly pullDelayMs: number;

@@ -1,5 +1,3 @@
-import type { Privileges } from '../cri.ts';
-
 /** Linux' capabilities, in the order of their bits. */
 const names = `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE
   NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE
@@ -43,4 +41,25 @@ export function capabilityMask(capabilities: readonly string[]): string {
     .reduce((sum, name) => sum + 2 ** names.indexOf(name), 0)
     .toString(16)
     .padStart(16, '0');
+}
+
+/** What the processes of a container may do. */
+export interface Privileges {
+  readonly isPrivileged: boolean;
+  /** Capabilities without CAP_, or ALL. */
+  readonly add: readonly string[];
+  readonly drop: readonly string[];
+  /** True if a program with the setuid bit does not get the rights of its owner. */
+  readonly noNewPrivileges: boolean;
+}
+
+/** The user that all processes of a container run as. */
+export interface User {
+  readonly uid: number;
+  readonly gid: number;
+  /** All groups with `gid`, sorted. */
+  readonly groups: readonly number[];
+  readonly home: string;
+  /** The capabilities of the container. Only root has them. Linux: the bounding set. */
+  readonly capabilities: readonly string[];
 }

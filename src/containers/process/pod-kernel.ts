@@ -1,6 +1,7 @@
 import { NetworkError, type PodNetwork } from '../../network/index.ts';
 import type { PodSandboxConfig } from '../cri.ts';
-import { may, type User } from './user.ts';
+import type { User } from './capabilities.ts';
+import { may } from './user.ts';
 
 const portStart = 'net.ipv4.ip_unprivileged_port_start';
 const pingGroups = 'net.ipv4.ping_group_range';

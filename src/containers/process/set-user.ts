@@ -1,6 +1,6 @@
+import type { User } from './capabilities.ts';
 import type { Process, Program } from './process.ts';
 import type { Executable } from './system.ts';
-import type { User } from './user.ts';
 
 /** Runs a program as a child, hands signals on to it, and resolves with its exit code. Default: with the same user. */
 export async function runChild(process: Process, { program, args }: Executable, user?: User): Promise<number> {

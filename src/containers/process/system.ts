@@ -1,7 +1,7 @@
 import type { Clock, Processes, Random, Tls } from '../../world/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { PodNetwork } from '../../network/index.ts';
-import type { ContainerStats, MachineStats, Privileges } from '../cri.ts';
+import type { ContainerStats, MachineStats } from '../cri.ts';
 import {
   type DeviceName,
   type DeviceNode,
@@ -14,6 +14,7 @@ import {
 import { joinPath } from '../files/path.ts';
 import type { FileSystem } from '../files/file-system.ts';
 import type { Machine } from '../files/proc.ts';
+import type { Privileges, User } from './capabilities.ts';
 import { DeviceFile, FileHandle, type OpenFile } from './open-file.ts';
 import {
   Process,
@@ -29,7 +30,6 @@ import { ProcessTable } from './process-table.ts';
 import { asOwner } from './set-user.ts';
 import type { SignalName } from './signals.ts';
 import { type SteadyUse, Usage } from './usage.ts';
-import type { User } from './user.ts';
 
 /**
  * The first line of an executable that is a program of the lab: `#!drydock NAME`. Such a file can be copied and

@@ -1,17 +1,12 @@
 import { decodeText } from '../../base/index.ts';
-import type { ContainerConfig, Privileges } from '../cri.ts';
-import { type Capability, capabilitiesOf, defaultCapabilities } from './capabilities.ts';
+import { capabilitiesOf, type Capability, defaultCapabilities, type Privileges, type User } from './capabilities.ts';
 import { type FileSystemNode, type FolderNode, fileBytes } from '../files/nodes.ts';
 
-/** The user that all processes of a container run as. */
-export interface User {
-  readonly uid: number;
-  readonly gid: number;
-  /** All groups with `gid`, sorted. */
+/** The numbers that a pod asks for. */
+export interface RunAs {
+  readonly uid?: number;
+  readonly gid?: number;
   readonly groups: readonly number[];
-  readonly home: string;
-  /** The capabilities of the container. Only root has them. Linux: the bounding set. */
-  readonly capabilities: readonly string[];
 }
 
 /** The user of most images. */
@@ -29,7 +24,7 @@ export function may(user: User, capability: Capability): boolean {
 export function containerUser(
   root: FolderNode,
   imageUser: string,
-  runAs: ContainerConfig['runAs'],
+  runAs: RunAs | undefined,
   privileges?: Privileges,
 ): User {
   if (runAs === undefined && privileges === undefined && imageUser === 'root') return rootUser;

@@ -12,23 +12,13 @@ import { jsonEqual } from '../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
-import type { ServedResources } from '../shared/served-resources.ts';
 import { planAutoSync } from './auto-sync.ts';
 import { compare } from './compare.ts';
-import type { LiveObjects } from './live-objects.ts';
-import type { Memory } from './memory.ts';
 import { endedState, operate, runningState } from './operation.ts';
 import { specProblem } from './refusals.ts';
 import { comparedStatus, eventsOf, withConditions } from './status.ts';
 import { optionsOf, targetsOf } from './targets.ts';
-
-/** What a pass works with. */
-export interface Tools {
-  readonly context: ControllerContext;
-  readonly served: ServedResources;
-  readonly live: LiveObjects;
-  readonly memory: Memory;
-}
+import type { Tools } from './tools.ts';
 
 /** The caches are behind. */
 const soon: ReconcileResult = { requeueAfterMs: 50 };

@@ -1,4 +1,4 @@
-import { type Disposable, messageOf } from '../../base/index.ts';
+import { createTurns, type Disposable, messageOf } from '../../base/index.ts';
 import type { Clock, Disk } from '../../world/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
@@ -58,12 +58,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
   let timer: Disposable | undefined;
   let isClosing = false;
   /** Everything here runs one after the other. */
-  let last: Promise<unknown> = Promise.resolve();
-  const inTurn = <T>(run: () => Promise<T>): Promise<T> => {
-    const result = last.then(run);
-    last = result.catch(() => undefined);
-    return result;
-  };
+  const inTurn = createTurns();
 
   const fail = (error: unknown) => onProblem(`the past can't be kept: ${messageOf(error)}`);
 
@@ -184,7 +179,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
       isClosing = true;
       idle?.dispose();
       timer?.dispose();
-      await last;
+      await inTurn(async () => undefined);
     },
   };
 }

@@ -56,6 +56,7 @@ export async function claimKey(
     async release() {
       timer?.dispose();
       timer = undefined;
+      // If this fails, the lease ends by itself.
       await endpoints.current.client.leaseRevoke({ id: lease }, { timeoutMs: 500 }).catch(() => undefined);
     },
   };

@@ -1,3 +1,4 @@
+import { createTurns } from '../../base/index.ts';
 import type { Clock } from '../../world/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { type KeyValue, type Store, StoreError } from '../store.ts';
@@ -143,16 +144,11 @@ function explain({ url, failure = '' }: Endpoint): string {
 
 /** Each caller gets a run that starts after its call. All who call during one run share the next. */
 function shareRuns<T>(run: () => Promise<T>): () => Promise<T> {
-  let last: Promise<unknown> = Promise.resolve();
+  const inTurn = createTurns();
   let next: Promise<T> | undefined;
-  return () => {
-    if (next !== undefined) return next;
-    const own = last.then(() => {
+  return () =>
+    (next ??= inTurn(() => {
       next = undefined;
       return run();
-    });
-    next = own;
-    last = own.catch(() => undefined);
-    return own;
-  };
+    }));
 }

@@ -20,7 +20,7 @@ export interface LastPosition {
   close(): Promise<void>;
 }
 
-/** Opens the file to continue it. */
+/** Opens the file to continue it. If the file fails, the notes end: the data itself is in the log. */
 export async function openLastPosition(disk: Disk): Promise<LastPosition> {
   let file = await disk.openAppend(lastPositionFile).catch(() => undefined);
   let wanted: Position | undefined;
@@ -50,7 +50,7 @@ export async function openLastPosition(disk: Disk): Promise<LastPosition> {
     },
     async close() {
       await writing;
-      await file?.sync().catch(() => undefined); // the data itself is in the log
+      await file?.sync().catch(() => undefined);
       await file?.close().catch(() => undefined);
     },
   };

@@ -60,12 +60,12 @@ export async function openLog(
     try {
       snapshotBytes = await writeSnapshot(disk, mvcc, revision, () => isClosing);
     } catch {
-      return postponeSnapshot();
+      return postponeSnapshot(); // the logs still have everything, and a disk that stays broken fails the next write
     }
     olderBytes -= replacedBytes;
     bytesMax = Math.max(bytesMin, snapshotBytes);
     if (onReplaced !== undefined) return onReplaced();
-    const names = await disk.list('').catch(() => []);
+    const names = await disk.list('').catch(() => []); // the next start or snapshot removes the old files
     for (const kind of ['log', 'snapshot'] as const)
       for (const old of storeFiles(names, kind)) if (old.revision < revision) await removeQuietly(disk, old.name);
   };
@@ -81,9 +81,9 @@ export async function openLog(
       if (file.lengthBytes > fileBytesMax) await snapshotting;
       if (snapshotting !== undefined || logBytes() <= bytesMax || name === logName(revision)) return;
       const next = await disk.openAppend(logName(revision)).catch(() => undefined);
-      if (next === undefined) return postponeSnapshot();
+      if (next === undefined) return postponeSnapshot(); // the old log goes on
       olderBytes += file.lengthBytes;
-      file.close().catch(() => undefined);
+      file.close().catch(() => undefined); // each write was synced
       file = next;
       name = logName(revision);
       const start = startOfLog(disk, ledger);

@@ -2,7 +2,8 @@ import { formatDuration } from '../../api/index.ts';
 import { encodeText } from '../../base/index.ts';
 import { type EtcdClient, enums, type Received } from '../../etcd/wire/index.ts';
 import { flag } from '../../kubectl/index.ts';
-import { badArguments, type Call, command, EtcdctlExit, problemOf } from '../command.ts';
+import { type Call, command } from '../command.ts';
+import { badArguments, EtcdctlExit, problemOf } from '../exit.ts';
 import { answerJson, omitEmpty, rowsOf, show, sizeText } from '../output.ts';
 
 const clusterFlags = { cluster: flag.boolean('asks all members of the cluster, not only those in --endpoints') };

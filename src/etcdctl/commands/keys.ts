@@ -1,7 +1,8 @@
 import { encodeText } from '../../base/index.ts';
 import type { Received, Sent } from '../../etcd/wire/index.ts';
 import { flag, type FlagValues } from '../../kubectl/index.ts';
-import { badArguments, command, EtcdctlExit, numberOf, onlyArgument } from '../command.ts';
+import { command, numberOf, onlyArgument } from '../command.ts';
+import { badArguments, EtcdctlExit } from '../exit.ts';
 import { answerJson, pairJson, pairLines, type Shown, show } from '../output.ts';
 
 const rangeFlags = {

@@ -1,8 +1,9 @@
 import { decodeText } from '../../base/index.ts';
 import { ConnectError, type EtcdClient, type Received } from '../../etcd/wire/index.ts';
 import { flag } from '../../kubectl/index.ts';
-import { badArguments, command, EtcdctlExit, numberOf, onlyArgument } from '../command.ts';
+import { command, numberOf, onlyArgument } from '../command.ts';
 import { onlyRequest } from '../connection.ts';
+import { badArguments, EtcdctlExit } from '../exit.ts';
 import { answerJson, headerJson, show } from '../output.ts';
 
 export const leaseGrant = command({

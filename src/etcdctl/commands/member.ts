@@ -1,6 +1,7 @@
 import type { Received } from '../../etcd/wire/index.ts';
 import { flag } from '../../kubectl/index.ts';
-import { badArguments, type Call, command, numberOf, onlyArgument } from '../command.ts';
+import { type Call, command, numberOf, onlyArgument } from '../command.ts';
+import { badArguments } from '../exit.ts';
 import { answerJson, omitEmpty, rowsOf, show } from '../output.ts';
 import { askEach } from './endpoint.ts';
 

@@ -1,7 +1,8 @@
 import { concatBytes } from '../../base/index.ts';
 import { BackupError, hasChecksum, statusOfBackup, verifyChecksum, withoutChecksum } from '../../etcd/backup/index.ts';
 import { flag } from '../../kubectl/index.ts';
-import { type Call, command, EtcdctlExit, onlyArgument, problemOf } from '../command.ts';
+import { type Call, command, onlyArgument } from '../command.ts';
+import { EtcdctlExit, problemOf } from '../exit.ts';
 import { rowsOf, show, sizeText } from '../output.ts';
 
 export const snapshotSave = command({

@@ -2,7 +2,8 @@ import { encodeText } from '../../base/index.ts';
 import { enums, type Received, type Sent } from '../../etcd/wire/index.ts';
 import { type Flags, type FlagValues, flag, type Input, parseFlags } from '../../kubectl/index.ts';
 import { unescapeText } from '../../template/index.ts';
-import { badArguments, command, EtcdctlExit, numberOf } from '../command.ts';
+import { command, numberOf } from '../command.ts';
+import { badArguments, EtcdctlExit } from '../exit.ts';
 import { answerJson, type Shown, show } from '../output.ts';
 import {
   delFlags,

@@ -1,7 +1,8 @@
 import { enums, type Received } from '../../etcd/wire/index.ts';
 import { flag } from '../../kubectl/index.ts';
-import { badArguments, command, EtcdctlExit, lacking } from '../command.ts';
+import { command } from '../command.ts';
 import { onlyRequest } from '../connection.ts';
+import { badArguments, EtcdctlExit, lacking } from '../exit.ts';
 import { headerJson, omitEmpty, pairJson, pairLines, type Shown, show } from '../output.ts';
 import { rangeOf } from './keys.ts';
 

@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/index.ts';
 import { goText } from './go-text.ts';
-import type { ObjectPrinter } from './index.ts';
 import { compileJsonPath } from './json-path.ts';
+import type { ObjectPrinter } from './object-printer.ts';
 import { relaxedJsonPath } from './relaxed-json-path.ts';
 import { PrintError } from './print-error.ts';
 import { tableColumns, TabWriter } from './tab-writer.ts';

@@ -1,7 +1,7 @@
 import { toCompactJson, toJson } from './go-json.ts';
 import { toYaml } from './go-yaml.ts';
-import type { ObjectPrinter } from './index.ts';
 import { printNames } from './name.ts';
+import type { ObjectPrinter } from './object-printer.ts';
 import { isWatchEvent } from './watch-event.ts';
 
 /** -o json, yaml and name. */

@@ -10,7 +10,7 @@ import {
 } from '../../template/index.ts';
 import { toCompactJson } from './go-json.ts';
 import { goText } from './go-text.ts';
-import type { ObjectPrinter } from './index.ts';
+import type { ObjectPrinter } from './object-printer.ts';
 import { PrintError } from './print-error.ts';
 
 /** The functions that kubectl adds to Go's templates. */

@@ -3,6 +3,7 @@ import { columnPrinter, columnsOfFile, columnsOfSpec } from './custom-columns.ts
 import { dataPrinter } from './data-printer.ts';
 import { goTemplatePrinter } from './go-template-printer.ts';
 import { jsonPathPrinter } from './json-path-printer.ts';
+import type { ObjectPrinter } from './object-printer.ts';
 
 /** The values of -o, --template, --allow-missing-template-keys, --show-managed-fields and --no-headers. */
 export interface PrintOptions {
@@ -18,12 +19,6 @@ export interface PrintOptions {
   readonly keepsOrder?: boolean;
   readFile(path: string): Promise<string>;
 }
-
-/**
- * Returns the text for objects, Lists or watch events (`{type, object}`). Objects of the same call share the width of
- * their columns. If a template fails after it has written something, throws a PrintError with that text.
- */
-export type ObjectPrinter = (...objects: readonly unknown[]) => string;
 
 const templateFormats = ['go-template', 'go-template-file', 'template', 'templatefile'];
 const jsonpathFormats = ['jsonpath', 'jsonpath-as-json', 'jsonpath-file'];

@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/index.ts';
 import { goText } from './go-text.ts';
-import type { ObjectPrinter } from './index.ts';
 import { compileJsonPath, type JsonPath } from './json-path.ts';
+import type { ObjectPrinter } from './object-printer.ts';
 
 /** -o jsonpath and jsonpath-as-json. Throws if the template has an error. Kubernetes: cli-runtime, JSONPathPrinter. */
 export function jsonPathPrinter(template: string, allowMissingKeys: boolean, asJson: boolean): ObjectPrinter {

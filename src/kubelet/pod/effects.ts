@@ -74,3 +74,27 @@ export type PodEffect =
   | { readonly type: 'finished' }
   /** Wake the worker at this time, which replaces the earlier one. Undefined: not needed. */
   | { readonly type: 'wake'; readonly atMs: number | undefined };
+
+/** The effects of one input, in order. */
+export class Effects {
+  private list: PodEffect[] = [];
+
+  push(effect: PodEffect): void {
+    this.list.push(effect);
+  }
+
+  tell(eventType: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
+    this.list.push({ type: 'event', eventType, reason, message, ...(container === undefined ? {} : { container }) });
+  }
+
+  tellStatus(): void {
+    if (!this.list.some((effect) => effect.type === 'status')) this.list.push({ type: 'status' });
+  }
+
+  /** Returns the effects so far, and starts a new list. */
+  take(): readonly PodEffect[] {
+    const { list } = this;
+    this.list = [];
+    return list;
+  }
+}

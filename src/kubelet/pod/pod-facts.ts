@@ -1,4 +1,11 @@
-import type { Container, ContainerStateTerminated, ContainerUser, Pod, PodSpec } from '../../api/index.ts';
+import {
+  type Container,
+  type ContainerStateTerminated,
+  type ContainerUser,
+  formatTime,
+  type Pod,
+  type PodSpec,
+} from '../../api/index.ts';
 import type { Backoff } from './backoff.ts';
 
 /**
@@ -105,7 +112,7 @@ export function containerFieldPath(pod: Pod, name: string): string {
 }
 
 /** Shows a run that has ended as a container state. */
-export function terminatedState(run: ContainerRun, formatTime: (ms: number) => string): ContainerStateTerminated {
+export function terminatedState(run: ContainerRun): ContainerStateTerminated {
   return {
     exitCode: run.exitCode ?? 0,
     reason: run.reason ?? (run.exitCode === 0 ? 'Completed' : 'Error'),
@@ -113,5 +120,31 @@ export function terminatedState(run: ContainerRun, formatTime: (ms: number) => s
     startedAt: formatTime(run.startedAtMs),
     finishedAt: formatTime(run.finishedAtMs ?? run.startedAtMs),
     containerID: `drydock://${run.containerId}`,
+  };
+}
+
+/** How long the containers of a pod may take to end. */
+export const graceSecondsOf = (pod: Pod): number => pod.spec.terminationGracePeriodSeconds ?? 30;
+
+/** The facts of a container that has never run. */
+export function newContainer(spec: Container, kind: ContainerFacts['kind']): ContainerFacts {
+  return {
+    name: spec.name,
+    kind,
+    phase: { type: 'waiting' },
+    last: undefined,
+    newestRun: undefined,
+    restartCount: 0,
+    hasRun: false,
+    attempt: 0,
+    operation: 'none',
+    ready: spec.readinessProbe === undefined,
+    started: spec.startupProbe === undefined,
+    backoff: undefined,
+    isHeldBack: false,
+    image: undefined,
+    isReplaced: false,
+    retryAtMs: undefined,
+    stopGraceMs: undefined,
   };
 }

@@ -272,7 +272,7 @@ function containerStatus(facts: PodFacts, container: ContainerFacts): ContainerS
 
 function containerState(facts: PodFacts, { kind, phase, newestRun }: ContainerFacts): ContainerState {
   if (phase.type === 'running') return { running: { startedAt: formatTime(phase.run.startedAtMs) } };
-  if (phase.type === 'exited') return { terminated: terminatedState(phase.run, formatTime) };
+  if (phase.type === 'exited') return { terminated: terminatedState(phase.run) };
   if (facts.isTerminal && facts.containers.some(({ hasRun }) => hasRun) && (kind !== 'main' || isInitialized(facts))) {
     // when the pod has ended, only containers whose turn never came may be shown as waiting
     return {
@@ -283,7 +283,7 @@ function containerState(facts: PodFacts, { kind, phase, newestRun }: ContainerFa
               reason: 'ContainerStatusUnknown',
               message: 'The container could not be located when the pod was terminated',
             }
-          : terminatedState(newestRun, formatTime),
+          : terminatedState(newestRun),
     };
   }
   const reason =

@@ -2,8 +2,8 @@ import { namespaces, networkPolicies, type Pod, type PolicyPod, policyPodOf, pod
 import { type Disposable, DisposableStore, toDisposable } from '../../base/index.ts';
 import { createClient, createInformerFactory, type Transport } from '../../client/index.ts';
 import type { World } from '../../world/index.ts';
-import type { PodIdentity } from '../net-namespace.ts';
 import type { Network } from '../network.ts';
+import type { PodIdentity } from '../packet.ts';
 import { createPolicyFilter, type PolicyView } from './filter.ts';
 
 export interface PolicyAgentOptions {

@@ -6,8 +6,7 @@ import {
   type PolicyPod,
   type PolicyVerdict,
 } from '../../api/index.ts';
-import type { PodIdentity } from '../net-namespace.ts';
-import type { AddressOwner, Hop, Packet, PacketFilter } from '../packet.ts';
+import type { AddressOwner, Hop, Packet, PacketFilter, PodIdentity } from '../packet.ts';
 
 /** What the filter knows of the cluster. It reads this for each packet, so a change counts at once. */
 export interface PolicyView {

@@ -1,14 +1,6 @@
 /** The mode iptables. Kubernetes: pkg/proxy/iptables, syncProxyRules. */
-import {
-  addressRange,
-  type BaseChain,
-  type Chain,
-  fixedChain,
-  type Hook,
-  jump,
-  lazyChain,
-  type Rule,
-} from './netfilter.ts';
+import { addressRange } from '../address.ts';
+import { type BaseChain, type Chain, fixedChain, type Hook, jump, lazyChain, type Rule } from './netfilter.ts';
 import { matchPort, nameHash, PortRules, type ProxyNode, type Ruleset } from './ruleset.ts';
 import { endpointText, type ProxiedPort, type RuleEndpoint } from './service-ports.ts';
 

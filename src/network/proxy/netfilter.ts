@@ -1,11 +1,6 @@
 /** The part of Linux that carries out rules. iptables and nftables are two ways to write them. */
-import { type Cidr, cidrContains, formatIpv4, parseCidr, parseIpv4 } from '../address.ts';
+import { type AddressRange, type Cidr, cidrContains, parseIpv4 } from '../address.ts';
 import type { AffinityList, AffinityTable } from './session-affinity.ts';
-
-export interface AddressRange extends Cidr {
-  /** e.g. 10.244.0.0/16 */
-  readonly text: string;
-}
 
 /** The first packet of a connection, on its way through the chains of one node. */
 export interface Walk {
@@ -98,12 +93,6 @@ export interface Kernel {
   /** At least 0, and less than 1. */
   random(): number;
   readonly affinity: AffinityTable;
-}
-
-/** Takes a range, or the text of an address or a CIDR that is known to be right. */
-export function addressRange(range: Cidr | string): AddressRange {
-  const { first, last } = typeof range === 'string' ? parseCidr(range.includes('/') ? range : `${range}/32`) : range;
-  return { first, last, text: `${formatIpv4(first)}/${32 - Math.round(Math.log2(last - first + 1))}` };
 }
 
 /** True if the text is an IPv4 address in the range. */

@@ -1,5 +1,6 @@
 /** Rules as nft prints them. */
-import type { AddressRange, Rule, Target } from './netfilter.ts';
+import type { AddressRange } from '../address.ts';
+import type { Rule, Target } from './netfilter.ts';
 import { endpointText } from './service-ports.ts';
 
 /** The line of `nft list`. */

@@ -1,6 +1,6 @@
 /** The mode nftables. Maps find a Service in one step. Kubernetes: pkg/proxy/nftables. */
+import { addressRange } from '../address.ts';
 import {
-  addressRange,
   type BaseChain,
   type Chain,
   fixedChain,

@@ -1,11 +1,11 @@
 import type { World } from '../../world/index.ts';
-import { type Cidr, isLoopback } from '../address.ts';
+import { addressRange, type Cidr, isLoopback } from '../address.ts';
 import type { Arrival, Packet, Trace, Translation, Translator } from '../packet.ts';
 import type { ProxyConfig } from './config.ts';
 import { iptablesRuleset } from './iptables.ts';
 import { formatIptablesRule } from './iptables-text.ts';
 import { IpvsRuleset, type VirtualServer } from './ipvs.ts';
-import { addressRange, type BaseChain, type Hook, type Step, type Verdict, type Walk, walkChain } from './netfilter.ts';
+import { type BaseChain, type Hook, type Step, type Verdict, type Walk, walkChain } from './netfilter.ts';
 import { nftablesRuleset } from './nftables.ts';
 import { formatNftablesEntry, formatNftablesRule } from './nftables-text.ts';
 import { emptyRuleTable, type RuleTable } from './rule-table.ts';

@@ -1,5 +1,5 @@
 import { type Endpoint, type EndpointSlice, parseCidr, type Service, type ServicePort } from '../../api/index.ts';
-import { type AddressRange, addressRange } from './netfilter.ts';
+import { addressRange, type AddressRange } from '../address.ts';
 
 /** Where a rule sends a connection. It is ready, or it still serves while it terminates. */
 export interface RuleEndpoint {

@@ -1,6 +1,6 @@
 import { deepFreeze, type Disposable } from '../../../base/index.ts';
 import { formatTime, type IPAddress, ipAddresses, type KubernetesObject, type Service } from '../../../api/index.ts';
-import type { Store, TxnRequest } from '../../../etcd/index.ts';
+import { isSharedStore, type Store, type TxnRequest } from '../../../etcd/index.ts';
 import type { Clock, Random } from '../../../world/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { deleteOperation, putOperation } from '../commit.ts';
@@ -115,7 +115,7 @@ export class AddressKeeper {
 
   /** Only a shared store gets well by itself. */
   private retry(ip: string): void {
-    if (this.stopped || this.deps.store.confirm === undefined) return;
+    if (this.stopped || !isSharedStore(this.deps.store)) return;
     this.failed.add(ip);
     this.timer ??= this.deps.clock.schedule(retryMs, () => {
       this.timer = undefined;

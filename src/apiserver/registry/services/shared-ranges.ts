@@ -1,5 +1,5 @@
 import { createTurns, encodeText } from '../../../base/index.ts';
-import { newStatusError, type StatusError } from '../../../api/index.ts';
+import { StatusError } from '../../../api/index.ts';
 import type { Operation, TxnRequest, TxnResult } from '../../../etcd/index.ts';
 
 /** Each write that gives out a cluster IP or a node port also writes this key. Kubernetes: /registry/ranges. */
@@ -10,11 +10,12 @@ const touch: Operation = { type: 'put', key, value: () => ({ object: undefined, 
 /** Sends a transaction, and resolves when the caches have its revision. */
 export type SendTxn = (request: TxnRequest) => Promise<TxnResult>;
 
-const takenText = 'another API server has just given out the same cluster IP or node port';
-
-/** True if a write has lost a number to another server. It must start again. */
-export function isNumberTaken(error: unknown): boolean {
-  return (error as StatusError | undefined)?.message === takenText;
+/** A write has lost a number to another server. It must start again. */
+export class NumberTakenError extends StatusError {
+  constructor() {
+    const message = 'another API server has just given out the same cluster IP or node port';
+    super({ status: 'Failure', message, reason: 'Conflict', code: 409 });
+  }
 }
 
 /**
@@ -32,7 +33,7 @@ export function createSharedRanges(): (
   return ({ compare, operations }, isFree, send) =>
     inTurn(async () => {
       for (;;) {
-        if (!isFree()) throw newStatusError(409, 'Conflict', takenText);
+        if (!isFree()) throw new NumberTakenError();
         const result = await send({ compare: [...compare, { key, modRevision }], operations: [...operations, touch] });
         const expected = modRevision;
         modRevision = result.succeeded ? result.revision : (result.current.at(-1)?.modRevision ?? 0);

@@ -6,7 +6,6 @@ import type { HttpRequest } from '../http/http-server.ts';
 import type { PatternMemory } from '../regex/expression.ts';
 import { doWork, type Work } from '../work.ts';
 import { type Block, emptyBlock, readBlock, setting } from './block.ts';
-import type { Config } from './config.ts';
 import { configError, type Directive, NginxConfigError, type Pattern, readPattern } from './parse.ts';
 
 /** One `server { }` block. */
@@ -55,23 +54,25 @@ export function* readServers(process: Process, http: Block, memory: PatternMemor
   return servers;
 }
 
+type ServerList = { readonly servers: readonly Server[] };
+
 /**
  * Finds the server of a request in nginx's order: exact name, longest name with a wildcard at its start, longest one
  * with a wildcard at its end, first regular expression, default server.
  */
 export async function pickServer(
   process: Process,
-  config: Config,
+  { servers }: ServerList,
   port: number,
   request: HttpRequest,
 ): Promise<Server> {
   const host = hostName(request);
-  const named = byName(config.servers, port, host);
+  const named = byName(servers, port, host);
   if (named !== undefined) return named;
-  for (const server of config.servers)
+  for (const server of servers)
     for (const { pattern } of server.ports.includes(port) ? server.names : [])
       if (pattern !== undefined && (await doWork(process, (await pattern(process)).test(host)))) return server;
-  return defaultOf(config.servers, port);
+  return defaultOf(servers, port);
 }
 
 /** The header Host without its port. */
@@ -80,7 +81,7 @@ export function hostName(request: HttpRequest): string {
 }
 
 /** Chooses a certificate by the name that a client asks for. Undefined if the port has no TLS. */
-export function certificateChooser({ servers }: Config, port: number): ((name: string) => TlsSide) | undefined {
+export function certificateChooser({ servers }: ServerList, port: number): ((name: string) => TlsSide) | undefined {
   if (!servers.some(({ tlsPorts }) => tlsPorts.includes(port))) return undefined;
   return (name) => {
     const side = byName(servers, port, name.toLowerCase())?.tls ?? defaultOf(servers, port).tls ?? {};

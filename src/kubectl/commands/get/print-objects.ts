@@ -1,7 +1,8 @@
 import type { KubernetesList } from '../../../api/index.ts';
 import type { Call } from '../../command/command.ts';
 import { leaveOutNotFound } from '../../errors.ts';
-import { getFormats, objectPrinter, type ObjectPrinter } from '../../printers/index.ts';
+import { getFormats, objectPrinter } from '../../printers/index.ts';
+import type { ObjectPrinter } from '../../printers/object-printer.ts';
 import { sortObjects } from '../../printers/sort-by.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { type GetFlags, selectionOf } from './get-flags.ts';

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import type { NpmJob, Packages } from '../../packages.ts';
 import { platform } from '../systems/index.ts';
-import type { PackageOptions } from './machine-packages.ts';
+import type { PackageOptions } from './package-options.ts';
 
 const npmMsMax = 10 * 60_000;
 const packageFileBytesMax = 64 * 1024 * 1024;

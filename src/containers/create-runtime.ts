@@ -1,0 +1,42 @@
+import type { Container } from './container.ts';
+import type { ImageService, RuntimeService } from './cri.ts';
+import { createImageService, createImageStore } from './images/node-images.ts';
+import { fetchNodeVersion } from './process/node-versions.ts';
+import type { RuntimeSpec } from './runtime-spec.ts';
+import { Runtime } from './runtime.ts';
+
+/** Creates the container runtime of one node. Kubernetes: containerd behind the CRI. */
+export function createRuntime(spec: RuntimeSpec): {
+  readonly runtime: RuntimeService;
+  readonly images: ImageService;
+  /** For Docker, which also sends signals and lists processes. Throws RuntimeError NotFound. */
+  readonly containerOf: (containerId: string) => Container;
+  /**
+   * Kills the first running container of a pod as if it had filled its memory. Returns its name, or undefined if none
+   * is running.
+   */
+  readonly fillMemory: (podUid: string) => string | undefined;
+} {
+  const store = spec.images ?? createImageStore();
+  const images = createImageService({
+    clock: spec.world.clock,
+    registry: spec.registry,
+    store,
+    pushedImage: spec.options?.pushedImage,
+    unknownImages: spec.options?.unknownImages ?? 'error',
+    pullDelayMs: spec.options?.pullDelayMs ?? 0,
+    async fetchNode(reference, version) {
+      const files = spec.options?.processFiles;
+      const note = await fetchNodeVersion(files?.packages, reference, version);
+      if (note !== undefined)
+        files?.onVersionNote?.(`${spec.nodeName} pulled node:${reference.tag ?? version}. ${note}`);
+    },
+  });
+  const runtime = new Runtime(spec, store);
+  return {
+    runtime,
+    images,
+    containerOf: (id) => runtime.container(id),
+    fillMemory: (podUid) => runtime.fillMemory(podUid),
+  };
+}

@@ -1,0 +1,115 @@
+import { messageOf } from '../base/index.ts';
+import { type Container, execIn } from './container.ts';
+import { type ContainerConfig, type ExecStreams, RuntimeError } from './cri.ts';
+import type { StoredImage } from './images/node-images.ts';
+import { untrustedText } from './process/node-process.ts';
+import type { Program } from './process/process.ts';
+import { namedUser } from './process/user.ts';
+import type { FindResult } from './process/system.ts';
+
+/** Starts the main process of a container. Throws RuntimeError CannotRun, and the container has then exited. */
+export function startMain(container: Container): void {
+  const args = commandLine(container.image, container.config);
+  const workingFolder = workingFolderOf(container);
+  const fail = (reason: string) => {
+    const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${reason}: unknown`;
+    container.failToStart(text);
+    return new RuntimeError('CannotRun', text);
+  };
+  let found: FindResult;
+  try {
+    // runc creates the working folder if it does not exist.
+    if (workingFolder !== '/') {
+      const { files } = container.system;
+      files.asRoot(() => files.makeFolders(workingFolder));
+    }
+    found = container.system.findExecutable(args, searchPathOf(container), workingFolder);
+  } catch (error) {
+    throw fail(`error during container init: ${messageOf(error)}`);
+  }
+  if ('error' in found) throw fail(execErrorText(args, found.error));
+  container.start(found, () => containerEnvironment(container), workingFolder);
+}
+
+/** Runs a command in a running container. Resolves with its exit code. Throws RuntimeError if it can't start. */
+export function execCommand(
+  container: Container,
+  command: readonly string[],
+  io: ExecStreams,
+  node: { readonly nodeProgram: Program; readonly makeId: () => string },
+): Promise<number> {
+  const { system: own } = container;
+  const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
+  const environment = new Map([...containerEnvironment(container, io.tty, system), ...(io.environment ?? [])]);
+  const workingFolder = io.workingFolder ?? workingFolderOf(container);
+  const found = container.system.findExecutable(command, environment.get('PATH'), workingFolder);
+  if ('error' in found) {
+    throw new RuntimeError(
+      'CommandNotFound',
+      `failed to exec in container: failed to start exec "${node.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
+    );
+  }
+  if (found.program === node.nodeProgram && !container.isTrustedFor(io))
+    throw new RuntimeError('Untrusted', untrustedText);
+  return execIn(container, system, found, environment, workingFolder, io);
+}
+
+/**
+ * True if the container would start a Node.js program that is not part of the image and may not run yet. If a script
+ * starts such a program, this is noticed only then.
+ */
+export function waitsForTrust(container: Container, nodeProgram: Program): boolean {
+  const { config, image, system } = container;
+  const { trust } = config;
+  if (trust === undefined || trust.isGiven()) return false;
+  const workingFolder = workingFolderOf(container);
+  const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
+  return commands.some((command) => {
+    const found = system.findExecutable(command, searchPathOf(container), workingFolder);
+    return 'program' in found && found.program === nodeProgram;
+  });
+}
+
+/** The program and its arguments, from the image and the container's own command and args. */
+export function commandLine(image: StoredImage, config: ContainerConfig): readonly string[] {
+  const { entrypoint, command } = image.image.config;
+  if (image.isPlaceholder) return entrypoint;
+  if (config.command !== undefined && config.command.length > 0) return [...config.command, ...(config.args ?? [])];
+  return [...entrypoint, ...(config.args !== undefined && config.args.length > 0 ? config.args : command)];
+}
+
+function containerEnvironment(
+  container: Container,
+  tty = container.config.tty,
+  system = container.system,
+): ReadonlyMap<string, string> {
+  const { config, image } = container;
+  const environment = new Map(Object.entries(image.image.config.environment));
+  environment.set('HOSTNAME', system.hostname);
+  if (tty) environment.set('TERM', 'xterm');
+  for (const name in config.environment) environment.set(name, config.environment[name] as string);
+  if (!environment.has('HOME')) environment.set('HOME', system.spec.user.home);
+  return environment;
+}
+
+const workingFolderOf = ({ config, image }: Container) => config.workingDir ?? image.image.config.workingFolder;
+
+const searchPathOf = ({ config, image }: Container) =>
+  config.environment['PATH'] ?? image.image.config.environment['PATH'];
+
+/** The error texts of runc and of Go's os/exec. */
+function execErrorText(args: readonly string[], error: string): string {
+  const name = args[0] ?? '';
+  switch (error) {
+    case 'not found':
+      return `exec: "${name}": executable file not found in $PATH`;
+    case 'no such file':
+      return `exec: "${name}": stat ${name}: no such file or directory`;
+    case 'permission denied':
+      return `exec: "${name}": permission denied`;
+    case 'is a directory':
+      return `exec: "${name}": is a directory`;
+    default:
+      return `exec ${name}: exec format error`;
+  }
+}

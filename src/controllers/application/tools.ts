@@ -1,0 +1,12 @@
+import type { ControllerContext } from '../shared/context.ts';
+import type { ServedResources } from '../shared/served-resources.ts';
+import type { LiveObjects } from './live-objects.ts';
+import type { Memory } from './memory.ts';
+
+/** What a pass works with. */
+export interface Tools {
+  readonly context: ControllerContext;
+  readonly served: ServedResources;
+  readonly live: LiveObjects;
+  readonly memory: Memory;
+}

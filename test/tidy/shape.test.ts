@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { readSourceFiles, type SourceFile, type SourceImport } from './source-files.ts';
+
+/** In these folders, imports of types may form a circle. Imports of code may not. */
+const foldersWithCircles = [
+  'src/cel/functions/',
+  'src/extension/',
+  'src/helm/functions/',
+  'src/lessons/',
+  'webview/graph/',
+];
+
+/** Wholes whose parts point back to them. Only imports of their types may close a circle. */
+const wholes = [
+  'src/containers/files/file-system.ts', // a link in /proc leads into another file system
+  'src/containers/process/system.ts', // a process runs in a system
+  'src/containers/process/terminal.ts', // a terminal has open files, and a file knows its terminal
+  'src/containers/programs/redis/redis-state.ts', // commands work on the server that runs them
+  'src/containers/shell/shell.ts', // the grammar is recursive
+  'src/docker/engine/containers/docker-container.ts', // a health check runs in its container
+  'src/docker/engine/engine.ts', // a container uses the engine that lists it
+  'src/network/net-namespace.ts', // a socket is bound in a namespace
+];
+
+const functionLinesMax = 150;
+
+/** Functions that are modules: they hold the state that the small functions inside them share. */
+const modules = [
+  'src/apiserver/openapi/paths.ts: operationsOf',
+  'src/cluster/machines.ts: createMachines',
+  'src/containers/programs/applets/sed.ts: edit',
+  'src/controllers/deployment/controller.ts: startDeploymentController',
+  'src/controllers/endpointslice/index.ts: startEndpointSliceController',
+  'src/controllers/garbagecollector/collector.ts: createCollector',
+  'src/controllers/nodelifecycle/lifecycle.ts: startNodeLifecycleController',
+  'src/controllers/replicaset/controller.ts: startReplicaController',
+  'src/extension/cluster.ts: createCluster',
+  'src/extension/live-files.ts: createLiveFiles',
+  'src/kubelet/kubelet.ts: startKubelet',
+  'src/kubelet/node/node-manager.ts: startNodeManager',
+  'src/lessons/lesson-session.ts: startLessonSession',
+  'src/scheduler/scheduler.ts: runScheduler',
+  'webview/graph/row-view.ts: createRowView',
+  'webview/graph/time-line.ts: createTimeLine',
+];
+
+const sources = readSourceFiles('src', 'webview');
+
+describe('the code keeps its shape', () => {
+  it('has no circle of imports of code', () => {
+    expect(findCircle((_, { typeOnly }) => !typeOnly)).toEqual([]);
+  });
+
+  it('has no circle of imports of types', () => {
+    const counts = (file: string, { typeOnly, target = '' }: SourceImport) =>
+      !typeOnly || !(wholes.includes(target) || foldersWithCircles.some((folder) => file.startsWith(folder)));
+    expect(findCircle(counts)).toEqual([]);
+  });
+
+  it(`has no function of more than ${functionLinesMax} lines`, () => {
+    expect(sources.flatMap(longFunctions).filter((name) => !modules.includes(name))).toEqual([]);
+  });
+});
+
+/** The first line of a function, an arrow function or a method, up to its name. */
+const functionStart =
+  /^(?:export )?(?:async )?function\*? (\w+)|^(?:export )?const (\w+)\b.*(?:=> \{|= (?:async )?\()$|^ {2}(?:(?:private|protected|static|async|override|get) )*(?!(?:if|for|while|switch|return)\b)(\w+)(?:<.*>)?\((?:.*\{)?$/;
+
+/** The formatter puts the end of a function at the depth of its start, so no parser is needed. */
+function longFunctions({ path, code }: SourceFile): string[] {
+  const lines = code.split('\n');
+  return lines.flatMap((line, start) => {
+    const match = functionStart.exec(line);
+    if (match === null) return [];
+    const end = line.startsWith(' ') ? /^ {2}[})]+[;,]? *$/ : /^[})]+;? *$/;
+    const length = lines.slice(start).findIndex((each) => end.test(each)) + 1;
+    return length > functionLinesMax ? `${path}: ${match[1] ?? match[2] ?? match[3]}` : [];
+  });
+}
+
+/** The files of one circle among the imports that count, or none. */
+function findCircle(counts: (file: string, item: SourceImport) => boolean): string[] {
+  const graph = new Map(
+    sources.map(({ path, imports }) => [path, imports.flatMap((item) => (counts(path, item) && item.target) || [])]),
+  );
+  const done = new Set<string>();
+  const visit = (file: string, trail: readonly string[]): string[] => {
+    const at = trail.indexOf(file);
+    if (at >= 0) return [...trail.slice(at), file];
+    if (done.has(file)) return [];
+    for (const next of graph.get(file) ?? []) {
+      const circle = visit(next, [...trail, file]);
+      if (circle.length > 0) return circle;
+    }
+    done.add(file);
+    return [];
+  };
+  for (const file of graph.keys()) {
+    const circle = visit(file, []);
+    if (circle.length > 0) return circle;
+  }
+  return [];
+}
