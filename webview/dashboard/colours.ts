@@ -1,5 +1,5 @@
-/** The colours of apps in the graph. Red and yellow are kept for trouble. */
-const palette = ['charts-blue', 'charts-purple', 'terminal-ansiCyan', 'charts-green', 'terminal-ansiMagenta'];
+/** The colours of apps in the graph, with cyan last: as a thin line it is close to blue. Red and yellow are kept for trouble. */
+const palette = ['charts-blue', 'charts-purple', 'charts-green', 'terminal-ansiMagenta', 'terminal-ansiCyan'];
 const dashes = [[], [7, 4], [2, 3]];
 
 /** How a line looks. */
