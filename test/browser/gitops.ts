@@ -36,6 +36,7 @@ export async function gitopsWalk(walk: Walk): Promise<void> {
       await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
       await row('node-3').waitFor();
       await runCommand(page, 'Drydock: Open Graph');
+      await webviewWith(page, '.summary'); // it takes the focus when it has loaded
       await runCommand(page, 'Drydock: Open Drydock Terminal');
       await type('kubectl create namespace argocd', 'argocd created');
       await type('kubectl apply -f application.yaml', 'board created');

@@ -12,8 +12,9 @@ const shownMax = 20;
 /** Fills the box above the cluster with a line for each Application: its commit → itself → its objects. */
 export function showApplications(root: HTMLElement, items: readonly ApplicationItem[], post: Post): void {
   const shown = items
-    .toSorted((a, b) => Number(lookOf(a) === '') - Number(lookOf(b) === '') || (a.name < b.name ? -1 : 1))
-    .slice(0, shownMax);
+    .toSorted((a, b) => Number(lookOf(a) === '') - Number(lookOf(b) === ''))
+    .slice(0, shownMax)
+    .sort((a, b) => (a.name + a.uid < b.name + b.uid ? -1 : 1)); // a line stays in its place
   const now = JSON.stringify([shown, items.length]);
   if (root.dataset['shown'] === now) return;
   root.dataset['shown'] = now;
@@ -31,7 +32,7 @@ function lineOf(item: ApplicationItem, post: Post): HTMLElement {
     return element('button', { class: 'link', 'data-key': `${item.uid} ${action}`, onclick }, text);
   };
   const stop = (title: string, ...parts: readonly (Node | string)[]) =>
-    element('div', { class: 'hop' }, element('span', { class: 'k', title }, title), ...parts);
+    element('div', { class: 'station' }, element('span', { class: 'k', title }, title), ...parts);
   const rest = objectCount - objects.length;
   return element(
     'div',
@@ -46,7 +47,7 @@ function lineOf(item: ApplicationItem, post: Post): HTMLElement {
     ),
     stop(
       translate('Its objects in {0}', item.destination),
-      ...objects.map((each) => chip(lookOf(each), `${each.kind} ${each.name}`, wordOf(each))),
+      ...objects.map((each) => chip(lookOf(each), each.name, [each.kind, wordOf(each)].filter(Boolean).join(' · '))),
       ...(objectCount === 0 && item.sync === 'Unknown' ? [chip('waiting', translate('not known yet'), '')] : []),
       ...(rest > 0 ? [element('span', { class: 'k' }, translate('{0} more', rest))] : []),
     ),
@@ -82,13 +83,13 @@ export const applicationStyles = `
 .applications { flex: none; max-height: 34vh; overflow: auto; padding: 0 12px; border-bottom: 1px solid var(--line); color: var(--muted); }
 /* They are about the cluster as it is now. */
 body:has(> .past:not([hidden]), > .grid[hidden]) .applications, .has-packet .applications { display: none; }
-.application { display: grid; grid-template-columns: minmax(0, 4fr) minmax(0, 5fr) minmax(0, 4.5fr); gap: 3px 22px; max-width: 820px; padding: 6px 0; font-size: 12px; color: var(--vscode-foreground); }
-.application .hop { position: relative; display: flex; flex-direction: column; gap: 3px; }
-.application .hop:nth-child(3) { grid-row: span 2; }
-.application .hop + .hop::before { content: '→' / ''; position: absolute; left: -22px; top: 26px; width: 22px; text-align: center; font-size: 14px; color: var(--muted); }
+.application { display: grid; grid-template-columns: minmax(0, 5fr) minmax(0, 6fr) minmax(0, 5.5fr); gap: 3px 22px; max-width: 820px; padding: 6px 0; font-size: 12px; color: var(--vscode-foreground); }
+.application .station { position: relative; display: flex; flex-direction: column; gap: 3px; }
+.application .station:nth-child(3) { grid-row: span 2; }
+.application .station + .station::before { content: '→' / ''; position: absolute; left: -22px; top: 26px; width: 22px; text-align: center; font-size: 14px; color: var(--muted); }
 .application .k { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-.application .pod { position: static; padding: 2px 8px; cursor: default; }
-.application .hop > .pod:nth-child(2) { min-height: 36px; }
+.application .pod { position: static; min-height: 36px; padding: 2px 7px; cursor: default; }
+.application .pod .t, .application .pod small { white-space: normal; }
 .application .commit { --app: var(--muted); }
 .application .commit i { background: none; border-width: 2.5px; }
 .application .actions { grid-column: 1 / 3; gap: 0 14px; align-self: start; }
