@@ -42,6 +42,7 @@ let raft: RaftPart | undefined;
 function build(): void {
   stage.build();
   for (const box of [docker, applications]) delete box.dataset['shown'];
+  showOwnApplications();
   showFirstSteps(stage.empty, isGuided, post);
   const context: PanelContext = {
     post,
