@@ -4,14 +4,13 @@ import {
   jsonWebSignatures,
   kubeconfigText,
   loadOrCreateCertificates,
-  openAuditLog,
   startHttpServer,
   verifySignature,
 } from '../apiserver/http/index.ts';
 import { assertDefined } from '../base/index.ts';
 import { SocketError } from '../world/index.ts';
 import { checkEncryption } from './check-encryption.ts';
-import { type ClusterHost, type HostOptions, openInOrder, portFile } from './host.ts';
+import { type ClusterHost, type HostOptions, openAudit, openInOrder, portFile } from './host.ts';
 import { apiAddress } from './node-settings.ts';
 import { openOuterEtcd } from './outer-etcd.ts';
 import { version } from './version.ts';
@@ -49,11 +48,7 @@ export function startFurtherApiServer(options: HostOptions): Promise<Omit<Cluste
     });
     onOpen(() => apiServer.stop());
     await apiServer.start();
-    const audit = options.audit && {
-      policy: options.audit.policy,
-      sink: openAuditLog(options.audit.file, world.clock, log),
-    };
-    if (audit !== undefined) onOpen(() => audit.sink.close());
+    const audit = openAudit(options, onOpen);
     const http = await startHttpServer({
       apiServer,
       world,

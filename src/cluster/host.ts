@@ -190,11 +190,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
   started.resolve(cluster);
   onOpen(docker.stopContainers);
   onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log: options.log }));
-  const audit = options.audit && {
-    policy: options.audit.policy,
-    sink: openAuditLog(options.audit.file, world.clock, options.log),
-  };
-  if (audit !== undefined) onOpen(() => audit.sink.close());
+  const audit = openAudit(options, onOpen);
   const http = await listenAsBefore(world.disk, options, (wanted) =>
     startHttpServer({
       apiServer: cluster.apiServer,
@@ -222,6 +218,14 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       client: certificates.admin,
     }),
   };
+}
+
+/** Opens the audit log, if there is one. */
+export function openAudit({ audit, world, log }: HostOptions, onOpen: (close: Closer) => void) {
+  if (audit === undefined) return undefined;
+  const sink = openAuditLog(audit.file, world.clock, log);
+  onOpen(() => sink.close());
+  return { policy: audit.policy, sink };
 }
 
 const unconfinedText =

@@ -1,50 +1,40 @@
 import { type Disposable, DisposableStore } from '../base/index.ts';
-import {
-  configMaps,
-  nodes,
-  type Pod,
-  pods,
-  quantityMilliValue,
-  quantityValue,
-  secrets,
-  services,
-} from '../api/index.ts';
+import { configMaps, nodes, pods, secrets, services } from '../api/index.ts';
 import {
   type ClusterDialer,
   createClient,
   createEventRecorder,
   createInformerFactory,
   type KubeletConnection,
-  objectKey,
-  type PodName,
   type Transport,
   createFolderTrust,
 } from '../client/index.ts';
 import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../world/index.ts';
-import { admitHostPorts, admitPod, admitSysctls } from './admission.ts';
+import { Allocation } from './allocation.ts';
 import { EvictionManager } from './eviction/eviction-manager.ts';
 import { createImageCollector } from './eviction/image-collector.ts';
-import { type Pressure, refuseUnderPressure } from './eviction/pressures.ts';
+import type { Pressure } from './eviction/pressures.ts';
 import { createImageManager } from './images.ts';
 import { kubeletMetrics } from './metrics.ts';
 import { startNodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
-import { type DriverContext, PodDriver } from './pod/pod-driver.ts';
-import { rejectedPrefix } from './pod/pod-status.ts';
+import { createPodManager } from './pod-manager.ts';
+import type { NodeContext } from './pod/node-context.ts';
 import type { DnsSettings } from './pod/sandbox-config.ts';
-import { podRequests } from './pod/qos.ts';
-import { resizedContainers } from './pod/resize.ts';
 import { createStatusManager } from './pod/status-manager.ts';
 import { createServiceEnvironment } from './service-environment.ts';
 import { createKubeletConnection } from './streams/kubelet-connection.ts';
 import { AttachedDisks } from './volumes/attached-disks.ts';
 import { createTokenManager } from './volumes/token-manager.ts';
 
-/** A pod is refused only after this time. Its controller makes a new one at once, and the two would never rest. */
-const secondLookMs = 1000;
+const defaultDns: DnsSettings = {
+  clusterDns: '10.96.0.10',
+  clusterDomain: 'cluster.local',
+  nodeResolvConf: ['nameserver 172.18.0.1'],
+};
 
 export interface KubeletOptions {
   /** Must connect with the identity system:node:<name>. */
@@ -98,18 +88,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const statusManager = store.add(createStatusManager({ pods: podClient, clock, onError }));
   const allocatable = nodeAllocatable(settings);
   const [machineId, bootId] = [world.random.uuid(), world.random.uuid()];
-  const drivers = new Map<string, PodDriver>();
-  const driversByName = new Map<string, PodDriver>();
-  const byContainer = new Map<string, PodDriver>();
-  const admitted = new Set<PodDriver>();
-  /** Pods that wait for room to grow. */
-  const deferred = new Set<PodDriver>();
-  let usage = { pods: 0, milliCpu: 0, memoryBytes: 0 };
-  const capacity = {
-    pods: Number(allocatable['pods']),
-    milliCpu: quantityMilliValue(allocatable['cpu'] ?? '0'),
-    memoryBytes: quantityValue(allocatable['memory'] ?? '0'),
-  };
+  const allocation = new Allocation(allocatable);
+  const { admitted } = allocation;
   let staticPods: StaticPods | undefined;
   let wantedStaticPods = options.staticPods ?? [];
   const imageCollector = store.add(createImageCollector(options.images, clock, admitted));
@@ -131,7 +111,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     new AttachedDisks({ ...storage, informers: factory, onUseChanged: () => nodeManager.reportSoon(), onError }),
   );
 
-  const context: DriverContext = {
+  const context: NodeContext = {
     storage: { ...storage, attached, machineId },
     clock,
     machineClock: options.machineClock ?? clock,
@@ -149,129 +129,20 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     }),
     nodeName: settings.name,
     hostIp: settings.internalIp,
-    dns: {
-      clusterDns: '10.96.0.10',
-      clusterDomain: 'cluster.local',
-      nodeResolvConf: ['nameserver 172.18.0.1'],
-      ...options.dns,
-    },
+    dns: { ...defaultDns, ...options.dns },
     serviceVariables: createServiceEnvironment(factory.informer(services)),
-    onStatus: (driver) => statusManager.touch(driver),
-    onNewSpec: (driver) => resizeWaiting(driver),
-    onContainer(containerId, driver) {
-      if (driver === undefined) byContainer.delete(containerId);
-      else byContainer.set(containerId, driver);
-    },
-    onFinished(driver) {
-      account(driver, -1);
-      resizeWaiting();
-      statusManager.touch(driver);
-      if (drivers.get(driver.pod.metadata.uid) !== driver) void release(driver); // the pod's object was deleted first
-    },
   };
-
-  const account = (driver: PodDriver, sign: 1 | -1) => {
-    if (sign === 1 ? admitted.has(driver) : !admitted.delete(driver)) return;
-    if (sign === 1) admitted.add(driver);
-    const requests = podRequests(driver.worker.allocated);
-    usage = {
-      pods: usage.pods + sign,
-      milliCpu: usage.milliCpu + sign * requests.milliCpu,
-      memoryBytes: usage.memoryBytes + sign * requests.memoryBytes,
-    };
-  };
-  /** Gives pods the new sizes that fit. Kubernetes: kubelet/allocation, RetryPendingResizes. */
-  const resizeWaiting = (...changed: readonly PodDriver[]) => {
-    for (const driver of new Set([...changed, ...deferred])) {
-      const wasDeferred = deferred.delete(driver);
-      const { worker, pod } = driver;
-      if (worker.isTerminating || (!wasDeferred && resizedContainers(worker.allocated, pod.spec).length === 0))
-        continue;
-      account(driver, -1);
-      const deferral = admitPod(pod, usage, capacity)?.message;
-      if (deferral !== undefined) deferred.add(driver);
-      driver.input({ type: 'resize', deferral });
-      if (!worker.isFinished) account(driver, 1);
-    }
-  };
-  const secondLooks = new Set<Disposable>();
-  const addAgainLater = ({ metadata }: Pod) => {
-    const timer = clock.schedule(secondLookMs, () => {
-      secondLooks.delete(timer);
-      const pod = podInformer.lister.get(metadata.namespace, metadata.name);
-      if (pod?.metadata.uid === metadata.uid) add(pod, true);
-    });
-    secondLooks.add(timer);
-  };
-  const add = (pod: Pod, isSecondLook = false) => {
-    if (isMirrorPod(pod)) return staticPods?.changed(pod.metadata.name, pod);
-    const isNew = pod.status?.startTime === undefined;
-    const rejection =
-      isNew && pod.metadata.deletionTimestamp === undefined
-        ? (refuseUnderPressure(pod, eviction.reported) ??
-          admitSysctls(pod) ??
-          admitPod(pod, usage, capacity) ??
-          admitHostPorts(pod, admitted))
-        : undefined;
-    if (rejection !== undefined && !isSecondLook) return addAgainLater(pod);
-    const driver = new PodDriver(pod, context);
-    drivers.set(pod.metadata.uid, driver);
-    driversByName.set(objectKey(pod), driver);
-    if (rejection !== undefined) {
-      recorder.event(
-        {
-          kind: 'Pod',
-          namespace: pod.metadata.namespace ?? '',
-          name: pod.metadata.name,
-          uid: pod.metadata.uid,
-          apiVersion: 'v1',
-        },
-        'Warning',
-        rejection.reason,
-        rejection.message,
-      );
-      return driver.input({
-        type: 'evict',
-        reason: rejection.reason,
-        message: rejectedPrefix + rejection.message,
-      });
-    }
-    account(driver, 1);
-    eviction.watch(pod);
-    driver.input({ type: 'updated', pod, byOthers: false });
-  };
-  const update = (pod: Pod) => {
-    if (isMirrorPod(pod)) return staticPods?.changed(pod.metadata.name, pod);
-    const driver = drivers.get(pod.metadata.uid);
-    driver?.update(pod);
-    if (driver?.worker.isFinished === true) statusManager.touch(driver);
-  };
-  const remove = (pod: Pod) => {
-    if (isMirrorPod(pod)) return staticPods?.changed(pod.metadata.name, undefined);
-    const driver = drivers.get(pod.metadata.uid);
-    if (driver === undefined) return;
-    drivers.delete(pod.metadata.uid);
-    if (driversByName.get(objectKey(pod)) === driver) driversByName.delete(objectKey(pod));
-    if (driver.worker.isFinished) void release(driver);
-    else driver.input({ type: 'removed' });
-  };
-  /** Deletes a pod's sandbox, containers and logs. */
-  const release = async (driver: PodDriver) => {
-    driver.dispose();
-    for (const id of driver.containerIds) byContainer.delete(id);
-    if (driver.sandboxId !== undefined) await runtime.removePodSandbox(driver.sandboxId).catch(onError);
-  };
-
+  const current = (namespace: string | undefined, name: string) => podInformer.lister.get(namespace, name);
+  const manager = createPodManager({ node: context, allocation, eviction, statusManager, current, onError });
+  const { drivers } = manager;
   store.add(
-    podInformer.addEventHandler({ onAdd: (pod) => add(pod), onUpdate: (_old, pod) => update(pod), onDelete: remove }),
-  );
-  store.add(
-    runtime.onContainerEvent((event) => {
-      const { containers } = byContainer.get(event.containerId) ?? {};
-      if (event.type === 'exited') containers?.exited(event.containerId);
-      else if (event.type === 'limited') containers?.limited(event.containerId, event.message ?? '');
+    podInformer.addEventHandler({
+      onAdd: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.add(pod)),
+      onUpdate: (_old, pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.update(pod)),
+      onDelete: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, undefined) : manager.remove(pod)),
     }),
   );
+  store.add(runtime.onContainerEvent(manager.onContainerEvent));
   const nodeManager = store.add(
     startNodeManager({
       client,
@@ -292,15 +163,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   factory.start();
   void Promise.all([nodeManager.ready, podInformer.waitForSync()]).then(() => {
     if (store.isDisposed || nodeManager.node === undefined) return;
+    const place = { nodeName: settings.name, hostIp: settings.internalIp };
     staticPods = store.add(
-      startStaticPods({
-        pods: podClient,
-        nodes: client.resource(nodes),
-        clock,
-        nodeName: settings.name,
-        hostIp: settings.internalIp,
-        onError,
-      }),
+      startStaticPods({ ...place, pods: podClient, nodes: client.resource(nodes), clock, onError }),
     );
     compareStaticPods();
   });
@@ -310,12 +175,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       wantedStaticPods,
     );
 
-  const findPod = ({ namespace, name, uid }: PodName) =>
-    uid === undefined ? driversByName.get(`${namespace}/${name}`) : drivers.get(uid);
   const dispose = () => {
     store.dispose();
-    for (const timer of secondLooks) timer.dispose();
-    for (const driver of drivers.values()) driver.dispose();
+    manager.dispose();
   };
   return {
     nodeName: settings.name,
@@ -323,7 +185,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       runtime,
       clock,
       folderTrust: context.folderTrust,
-      findPod,
+      findPod: manager.find,
       findStaticPod: ({ namespace, name }) => (namespace === 'kube-system' ? staticPods?.find(name) : undefined),
       metrics: (path) =>
         kubeletMetrics(path, { node: settings, runtime, pods: admitted, staticPodCount: wantedStaticPods.length }),

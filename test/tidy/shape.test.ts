@@ -26,9 +26,7 @@ const functionLinesMax = 150;
 
 /** Functions that are modules: they hold the state that the small functions inside them share. */
 const modules = [
-  'src/apiserver/openapi/paths.ts: operationsOf',
   'src/cluster/machines.ts: createMachines',
-  'src/containers/programs/applets/sed.ts: edit',
   'src/controllers/deployment/controller.ts: startDeploymentController',
   'src/controllers/endpointslice/index.ts: startEndpointSliceController',
   'src/controllers/garbagecollector/collector.ts: createCollector',
@@ -36,7 +34,6 @@ const modules = [
   'src/controllers/replicaset/controller.ts: startReplicaController',
   'src/extension/cluster.ts: createCluster',
   'src/extension/live-files.ts: createLiveFiles',
-  'src/kubelet/kubelet.ts: startKubelet',
   'src/kubelet/node/node-manager.ts: startNodeManager',
   'src/lessons/lesson-session.ts: startLessonSession',
   'src/scheduler/scheduler.ts: runScheduler',

@@ -6,7 +6,6 @@ import {
   encodeProtobufEvent,
   type KubernetesObject,
   type ResourceDefinition,
-  type StatusError,
 } from '../../api/index.ts';
 import type { ApiRequest, WatchEvent, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
@@ -49,49 +48,36 @@ export function respondWatch(
   form: WatchForm,
   clock: Clock,
 ): Promise<void> {
-  return runWatch(apiServer, user, request, form, clock, {
-    open: () =>
-      bodyOutput(
-        exchange.respondStream(200, {
-          'content-type':
-            form.negotiated.encoding === 'protobuf'
-              ? 'application/vnd.kubernetes.protobuf;stream=watch'
-              : 'application/json',
-          'cache-control': 'no-cache, private',
-          ...(form.definition.deprecation === undefined ? {} : { warning: warningHeader(form.definition.deprecation) }),
-        }),
-      ),
-    refuse: (error) => respondError(exchange, error),
-    onGone: (listener) => exchange.onClose(listener),
-    onEvents: exchange.answer.onEvents,
-  });
+  return runWatch(exchange, apiServer, user, request, form, clock, () =>
+    bodyOutput(
+      exchange.respondStream(200, {
+        'content-type':
+          form.negotiated.encoding === 'protobuf'
+            ? 'application/vnd.kubernetes.protobuf;stream=watch'
+            : 'application/json',
+        'cache-control': 'no-cache, private',
+        ...(form.definition.deprecation === undefined ? {} : { warning: warningHeader(form.definition.deprecation) }),
+      }),
+    ),
+  );
 }
 
-export interface WatchCarrier {
-  /** Starts the answer. Called at most once. */
-  open(): WatchOutput;
-  /** Refuses the watch before the answer has started. */
-  refuse(error: StatusError): void;
-  onGone(listener: () => void): void;
-  /** Called when events are sent. */
-  readonly onEvents: ((events: number, bytes: number) => void) | undefined;
-}
-
-/** Runs a watch until one side ends it. Never rejects. */
+/** Runs a watch until one side ends it. `start` starts the answer, and is called at most once. Never rejects. */
 export function runWatch(
+  exchange: Exchange,
   apiServer: ApiServer,
   user: UserInfo,
   request: Omit<ApiRequest, 'verb'>,
   form: WatchForm,
   clock: Clock,
-  carrier: WatchCarrier,
+  start: () => WatchOutput,
 ): Promise<void> {
   return new Promise((resolve) => {
     let output: WatchOutput | undefined;
     let done = false;
     let subscription: Disposable | undefined; // the sink may be called before watch() returns
     const encode = createEventEncoder(form, clock);
-    const open = () => (output ??= carrier.open());
+    const open = () => (output ??= start());
     const finish = () => {
       done = true;
       resolve();
@@ -102,7 +88,7 @@ export function runWatch(
         const out = open();
         const bytes = encodeAll(events, encode);
         out.write(bytes);
-        carrier.onEvents?.(events.length, bytes.length);
+        exchange.answer.onEvents?.(events.length, bytes.length);
         if (out.unreadBytes() <= unreadBytesMax) return;
         subscription?.dispose();
         out.destroy();
@@ -111,7 +97,7 @@ export function runWatch(
       onClose(error) {
         if (done) return;
         if (error !== undefined && error.code !== 410 && output === undefined) {
-          carrier.refuse(error);
+          respondError(exchange, error);
         } else {
           const out = open();
           if (error !== undefined)
@@ -127,7 +113,7 @@ export function runWatch(
     };
     subscription = apiServer.watch(user, request, sink);
     if (done) subscription.dispose();
-    carrier.onGone(() => {
+    exchange.onClose(() => {
       if (done) return;
       subscription?.dispose();
       finish();

@@ -1,11 +1,10 @@
 import { apiPathOf, type Descriptions, type ResourceDefinition } from '../../api/index.ts';
+import { meta } from './actions.ts';
 import { groupVersions, type GroupVersionResources } from './discovery.ts';
 import type { Parameter } from './parameters.ts';
 import { capital, documentOperation, groupTitle, type Operation } from './operation.ts';
 import { operationsOf } from './paths.ts';
 import { type OpenApiObject, SchemaWriter } from './schemas.ts';
-
-const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
 
 const security = {
   BearerToken: { type: 'apiKey', description: 'Bearer Token authentication', name: 'authorization', in: 'header' },

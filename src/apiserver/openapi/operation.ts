@@ -1,5 +1,5 @@
 import type { ResourceDefinition } from '../../api/index.ts';
-import { name, namespace, type Parameter, pretty, rest } from './parameters.ts';
+import type { Parameter } from './parameters.ts';
 import type { OpenApiObject, SchemaWriter } from './schemas.ts';
 
 /** The formats of a built-in object. */
@@ -25,47 +25,6 @@ export interface Operation {
     readonly schema: OpenApiObject;
     readonly codes: readonly number[];
   };
-}
-
-/** Makes an operation on a resource. */
-export type Make = (
-  path: string,
-  method: Method,
-  action: string,
-  operationId: string,
-  description: string,
-  parameters: readonly Parameter[],
-  body: Operation['body'] | undefined,
-  answer: Operation['answer'],
-) => Operation;
-
-/** Returns a function that makes operations. It adds what follows from the path and the resource. */
-export function maker(definition: ResourceDefinition, of: Operation['kind'] = kindOf(definition)): Make {
-  return (path, method, action, operationId, description, parameters, body, answer) => {
-    const places = [
-      ...(path.includes('{name}') ? [name] : []),
-      ...(path.includes('{namespace}') ? [namespace] : []),
-      ...(path.endsWith('/{path}') ? [rest] : []),
-    ];
-    // A connection has no JSON that could be formatted, so it has no parameter pretty.
-    const all = [...places, ...parameters, ...(action === 'connect' ? [] : [pretty])];
-    return {
-      path,
-      method,
-      action,
-      operationId,
-      description,
-      tag: tagOf(definition),
-      kind: of ?? kindOf(definition),
-      parameters: all.sort((a, b) => (a.name === b.name ? (a.in < b.in ? -1 : 1) : a.name < b.name ? -1 : 1)),
-      ...(body === undefined ? {} : { body }),
-      answer,
-    };
-  };
-}
-
-function kindOf({ group, version, kind }: ResourceDefinition): NonNullable<Operation['kind']> {
-  return { group, version, kind };
 }
 
 /** The operation on a path that is not a resource, for example a list of groups or versions. */
@@ -107,7 +66,8 @@ export function groupTitle(group: string): string {
   return first + rest.map(capital).join('');
 }
 
-function tagOf({ group, version }: ResourceDefinition): string {
+/** For example: core_v1. */
+export function tagOf({ group, version }: ResourceDefinition): string {
   return `${groupTitle(group)}_${version}`;
 }
 

@@ -3,20 +3,19 @@ import {
   type MutatingAdmissionPolicy,
   newStatusError,
   type ResourceDefinition,
-  StatusError,
 } from '../../../api/index.ts';
-import { jsonEqual, messageOf } from '../../../base/index.ts';
+import { jsonEqual } from '../../../base/index.ts';
 import type { Call, Reinvocation } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
 import { type AdmissionPlugin, reinvocationOf } from '../chain.ts';
+import { type Invocation, invocationsOf, isReady, shownName } from '../policy/invocations.ts';
 import { matchConditionsHold } from '../policy/match-conditions.ts';
-import { matchedDefinition } from '../policy/matching.ts';
-import { collectParams, ConfigurationError, paramResource } from '../policy/params.ts';
 import { type AnyBinding, type PolicyHook, PolicySource } from '../policy/policy-source.ts';
 import { requestInput } from '../policy/request-input.ts';
 import type { PolicySources } from '../policy/sources.ts';
 import { type Reinvoked, reinvokedBy } from '../reinvoked.ts';
 import { isExempt } from '../webhook/kinds.ts';
+import { hasOwnKind } from '../webhook/versions.ts';
 import { type CompiledPolicy, compilePolicy } from './compile-policy.ts';
 import { mutate, MutationError } from './mutate.ts';
 
@@ -24,15 +23,6 @@ const name = 'MutatingAdmissionPolicy';
 const group = 'admissionregistration.k8s.io';
 
 type Hook = PolicyHook<MutatingAdmissionPolicy, CompiledPolicy>;
-
-/** A policy with one binding and one parameter, or the reason why they can't be used. */
-interface Invocation {
-  readonly hook: Hook;
-  readonly binding: AnyBinding | undefined;
-  readonly matched: ResourceDefinition;
-  readonly failure?: string;
-  readonly param: KubernetesObject | null;
-}
 
 /** Changes objects as MutatingAdmissionPolicies say. Kubernetes: apiserver/pkg/admission/plugin/policy/mutating. */
 export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin {
@@ -43,7 +33,7 @@ export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin
     compilePolicy,
   );
   return {
-    name: name,
+    name,
     handles: (definition) => !isExempt(definition),
     admit(call, given, old) {
       const hooks = policies.hooksFor(call.definition, call.operation, call.subresource);
@@ -51,15 +41,9 @@ export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin
       const object = call.operation === 'DELETE' ? undefined : given;
       const pending = hooks.flatMap((hook) => invocationsOf(sources, hook, call, object, old));
       if (pending.length === 0) return given;
-      const ready = pending
-        .filter((invocations): invocations is readonly Invocation[] => !(invocations instanceof Promise))
-        .flat();
       const run = new Run(sources, call, object, old);
-      if (
-        ready.every(({ matched }) => matched === call.definition) &&
-        !pending.some((invocations) => invocations instanceof Promise)
-      ) {
-        for (const invocation of ready) run.invoke(invocation, call.definition);
+      if (pending.every((each): each is Invocation<Hook> => isReady(each, call))) {
+        for (const invocation of pending) run.invoke(invocation, call.definition);
         return run.finish() ?? given;
       }
       return later(sources, run, call, pending).then((changed) => changed ?? given);
@@ -67,62 +51,24 @@ export function mutatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin
   };
 }
 
-function invocationsOf(
-  sources: PolicySources,
-  hook: Hook,
-  call: Call,
-  object: KubernetesObject | undefined,
-  old: KubernetesObject | undefined,
-): readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[] {
-  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, call, object, old);
-  if (matched === undefined) return [];
-  let resource: ResourceDefinition | undefined;
-  try {
-    resource = paramResource(sources, hook.policy.spec.paramKind);
-  } catch (error) {
-    return [
-      [{ hook, binding: undefined, matched, param: null, failure: `failed to configure policy: ${messageOf(error)}` }],
-    ];
-  }
-  return hook.bindings.flatMap(
-    ({ binding, constraints }): readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[] => {
-      if (matchedDefinition(constraints, sources.namespaces, sources.equivalents, call, object, old) === undefined)
-        return [];
-      const failed = (error: unknown): readonly Invocation[] => {
-        if (!(error instanceof ConfigurationError) && !(error instanceof StatusError)) throw error;
-        return [{ hook, binding, matched, param: null, failure: `failed to configure binding: ${messageOf(error)}` }];
-      };
-      const each = (params: readonly (KubernetesObject | null)[]): readonly Invocation[] =>
-        params.map((param) => ({ hook, binding, matched, param }));
-      try {
-        const params = collectParams(sources, resource, binding.spec.paramRef, call.namespace);
-        return [params instanceof Promise ? params.then(each, failed) : each(params)];
-      } catch (error) {
-        return [failed(error)];
-      }
-    },
-  );
-}
-
 /** The slow way, if parameters must be read or a policy needs another version of the object. */
 async function later(
   sources: PolicySources,
   run: Run,
-  { definition, subresource }: Call,
-  pending: readonly (readonly Invocation[] | Promise<readonly Invocation[]>)[],
+  call: Call,
+  pending: readonly (Invocation<Hook> | Promise<Invocation<Hook>>)[],
 ): Promise<KubernetesObject | undefined> {
-  const hasOwnKind =
-    subresource !== undefined &&
-    definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
+  const { definition } = call;
   let version = definition;
   const { old } = run;
   const show = async (to: ResourceDefinition): Promise<void> => {
-    if (to === version || hasOwnKind) return;
+    if (to === version || hasOwnKind(call)) return;
     if (run.current !== undefined) run.current = await sources.convert(run.current, version, to);
     if (old !== undefined) run.old = to === definition ? old : await sources.convert(old, definition, to);
     version = to;
   };
-  for (const invocation of (await Promise.all(pending)).flat()) {
+  for (const invocation of await Promise.all(pending)) {
+    if (invocation.failure === undefined && invocation.params.length === 0) continue;
     await show(invocation.matched);
     run.invoke(invocation, version);
   }
@@ -155,17 +101,17 @@ class Run {
     if (this.reinvocation.again && !jsonEqual(this.state.output, object)) this.askAgain();
   }
 
-  invoke(invocation: Invocation, version: ResourceDefinition): void {
-    const {
-      hook: { policy, compiled },
-      binding,
-      failure,
-      param,
-    } = invocation;
-    if (failure !== undefined || binding === undefined) {
-      this.fail(policy, binding, failure ?? '', '');
-      return;
-    }
+  invoke({ hook, binding, failure, params }: Invocation<Hook>, version: ResourceDefinition): void {
+    if (failure !== undefined || binding === undefined) this.fail(hook.policy, binding, failure ?? '', '');
+    else for (const param of params) this.apply(hook, binding, param, version);
+  }
+
+  private apply(
+    { policy, compiled }: Hook,
+    binding: AnyBinding,
+    param: KubernetesObject | null,
+    version: ResourceDefinition,
+  ): void {
     const { subresource } = this.call;
     const input = () => ({
       ...requestInput(this.sources, this.call, version, this.current, this.old),
@@ -206,9 +152,8 @@ class Run {
     this.state.output = this.current;
     const [first] = this.failures;
     if (first === undefined) return this.current;
-    const { definition, objectName: name } = this.call;
-    const shown = name || this.current?.metadata?.name || this.current?.metadata?.generateName || 'Unknown';
-    const { status } = newForbidden(definition, shown, 'admission request denied by policy');
+    const shown = shownName(this.call, this.current);
+    const { status } = newForbidden(this.call.definition, shown, 'admission request denied by policy');
     const reason = (first.reason === '' ? 'Forbidden' : first.reason) as Parameters<typeof newStatusError>[1];
     throw newStatusError(403, reason, first.text, {
       ...status.details,

@@ -17,7 +17,7 @@ import { isExempt } from '../webhook/kinds.ts';
 import { patchFailure } from '../webhook/patch-failure.ts';
 import { isSelected } from '../webhook/selection.ts';
 import type { WebhookSources } from '../webhook/sources.ts';
-import { retyped } from '../webhook/versions.ts';
+import { hasOwnKind, retyped } from '../webhook/versions.ts';
 
 const name = 'MutatingAdmissionWebhook';
 
@@ -131,16 +131,13 @@ async function mutate(
 }
 
 /** Converts the object between versions. If a subresource has its own kind, that has only one version. */
-function converter(sources: WebhookSources, { definition, subresource }: Call) {
-  const hasOwnKind =
-    subresource !== undefined &&
-    definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
+function converter(sources: WebhookSources, call: Call) {
   return async (
     object: KubernetesObject | undefined,
     from: ResourceDefinition,
     to: ResourceDefinition,
   ): Promise<KubernetesObject | undefined> =>
-    object === undefined || from === to || hasOwnKind ? object : sources.convert(object, from, to);
+    object === undefined || from === to || hasOwnKind(call) ? object : sources.convert(object, from, to);
 }
 
 function patched(

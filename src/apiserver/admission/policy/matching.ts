@@ -1,16 +1,14 @@
-import {
-  type KubernetesObject,
-  type LabelSelector,
-  type MatchResources,
-  type NamedRuleWithOperations,
-  type ResourceDefinition,
-  type Selector,
-  selectorOf,
+import type {
+  KubernetesObject,
+  MatchResources,
+  NamedRuleWithOperations,
+  ResourceDefinition,
+  Selector,
 } from '../../../api/index.ts';
 import type { Call, AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Equivalents } from '../webhook/hook-source.ts';
-import { matchesRule } from '../webhook/hooks.ts';
+import { matchesRule, selectorUnlessEmpty } from '../webhook/hooks.ts';
 import { isSelected } from '../webhook/selection.ts';
 
 /** Which requests a policy or binding applies to. */
@@ -32,13 +30,6 @@ export function constraintsOf(resources: MatchResources | undefined): Constraint
     excluded: resources.excludeResourceRules ?? [],
     matchesEquivalent: resources.matchPolicy === 'Equivalent',
   };
-}
-
-function selectorUnlessEmpty(selector: LabelSelector | undefined): Selector | undefined {
-  if (selector === undefined) return undefined;
-  const isEmpty =
-    Object.keys(selector.matchLabels ?? {}).length === 0 && (selector.matchExpressions ?? []).length === 0;
-  return isEmpty ? undefined : selectorOf(selector);
 }
 
 /** True if a rule could match requests of this kind. Names are not checked yet. */

@@ -1,4 +1,4 @@
-import type { KubernetesObject, MatchResources, ParamRef, ResourceDefinition } from '../../../api/index.ts';
+import type { KubernetesObject, MatchResources, ParamKind, ParamRef, ResourceDefinition } from '../../../api/index.ts';
 import type { AdmissionOperation } from '../../call.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { ByOperation } from '../by-operation.ts';
@@ -6,7 +6,9 @@ import type { Equivalents } from '../webhook/hook-source.ts';
 import { type Constraints, constraintsOf, couldMatch } from './matching.ts';
 
 /** A validating or mutating policy. */
-export type AnyPolicy = KubernetesObject & { readonly spec: { readonly matchConstraints?: MatchResources } };
+export type AnyPolicy = KubernetesObject & {
+  readonly spec: { readonly matchConstraints?: MatchResources; readonly paramKind?: ParamKind };
+};
 
 /** A binding of a validating or mutating policy. */
 export type AnyBinding = KubernetesObject & {

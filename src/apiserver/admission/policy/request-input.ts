@@ -38,6 +38,21 @@ export function requestInput(
   };
 }
 
+/** What expressions see of a namespace's metadata. */
+const shownMetadata = [
+  'name',
+  'generateName',
+  'uid',
+  'resourceVersion',
+  'generation',
+  'creationTimestamp',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+  'labels',
+  'annotations',
+  'finalizers',
+] as const;
+
 /** The namespace that contains the object; a Namespace has none. Throws 404 if it does not exist. */
 function namespaceObject(
   { namespaces }: Pick<PolicySources, 'namespaces'>,
@@ -46,34 +61,8 @@ function namespaceObject(
   if (namespace === '' || (definition.resource === 'namespaces' && definition.group === '')) return undefined;
   const found = namespaces.objects.get('', namespace)?.object as Namespace | undefined;
   if (found === undefined) throw newNotFound({ group: '', resource: 'namespaces' }, namespace);
-  const {
-    name,
-    generateName,
-    uid,
-    resourceVersion,
-    generation,
-    creationTimestamp,
-    deletionTimestamp,
-    deletionGracePeriodSeconds,
-    labels,
-    annotations,
-    finalizers,
-  } = found.metadata;
-  const metadata = Object.fromEntries(
-    Object.entries({
-      name,
-      generateName,
-      uid,
-      resourceVersion,
-      generation,
-      creationTimestamp,
-      deletionTimestamp,
-      deletionGracePeriodSeconds,
-      labels,
-      annotations,
-      finalizers,
-    }).filter(([, value]) => value !== undefined),
-  );
+  const fields = shownMetadata.map((field) => [field, found.metadata[field]] as const);
+  const metadata = Object.fromEntries(fields.filter(([, value]) => value !== undefined));
   return { metadata, spec: found.spec, status: found.status ?? {} } as unknown as Namespace;
 }
 

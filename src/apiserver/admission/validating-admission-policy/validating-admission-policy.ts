@@ -2,19 +2,18 @@ import {
   type KubernetesObject,
   newStatusError,
   type ResourceDefinition,
-  StatusError,
+  type StatusError,
   type ValidatingAdmissionPolicy,
 } from '../../../api/index.ts';
-import { messageOf } from '../../../base/index.ts';
 import { annotate, type Call, warn } from '../../call.ts';
 import { newForbidden } from '../../errors.ts';
 import type { AdmissionPlugin } from '../chain.ts';
-import { matchedDefinition } from '../policy/matching.ts';
-import { collectParams, ConfigurationError, paramResource } from '../policy/params.ts';
+import { type Invocation, invocationsOf, isReady, shownName } from '../policy/invocations.ts';
 import { type AnyBinding, type PolicyHook, PolicySource } from '../policy/policy-source.ts';
 import { requestInput } from '../policy/request-input.ts';
 import type { PolicySources } from '../policy/sources.ts';
 import { isExempt } from '../webhook/kinds.ts';
+import { hasOwnKind } from '../webhook/versions.ts';
 import { type CompiledPolicy, compilePolicy } from './compile-policy.ts';
 import { decide, type Denial } from './verdict.ts';
 
@@ -24,23 +23,13 @@ const group = 'admissionregistration.k8s.io';
 const annotationLengthMax = 10 * 1024;
 const codes: Readonly<Record<string, number>> = { Forbidden: 403, Unauthorized: 401, RequestEntityTooLarge: 413 };
 
-/** A binding that matches the request, and its parameter. */
-interface Invocation {
-  readonly hook: Hook;
-  readonly binding: AnyBinding | undefined;
-  readonly matched: ResourceDefinition;
-  /** Why it can't be evaluated, if so. */
-  readonly failure?: string;
-  readonly params: readonly (KubernetesObject | null)[];
-}
-
 /** Checks requests with ValidatingAdmissionPolicies. Kubernetes: apiserver/pkg/admission/plugin/policy/validating. */
 export function validatingAdmissionPolicy(sources: PolicySources): AdmissionPlugin {
   const policies = new PolicySource<ValidatingAdmissionPolicy, CompiledPolicy>(
     sources.cacheOf(group, 'validatingadmissionpolicies'),
     sources.cacheOf(group, 'validatingadmissionpolicybindings'),
     sources.equivalents,
-    (policy) => compilePolicy(policy),
+    compilePolicy,
   );
   return {
     name: 'ValidatingAdmissionPolicy',
@@ -51,56 +40,13 @@ export function validatingAdmissionPolicy(sources: PolicySources): AdmissionPlug
       const object = call.operation === 'DELETE' ? undefined : given;
       const invocations = hooks.flatMap((hook) => invocationsOf(sources, hook, call, object, old));
       if (invocations.length === 0) return undefined;
-      if (
-        invocations.every(
-          (invocation): invocation is Invocation =>
-            !(invocation instanceof Promise) && invocation.matched === call.definition,
-        )
-      ) {
+      if (invocations.every((each): each is Invocation<Hook> => isReady(each, call))) {
         dispatch(sources, call, invocations, new Map([[call.definition, { object, old }]]));
         return undefined;
       }
       return dispatchLater(sources, call, invocations, object, old);
     },
   };
-}
-
-function invocationsOf(
-  sources: PolicySources,
-  hook: Hook,
-  call: Call,
-  object: KubernetesObject | undefined,
-  old: KubernetesObject | undefined,
-): readonly (Invocation | Promise<Invocation>)[] {
-  const matched = matchedDefinition(hook.constraints, sources.namespaces, sources.equivalents, call, object, old);
-  if (matched === undefined) return [];
-  const { spec } = hook.policy;
-  let resource: ResourceDefinition | undefined;
-  try {
-    resource = paramResource(sources, spec.paramKind);
-  } catch (error) {
-    return [
-      { hook, binding: undefined, matched, params: [], failure: `failed to configure policy: ${messageOf(error)}` },
-    ];
-  }
-  return hook.bindings.flatMap(({ binding, constraints }): readonly (Invocation | Promise<Invocation>)[] => {
-    if (matchedDefinition(constraints, sources.namespaces, sources.equivalents, call, object, old) === undefined)
-      return [];
-    const failed = (error: unknown): Invocation => {
-      if (!(error instanceof ConfigurationError) && !(error instanceof StatusError)) throw error;
-      return { hook, binding, matched, params: [], failure: `failed to configure binding: ${messageOf(error)}` };
-    };
-    try {
-      const params = collectParams(sources, resource, binding.spec.paramRef, call.namespace);
-      return [
-        params instanceof Promise
-          ? params.then((found) => ({ hook, binding, matched, params: found }), failed)
-          : { hook, binding, matched, params },
-      ];
-    } catch (error) {
-      return [failed(error)];
-    }
-  });
 }
 
 type Objects = ReadonlyMap<
@@ -111,15 +57,12 @@ type Objects = ReadonlyMap<
 async function dispatchLater(
   sources: PolicySources,
   call: Call,
-  pending: readonly (Invocation | Promise<Invocation>)[],
+  pending: readonly (Invocation<Hook> | Promise<Invocation<Hook>>)[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<void> {
   const invocations = await Promise.all(pending);
-  const { definition, subresource } = call;
-  const hasOwnKind =
-    subresource !== undefined &&
-    definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
+  const { definition } = call;
   const objects = new Map<
     ResourceDefinition,
     { object: KubernetesObject | undefined; old: KubernetesObject | undefined }
@@ -127,14 +70,19 @@ async function dispatchLater(
   for (const { matched } of invocations) {
     if (objects.has(matched)) continue;
     const convert = async (given: KubernetesObject | undefined) =>
-      given === undefined || hasOwnKind ? given : sources.convert(given, definition, matched);
+      given === undefined || hasOwnKind(call) ? given : sources.convert(given, definition, matched);
     objects.set(matched, { object: await convert(object), old: await convert(old) });
   }
   dispatch(sources, call, invocations, objects);
 }
 
 /** Kubernetes: policy/validating, dispatcher.Dispatch. */
-function dispatch(sources: PolicySources, call: Call, invocations: readonly Invocation[], objects: Objects): void {
+function dispatch(
+  sources: PolicySources,
+  call: Call,
+  invocations: readonly Invocation<Hook>[],
+  objects: Objects,
+): void {
   let refusal:
     | {
         readonly hook: Hook;
@@ -204,7 +152,7 @@ function annotateFailure(
 }
 
 function newDenial(
-  { definition, objectName: name }: Call,
+  call: Call,
   policy: ValidatingAdmissionPolicy,
   binding: AnyBinding | undefined,
   denial: Pick<Denial, 'message' | 'reason'>,
@@ -212,8 +160,7 @@ function newDenial(
 ): StatusError {
   const bound = binding === undefined ? '' : ` with binding '${binding.metadata.name}'`;
   const message = `ValidatingAdmissionPolicy '${policy.metadata.name}'${bound} denied request: ${denial.message}`;
-  const shown = name || object?.metadata?.name || object?.metadata?.generateName || 'Unknown';
-  const { status } = newForbidden(definition, shown, message);
+  const { status } = newForbidden(call.definition, shownName(call, object), message);
   const reason = denial.reason === '' ? 'Invalid' : denial.reason;
   return newStatusError(codes[reason] ?? 422, reason as Parameters<typeof newStatusError>[1], status.message ?? '', {
     ...status.details,

@@ -9,6 +9,7 @@ import { isExempt } from '../webhook/kinds.ts';
 import type { ReviewedObjects } from '../webhook/review.ts';
 import { isSelected } from '../webhook/selection.ts';
 import type { WebhookSources } from '../webhook/sources.ts';
+import { hasOwnKind } from '../webhook/versions.ts';
 
 /** Asks matching webhooks, all at once, whether an object is allowed. Kubernetes: plugin/webhook/validating. */
 export function validatingAdmissionWebhook(sources: WebhookSources): AdmissionPlugin {
@@ -71,16 +72,14 @@ async function askAll(
 /** The request's objects in each version that a webhook needs. */
 async function convertedObjects(
   sources: WebhookSources,
-  { definition, subresource }: Call,
+  call: Call,
   invocations: readonly Invocation[],
   object: KubernetesObject | undefined,
   old: KubernetesObject | undefined,
 ): Promise<ReadonlyMap<ResourceDefinition, ReviewedObjects>> {
-  const hasOwnKind =
-    subresource !== undefined &&
-    definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
+  const { definition } = call;
   const found = new Map<ResourceDefinition, ReviewedObjects>([[definition, { object, old }]]);
-  if (hasOwnKind) return found;
+  if (hasOwnKind(call)) return found;
   for (const { definition: rule } of invocations) {
     if (found.has(rule)) continue;
     found.set(rule, {

@@ -77,7 +77,8 @@ function isKnownVersion(version: string): version is 'v1' | 'v1beta1' {
   return version === 'v1' || version === 'v1beta1';
 }
 
-function selectorUnlessEmpty(selector: LabelSelector | undefined): Selector | undefined {
+/** Undefined for a selector that matches everything. */
+export function selectorUnlessEmpty(selector: LabelSelector | undefined): Selector | undefined {
   if (selector === undefined) return undefined;
   const isEmpty =
     Object.keys(selector.matchLabels ?? {}).length === 0 && (selector.matchExpressions ?? []).length === 0;

@@ -5,6 +5,7 @@ import {
   type ResourceDefinition,
   schemaOf,
 } from '../../../api/index.ts';
+import type { Call } from '../../call.ts';
 import { kindOf } from './kinds.ts';
 
 /** Converts an object to another served version. Returns a promise if a conversion webhook must be called. */
@@ -30,4 +31,9 @@ export function retyped(
   const typed = schema === undefined ? object : (decodeStrict(object, schema).value as KubernetesObject);
   const whole = typed.kind === kind ? typed : { ...typed, apiVersion: apiVersionOf({ group, version }), kind };
   return isOwn ? definition.strategy.defaults(whole) : whole;
+}
+
+/** True for a subresource such as scale. Its object is the same for all versions of the resource. */
+export function hasOwnKind({ definition, subresource }: Call): boolean {
+  return definition.subresources.some(({ name, kind }) => name === subresource && kind !== definition.kind);
 }

@@ -14,18 +14,10 @@ const success: RemoteStatus = { status: 'Success', message: '', object: { metada
 /** The end of a process as a Status with the exit code. Kubernetes: cri/streaming/remotecommand, ServeExec. */
 export function exitStatus({ exitCode }: ExitResult): RemoteStatus {
   if (exitCode === 0) return success;
-  const message = `command terminated with non-zero exit code: exit status ${exitCode}`;
-  return {
-    status: 'Failure',
-    message,
-    object: {
-      metadata: {},
-      status: 'Failure',
-      message,
-      reason: 'NonZeroExitCode',
-      details: { causes: [{ reason: 'ExitCode', message: String(exitCode) }] },
-    },
-  };
+  return failure(`command terminated with non-zero exit code: exit status ${exitCode}`, {
+    reason: 'NonZeroExitCode',
+    details: { causes: [{ reason: 'ExitCode', message: String(exitCode) }] },
+  });
 }
 
 /** For a process that could not be started, or whose streams have failed. */
@@ -34,19 +26,12 @@ export function failureStatus(error: unknown, what: string): RemoteStatus {
   const cause =
     error instanceof StatusError && error.code === 500 ? text.replace(/^Internal error occurred: /, '') : text;
   const inner = cause.startsWith('error ') ? cause : `${what}: ${cause}`;
-  const message = `Internal error occurred: ${inner}`;
-  return {
-    status: 'Failure',
-    message,
-    object: {
-      metadata: {},
-      status: 'Failure',
-      message,
-      reason: 'InternalError',
-      details: { causes: [{ message: inner }] },
-      code: 500,
-    },
-  };
+  const details = { causes: [{ message: inner }] };
+  return failure(`Internal error occurred: ${inner}`, { reason: 'InternalError', details, code: 500 });
+}
+
+function failure(message: string, fields: object): RemoteStatus {
+  return { status: 'Failure', message, object: { metadata: {}, status: 'Failure', message, ...fields } };
 }
 
 /** The bytes for the error stream: JSON since version 4 of the protocol, before that only an error's text. */

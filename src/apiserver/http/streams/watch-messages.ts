@@ -4,7 +4,6 @@ import type { Clock } from '../../../world/index.ts';
 import type { UserInfo } from '../../attributes.ts';
 import type { ApiServer } from '../../server.ts';
 import type { Exchange, Upgrade } from '../exchange.ts';
-import { respondError } from '../respond.ts';
 import { runWatch, type WatchForm, type WatchOutput } from '../watch-response.ts';
 import { acceptWebSocket, chooseProtocol, closeAfterSending, sendMessage } from './web-socket.ts';
 
@@ -19,17 +18,13 @@ export function respondWatchMessages(
   clock: Clock,
 ): Promise<void> {
   const protocol = chooseProtocol(upgrade, []);
-  return runWatch(apiServer, user, request, form, clock, {
-    open: () =>
-      messageOutput(
-        acceptWebSocket(upgrade, protocol),
-        upgrade,
-        form.negotiated.encoding === 'protobuf' ? frames : lines,
-      ),
-    refuse: (error) => respondError(exchange, error),
-    onGone: (listener) => exchange.onClose(listener),
-    onEvents: exchange.answer.onEvents,
-  });
+  return runWatch(exchange, apiServer, user, request, form, clock, () =>
+    messageOutput(
+      acceptWebSocket(upgrade, protocol),
+      upgrade,
+      form.negotiated.encoding === 'protobuf' ? frames : lines,
+    ),
+  );
 }
 
 type Split = (bytes: Uint8Array) => Iterable<string | Uint8Array>;

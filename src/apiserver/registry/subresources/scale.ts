@@ -31,8 +31,26 @@ export const scale: SubresourceHandler = {
     await whenReadable(deps, call);
     return scaleOf(getNow(call, name) as Scalable);
   },
-  update: writeScale,
-  patch: writeScale,
+  update: (deps, call, name) => writeScale(deps, call, name, builtIn),
+  patch: (deps, call, name) => writeScale(deps, call, name, builtIn),
+};
+
+/** Where a kind keeps its replicas. */
+export interface Scaling {
+  read(object: KubernetesObject): Scale;
+  /** The object with the wanted replicas. Throws a StatusError if the Scale is not valid for it. */
+  write(object: KubernetesObject, wanted: Scale): KubernetesObject;
+}
+
+const builtIn: Scaling = {
+  read: (object) => scaleOf(object as Scalable),
+  write(object, wanted) {
+    const { name, namespace } = object.metadata;
+    const metadata = { ...wanted.metadata, name, ...(namespace === undefined ? {} : { namespace }) };
+    const errors = validateScale({ ...wanted, metadata });
+    if (errors.length > 0) throw newInvalidError('autoscaling', 'Scale', name, errors);
+    return withReplicas(object as Scalable, wanted);
+  },
 };
 
 /** The Scale that a PUT or PATCH asks for. */
@@ -45,18 +63,19 @@ export function wantedScale(call: Call, current: Scale): Scale {
   return (call.untrusted && schema !== undefined ? decoded(call, next, schema, undefined) : next) as Scale;
 }
 
-async function writeScale(deps: RegistryDeps, call: Call, name: string): Promise<object> {
+/** Carries out a PUT or PATCH of a Scale, and returns the new one. */
+export async function writeScale(
+  deps: RegistryDeps,
+  call: Call,
+  name: string,
+  { read, write }: Scaling,
+): Promise<object> {
   const { definition, cache } = call.endpoint;
   const existing = cache.objects.get(call.namespace, name);
   if (existing === undefined) throw newNotFound(definition, name);
   const first = present(call.endpoint, existing.object);
-  const scale = await admittedScale(
-    deps,
-    call,
-    name,
-    wantedScale(call, scaleOf(first as Scalable)),
-    scaleOf(first as Scalable),
-  );
+  const old = read(first);
+  const scale = await admittedScale(deps, call, name, wantedScale(call, old), old);
   // The write is then a normal write of the resource, with all its checks.
   const own: Call = { ...call, subresource: undefined, writtenThrough: 'scale' };
   const object = await guaranteedUpdate(
@@ -66,30 +85,24 @@ async function writeScale(deps: RegistryDeps, call: Call, name: string): Promise
     existing,
     (current) => {
       // If another writer was faster, the scale is computed again, but admission does not check it again.
-      const wanted = current === first ? scale : wantedScale(call, scaleOf(current as Scalable));
-      checkScale(call, name, wanted, current);
-      return withReplicas(current as Scalable, wanted);
+      const wanted = current === first ? scale : wantedScale(call, read(current));
+      checkPreconditions(call, name, wanted, current);
+      return write(current, wanted);
     },
     rulesAfterAdmission(own),
   );
-  return scaleOf(object as Scalable);
+  return read(object);
 }
 
 /** Admission gets the Scale, not the object that is scaled. */
-export async function admittedScale(
-  deps: RegistryDeps,
-  call: Call,
-  name: string,
-  wanted: Scale,
-  old: Scale,
-): Promise<Scale> {
+async function admittedScale(deps: RegistryDeps, call: Call, name: string, wanted: Scale, old: Scale): Promise<Scale> {
   const scale = await admitted(deps, call, 'UPDATE', name, wanted as KubernetesObject, old as KubernetesObject);
   await validated(deps, call, 'UPDATE', name, scale, old as KubernetesObject);
   return scale as Scale;
 }
 
 /** A Scale may contain a uid and a resourceVersion. They must match the object. */
-export function checkPreconditions(call: Call, name: string, wanted: Scale, current: KubernetesObject): void {
+function checkPreconditions(call: Call, name: string, wanted: Scale, current: KubernetesObject): void {
   const { definition, cache } = call.endpoint;
   if (wanted.kind !== undefined && wanted.kind !== 'Scale')
     throw newBadRequest(`wrong object passed to Scale update: ${JSON.stringify(wanted)}`);
@@ -105,14 +118,4 @@ export function checkPreconditions(call: Call, name: string, wanted: Scale, curr
   }
   if (resourceVersion && resourceVersion !== current.metadata.resourceVersion)
     throw newConflict(definition, name, optimisticLockText);
-}
-
-function checkScale(call: Call, name: string, wanted: Scale, current: KubernetesObject): void {
-  checkPreconditions(call, name, wanted, current);
-  const { name: ownName, namespace } = current.metadata;
-  const errors = validateScale({
-    ...wanted,
-    metadata: { ...wanted.metadata, name: ownName, ...(namespace === undefined ? {} : { namespace }) },
-  });
-  if (errors.length > 0) throw newInvalidError('autoscaling', 'Scale', name, errors);
 }

@@ -2,34 +2,10 @@ import { encodeText } from '../../../base/index.ts';
 import { MemoryLimitError, type Process, type Program } from '../../process/process.ts';
 import { complainAbout, linesOf, printText, readLines } from '../input.ts';
 import { parseOptions } from '../parse-options.ts';
-import { type Expression, type Match, PatternMemory, compileExpression, replaceMatches } from '../regex/expression.ts';
+import { type Expression, type Match, replaceMatches } from '../regex/expression.ts';
 import { type Work, doWork, giveWay, takeStep } from '../work.ts';
-
-type Address =
-  | { readonly kind: 'line'; readonly line: number }
-  | { readonly kind: 'last' }
-  /** Undefined: the last expression that was used. */
-  | { readonly kind: 'pattern'; readonly expression: Expression | undefined }
-  | { readonly kind: 'step'; readonly first: number; readonly step: number }
-  | { readonly kind: 'more'; readonly lines: number };
-
-interface Step {
-  readonly from: Address | undefined;
-  readonly to: Address | undefined;
-  readonly isNegated: boolean;
-  readonly name: string;
-  readonly text: string;
-  readonly expression?: Expression | undefined;
-  readonly occurrence?: number;
-  readonly isGlobal?: boolean;
-  readonly prints?: boolean;
-  /** For {, b, t and T: the step to continue with. */
-  target: number;
-  /** For a range: whether it is active, and the line where it began. */
-  state: { active: boolean; began: number };
-}
-
-class SedError extends Error {}
+import { ScriptReader, type Step } from './sed-script.ts';
+import { createSelection } from './sed-selection.ts';
 
 /** The maximum length of the pattern space and of the hold space, in characters. */
 const spaceLengthMax = 16 * 1024 * 1024;
@@ -82,7 +58,6 @@ async function edit(
   let status = 0;
   let number = 0;
   let held = '';
-  let lastExpression: Expression | undefined;
   const source = allLines(process, paths, (failed) => {
     status = failed;
   });
@@ -93,46 +68,11 @@ async function edit(
     next = await source.next();
     return line;
   };
-  const use = (expression: Expression | undefined): Expression => {
-    lastExpression = expression ?? lastExpression;
-    if (lastExpression === undefined) throw new SedError('no previous regexp');
-    return lastExpression;
-  };
-  const matches = async (address: Address, space: string): Promise<boolean> => {
-    switch (address.kind) {
-      case 'line':
-        return number === address.line;
-      case 'last':
-        return next.done === true;
-      case 'pattern':
-        return doWork(process, use(address.expression).test(space));
-      case 'step':
-        return address.step === 0
-          ? number === address.first
-          : number >= address.first && (number - address.first) % address.step === 0;
-      default:
-        return false;
-    }
-  };
-  const isSelected = async (step: Step, space: string): Promise<boolean> => {
-    const { from, to } = step;
-    if (from === undefined) return true;
-    if (to === undefined) return matches(from, space);
-    if (!step.state.active) {
-      if (!(await matches(from, space))) return false;
-      const endsAtOnce = (to.kind === 'line' && to.line <= number) || (to.kind === 'more' && to.lines === 0);
-      step.state = { active: !endsAtOnce, began: number };
-      return true;
-    }
-    const isOver =
-      to.kind === 'more'
-        ? number >= step.state.began + to.lines
-        : to.kind === 'line'
-          ? number >= to.line
-          : await matches(to, space);
-    if (isOver) step.state.active = false;
-    return true;
-  };
+  const { use, isSelected } = createSelection(
+    process,
+    () => number,
+    () => next.done === true,
+  );
   /** The pattern space. Undefined: the next cycle starts with a new line. */
   let space: string | undefined;
   while (space !== undefined || next.done !== true) {
@@ -301,187 +241,4 @@ async function* allLines(
     }
   }
   return undefined;
-}
-
-/** The maximum length of a script, in characters. */
-const scriptLengthMax = 4 * 1024 * 1024;
-
-class ScriptReader {
-  private readonly process: Process;
-  private readonly memory = new PatternMemory();
-  private readonly text: string;
-  private readonly extended: boolean;
-  private position = 0;
-
-  constructor(process: Process, text: string, extended: boolean) {
-    if (text.length > scriptLengthMax) throw new SedError('memory exhausted');
-    this.process = process;
-    this.text = text;
-    this.extended = extended;
-  }
-
-  /** Parses the script. Throws SedError and PatternError. */
-  async read(): Promise<readonly Step[]> {
-    const steps: Step[] = [];
-    const blocks: Step[] = [];
-    const labels = new Map<string, number>();
-    while (true) {
-      const pause = giveWay(this.process);
-      if (pause !== undefined) await pause;
-      while (/[\s;]/.test(this.text[this.position] ?? '')) this.position++;
-      const letter = this.text[this.position];
-      if (letter === undefined) break;
-      if (letter === '}') {
-        const block = blocks.pop();
-        if (block === undefined) throw new SedError('unexpected }');
-        this.position++;
-        block.target = steps.length;
-      } else if (letter === '#') {
-        while (this.position < this.text.length && this.text[this.position] !== '\n') this.position++;
-      } else {
-        const step = await this.step();
-        if (step.name === ':') labels.set(step.text, steps.length);
-        else steps.push(step);
-        if (step.name === '{') blocks.push(step);
-      }
-    }
-    if (blocks.length > 0) throw new SedError('unmatched {');
-    for (const step of steps) {
-      if (!/^[btT]$/.test(step.name)) continue;
-      const target = step.text === '' ? steps.length : labels.get(step.text);
-      if (target === undefined) throw new SedError(`can't find label for jump to \`${step.text}'`);
-      step.target = target;
-    }
-    return steps;
-  }
-
-  private async step(): Promise<Step> {
-    const from = await this.address();
-    let to: Address | undefined;
-    if (from !== undefined && this.text[this.position] === ',') {
-      this.position++;
-      to = await this.address();
-      if (to === undefined) throw new SedError("unexpected `,'");
-    }
-    this.skipSpaces();
-    const isNegated = this.text[this.position] === '!';
-    if (isNegated) this.position++;
-    this.skipSpaces();
-    const name = this.text[this.position++] ?? '';
-    const base = { from, to, isNegated, name, text: '', target: 0, state: { active: false, began: 0 } };
-    switch (name) {
-      case 's': {
-        const [pattern, replacement] = this.delimited();
-        const flags = this.take(/[gpiI0-9]*/y);
-        const occurrence = /\d+/.exec(flags)?.[0];
-        return {
-          ...base,
-          text: replacement,
-          expression: await this.expression(pattern, /i/i.test(flags)),
-          isGlobal: flags.includes('g'),
-          prints: flags.includes('p'),
-          ...(occurrence === undefined ? {} : { occurrence: Number(occurrence) }),
-        };
-      }
-      case 'y':
-        return { ...base, text: this.delimited().join('\0') };
-      case 'a':
-      case 'i':
-      case 'c': {
-        this.skipSpaces();
-        if (this.text.startsWith('\\\n', this.position)) this.position += 2;
-        else if (this.text[this.position] === '\\') this.position++;
-        return { ...base, text: this.take(/[^\n]*/y) };
-      }
-      case ':':
-      case 'b':
-      case 't':
-      case 'T':
-        this.skipSpaces();
-        return { ...base, text: this.take(name === ':' ? /[^\n;]*/y : /[^\n;}]*/y).trim() };
-      case '{':
-      case 'd':
-      case 'D':
-      case 'p':
-      case 'P':
-      case 'q':
-      case '=':
-      case 'n':
-      case 'N':
-      case 'h':
-      case 'H':
-      case 'g':
-      case 'G':
-      case 'x':
-        return base;
-      default:
-        throw new SedError(`unsupported command ${name}`);
-    }
-  }
-
-  /** Reads the text that a sticky pattern matches at this position. */
-  private take(pattern: RegExp): string {
-    pattern.lastIndex = this.position;
-    const text = pattern.exec(this.text)?.[0] ?? '';
-    this.position += text.length;
-    return text;
-  }
-
-  private async expression(pattern: string, ignoresCase: boolean): Promise<Expression | undefined> {
-    if (pattern === '') return undefined;
-    const syntax = this.extended ? 'extended' : 'basic';
-    return compileExpression(this.process, pattern, { syntax, ignoresCase, memory: this.memory });
-  }
-
-  private async address(): Promise<Address | undefined> {
-    this.skipSpaces();
-    const rest = this.text.slice(this.position, this.position + 50);
-    const number = /^(\d+)(?:~(\d+))?|^\+(\d+)/.exec(rest);
-    if (number !== null) {
-      this.position += number[0].length;
-      if (number[3] !== undefined) return { kind: 'more', lines: Number(number[3]) };
-      return number[2] === undefined
-        ? { kind: 'line', line: Number(number[1]) }
-        : { kind: 'step', first: Number(number[1]), step: Number(number[2]) };
-    }
-    if (rest.startsWith('$')) {
-      this.position++;
-      return { kind: 'last' };
-    }
-    if (!rest.startsWith('/') && !rest.startsWith('\\')) return undefined;
-    if (rest.startsWith('\\')) this.position++;
-    const delimiter = this.text[this.position++] as string;
-    const pattern = this.until(delimiter);
-    const ignoresCase = this.text[this.position] === 'I';
-    if (ignoresCase) this.position++;
-    return { kind: 'pattern', expression: await this.expression(pattern, ignoresCase) };
-  }
-
-  private delimited(): readonly [string, string] {
-    const delimiter = this.text[this.position++];
-    if (delimiter === undefined) throw new SedError('bad substitution');
-    return [this.until(delimiter), this.until(delimiter)];
-  }
-
-  private until(delimiter: string): string {
-    let text = '';
-    for (let inSet = false; this.text[this.position] !== delimiter || inSet; this.position++) {
-      const letter = this.text[this.position];
-      if (letter === undefined) throw new SedError(`unmatched '${delimiter}'`);
-      if (letter === '\\') {
-        const next = this.text[++this.position] ?? '';
-        text += next === delimiter ? next : `\\${next}`;
-        continue;
-      }
-      if (letter === '[' && delimiter !== '[') inSet = true;
-      else if (letter === ']') inSet = false;
-      text += letter;
-    }
-    this.position++;
-    return text;
-  }
-
-  private skipSpaces(): void {
-    while (/[ \t]/.test(this.text[this.position] ?? '')) this.position++;
-  }
 }
