@@ -340,7 +340,8 @@ function namespaces(source: TreeSource): readonly TreeEntry[] {
   const isSystem = (object: KubernetesObject) => isSystemNamespace(object.metadata.name);
   const sorted = [...sortByName(all.filter((object) => !isSystem(object))), ...sortByName(all.filter(isSystem))];
   const lines = paged('namespaces', sorted, source, (namespace) => {
-    const entry = objectEntry('namespace', namespace, source);
+    // VS Code remembers by id that a line was closed. The only namespace should be open.
+    const entry = objectEntry(other?.namespace === undefined ? 'namespace' : 'only', namespace, source);
     const description = entry.icon === 'ok' ? '' : entry.description;
     return {
       ...entry,

@@ -54,7 +54,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
     'eks-seoul': { cluster, user: { exec: { command: 'no-aws', installHint: 'Install the AWS CLI.' } } },
   });
   const kubeconfig = home.read('.kube/config');
-  const settings = { 'drydock.autoStart': 'never', 'window.dialogStyle': 'custom' };
+  const settings = { 'drydock.autoStart': 'never', 'window.dialogStyle': 'custom', 'files.autoSave': 'off' };
   const code = await startVsCode(walk, 'clusters', { settings, environment: { KUBECONFIG: '' } });
   try {
     const page = await code.open(workspace);
