@@ -34,7 +34,7 @@ export interface ApiServerOptions {
   /** Kubernetes: --admission-control-config-file. */
   readonly admission?: AdmissionConfiguration;
   /** Signs the tokens of service accounts. Without it, there are no such tokens. */
-  readonly tokenSigner?: TokenSigner;
+  readonly tokenSigner?: TokenSigner | undefined;
   /** The audiences of tokens if a request names none. Default: the issuer's name. */
   readonly audiences?: readonly string[];
   /** Bearer tokens and their users. Kubernetes: --token-auth-file. */
@@ -59,21 +59,21 @@ export interface ApiServerOptions {
   /** Called before a request writes a key that has this modRevision, or 0 if the key is new. */
   readonly onWrite?: (key: string, modRevision: number, user: UserInfo, command?: string) => void;
   /** The folder where its own moments are kept. Default: they end with the process. */
-  readonly momentsDisk?: Disk;
+  readonly momentsDisk?: Disk | undefined;
   /** Called with one line if something on the disk or in the store can't be read. Default: nobody is told. */
   readonly onProblem?: (line: string) => void;
   /** The scheduler's latest decisions, for schedulingdecisions. Default: there are none. */
   readonly schedulingDecisions?: () => SchedulingDecisions | undefined;
   /** The authority (PEM) that signs client certificates. */
-  readonly clientCa?: string;
+  readonly clientCa?: string | undefined;
   /** Checks that certificate requests are signed with their own key. Default: this is not checked. */
-  readonly verifySignature?: SignatureVerifier;
+  readonly verifySignature?: SignatureVerifier | undefined;
   /**
    * The authority (PEM) of the client certificate for aggregated servers. Kubernetes: --requestheader-client-ca-file.
    */
-  readonly frontProxyCa?: string;
+  readonly frontProxyCa?: string | undefined;
   /** How webhooks and aggregated servers are called. Default: they can't be reached. */
-  readonly outbound?: Outbound;
+  readonly outbound?: Outbound | undefined;
   /** False if this server can't reach the pods. Other servers then say if APIServices are available. Default true. */
   readonly checksApiServices?: boolean;
   /** Kubernetes: --enable-priority-and-fairness. Default true. */

@@ -5,7 +5,6 @@ import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler }
 import { createAggregator } from './aggregator/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
 import { CustomResources } from './apiextensions/index.ts';
-import type { UserInfo } from './attributes.ts';
 import { Impersonator, type TokenChain } from './authentication/index.ts';
 import { infoOf } from './call.ts';
 import { createEntrance } from './entrance.ts';
@@ -23,10 +22,9 @@ import { specialHandlers } from './registry/special.ts';
 import type { ApiServer } from './server.ts';
 import { startUp } from './start-up.ts';
 import { createTokenChain } from './token-authenticators.ts';
+import { loopbackUser } from './well-known.ts';
 
 const flowcontrol = 'flowcontrol.apiserver.k8s.io';
-/** The API server's own identity. Kubernetes: system:apiserver. */
-const loopbackUser: UserInfo = { name: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
 
 /** Builds an API server on a store. It reads nothing before start(). */
 export function createApiServer(options: ApiServerOptions): ApiServer {

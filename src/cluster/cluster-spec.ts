@@ -3,8 +3,8 @@ import type { ClusterDialer, Transport } from '../client/index.ts';
 import type { CertificateSigner } from '../controllers/index.ts';
 import type { Store } from '../etcd/index.ts';
 import type { Disk, RepoServer } from '../world/index.ts';
+import type { MachinesSpec } from './boot-machine.ts';
 import type { DockerLists } from './lab/shown-objects.ts';
-import type { MachinesSpec } from './machines.ts';
 
 /** What a cluster is made of. */
 export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {

@@ -104,7 +104,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     kubelets: { connect: (name) => machines.kubelets.connect(name) },
     metricsServers: connectionMetrics(network, clock, () => labClient),
     schedulingDecisions: () => decisions,
-    ...(outbound === undefined ? {} : { outbound }),
+    outbound,
     ...serverSettingsOf(spec),
   };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);

@@ -1,38 +1,14 @@
-import { createDeferred, type Disposable, DisposableStore, joinDuplexes } from '../base/index.ts';
-import { hasReason, nodeNumber, type Pod } from '../api/index.ts';
-import type { KubeletConnector, Transport } from '../client/index.ts';
-import {
-  createImageStore,
-  createRegistry,
-  createRuntime,
-  type Disks,
-  type ImageStore,
-  imageCatalog,
-  type RuntimeOptions,
-} from '../containers/index.ts';
-import { type Kubelet, type StaticPod, startKubelet } from '../kubelet/index.ts';
-import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type Troubles } from '../network/index.ts';
-import type { Clock, World } from '../world/index.ts';
-import type { ComponentPorts, OpenPorts } from './component-ports.ts';
-import { overControlWire } from './lab/control-wire.ts';
+import type { Disposable } from '../base/index.ts';
+import { nodeNumber, type Pod } from '../api/index.ts';
+import type { KubeletConnector } from '../client/index.ts';
+import { createImageStore, createRegistry, type ImageStore, imageCatalog } from '../containers/index.ts';
+import type { StaticPod } from '../kubelet/index.ts';
+import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
 import { type Damage, lost, noDamage } from './lab/damage.ts';
-import { apiAddress, controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
-import { createSwitch, type Switch } from './switch.ts';
-import { drydockVersion, type RunningPlane, type SystemLogs, systemPods } from './system-pods.ts';
+import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
+import { systemPods } from './system-pods.ts';
 
 const secondLookMs = 2000;
-
-/** The part of a cluster's spec that describes its nodes. */
-export interface MachinesSpec {
-  /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
-  readonly nodes: number;
-  readonly runtime?: RuntimeOptions;
-  /** Shows the components of the control plane as pods in kube-system. Default true. */
-  readonly systemPods?: boolean;
-  /** The port of the real machine on which the API is served. Pods reach it as kubernetes.default. */
-  readonly apiPort?: () => number | undefined;
-  readonly log?: (line: string) => void;
-}
 
 /** A node as a machine that may be on or off. Its disk keeps its content. */
 interface Machine {
@@ -41,35 +17,11 @@ interface Machine {
   running: RunningMachine | undefined;
 }
 
-interface RunningMachine {
-  readonly kubelet: Kubelet;
-  readonly ports: ComponentPorts;
-  /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
-  readonly settled: Promise<void>;
-  readonly proxy: Switch;
-  readonly parts: DisposableStore;
-  readonly fillMemory: (podUid: string) => string | undefined;
+interface RunningMachine extends BootedMachine {
   /** True if a fault stopped the kubelet. The containers still run. */
   isHeadless: boolean;
   /** The names of its static pods, in one text. */
   staticPodNames: string;
-}
-
-export interface MachinesOptions {
-  /** Its clock is the cluster's. */
-  readonly world: World;
-  readonly machineClock: Clock;
-  readonly spec: MachinesSpec;
-  readonly network: Network;
-  readonly disks: Disks;
-  readonly catalog: ServiceCatalog;
-  readonly troubles: Troubles<Damage>;
-  readonly logs: SystemLogs;
-  readonly planes: () => readonly RunningPlane[];
-  readonly proxyTransport: Transport;
-  readonly openPorts: OpenPorts;
-  /** Connects a node's kubelet to the API server. */
-  readonly transportOf: (node: string) => Transport;
 }
 
 /** The machines behind the nodes. */
@@ -100,17 +52,12 @@ export interface Machines {
 
 /** Creates as many machines as the spec says, and switches them on. */
 export function createMachines(options: MachinesOptions): Machines {
-  const { world, machineClock, spec, network, catalog, troubles, logs, proxyTransport, transportOf } = options;
+  const { machineClock, spec, network, logs } = options;
   const registry = createRegistry(imageCatalog);
   const machines = new Map<string, Machine>();
   const addMachine = (index: number) =>
     machines.set(nodeSettings(index).name, { index, images: createImageStore(), running: undefined });
   for (let index = 0; index < spec.nodes; index++) addMachine(index);
-  /** Resolves when something that the owner of this address has sent arrives at the control plane. */
-  const arrivalFrom = async (ip: string) => {
-    const node = network.ownerOf(ip)?.nodeName ?? '';
-    if (troubles.current !== undefined) await troubles.arrival((current) => current.controlDelayMs(node));
-  };
   /** What faults have broken. */
   let damage = noDamage;
   let isStopping = false;
@@ -134,55 +81,13 @@ export function createMachines(options: MachinesOptions): Machines {
   const startNode = (name: string) => {
     const machine = machines.get(name);
     if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
-    const settings = nodeSettings(machine.index);
-    const parts = new DisposableStore();
-    const node = network.addNode(settings);
-    if (machine.index === 0) parts.add(exposeApi(node, world, spec, arrivalFrom));
-    const proxy = createSwitch(() =>
-      startProxy({
-        transport: proxyTransport,
-        world,
-        network,
-        nodeName: name,
-        catalog,
-        log: (line) => logs.proxy.info(line),
-      }),
-    );
-    const { runtime, images, fillMemory } = createRuntime({
-      world,
-      cni: node.cni,
-      nodeName: name,
-      machine: { cpus: settings.cpu, memoryBytes: settings.memoryBytes },
-      registry,
-      images: machine.images,
-      options: spec.runtime ?? {},
-    });
     const staticPods = staticPodsOf(name, machine.index);
-    const unreadable = createDeferred<void>();
-    const kubelet = parts.add(
-      startKubelet({
-        transport: overControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
-        world,
-        machineClock,
-        node: settings,
-        runtime,
-        images,
-        disks: options.disks,
-        dialer: node.dialer,
-        runtimeVersion: drydockVersion,
-        staticPods,
-        onError(error) {
-          if (hasReason(error, 'StorageReadError')) unreadable.resolve();
-          if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
-        },
-      }),
-    );
-    parts.add(proxy);
-    const ports = parts.add(options.openPorts(node, kubelet.connection));
-    ports.set(componentsOf(name, staticPods));
-    const settled = Promise.race([kubelet.ready, unreadable.promise]);
-    const staticPodNames = namesOf(staticPods);
-    machine.running = { kubelet, ports, settled, proxy, parts, fillMemory, isHeadless: false, staticPodNames };
+    const onError = (error: unknown) => {
+      if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
+    };
+    const booted = bootMachine(options, { ...machine, registry, staticPods, onError });
+    booted.ports.set(componentsOf(name, staticPods));
+    machine.running = { ...booted, isHeadless: false, staticPodNames: namesOf(staticPods) };
     if (damage !== noDamage) breakNode(name);
   };
   const stopNode = async (name: string) => {
@@ -272,22 +177,3 @@ export function createMachines(options: MachinesOptions): Machines {
 }
 
 const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();
-
-/** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */
-function exposeApi(
-  node: NetworkNode,
-  world: World,
-  spec: MachinesSpec,
-  arrivalFrom: (ip: string) => Promise<void>,
-): Disposable {
-  if (spec.apiPort === undefined) return { dispose: () => undefined };
-  return node.host.listen(apiAddress.port, (connection) => {
-    const port = spec.apiPort?.();
-    if (port === undefined) return connection.writer.abort(new Error('the API server is not ready yet'));
-    const connected = arrivalFrom(connection.remoteIp).then(() => world.sockets.connect(port));
-    connected.then(
-      (socket) => joinDuplexes(connection, socket),
-      (error: unknown) => connection.writer.abort(error instanceof Error ? error : new Error(String(error))),
-    );
-  });
-}

@@ -15,16 +15,16 @@ export function serverSettingsOf(spec: ClusterSpec): Omit<ApiServerOptions, 'wor
   return {
     encryption: spec.encryption,
     components: () => spec.etcdHealth?.() ?? new Map(),
-    ...(spec.momentsDisk === undefined ? {} : { momentsDisk: spec.momentsDisk }),
-    ...(spec.frontProxyCa === undefined ? {} : { frontProxyCa: spec.frontProxyCa }),
+    momentsDisk: spec.momentsDisk,
+    frontProxyCa: spec.frontProxyCa,
     address: apiAddress,
     serviceRange: serviceCidr,
     // Courses are written for kind and minikube, where pods get no zone label. `kubectl expose pod` would select by it.
     admission: { podTopologyLabels: false },
     ...spec.authentication,
-    ...(spec.tokenSigner === undefined ? {} : { tokenSigner: spec.tokenSigner }),
-    ...(spec.verifySignature === undefined ? {} : { verifySignature: spec.verifySignature }),
-    ...(spec.authorityPem === undefined ? {} : { clientCa: spec.authorityPem }),
+    tokenSigner: spec.tokenSigner,
+    verifySignature: spec.verifySignature,
+    clientCa: spec.authorityPem,
   };
 }
 
@@ -52,8 +52,8 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
       clusterCidr,
       repoServer: spec.repoServer,
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
-      ...(spec.certificateSigner === undefined ? {} : { certificateSigner: spec.certificateSigner }),
-      ...(spec.tokenSigner === undefined ? {} : { signToken: spec.tokenSigner.sign }),
+      certificateSigner: spec.certificateSigner,
+      signToken: spec.tokenSigner?.sign,
     },
     scheduler: { strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated', decisions },
   });

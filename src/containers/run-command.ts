@@ -1,9 +1,11 @@
 import { messageOf } from '../base/index.ts';
+import type { Clock } from '../world/index.ts';
 import { type Container, execIn } from './container.ts';
 import { type ContainerConfig, type ExecStreams, RuntimeError } from './cri.ts';
 import type { StoredImage } from './images/node-images.ts';
 import { untrustedText } from './process/node-process.ts';
 import type { Program } from './process/process.ts';
+import { parseSignal } from './process/signals.ts';
 import { namedUser } from './process/user.ts';
 import type { FindResult } from './process/system.ts';
 
@@ -29,6 +31,21 @@ export function startMain(container: Container): void {
   }
   if ('error' in found) throw fail(execErrorText(args, found.error));
   container.start(found, () => containerEnvironment(container), workingFolder);
+}
+
+/** Sends the image's stop signal, and KILL after the grace period. Resolves when the container has exited. */
+export async function stopMain(container: Container, graceMs: number, clock: Clock): Promise<void> {
+  const exited = container.exited;
+  if (graceMs > 0) {
+    container.signal(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
+    if (!container.isRunning) return;
+    const timer = clock.schedule(graceMs, () => container.signal('KILL'));
+    await exited;
+    timer.dispose();
+  } else {
+    container.signal('KILL');
+    await exited;
+  }
 }
 
 /** Runs a command in a running container. Resolves with its exit code. Throws RuntimeError if it can't start. */

@@ -1,5 +1,5 @@
 import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter } from '../base/index.ts';
-import { NetworkError, type Traffic } from '../network/index.ts';
+import type { Traffic } from '../network/index.ts';
 import { Container } from './container.ts';
 import {
   type ContainerConfig,
@@ -20,18 +20,15 @@ import type { Volume } from './files/volume.ts';
 import { type ImageStore, findStoredImage } from './images/node-images.ts';
 import type { User } from './process/capabilities.ts';
 import { createNodeProgram, untrustedText } from './process/node-process.ts';
-import { createNpmPrograms } from './npm/npm-programs.ts';
-import { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
 import type { Program } from './process/process.ts';
-import { parseSignal } from './process/signals.ts';
 import { containerUser } from './process/user.ts';
 import { System, type SystemHost } from './process/system.ts';
-import { lazyProgram } from './programs/lazy-program.ts';
+import { programsOfNode } from './programs-of-node.ts';
 import { programs } from './programs/programs.ts';
-import { commandLine, execCommand, startMain, waitsForTrust } from './run-command.ts';
+import { commandLine, execCommand, startMain, stopMain, waitsForTrust } from './run-command.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
-import { containerFiles, pauseProcesses, type Sandbox } from './sandbox.ts';
+import { connectToPort, containerFiles, openSandbox, pauseProcesses, type Sandbox } from './sandbox.ts';
 
 const sharedUser = createSharing<User>();
 
@@ -84,31 +81,9 @@ export class Runtime implements RuntimeService {
 
   async runPodSandbox(config: PodSandboxConfig): Promise<PodSandbox> {
     const id = this.makeId();
-    const network = this.spec.cni.add({
-      sandboxId: id,
-      namespace: config.namespace,
-      name: config.name,
-      uid: config.uid,
-      labels: config.labels,
-      hostname: config.hostname,
-      fullName: config.fullName,
-      hostNetwork: config.hostNetwork,
-      dnsSearches: config.dnsSearches,
-      hostAliases: config.hostAliases,
-      portMappings: config.portMappings,
-    });
-    this.sandboxes.set(id, {
-      id,
-      config,
-      network,
-      kernel: new PodKernel(config),
-      containers: [],
-      processes: undefined,
-      sharedFolders: undefined,
-      hostsFile: undefined,
-      isStopped: false,
-    });
-    return { id, ip: network.ip };
+    const sandbox = openSandbox(id, config, this.spec.cni);
+    this.sandboxes.set(id, sandbox);
+    return { id, ip: sandbox.network.ip };
   }
 
   async stopPodSandbox(sandboxId: string): Promise<void> {
@@ -168,14 +143,7 @@ export class Runtime implements RuntimeService {
           imageRoots,
         }),
     });
-    const container = new Container({
-      id,
-      sandboxId,
-      config,
-      image,
-      system,
-      events: this.events,
-    });
+    const container = new Container({ id, sandboxId, config, image, system, events: this.events });
     if (waitsForTrust(container, this.nodeProgram)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
     sandbox.containers = sandbox.containers.concat(container);
@@ -210,17 +178,7 @@ export class Runtime implements RuntimeService {
   async stopContainer(containerId: string, graceMs: number): Promise<void> {
     const container = this.containers.get(containerId);
     if (container === undefined || !container.isRunning) return;
-    const exited = container.exited;
-    if (graceMs > 0) {
-      container.signal(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
-      if (!container.isRunning) return;
-      const timer = this.spec.world.clock.schedule(graceMs, () => container.signal('KILL'));
-      await exited;
-      timer.dispose();
-    } else {
-      container.signal('KILL');
-      await exited;
-    }
+    await stopMain(container, graceMs, this.spec.world.clock);
   }
 
   async removeContainer(containerId: string): Promise<void> {
@@ -283,21 +241,13 @@ export class Runtime implements RuntimeService {
 
   async exec(containerId: string, command: readonly string[], io: ExecStreams): Promise<number> {
     const container = this.container(containerId);
-    if (!container.isRunning)
-      throw new RuntimeError(
-        'NotRunning',
-        `failed to exec in container: container is in ${stateName(container.state)} state`,
-      );
+    if (!container.isRunning) throw notRunning('exec in', container);
     return execCommand(container, command, io, { nodeProgram: this.nodeProgram, makeId: () => this.makeId() });
   }
 
   async attach(containerId: string, io: ExecStreams): Promise<number> {
     const container = this.container(containerId);
-    if (!container.isRunning)
-      throw new RuntimeError(
-        'NotRunning',
-        `failed to attach to container: container is in ${stateName(container.state)} state`,
-      );
+    if (!container.isRunning) throw notRunning('attach to', container);
     return container.attach(io);
   }
 
@@ -309,16 +259,7 @@ export class Runtime implements RuntimeService {
     const sandbox = this.sandboxes.get(sandboxId);
     if (sandbox === undefined || sandbox.isStopped)
       throw new RuntimeError('NotRunning', `failed to find sandbox "${sandboxId}" in store: not found`);
-    try {
-      return await sandbox.network.connect('127.0.0.1', port);
-    } catch (error) {
-      if (!(error instanceof NetworkError)) throw error;
-      const reason = error.code === 'ECONNREFUSED' ? 'connection refused' : error.message;
-      throw new NetworkError(
-        error.code,
-        `failed to connect to localhost:${port} inside namespace "${sandboxId}", IPv4: dial tcp4 127.0.0.1:${port}: connect: ${reason}`,
-      );
-    }
+    return connectToPort(sandbox, port);
   }
 
   // --- parts
@@ -352,13 +293,8 @@ export class Runtime implements RuntimeService {
   }
 }
 
-/** The programs that need the machine: they run real processes. */
-function programsOfNode({ world, options }: RuntimeSpec, nodeProgram: Program): ReadonlyMap<string, Program> {
-  const files = options?.processFiles;
-  const postgres = lazyProgram(async () =>
-    (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(world, files),
-  );
-  return new Map([...createNpmPrograms(files?.packages), ['node', nodeProgram], ['postgres', postgres]]);
+function notRunning(action: string, { state }: Container): RuntimeError {
+  return new RuntimeError('NotRunning', `failed to ${action} container: container is in ${stateName(state)} state`);
 }
 
 function stateName(state: ContainerState): string {

@@ -1,4 +1,5 @@
-import type { PodNetwork } from '../network/index.ts';
+import type { ByteDuplex } from '../base/index.ts';
+import { type Cni, NetworkError, type PodNetwork } from '../network/index.ts';
 import type { Container } from './container.ts';
 import type { ContainerConfig, PodSandboxConfig } from './cri.ts';
 import { FileSystem, type MountPoint } from './files/file-system.ts';
@@ -6,7 +7,7 @@ import { deviceMount, fileMount, readOnlyPart, toMountPoint } from './files/moun
 import { createFolderNode, FileError, type FolderNode } from './files/nodes.ts';
 import { sysMount, type Machine, procMount } from './files/proc.ts';
 import { Volume } from './files/volume.ts';
-import type { PodKernel } from './process/pod-kernel.ts';
+import { PodKernel } from './process/pod-kernel.ts';
 import type { ProcessTable } from './process/process-table.ts';
 import { System, type SystemHost } from './process/system.ts';
 import { rootUser } from './process/user.ts';
@@ -23,6 +24,48 @@ export interface Sandbox {
   sharedFolders: Map<string, Volume> | undefined;
   hostsFile: MountPoint | undefined;
   isStopped: boolean;
+}
+
+/** Makes an empty sandbox with its address. Throws NetworkError if the node has none left. */
+export function openSandbox(id: string, config: PodSandboxConfig, cni: Cni): Sandbox {
+  const network = cni.add({
+    sandboxId: id,
+    namespace: config.namespace,
+    name: config.name,
+    uid: config.uid,
+    labels: config.labels,
+    hostname: config.hostname,
+    fullName: config.fullName,
+    hostNetwork: config.hostNetwork,
+    dnsSearches: config.dnsSearches,
+    hostAliases: config.hostAliases,
+    portMappings: config.portMappings,
+  });
+  return {
+    id,
+    config,
+    network,
+    kernel: new PodKernel(config),
+    containers: [],
+    processes: undefined,
+    sharedFolders: undefined,
+    hostsFile: undefined,
+    isStopped: false,
+  };
+}
+
+/** Connects to a port on the pod's loopback. Rejects with a NetworkError in containerd's words. */
+export async function connectToPort(sandbox: Sandbox, port: number): Promise<ByteDuplex> {
+  try {
+    return await sandbox.network.connect('127.0.0.1', port);
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    const reason = error.code === 'ECONNREFUSED' ? 'connection refused' : error.message;
+    throw new NetworkError(
+      error.code,
+      `failed to connect to localhost:${port} inside namespace "${sandbox.id}", IPv4: dial tcp4 127.0.0.1:${port}: connect: ${reason}`,
+    );
+  }
 }
 
 /** The files of a container: its image, what the runtime adds, and its mounts. */

@@ -93,9 +93,9 @@ export interface ControllersOptions {
   /** The content of the ConfigMap kube-root-ca.crt. */
   readonly rootCertificatePem: string;
   /** Signs certificates with the cluster's authority. Without it, approved requests wait for another signer. */
-  readonly certificateSigner?: CertificateSigner;
+  readonly certificateSigner?: CertificateSigner | undefined;
   /** Signs the tokens of Secrets. Without it, such Secrets stay empty. */
-  readonly signToken?: SecretTokens['sign'];
+  readonly signToken?: SecretTokens['sign'] | undefined;
   /** The cloud. Without it, Services of type LoadBalancer get no address. */
   readonly loadBalancers?: LoadBalancerProvider;
   /** The storage behind the lab's CSI driver. Without it, the driver does not run. */

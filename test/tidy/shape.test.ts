@@ -26,7 +26,6 @@ const functionLinesMax = 150;
 
 /** Functions that are modules: they hold the state that the small functions inside them share. */
 const modules = [
-  'src/cluster/machines.ts: createMachines',
   'src/controllers/deployment/controller.ts: startDeploymentController',
   'src/controllers/endpointslice/index.ts: startEndpointSliceController',
   'src/controllers/garbagecollector/collector.ts: createCollector',

@@ -1,6 +1,7 @@
 import { dns1123LabelErrors, dns1123SubdomainErrors, foldersOfGroups, type StatusError } from '../../api/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import { newUnauthorizedRequest } from '../authorization/index.ts';
+import { authenticatedGroup, nodePrefix } from '../well-known.ts';
 import { speakingFor } from './speaking-for.ts';
 
 /** The user that a request acts as, and the right that allowed it. */
@@ -14,9 +15,7 @@ type Authorize = (user: UserInfo, attributes: AuthorizationAttributes) => Author
 type Outcome = Impersonated | StatusError | undefined;
 
 const authentication = 'authentication.k8s.io';
-const nodePrefix = 'system:node:';
 const nodeName = 'authentication.kubernetes.io/node-name';
-const authenticated = 'system:authenticated';
 const unauthenticated = 'system:unauthenticated';
 /** For this many items, the right to all (*) is checked first. Kubernetes: manyAuthorizationChecksInLoop. */
 const many = 4;
@@ -214,7 +213,7 @@ function extraProblem(key: string, values: readonly string[]): string | undefine
 }
 
 function withBasicGroup(name: string, groups: readonly string[]): readonly string[] {
-  const basic = name === 'system:anonymous' ? unauthenticated : authenticated;
+  const basic = name === 'system:anonymous' ? unauthenticated : authenticatedGroup;
   return groups.includes(basic) || groups.includes(unauthenticated) ? groups : [...groups, basic];
 }
 

@@ -1,6 +1,6 @@
+import { authenticatedGroup } from '../well-known.ts';
 import type { Authenticated, NotAuthenticated, TokenAuthenticator, TokenVerdict } from './authenticator.ts';
 
-const authenticatedGroup = 'system:authenticated';
 /** The answer if no authenticator knows the token. Kubernetes: bearertoken, invalidToken. */
 const invalid: NotAuthenticated = { done: false, message: 'invalid bearer token' };
 

@@ -11,12 +11,10 @@ import {
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import { nodeRules } from '../bootstrap/rbac/cluster-roles.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
+import { nodeLeases, nodePrefix, nodesGroup } from '../well-known.ts';
 import { podRefersTo, type ReferredResource, volumeRefersTo } from './pod-references.ts';
 import { allowsResource } from './rule-allows.ts';
 
-const nodesGroup = 'system:nodes';
-const nodePrefix = 'system:node:';
-const nodeLeases = 'kube-node-lease';
 const allowed: AuthorizationDecision = Object.freeze({ allowed: true, reason: '' });
 const silent: AuthorizationDecision = Object.freeze({ allowed: false, reason: '' });
 const decisionsMax = 1000;

@@ -1,11 +1,9 @@
 import { claimNamesOf, type Container, type PersistentVolume, type Pod, type Volume } from '../../api/index.ts';
+import { mirrorPod } from '../well-known.ts';
 
 /** The kinds of objects in its namespace that a pod can refer to. */
 export type ReferredResource =
   'secrets' | 'configmaps' | 'persistentvolumeclaims' | 'serviceaccounts' | 'resourceclaims';
-
-/** A mirror pod comes from the kubelet itself, so it must not give the kubelet access to anything. */
-const mirrorPod = 'kubernetes.io/config.mirror';
 
 /** True if the pod needs that object to run. Kubernetes: the node authorizer's Graph.AddPod. */
 export function podRefersTo(pod: Pod, resource: ReferredResource, name: string): boolean {

@@ -10,6 +10,7 @@ import {
 } from '../../api/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
+import { systemMasters } from '../well-known.ts';
 import { allowsNonResource, allowsResource } from './rule-allows.ts';
 
 /** The caches that RBAC reads. */
@@ -36,8 +37,6 @@ export interface Grant {
   readonly error?: string;
 }
 
-/** The group that may do everything. Kubernetes: user.SystemPrivilegedGroup. */
-const systemMasters = 'system:masters';
 const allowed: AuthorizationDecision = Object.freeze({ allowed: true, reason: '' });
 const denied: AuthorizationDecision = Object.freeze({ allowed: false, reason: '' });
 /** The limit for remembered decisions of all users together, and for the length of a key. */

@@ -4,10 +4,10 @@ import type { TLSSocket } from 'node:tls';
 import { newStatusError, type StatusError } from '../../api/index.ts';
 import type { AuthorizationAttributes, UserInfo } from '../attributes.ts';
 import type { ApiServer } from '../server.ts';
+import { authenticatedGroup } from '../well-known.ts';
 import type { ConnectionIdentity } from './exchange.ts';
 import { headerList, percentDecoded, wantedUser } from './impersonation-headers.ts';
 
-const authenticated = 'system:authenticated';
 const unauthenticated = 'system:unauthenticated';
 /** Kubernetes: user.CredentialIDKey. */
 const credentialId = 'authentication.kubernetes.io/credential-id';
@@ -52,7 +52,7 @@ export function identifyConnection(socket: TLSSocket, frontProxyAuthority?: X509
     user: {
       name,
       ...(uid === undefined ? {} : { uid }),
-      groups: groups.includes(authenticated) ? groups : [...groups, authenticated],
+      groups: groups.includes(authenticatedGroup) ? groups : [...groups, authenticatedGroup],
       extra,
     },
     refused: false,
@@ -119,7 +119,7 @@ function proxiedUser(headers: IncomingHttpHeaders): UserInfo | undefined {
   return {
     name,
     ...(uid ? { uid } : {}),
-    groups: groups.includes(authenticated) || name === anonymous.name ? groups : [...groups, authenticated],
+    groups: groups.includes(authenticatedGroup) || name === anonymous.name ? groups : [...groups, authenticatedGroup],
     ...(Object.keys(extra).length === 0 ? {} : { extra }),
   };
 }

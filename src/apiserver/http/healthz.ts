@@ -1,7 +1,7 @@
 import { createDeferred, messageOf } from '../../base/index.ts';
+import { loopbackUser } from '../well-known.ts';
 import type { HttpDeps } from './deps.ts';
 import type { Exchange } from './exchange.ts';
-import { self } from './pod-target.ts';
 import type { QueryParameters } from './query.ts';
 import { respondNotFoundText, respondText } from './respond.ts';
 
@@ -22,7 +22,7 @@ const etcd: Check = {
   async run(deps) {
     const { promise: late, reject } = createDeferred<never>();
     const timer = deps.world.clock.schedule(etcdTimeoutMs, () => reject(new Error('context deadline exceeded')));
-    const read = deps.apiServer.request(self, {
+    const read = deps.apiServer.request(loopbackUser, {
       verb: 'list',
       group: '',
       version: 'v1',

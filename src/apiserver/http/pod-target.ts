@@ -1,13 +1,10 @@
 import type { KubernetesObject, Node, Pod } from '../../api/index.ts';
 import { StatusError } from '../../api/index.ts';
 import type { KubeletConnection, PodName } from '../../client/index.ts';
-import type { UserInfo } from '../attributes.ts';
 import { newBadRequest } from '../errors.ts';
+import { loopbackUser } from '../well-known.ts';
 import type { HttpDeps } from './deps.ts';
 import { internalError } from './errors.ts';
-
-/** The API server's own user. It reads objects that the client may use, but perhaps not read. */
-export const self: UserInfo = { name: 'system:apiserver', groups: ['system:masters', 'system:authenticated'] };
 
 /** Reads an object of the core group. Rejects with 404 if it does not exist. */
 export async function readObject<T extends KubernetesObject>(
@@ -16,7 +13,7 @@ export async function readObject<T extends KubernetesObject>(
   namespace: string | undefined,
   name: string,
 ): Promise<T> {
-  const { object } = await deps.apiServer.request(self, {
+  const { object } = await deps.apiServer.request(loopbackUser, {
     verb: 'get',
     group: '',
     version: 'v1',

@@ -10,10 +10,10 @@ import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '.
 import { newEscalationError, type RbacAuthorizer } from '../authorization/index.ts';
 import type { Call } from '../call.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
+import { systemMasters } from '../well-known.ts';
 import type { WriteHook } from './write-hooks.ts';
 
 const group = 'rbac.authorization.k8s.io';
-const systemMasters = 'system:masters';
 
 export interface RbacHookSources {
   readonly rbac: RbacAuthorizer;

@@ -9,10 +9,10 @@ import {
 } from '../../../api/index.ts';
 import type { UserInfo } from '../../attributes.ts';
 import type { Call } from '../../call.ts';
+import { systemMasters } from '../../well-known.ts';
 import { type OwnerSources, ownersFolders } from './owners.ts';
 import { isNoted, hasSamePrograms } from './programs.ts';
 
-const systemMasters = 'system:masters';
 const unknown = [unknownFolder] as const;
 
 /**

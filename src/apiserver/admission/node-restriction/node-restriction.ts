@@ -11,16 +11,12 @@ import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '.
 import type { Call } from '../../call.ts';
 import { newNotFound } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
+import { mirrorPod, nodeLeases, nodePrefix, nodesGroup } from '../../well-known.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { newEarlyForbidden } from '../forbidden.ts';
 import { apiReferenceOf } from '../pod-references.ts';
 import { forbiddenLabels } from './labels.ts';
 import { podWantsAudience, type VolumeSources } from './token-audience.ts';
-
-const nodePrefix = 'system:node:';
-const nodesGroup = 'system:nodes';
-const nodeLeases = 'kube-node-lease';
-const mirrorPod = 'kubernetes.io/config.mirror';
 
 export interface NodeRestrictionSources extends VolumeSources {
   readonly pods: ResourceCache;

@@ -14,6 +14,7 @@ import type { Clock, Random } from '../../../world/index.ts';
 import { deepFreeze } from '../../../base/index.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
+import { mirrorPod } from '../../well-known.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { newEarlyForbidden } from '../forbidden.ts';
 import { hasSecretReference } from '../pod-references.ts';
@@ -23,7 +24,6 @@ import { limitsSecrets, unlistedEphemeralSecret, unlistedSecret } from './secret
 /** The folder of the service account's token in each container. Kubernetes: serviceaccount.DefaultAPITokenMountPath. */
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
 const volumePrefix = 'kube-api-access-';
-const mirrorPod = 'kubernetes.io/config.mirror';
 
 /** The same for every pod. Only the name of the volume differs. Kubernetes: serviceaccount.TokenVolumeSource. */
 const projected = deepFreeze({

@@ -1,8 +1,9 @@
 import { encodedJson, type EndpointSlice, type KubernetesList, type Pod, type Service } from '../../../api/index.ts';
+import { loopbackUser } from '../../well-known.ts';
 import type { HttpDeps } from '../deps.ts';
 import { newBadRequest } from '../../errors.ts';
 import { serviceUnavailable } from '../errors.ts';
-import { readObject, readPod, self } from '../pod-target.ts';
+import { readObject, readPod } from '../pod-target.ts';
 
 /** The server that a proxied request goes to. */
 export interface ProxyTarget {
@@ -84,7 +85,7 @@ async function endpointSlices(
   namespace: string,
   serviceName: string,
 ): Promise<readonly EndpointSlice[]> {
-  const { object } = await deps.apiServer.request(self, {
+  const { object } = await deps.apiServer.request(loopbackUser, {
     verb: 'list',
     group: 'discovery.k8s.io',
     version: 'v1',
@@ -108,7 +109,7 @@ function defaultPort(scheme: 'http' | 'https'): number {
 
 /** The pods of a node, as its kubelet lists them. */
 export async function podsOfNode(deps: HttpDeps, nodeName: string): Promise<KubernetesList<Pod>> {
-  const { object } = await deps.apiServer.request(self, {
+  const { object } = await deps.apiServer.request(loopbackUser, {
     verb: 'list',
     group: '',
     version: 'v1',

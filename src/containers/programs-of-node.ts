@@ -1,0 +1,13 @@
+import { createNpmPrograms } from './npm/npm-programs.ts';
+import type { Program } from './process/process.ts';
+import { lazyProgram } from './programs/lazy-program.ts';
+import type { RuntimeSpec } from './runtime-spec.ts';
+
+/** The programs that need the machine: they run real processes. */
+export function programsOfNode({ world, options }: RuntimeSpec, nodeProgram: Program): ReadonlyMap<string, Program> {
+  const files = options?.processFiles;
+  const postgres = lazyProgram(async () =>
+    (await import('./process/postgres/postgres-program.ts')).createPostgresProgram(world, files),
+  );
+  return new Map([...createNpmPrograms(files?.packages), ['node', nodeProgram], ['postgres', postgres]]);
+}
