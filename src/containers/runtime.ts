@@ -262,8 +262,6 @@ export class Runtime implements RuntimeService {
     return connectToPort(sandbox, port);
   }
 
-  // --- parts
-
   container(containerId: string): Container {
     const container = this.containers.get(containerId);
     if (container === undefined)

@@ -8,6 +8,7 @@ export type ReferredResource =
 /** True if the pod needs that object to run. Kubernetes: the node authorizer's Graph.AddPod. */
 export function podRefersTo(pod: Pod, resource: ReferredResource, name: string): boolean {
   const { metadata, spec, status } = pod;
+  // A mirror pod comes from the kubelet itself, so it must not give the kubelet access to anything.
   if (metadata.annotations?.[mirrorPod] !== undefined) return false;
   switch (resource) {
     case 'serviceaccounts':

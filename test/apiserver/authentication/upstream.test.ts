@@ -131,35 +131,31 @@ const upstream: Send = (method, path, headers, body) =>
   });
 
 describe('authentication and authorization', () => {
-  it(
-    'answer as kube-apiserver 1.36.1 does',
-    async () => {
-      // UPSTREAM=https://… records what a kube-apiserver with these tokens answers.
-      if (process.env['UPSTREAM'] !== undefined)
-        writeFileSync(
-          file('upstream.jsonl'),
-          `${(await converse(upstream)).map((each) => JSON.stringify(each)).join('\n')}\n`,
-        );
-      const certificates = await testCertificates();
-      const server = createApiServer({
-        world,
-        store: openMemoryStore(),
-        address: { ip: '192.168.1.1', port: 6443 },
-        tokenSigner: createTokenSigner(certificates.tokenKeyPem),
-        tokens: parseTokenFile(tokens, 'tokens.csv'),
-      });
-      await server.start();
-      const opened = (door = await openDoor(server));
-      const ours = await converse(async (method, path, headers, body) =>
-        opened.call(method, path, { client: 'none', headers, ...(body === undefined ? {} : { body }) }),
+  it('answer as kube-apiserver 1.36.1 does', async () => {
+    // UPSTREAM=https://… records what a kube-apiserver with these tokens answers.
+    if (process.env['UPSTREAM'] !== undefined)
+      writeFileSync(
+        file('upstream.jsonl'),
+        `${(await converse(upstream)).map((each) => JSON.stringify(each)).join('\n')}\n`,
       );
-      server.stop();
-      const theirs = readFileSync(file('upstream.jsonl'), 'utf8')
-        .trim()
-        .split('\n')
-        .map((line) => JSON.parse(line) as unknown);
-      expect(ours).toEqual(theirs);
-    },
-    process.env['UPSTREAM'] === undefined ? 10_000 : 60_000,
-  );
+    const certificates = await testCertificates();
+    const server = createApiServer({
+      world,
+      store: openMemoryStore(),
+      address: { ip: '192.168.1.1', port: 6443 },
+      tokenSigner: createTokenSigner(certificates.tokenKeyPem),
+      tokens: parseTokenFile(tokens, 'tokens.csv'),
+    });
+    await server.start();
+    const opened = (door = await openDoor(server));
+    const ours = await converse(async (method, path, headers, body) =>
+      opened.call(method, path, { client: 'none', headers, ...(body === undefined ? {} : { body }) }),
+    );
+    server.stop();
+    const theirs = readFileSync(file('upstream.jsonl'), 'utf8')
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line) as unknown);
+    expect(ours).toEqual(theirs);
+  });
 });
