@@ -33,7 +33,8 @@ const labelLengthMax = 63;
 /** The most characters in a DNS subdomain. Most objects' names follow this rule. */
 export const subdomainLengthMax = 253;
 
-const none: readonly string[] = Object.freeze([]);
+/** Not frozen, because a loop over a frozen list is slow. */
+const none: readonly string[] = [];
 
 function whole(pattern: string): RegExp {
   return new RegExp(`^${pattern}$`);

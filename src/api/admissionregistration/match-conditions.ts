@@ -1,5 +1,5 @@
+import { validateQualifiedName } from '../field-checks.ts';
 import { duplicate, invalid, required, tooMany, type FieldError } from '../field-error.ts';
-import { qualifiedNameErrors } from '../names.ts';
 import type { MatchCondition } from '../types.ts';
 import { newExpressionCompiler, type ExpressionProblem } from './expressions.ts';
 
@@ -35,7 +35,7 @@ export function validateMatchConditions(
       errors.push(required(`${at}.name`));
       return;
     }
-    for (const text of qualifiedNameErrors(name)) errors.push(invalid(`${at}.name`, name, text));
+    validateQualifiedName(name, `${at}.name`, errors);
     if (seen.has(name)) errors.push(duplicate(`${at}.name`, name));
     seen.add(name);
   });

@@ -1,7 +1,9 @@
 import { parseApiVersion } from '../api-version.ts';
 import { validateLabelSelector } from '../core/object-meta.ts';
-import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1035LabelErrors, dns1123SubdomainErrors, pathSegmentNameErrors } from '../names.ts';
+import { withFields } from '../core/strategy-parts.ts';
+import { needed, oneOf, validateFields, validateKindName, validatePathSegment } from '../field-checks.ts';
+import { forbidden, invalid, required, type FieldError } from '../field-error.ts';
+import { dns1035LabelErrors, dns1123SubdomainErrors } from '../names.ts';
 import type { LabelSelector, MatchResources, ParamKind, ParamRef } from '../types.ts';
 import { defaultRules, validateNamedRule } from './operation-rules.ts';
 import { matchPolicies, validateRequired } from './supported.ts';
@@ -11,24 +13,13 @@ export const everything: LabelSelector = Object.freeze({});
 
 /** Kubernetes: SetDefaults_MatchResources and SetDefaults_Rule. */
 export function defaultMatchResources(match: MatchResources): MatchResources {
-  const resourceRules = match.resourceRules && defaultRules(match.resourceRules);
-  const excludeResourceRules = match.excludeResourceRules && defaultRules(match.excludeResourceRules);
-  if (
-    match.matchPolicy !== undefined &&
-    match.namespaceSelector !== undefined &&
-    match.objectSelector !== undefined &&
-    resourceRules === match.resourceRules &&
-    excludeResourceRules === match.excludeResourceRules
-  )
-    return match;
-  return {
-    ...match,
+  return withFields(match, {
     matchPolicy: match.matchPolicy ?? 'Equivalent',
     namespaceSelector: match.namespaceSelector ?? everything,
     objectSelector: match.objectSelector ?? everything,
-    ...(resourceRules && { resourceRules }),
-    ...(excludeResourceRules && { excludeResourceRules }),
-  };
+    resourceRules: match.resourceRules && defaultRules(match.resourceRules),
+    excludeResourceRules: match.excludeResourceRules && defaultRules(match.excludeResourceRules),
+  });
 }
 
 /** Kubernetes: admissionregistration validation, validateMatchResources. */
@@ -61,23 +52,14 @@ export function validateParamKind({ apiVersion = '', kind = '' }: ParamKind, pat
     }
   }
   if (kind === '') errors.push(required(`${path}.kind`));
-  else {
-    const problems = dns1035LabelErrors(kind.toLowerCase());
-    if (problems.length > 0)
-      errors.push(
-        invalid(`${path}.kind`, kind, `may have mixed case, but should otherwise match: ${problems.join(',')}`),
-      );
-  }
+  else validateKindName(kind, `${path}.kind`, errors);
 }
 
 /** Kubernetes: admissionregistration validation, validateParamRef. */
-export function validateParamRef(
-  { name = '', selector, parameterNotFoundAction = '' }: ParamRef,
-  path: string,
-  errors: FieldError[],
-): void {
+export function validateParamRef(ref: ParamRef, path: string, errors: FieldError[]): void {
+  const { name = '', selector } = ref;
   if (name !== '') {
-    for (const text of pathSegmentNameErrors(name)) errors.push(invalid(`${path}.name`, name, text));
+    validatePathSegment(name, `${path}.name`, errors);
     if (selector !== undefined) errors.push(forbidden(`${path}.name`, 'name and selector are mutually exclusive'));
   }
   if (selector !== undefined) {
@@ -85,10 +67,7 @@ export function validateParamRef(
     if (name !== '') errors.push(forbidden(`${path}.selector`, 'name and selector are mutually exclusive'));
   }
   if (name === '' && selector === undefined) errors.push(required(path, 'one of name or selector must be specified'));
-  if (parameterNotFoundAction === '') errors.push(required(`${path}.parameterNotFoundAction`));
-  else if (parameterNotFoundAction !== 'Deny' && parameterNotFoundAction !== 'Allow') {
-    errors.push(notSupported(`${path}.parameterNotFoundAction`, parameterNotFoundAction, ['Deny', 'Allow']));
-  }
+  validateFields(ref, path, errors, { parameterNotFoundAction: needed(oneOf(['Deny', 'Allow'])) });
 }
 
 /** Formats a policy's paramKind for `kubectl get`. */

@@ -31,7 +31,6 @@ export const mutatingAdmissionPolicyBindings = defineResource<MutatingAdmissionP
     validateUpdate: validate,
     warnings: staticSuffixWarnings,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 

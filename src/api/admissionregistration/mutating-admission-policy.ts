@@ -1,8 +1,9 @@
 import { defineResource } from '../core/define.ts';
 import { sameValue } from '../core/equality.ts';
 import { nameIsDnsSubdomain, validateObjectMeta } from '../core/object-meta.ts';
-import { bumpGeneration, withGeneration } from '../core/strategy-parts.ts';
-import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { bumpGeneration, withFields, withGeneration } from '../core/strategy-parts.ts';
+import { needed, oneOf, validateFields } from '../field-checks.ts';
+import { invalid, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { MutatingAdmissionPolicy, MutatingAdmissionPolicySpec, Mutation } from '../types.ts';
 import { newExpressionCompiler, type ExpressionCompiler } from './expressions.ts';
@@ -40,17 +41,13 @@ export const mutatingAdmissionPolicies = defineResource<MutatingAdmissionPolicy>
     ageColumn,
   ],
   strategy: {
-    defaults(policy) {
-      const spec = defaultPolicySpec(policy.spec ?? {});
-      return spec === policy.spec ? policy : { ...policy, spec };
-    },
+    defaults: (policy) => withFields(policy, { spec: defaultPolicySpec(policy.spec ?? {}) }),
     prepareForCreate: (policy) => withGeneration(policy, 1),
     prepareForUpdate: (next, old) => bumpGeneration(next, old, !sameValue(next.spec, old.spec)),
     validateCreate: (policy) => validatePolicy(policy, undefined),
     validateUpdate: (next, old) => validatePolicy(next, old),
     warnings: staticSuffixWarnings,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -72,10 +69,7 @@ function validatePolicy(
   mutations.forEach((mutation, index) =>
     validateMutation(mutation, `spec.mutations[${index}]`, hasParams, stored, compile, errors),
   );
-  const { reinvocationPolicy = '' } = spec;
-  if (reinvocationPolicy === '') errors.push(required('spec.reinvocationPolicy'));
-  else if (!reinvocationPolicies.includes(reinvocationPolicy))
-    errors.push(notSupported('spec.reinvocationPolicy', reinvocationPolicy, reinvocationPolicies));
+  validateFields(spec, 'spec', errors, { reinvocationPolicy: needed(oneOf(reinvocationPolicies)) });
   return errors;
 }
 
@@ -101,15 +95,9 @@ function validateMutation(
   compile: ExpressionCompiler,
   errors: FieldError[],
 ): void {
-  const type = mutation.patchType ?? '';
-  if (type === '') {
-    errors.push(required(`${path}.patchType`));
-    return;
-  }
-  if (type !== 'JSONPatch' && type !== 'ApplyConfiguration') {
-    errors.push(notSupported(`${path}.patchType`, type, Object.keys(forms).sort()));
-    return;
-  }
+  validateFields(mutation, path, errors, { patchType: needed(oneOf(Object.keys(forms).sort())) });
+  const type = mutation.patchType;
+  if (type !== 'JSONPatch' && type !== 'ApplyConfiguration') return;
   const { field, other, purpose } = forms[type];
   const patch = mutation[field];
   if (patch === undefined) errors.push(required(`${path}.${field}`, `must be specified when patchType is ${type}`));

@@ -1,8 +1,7 @@
 import { mapShared } from '../core/strategy-parts.ts';
+import { oneOf, optional, validateFields, validatePathSegment } from '../field-checks.ts';
 import { duplicate, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { pathSegmentNameErrors } from '../names.ts';
 import type { NamedRuleWithOperations, Rule, RuleWithOperations } from '../types.ts';
-import { validateOptional } from './supported.ts';
 
 const scopes: readonly string[] = ['*', 'Cluster', 'Namespaced'];
 const operations: readonly string[] = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
@@ -16,7 +15,7 @@ export function defaultRules<T extends Rule>(rules: readonly T[]): readonly T[] 
 export function validateNamedRule(rule: NamedRuleWithOperations, path: string, errors: FieldError[]): void {
   const seen = new Set<string>();
   rule.resourceNames?.forEach((name, index) => {
-    for (const text of pathSegmentNameErrors(name)) errors.push(invalid(`${path}.resourceNames[${index}]`, name, text));
+    validatePathSegment(name, `${path}.resourceNames[${index}]`, errors);
     if (seen.has(name)) errors.push(duplicate(`${path}.resourceNames[${index}]`, name));
     seen.add(name);
   });
@@ -51,7 +50,7 @@ function validateRule(
     if (version === '') errors.push(required(`${path}.apiVersions[${index}]`));
   });
   validateResources(resources, `${path}.resources`, errors);
-  validateOptional(scope, `${path}.scope`, scopes, errors);
+  validateFields({ scope }, path, errors, { scope: optional(oneOf(scopes)) });
 }
 
 function hasOthersThanWildcard(items: readonly string[]): boolean {

@@ -32,7 +32,6 @@ export const validatingAdmissionPolicyBindings = defineResource<ValidatingAdmiss
     validateUpdate: validate,
     warnings: staticSuffixWarnings,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -3,9 +3,9 @@ import { validateConditions } from '../core/conditions.ts';
 import { sameValue } from '../core/equality.ts';
 import { nameIsDnsSubdomain, utf8Length, validateObjectMeta } from '../core/object-meta.ts';
 import { withMetadataForStatus } from '../core/status-metadata.ts';
-import { bumpGeneration, withGeneration, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { bumpGeneration, withFields, withGeneration, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { oneOf, optional, validateFields, validateQualifiedName } from '../field-checks.ts';
 import { duplicate, invalid, required, type FieldError } from '../field-error.ts';
-import { qualifiedNameErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type {
   AuditAnnotation,
@@ -25,7 +25,6 @@ import {
   type StoredExpressions,
 } from './policy.ts';
 import { staticSuffixWarnings } from './static-suffix.ts';
-import { validateOptional } from './supported.ts';
 
 const auditAnnotationsMax = 20;
 const valueExpressionBytesMax = 5 * 1024;
@@ -58,10 +57,7 @@ export const validatingAdmissionPolicies = defineResource<ValidatingAdmissionPol
     ageColumn,
   ],
   strategy: {
-    defaults(policy) {
-      const spec = defaultPolicySpec(policy.spec ?? {});
-      return spec === policy.spec ? policy : { ...policy, spec };
-    },
+    defaults: (policy) => withFields(policy, { spec: defaultPolicySpec(policy.spec ?? {}) }),
     prepareForCreate: (policy) => withGeneration({ ...policy, status: {} }, 1),
     prepareForUpdate: (next, old) => bumpGeneration(withStatusOf(next, old), old, !sameValue(next.spec, old.spec)),
     validateCreate: (policy) => validatePolicy(policy, undefined),
@@ -70,7 +66,6 @@ export const validatingAdmissionPolicies = defineResource<ValidatingAdmissionPol
     validateStatusUpdate: validateStatus,
     warnings: staticSuffixWarnings,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -146,7 +141,7 @@ function validateValidation(
     errors.push(invalid(`${path}.message`, message, 'must be non-empty if specified'));
   else if (/[\n\r]/.test(message.trim()))
     errors.push(invalid(`${path}.message`, message, 'must not contain line breaks'));
-  validateOptional(reason, `${path}.reason`, reasons, errors);
+  validateFields({ reason }, path, errors, { reason: optional(oneOf(reasons)) });
 }
 
 function validateAuditAnnotations(
@@ -171,9 +166,7 @@ function validateAuditAnnotations(
     const path = `spec.auditAnnotations[${index}]`;
     const { key = '', valueExpression: written = '' } = annotation;
     if (!policyName) errors.push(invalid(`${path}.key`, key, 'requires metadata.name be non-empty'));
-    else
-      for (const text of qualifiedNameErrors(`${policyName}/${key}`))
-        errors.push(invalid(`${path}.key`, `${policyName}/${key}`, text));
+    else validateQualifiedName(`${policyName}/${key}`, `${path}.key`, errors);
     const expression = written.trim();
     if (expression === '') errors.push(required(`${path}.valueExpression`, 'valueExpression is not specified'));
     else if (utf8Length(expression) > valueExpressionBytesMax) {

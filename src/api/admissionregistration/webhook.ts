@@ -1,7 +1,8 @@
 import { validateLabelSelector, validateObjectMeta, nameIsDnsSubdomain } from '../core/object-meta.ts';
 import { sameValue } from '../core/equality.ts';
-import { bumpGeneration, mapShared, withGeneration } from '../core/strategy-parts.ts';
+import { bumpGeneration, mapShared, withFields, withGeneration } from '../core/strategy-parts.ts';
 import type { Strategy } from '../definition.ts';
+import { between, each, needed, oneOf, optional, validateFields } from '../field-checks.ts';
 import { duplicate, invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { dns1035LabelErrors, dns1123SubdomainErrors } from '../names.ts';
@@ -11,7 +12,7 @@ import { validateMatchConditions } from './match-conditions.ts';
 import { everything } from './match-resources.ts';
 import { defaultRules, validateRuleWithOperations } from './operation-rules.ts';
 import { staticSuffixWarnings } from './static-suffix.ts';
-import { failurePolicies, matchPolicies, reinvocationPolicies, validateOptional } from './supported.ts';
+import { failurePolicies, matchPolicies, reinvocationPolicies } from './supported.ts';
 
 type Webhook = ValidatingWebhook & Pick<MutatingWebhook, 'reinvocationPolicy'>;
 type Configuration = KubernetesObject & { readonly webhooks?: readonly Webhook[] };
@@ -60,27 +61,17 @@ export function webhookStrategy<T extends Configuration>(mutating: boolean): Str
 
 /** Kubernetes: SetDefaults_ValidatingWebhook, SetDefaults_MutatingWebhook. */
 function defaultWebhook(webhook: Webhook, mutating: boolean): Webhook {
-  const rules = webhook.rules && defaultRules(webhook.rules);
-  const service = webhook.clientConfig?.service && defaultServiceReference(webhook.clientConfig.service);
-  const complete =
-    webhook.failurePolicy !== undefined &&
-    webhook.matchPolicy !== undefined &&
-    webhook.namespaceSelector !== undefined &&
-    webhook.objectSelector !== undefined &&
-    webhook.timeoutSeconds !== undefined &&
-    (!mutating || webhook.reinvocationPolicy !== undefined);
-  if (complete && rules === webhook.rules && service === webhook.clientConfig?.service) return webhook;
-  return {
-    ...webhook,
-    ...(service && { clientConfig: { ...webhook.clientConfig, service } }),
-    ...(rules && { rules }),
+  const { clientConfig: config, rules } = webhook;
+  return withFields(webhook, {
+    clientConfig: config?.service && withFields(config, { service: defaultServiceReference(config.service) }),
+    rules: rules && defaultRules(rules),
     failurePolicy: webhook.failurePolicy ?? 'Fail',
     matchPolicy: webhook.matchPolicy ?? 'Equivalent',
     namespaceSelector: webhook.namespaceSelector ?? everything,
     objectSelector: webhook.objectSelector ?? everything,
     timeoutSeconds: webhook.timeoutSeconds ?? 10,
-    ...(mutating && { reinvocationPolicy: webhook.reinvocationPolicy ?? 'Never' }),
-  };
+    reinvocationPolicy: mutating ? (webhook.reinvocationPolicy ?? 'Never') : undefined,
+  });
 }
 
 /** Kubernetes: admissionregistration validation, validateValidatingWebhookConfiguration and its mutating twin. */
@@ -110,21 +101,20 @@ function validateWebhook(
   options: WebhookOptions,
   errors: FieldError[],
 ): void {
-  validateFullyQualifiedName(webhook.name ?? '', `${path}.name`, errors);
-  webhook.rules?.forEach((rule, index) => validateRuleWithOperations(rule, `${path}.rules[${index}]`, errors));
-  validateOptional(webhook.failurePolicy, `${path}.failurePolicy`, failurePolicies, errors);
-  validateOptional(webhook.matchPolicy, `${path}.matchPolicy`, matchPolicies, errors);
+  validateFields(webhook, path, errors, {
+    name: needed(validateFullyQualifiedName),
+    rules: each(validateRuleWithOperations),
+    failurePolicy: optional(oneOf(failurePolicies)),
+    matchPolicy: optional(oneOf(matchPolicies)),
+  });
   const classes = options.noSideEffects ? harmlessClasses : sideEffectClasses;
   if (webhook.sideEffects === undefined)
     errors.push(required(`${path}.sideEffects`, `must specify one of ${classes.join(', ')}`));
   else if (!classes.includes(webhook.sideEffects))
     errors.push(notSupported(`${path}.sideEffects`, webhook.sideEffects, classes));
-  const { timeoutSeconds } = webhook;
-  if (timeoutSeconds !== undefined && (timeoutSeconds > 30 || timeoutSeconds < 1)) {
-    errors.push(
-      invalid(`${path}.timeoutSeconds`, timeoutSeconds, 'the timeout value must be between 1 and 30 seconds'),
-    );
-  }
+  validateFields(webhook, path, errors, {
+    timeoutSeconds: optional(between(1, 30, 'the timeout value must be between 1 and 30 seconds')),
+  });
   for (const field of ['namespaceSelector', 'objectSelector'] as const) {
     const selector = webhook[field];
     if (selector === undefined) continue;
@@ -132,8 +122,7 @@ function validateWebhook(
     validateLabelSelector(selector, `${path}.${field}`, problems);
     for (const problem of problems) if (!options.anyLabelValues || !isLabelValue(problem.field)) errors.push(problem);
   }
-  if (mutating)
-    validateOptional(webhook.reinvocationPolicy, `${path}.reinvocationPolicy`, reinvocationPolicies, errors);
+  if (mutating) validateFields(webhook, path, errors, { reinvocationPolicy: optional(oneOf(reinvocationPolicies)) });
   validateClientConfig(webhook.clientConfig ?? {}, `${path}.clientConfig`, errors);
   if (!options.ignoreMatchConditions) {
     validateMatchConditions(
@@ -151,10 +140,6 @@ function isLabelValue(field: string): boolean {
 
 /** Checks that a name is a domain with at least three labels. Kubernetes: validation.IsFullyQualifiedName. */
 function validateFullyQualifiedName(name: string, path: string, errors: FieldError[]): void {
-  if (name === '') {
-    errors.push(required(path));
-    return;
-  }
   const problems = dns1123SubdomainErrors(name);
   if (problems.length > 0) errors.push(invalid(path, name, problems.join(',')));
   else if (name.split('.').length < 3)

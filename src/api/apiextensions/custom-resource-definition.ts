@@ -54,7 +54,6 @@ export const customResourceDefinitionsWith = (ruleChecks?: RuleChecks): Resource
       validateStatusUpdate: validateDefinitionStatusUpdate,
       warnings: definitionWarnings,
       allowUnconditionalUpdate: false,
-      allowCreateOnUpdate: false,
     },
   });
 

@@ -1,4 +1,5 @@
 import { validateObjectMeta, type NameRule } from '../core/object-meta.ts';
+import { validateQualifiedName } from '../field-checks.ts';
 import { type FieldError, invalid } from '../field-error.ts';
 import { qualifiedNameErrors } from '../names.ts';
 import type { ObjectMeta } from '../types.ts';
@@ -10,8 +11,7 @@ import type { ObjectMeta } from '../types.ts';
 export function validatePlainMeta(meta: ObjectMeta, namespaced: boolean, rule: NameRule): FieldError[] {
   const { finalizers, ...rest } = meta;
   const errors = validateObjectMeta(finalizers === undefined ? meta : rest, namespaced, rule);
-  for (const finalizer of finalizers ?? [])
-    for (const text of qualifiedNameErrors(finalizer)) errors.push(invalid('metadata.finalizers', finalizer, text));
+  for (const finalizer of finalizers ?? []) validateQualifiedName(finalizer, 'metadata.finalizers', errors);
   if (finalizers?.includes('orphan') === true && finalizers.includes('foregroundDeletion')) {
     errors.push(
       invalid('metadata.finalizers', finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),

@@ -1,4 +1,5 @@
-import { type FieldError, forbidden, invalid, notSupported, required } from '../field-error.ts';
+import { oneOf, optional, validateFields } from '../field-checks.ts';
+import { type FieldError, forbidden, invalid, required } from '../field-error.ts';
 import { itemsOf, propertyOf } from './structural/schema-parts.ts';
 import type { JsonSchemaProps } from './types.ts';
 
@@ -24,8 +25,7 @@ export function validateListRules(
   const listType = schema['x-kubernetes-list-type'];
   const { type = '' } = schema;
   if (mapType !== undefined && type !== 'object') errors.push(wrongType(path, type, 'object', 'x-kubernetes-map-type'));
-  if (mapType !== undefined && mapType !== 'atomic' && mapType !== 'granular')
-    errors.push(notSupported(`${path}.x-kubernetes-map-type`, mapType, ['atomic', 'granular']));
+  validateFields(schema, path, errors, { 'x-kubernetes-map-type': optional(oneOf(['atomic', 'granular'])) });
   if (listType !== undefined && type !== 'array') {
     errors.push(wrongType(path, type, 'array', 'x-kubernetes-list-type'));
   } else if (requireAtomicSets && hasNonAtomicSet(schema)) {
@@ -40,8 +40,7 @@ export function validateListRules(
       ),
     );
   }
-  if (listType !== undefined && !['atomic', 'set', 'map'].includes(listType))
-    errors.push(notSupported(`${path}.x-kubernetes-list-type`, listType, ['atomic', 'set', 'map']));
+  validateFields(schema, path, errors, { 'x-kubernetes-list-type': optional(oneOf(['atomic', 'set', 'map'])) });
   const keys = schema['x-kubernetes-list-map-keys'] ?? [];
   if (keys.length > 0 && listType !== 'map') {
     const text = 'must be map if x-kubernetes-list-map-keys is non-empty';

@@ -1,5 +1,6 @@
 import { validateClientConfig } from '../admissionregistration/client-config.ts';
-import { type FieldError, forbidden, invalid, notSupported, required } from '../field-error.ts';
+import { needed, oneOf, validateFields } from '../field-checks.ts';
+import { type FieldError, forbidden, invalid, required } from '../field-error.ts';
 import { caBundleProblem } from './ca-bundle.ts';
 import { dns1035LabelErrors } from '../names.ts';
 import type { UnifiedSpec } from './unified-spec.ts';
@@ -14,9 +15,7 @@ export function validateConversion(spec: UnifiedSpec, options: ValidationOptions
   const { strategy, webhook } = conversion;
   if (strategy !== 'None' && spec.preserveUnknownFields === true)
     errors.push(invalid(`${conversionPath}.strategy`, strategy, 'must be None if spec.preserveUnknownFields is true'));
-  if (strategy === '') errors.push(required(`${conversionPath}.strategy`));
-  else if (strategy !== 'None' && strategy !== 'Webhook')
-    errors.push(notSupported(`${conversionPath}.strategy`, strategy, ['None', 'Webhook']));
+  validateFields(conversion, conversionPath, errors, { strategy: needed(oneOf(['None', 'Webhook'])) });
   if (strategy === 'Webhook') {
     if (webhook?.clientConfig === undefined)
       errors.push(required(`${conversionPath}.webhookClientConfig`, 'required when strategy is set to Webhook'));

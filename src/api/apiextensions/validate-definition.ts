@@ -1,5 +1,6 @@
 import { jsonEqual } from '../../base/index.ts';
-import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
+import { each, needed, oneOf, unlessEmpty, validateFields, validateKindName } from '../field-checks.ts';
+import { type FieldError, invalid, required } from '../field-error.ts';
 import { dns1035LabelErrors, dns1123SubdomainErrors } from '../names.ts';
 import { immutableFieldText, nameIsDnsSubdomain, validateObjectMetaUpdate } from '../core/object-meta.ts';
 import { validateApproval } from './api-approval.ts';
@@ -129,9 +130,7 @@ function validateStoredVersions(
 /** Kubernetes: validateCustomResourceDefinitionSpec. */
 function validateSpec(spec: UnifiedSpec, given: ValidationOptions, errors: FieldError[]): void {
   validateGroup(spec.group, errors);
-  if (spec.scope === '') errors.push(required('spec.scope'));
-  else if (spec.scope !== 'Cluster' && spec.scope !== 'Namespaced')
-    errors.push(notSupported('spec.scope', spec.scope, ['Cluster', 'Namespaced']));
+  validateFields(spec, 'spec', errors, { scope: needed(oneOf(['Cluster', 'Namespaced'])) });
   const options = withSchemaDemands(spec, given, errors);
 
   let storageCount = 0;
@@ -140,8 +139,7 @@ function validateSpec(spec: UnifiedSpec, given: ValidationOptions, errors: Field
     const path = `spec.versions[${index}]`;
     if (version.storage) storageCount++;
     names.add(version.name);
-    const texts = dns1035LabelErrors(version.name);
-    if (texts.length > 0) errors.push(invalid(`${path}.name`, version.name, texts.join(',')));
+    validateLabel(version.name, `${path}.name`, errors);
     for (const text of validateDeprecationWarning(version.deprecated === true, version.deprecationWarning)) {
       errors.push(invalid(`${path}.deprecationWarning`, version.deprecationWarning, text));
     }
@@ -175,15 +173,14 @@ function validateSpec(spec: UnifiedSpec, given: ValidationOptions, errors: Field
     errors.push(
       invalid('spec.versions', goVersions(spec.versions), 'must have exactly one version marked as storage version'),
     );
-  if (spec.version !== '') {
-    const texts = dns1035LabelErrors(spec.version);
-    if (texts.length > 0) errors.push(invalid('spec.version', spec.version, texts.join(',')));
-  }
+  if (spec.version !== '') validateLabel(spec.version, 'spec.version', errors);
 
-  if (spec.names.plural === '') errors.push(required('spec.names.plural'));
-  if (!spec.names.singular) errors.push(required('spec.names.singular'));
-  if (spec.names.kind === '') errors.push(required('spec.names.kind'));
-  if (!spec.names.listKind) errors.push(required('spec.names.listKind'));
+  validateFields(spec.names, 'spec.names', errors, {
+    plural: needed(),
+    singular: needed(),
+    kind: needed(),
+    listKind: needed(),
+  });
   validateNames(spec.names, 'spec.names', errors);
 
   const anyStatus =
@@ -280,22 +277,19 @@ function hasExtensions(schema: JsonSchemaProps): boolean {
 
 /** Kubernetes: ValidateCustomResourceDefinitionNames. */
 function validateNames(names: CustomResourceDefinitionNames, path: string, errors: FieldError[]): void {
-  const { plural, singular = '', kind, listKind = '', shortNames = [], categories = [] } = names;
-  const label = (value: string, at: string): void => {
-    const texts = dns1035LabelErrors(value);
-    if (texts.length > 0) errors.push(invalid(at, value, texts.join(',')));
-  };
-  const mixed = (value: string, at: string): void => {
-    const texts = dns1035LabelErrors(value.toLowerCase());
-    if (texts.length > 0)
-      errors.push(invalid(at, value, `may have mixed case, but should otherwise match: ${texts.join(',')}`));
-  };
-  if (plural !== '') label(plural, `${path}.plural`);
-  if (singular !== '') label(singular, `${path}.singular`);
-  if (kind !== '') mixed(kind, `${path}.kind`);
-  if (listKind !== '') mixed(listKind, `${path}.listKind`);
-  shortNames.forEach((name, index) => label(name, `${path}.shortNames[${index}]`));
-  if (kind !== '' && kind === listKind)
-    errors.push(invalid(`${path}.listKind`, listKind, 'kind and listKind may not be the same'));
-  categories.forEach((category, index) => label(category, `${path}.categories[${index}]`));
+  validateFields(names, path, errors, {
+    plural: unlessEmpty(validateLabel),
+    singular: unlessEmpty(validateLabel),
+    kind: unlessEmpty(validateKindName),
+    listKind: unlessEmpty(validateKindName),
+    shortNames: each(validateLabel),
+  });
+  if (names.kind !== '' && names.kind === names.listKind)
+    errors.push(invalid(`${path}.listKind`, names.listKind, 'kind and listKind may not be the same'));
+  validateFields(names, path, errors, { categories: each(validateLabel) });
+}
+
+function validateLabel(value: string, path: string, errors: FieldError[]): void {
+  const texts = dns1035LabelErrors(value);
+  if (texts.length > 0) errors.push(invalid(path, value, texts.join(',')));
 }

@@ -1,8 +1,9 @@
 import { defineResource, statusSubresource } from '../core/define.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
 import { withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { between, needed, validateDnsSubdomain, validateFields } from '../field-checks.ts';
 import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1035LabelErrors, dns1123SubdomainErrors, pathSegmentNameErrors, portNumberErrors } from '../names.ts';
+import { dns1035LabelErrors, pathSegmentNameErrors, portNumberErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { APIService, APIServiceCondition } from '../types.ts';
 
@@ -43,7 +44,6 @@ export const apiServices = defineResource<APIService>({
     prepareForStatusUpdate,
     validateStatusUpdate,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -69,15 +69,7 @@ function availableText({ status }: APIService): string {
 
 /** Kubernetes: apiregistration validation, ValidateAPIService. */
 function validateApiService({ metadata, spec }: APIService): FieldError[] {
-  const {
-    group = '',
-    version = '',
-    service,
-    caBundle = '',
-    insecureSkipTLSVerify = false,
-    groupPriorityMinimum = 0,
-    versionPriority = 0,
-  } = spec;
+  const { group = '', version = '', service, caBundle = '', insecureSkipTLSVerify = false } = spec;
   const name = `${version}.${group}`;
   const errors = validateObjectMeta(metadata, false, (text) => {
     const problems = pathSegmentNameErrors(text);
@@ -86,13 +78,12 @@ function validateApiService({ metadata, spec }: APIService): FieldError[] {
   });
   if (group === '' && version !== 'v1')
     errors.push(required('spec.group', 'only v1 may have an empty group and it better be legacy kube'));
-  if (group !== '') for (const text of dns1123SubdomainErrors(group)) errors.push(invalid('spec.group', group, text));
+  if (group !== '') validateDnsSubdomain(group, 'spec.group', errors);
   for (const text of dns1035LabelErrors(version)) errors.push(invalid('spec.version', version, text));
-  if (groupPriorityMinimum <= 0 || groupPriorityMinimum > 20_000) {
-    errors.push(invalid('spec.groupPriorityMinimum', groupPriorityMinimum, 'must be positive and less than 20000'));
-  }
-  if (versionPriority <= 0 || versionPriority > 1000)
-    errors.push(invalid('spec.versionPriority', versionPriority, 'must be positive and less than 1000'));
+  validateFields(spec, 'spec', errors, {
+    groupPriorityMinimum: between(1, 20_000, 'must be positive and less than 20000'),
+    versionPriority: between(1, 1000, 'must be positive and less than 1000'),
+  });
   if (service === undefined) {
     if (caBundle !== '')
       errors.push(
@@ -102,8 +93,7 @@ function validateApiService({ metadata, spec }: APIService): FieldError[] {
       errors.push(invalid('spec.insecureSkipTLSVerify', true, 'local APIServices may not have insecureSkipTLSVerify'));
     return errors;
   }
-  if (!service.namespace) errors.push(required('spec.service.namespace'));
-  if (!service.name) errors.push(required('spec.service.name'));
+  validateFields(service, 'spec.service', errors, { namespace: needed(), name: needed() });
   const portProblems = portNumberErrors(service.port ?? 0);
   if (portProblems.length > 0)
     errors.push(invalid('spec.service.port', service.port ?? 0, `port is not valid: ${portProblems.join(', ')}`));

@@ -4,10 +4,10 @@ import {
   controllerOf,
   nameIsDnsSubdomain,
   validateImmutable,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { ControllerRevision } from '../types.ts';
@@ -26,9 +26,6 @@ export const controllerRevisions = defineResource<ControllerRevision>({
     ageColumn,
   ],
   strategy: {
-    defaults: (revision) => revision,
-    prepareForCreate: (revision) => revision,
-    prepareForUpdate: (next) => next,
     validateCreate(revision) {
       const errors = validateRevision(revision);
       if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
@@ -41,8 +38,6 @@ export const controllerRevisions = defineResource<ControllerRevision>({
       validateImmutable(next.data, old.data, 'data', errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

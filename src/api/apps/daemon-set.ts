@@ -5,22 +5,23 @@ import {
   nameIsDnsSubdomain,
   validateImmutable,
   validateLabelSelector,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
 import { defaultPodTemplate } from '../core/pod-spec/defaults.ts';
-import { validatePodTemplateSpec } from '../core/pod-spec/template.ts';
+import { validatePodTemplateSpec, validateRunsForever } from '../core/pod-spec/template.ts';
 import { podTemplateWarnings } from '../core/pod-spec/warnings.ts';
 import {
   bumpGeneration,
   withAnnotation,
+  withFields,
   withGeneration,
   withoutStatus,
   withSpecOf,
   withStatusOf,
 } from '../core/strategy-parts.ts';
-import { forbidden, invalid, notSupported, required, sortedMap, type FieldError } from '../field-error.ts';
+import { validateNonNegative } from '../field-checks.ts';
+import { invalid, notSupported, required, sortedMap, type FieldError } from '../field-error.ts';
 import { newStatusError } from '../meta.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';
@@ -133,8 +134,6 @@ export const daemonSets = defineResource<DaemonSet>({
       if (isNew) podTemplateWarnings(daemonSet.spec.template, 'spec.template', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -150,18 +149,14 @@ function withTemplateGeneration(daemonSet: DaemonSet, generation: number): Daemo
 /** Kubernetes: pkg/apis/apps/v1, SetDefaults_DaemonSet. */
 function defaultDaemonSet(daemonSet: DaemonSet): DaemonSet {
   refuseWrongGeneration(daemonSet);
-  const spec: DaemonSetSpec | undefined = daemonSet.spec;
-  const template = defaultPodTemplate(spec?.template);
-  const updateStrategy = defaultStrategy(spec?.updateStrategy);
-  const revisionHistoryLimit = spec?.revisionHistoryLimit ?? 10;
-  const isComplete =
-    spec !== undefined &&
-    template === spec.template &&
-    updateStrategy === spec.updateStrategy &&
-    revisionHistoryLimit === spec.revisionHistoryLimit;
-  return isComplete
-    ? daemonSet
-    : { ...daemonSet, spec: { ...spec, template, updateStrategy, revisionHistoryLimit } as DaemonSetSpec };
+  const spec = daemonSet.spec ?? ({} as DaemonSetSpec);
+  return withFields(daemonSet, {
+    spec: withFields(spec, {
+      template: defaultPodTemplate(spec.template),
+      updateStrategy: defaultStrategy(spec.updateStrategy ?? {}),
+      revisionHistoryLimit: spec.revisionHistoryLimit ?? 10,
+    }),
+  });
 }
 
 /** Throws a bad request if the annotation is not a number. As upstream, this happens before the validation. */
@@ -175,20 +170,17 @@ function refuseWrongGeneration(daemonSet: DaemonSet): void {
   );
 }
 
-function defaultStrategy(strategy: DaemonSetUpdateStrategy | undefined): DaemonSetUpdateStrategy {
-  const type = strategy?.type || 'RollingUpdate';
-  if (type !== 'RollingUpdate') return strategy ?? { type };
-  const { maxUnavailable, maxSurge } = strategy?.rollingUpdate ?? {};
-  if (strategy?.type && isSet(maxUnavailable) && isSet(maxSurge)) return strategy;
-  return {
-    ...strategy,
+function defaultStrategy(strategy: DaemonSetUpdateStrategy): DaemonSetUpdateStrategy {
+  const type = strategy.type || 'RollingUpdate';
+  if (type !== 'RollingUpdate') return strategy;
+  const rolling = strategy.rollingUpdate ?? {};
+  return withFields(strategy, {
     type,
-    rollingUpdate: { ...strategy?.rollingUpdate, maxUnavailable: maxUnavailable ?? 1, maxSurge: maxSurge ?? 0 },
-  };
-}
-
-function isSet(value: unknown): boolean {
-  return value !== undefined && value !== null;
+    rollingUpdate: withFields(rolling, {
+      maxUnavailable: rolling.maxUnavailable ?? 1,
+      maxSurge: rolling.maxSurge ?? 0,
+    }),
+  });
 }
 
 /** Kubernetes: apps validation, ValidateDaemonSetSpec. */
@@ -207,14 +199,7 @@ function validateSpec(spec: DaemonSetSpec, errors: FieldError[]): void {
   if (spec.selector && isEmptySelector(spec.selector))
     errors.push(invalid('spec.selector', spec.selector, 'empty selector is invalid for daemonset'));
   validatePodTemplateSpec(template, 'spec.template', errors);
-  const restartPolicy = template.spec?.restartPolicy ?? '';
-  if (restartPolicy !== 'Always')
-    errors.push(notSupported('spec.template.spec.restartPolicy', restartPolicy, ['Always']));
-  if (template.spec?.activeDeadlineSeconds !== undefined) {
-    errors.push(
-      forbidden('spec.template.spec.activeDeadlineSeconds', 'activeDeadlineSeconds in DaemonSet is not Supported'),
-    );
-  }
+  validateRunsForever(template, 'DaemonSet', errors);
   validateNonNegative(spec.minReadySeconds, 'spec.minReadySeconds', errors);
   validateStrategy(spec.updateStrategy ?? {}, errors);
   validateNonNegative(spec.revisionHistoryLimit, 'spec.revisionHistoryLimit', errors);

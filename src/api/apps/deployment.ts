@@ -4,7 +4,6 @@ import {
   isDecremented,
   nameIsDnsSubdomain,
   validateImmutable,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
@@ -13,12 +12,14 @@ import { podTemplateWarnings, workloadNameWarnings } from '../core/pod-spec/warn
 import {
   bumpGeneration,
   hasNewGeneration,
+  withFields,
   withGeneration,
   withLabels,
   withoutStatus,
   withSpecOf,
   withStatusOf,
 } from '../core/strategy-parts.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';
@@ -101,52 +102,34 @@ export const deployments = defineResource<Deployment>({
       if (hasNewGeneration(deployment, old)) podTemplateWarnings(deployment.spec.template, 'spec.template', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/apps/v1, SetDefaults_Deployment. */
 function defaultDeployment(deployment: Deployment): Deployment {
-  const spec: DeploymentSpec | undefined = deployment.spec;
-  const template = defaultPodTemplate(spec?.template);
-  const strategy = defaultStrategy(spec?.strategy);
-  if (
-    spec !== undefined &&
-    template === spec.template &&
-    strategy === spec.strategy &&
-    isSet(spec.replicas) &&
-    isSet(spec.revisionHistoryLimit) &&
-    isSet(spec.progressDeadlineSeconds)
-  )
-    return deployment;
-  return {
-    ...deployment,
-    spec: {
-      ...spec,
-      template,
-      replicas: spec?.replicas ?? 1,
-      strategy,
-      revisionHistoryLimit: spec?.revisionHistoryLimit ?? 10,
-      progressDeadlineSeconds: spec?.progressDeadlineSeconds ?? 600,
-    } as DeploymentSpec,
-  };
+  const spec = deployment.spec ?? ({} as DeploymentSpec);
+  return withFields(deployment, {
+    spec: withFields(spec, {
+      template: defaultPodTemplate(spec.template),
+      replicas: spec.replicas ?? 1,
+      strategy: defaultStrategy(spec.strategy ?? {}),
+      revisionHistoryLimit: spec.revisionHistoryLimit ?? 10,
+      progressDeadlineSeconds: spec.progressDeadlineSeconds ?? 600,
+    }),
+  });
 }
 
-function isSet(value: number | undefined | null): boolean {
-  return value !== undefined && value !== null;
-}
-
-function defaultStrategy(strategy: DeploymentStrategy | undefined): DeploymentStrategy {
-  const type = strategy?.type || 'RollingUpdate';
-  if (type !== 'RollingUpdate') return strategy ?? { type };
-  const { maxUnavailable, maxSurge } = strategy?.rollingUpdate ?? {};
-  if (strategy?.type && (maxUnavailable ?? '') !== '' && (maxSurge ?? '') !== '') return strategy;
-  return {
-    ...strategy,
+function defaultStrategy(strategy: DeploymentStrategy): DeploymentStrategy {
+  const type = strategy.type || 'RollingUpdate';
+  if (type !== 'RollingUpdate') return strategy;
+  const rolling = strategy.rollingUpdate ?? {};
+  return withFields(strategy, {
     type,
-    rollingUpdate: { ...strategy?.rollingUpdate, maxUnavailable: maxUnavailable ?? '25%', maxSurge: maxSurge ?? '25%' },
-  };
+    rollingUpdate: withFields(rolling, {
+      maxUnavailable: rolling.maxUnavailable ?? '25%',
+      maxSurge: rolling.maxSurge ?? '25%',
+    }),
+  });
 }
 
 /** Kubernetes: apps validation, ValidateDeploymentSpec. */

@@ -1,4 +1,4 @@
-import { validateNonNegative } from '../core/object-meta.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { invalid, type FieldError } from '../field-error.ts';
 import type { IntOrString } from '../int-or-string.ts';
 import { regexText } from '../names.ts';

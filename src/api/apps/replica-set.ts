@@ -3,7 +3,6 @@ import { sameValue } from '../core/equality.ts';
 import {
   nameIsDnsSubdomain,
   validateImmutable,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
@@ -13,11 +12,13 @@ import { validateReplicaCounts } from '../core/replica-counts.ts';
 import {
   bumpGeneration,
   hasNewGeneration,
+  withFields,
   withGeneration,
   withoutStatus,
   withSpecOf,
   withStatusOf,
 } from '../core/strategy-parts.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import type { FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';
@@ -74,21 +75,15 @@ export const replicaSets = defineResource<ReplicaSet>({
       if (hasNewGeneration(replicaSet, old)) podTemplateWarnings(replicaSet.spec.template, 'spec.template', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Fills in one replica and the template's defaults. Kubernetes: pkg/apis/apps/v1, SetDefaults_ReplicaSet. */
 function defaultReplicaSet(replicaSet: ReplicaSet): ReplicaSet {
-  const spec: ReplicaSetSpec | undefined = replicaSet.spec;
-  const template = defaultPodTemplate(spec?.template);
-  if (spec !== undefined && template === spec.template && spec.replicas !== undefined && spec.replicas !== null)
-    return replicaSet;
-  return {
-    ...replicaSet,
-    spec: { ...spec, template, replicas: spec?.replicas ?? 1 } as ReplicaSetSpec,
-  };
+  const spec = replicaSet.spec ?? ({} as ReplicaSetSpec);
+  return withFields(replicaSet, {
+    spec: withFields(spec, { template: defaultPodTemplate(spec.template), replicas: spec.replicas ?? 1 }),
+  });
 }
 
 /** Kubernetes: apps validation, ValidateReplicaSetSpec. */

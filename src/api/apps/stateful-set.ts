@@ -5,26 +5,26 @@ import {
   isDecremented,
   nameIsDnsLabel,
   validateLabelSelector,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
   validateAnnotations,
   validateLabels,
 } from '../core/object-meta.ts';
 import { defaultPodTemplate } from '../core/pod-spec/defaults.ts';
-import { validatePodAnnotations, validatePodTemplateSpec } from '../core/pod-spec/template.ts';
+import { validatePodAnnotations, validatePodTemplateSpec, validateRunsForever } from '../core/pod-spec/template.ts';
 import { podTemplateWarnings } from '../core/pod-spec/warnings.ts';
 import {
   bumpGeneration,
   hasNewGeneration,
   mapShared,
+  withFields,
   withGeneration,
   withoutStatus,
   withSpecOf,
   withStatusOf,
 } from '../core/strategy-parts.ts';
-import { forbidden, invalid, notSupported, required, sortedMap, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors } from '../names.ts';
+import { fields, oneOf, optional, validateDnsLabel, validateFields, validateNonNegative } from '../field-checks.ts';
+import { forbidden, invalid, required, sortedMap, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';
 import type {
@@ -115,8 +115,6 @@ export const statefulSets = defineResource<StatefulSet>({
       }
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -138,47 +136,32 @@ function withKeptFields(next: StatefulSet, old: StatefulSet | undefined): Statef
 
 /** Kubernetes: pkg/apis/apps/v1, SetDefaults_StatefulSet. */
 function defaultStatefulSet(statefulSet: StatefulSet): StatefulSet {
-  const spec: Partial<StatefulSetSpec> = statefulSet.spec ?? {};
-  const template = defaultPodTemplate(spec.template);
-  const updateStrategy = defaultStrategy(spec.updateStrategy);
-  const policy = spec.persistentVolumeClaimRetentionPolicy;
-  const persistentVolumeClaimRetentionPolicy =
-    policy?.whenDeleted && policy.whenScaled
-      ? policy
-      : { ...policy, whenDeleted: policy?.whenDeleted || 'Retain', whenScaled: policy?.whenScaled || 'Retain' };
-  const volumeClaimTemplates = spec.volumeClaimTemplates && mapShared(spec.volumeClaimTemplates, defaultClaimTemplate);
-  const isComplete =
-    statefulSet.spec !== undefined &&
-    template === spec.template &&
-    updateStrategy === spec.updateStrategy &&
-    persistentVolumeClaimRetentionPolicy === policy &&
-    volumeClaimTemplates === spec.volumeClaimTemplates &&
-    Boolean(spec.podManagementPolicy) &&
-    spec.replicas !== undefined &&
-    spec.revisionHistoryLimit !== undefined;
-  if (isComplete) return statefulSet;
-  return {
-    ...statefulSet,
-    spec: {
-      ...spec,
+  const spec = statefulSet.spec ?? ({} as StatefulSetSpec);
+  const retention = spec.persistentVolumeClaimRetentionPolicy ?? {};
+  return withFields(statefulSet, {
+    spec: withFields(spec, {
       podManagementPolicy: spec.podManagementPolicy || 'OrderedReady',
-      updateStrategy,
-      persistentVolumeClaimRetentionPolicy,
+      updateStrategy: defaultStrategy(spec.updateStrategy ?? {}),
+      persistentVolumeClaimRetentionPolicy: withFields(retention, {
+        whenDeleted: retention.whenDeleted || 'Retain',
+        whenScaled: retention.whenScaled || 'Retain',
+      }),
       replicas: spec.replicas ?? 1,
       revisionHistoryLimit: spec.revisionHistoryLimit ?? 10,
-      template,
-      ...(volumeClaimTemplates ? { volumeClaimTemplates } : {}),
-    } as StatefulSetSpec,
-  };
+      template: defaultPodTemplate(spec.template),
+      volumeClaimTemplates: spec.volumeClaimTemplates && mapShared(spec.volumeClaimTemplates, defaultClaimTemplate),
+    }),
+  });
 }
 
-function defaultStrategy(strategy: StatefulSetUpdateStrategy | undefined): StatefulSetUpdateStrategy {
-  const type = strategy?.type || 'RollingUpdate';
-  if (type !== 'RollingUpdate') return strategy ?? { type };
-  const rollingUpdate = strategy?.rollingUpdate ?? (strategy?.type ? undefined : {});
-  if (rollingUpdate === undefined) return strategy ?? { type };
-  if (strategy?.type && rollingUpdate.partition !== undefined) return strategy;
-  return { ...strategy, type, rollingUpdate: { ...rollingUpdate, partition: rollingUpdate.partition ?? 0 } };
+function defaultStrategy(strategy: StatefulSetUpdateStrategy): StatefulSetUpdateStrategy {
+  const type = strategy.type || 'RollingUpdate';
+  if (type !== 'RollingUpdate') return strategy;
+  const rolling = strategy.rollingUpdate ?? (strategy.type ? undefined : {});
+  return withFields(strategy, {
+    type,
+    rollingUpdate: rolling && withFields(rolling, { partition: rolling.partition ?? 0 }),
+  });
 }
 
 /**
@@ -186,16 +169,12 @@ function defaultStrategy(strategy: StatefulSetUpdateStrategy | undefined): State
  * Kubernetes: Convert_apps_StatefulSetSpec_To_v1_StatefulSetSpec, SetDefaults_PersistentVolumeClaim.
  */
 function defaultClaimTemplate(claim: PersistentVolumeClaim): PersistentVolumeClaim {
-  const spec = defaultClaimSpec(claim.spec ?? {});
-  if (spec === claim.spec && claim.status?.phase && claim.apiVersion === 'v1' && claim.kind === 'PersistentVolumeClaim')
-    return claim;
-  return {
-    ...claim,
+  return withFields(claim, {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    spec,
-    status: { ...claim.status, phase: claim.status?.phase || 'Pending' },
-  };
+    spec: defaultClaimSpec(claim.spec ?? {}),
+    status: withFields(claim.status ?? {}, { phase: claim.status?.phase || 'Pending' }),
+  });
 }
 
 interface SpecRules {
@@ -215,12 +194,10 @@ function validateSpec(spec: StatefulSetSpec, rules: SpecRules, errors: FieldErro
   else if (policy !== 'OrderedReady' && policy !== 'Parallel')
     errors.push(invalid('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"));
   validateStrategy(spec.updateStrategy ?? {}, errors);
-  for (const when of ['whenDeleted', 'whenScaled'] as const) {
-    const value = spec.persistentVolumeClaimRetentionPolicy?.[when];
-    if (value !== undefined && value !== 'Retain' && value !== 'Delete') {
-      errors.push(notSupported(`spec.persistentVolumeClaimRetentionPolicy.${when}`, value, ['Retain', 'Delete']));
-    }
-  }
+  const retention = optional(oneOf(['Retain', 'Delete']));
+  validateFields(spec, 'spec', errors, {
+    persistentVolumeClaimRetentionPolicy: fields({ whenDeleted: retention, whenScaled: retention }),
+  });
   if (!rules.skipClaims)
     spec.volumeClaimTemplates?.forEach((claim, index) =>
       validateClaimSpec(claim.spec ?? {}, `spec.volumeClaimTemplates[${index}].spec`, errors),
@@ -228,19 +205,9 @@ function validateSpec(spec: StatefulSetSpec, rules: SpecRules, errors: FieldErro
   validateNonNegative(spec.replicas, 'spec.replicas', errors);
   validateNonNegative(spec.minReadySeconds, 'spec.minReadySeconds', errors);
   validateNonNegative(spec.ordinals?.start, 'spec.ordinals.start', errors);
-  if (!rules.allowAnyServiceName && spec.serviceName) {
-    for (const text of dns1123LabelErrors(spec.serviceName))
-      errors.push(invalid('spec.serviceName', spec.serviceName, text));
-  }
+  if (!rules.allowAnyServiceName && spec.serviceName) validateDnsLabel(spec.serviceName, 'spec.serviceName', errors);
   validateSelectorAndTemplate(spec, rules, errors);
-  const template = spec.template?.spec;
-  if (template?.restartPolicy !== 'Always')
-    errors.push(notSupported('spec.template.spec.restartPolicy', template?.restartPolicy ?? '', ['Always']));
-  if (template?.activeDeadlineSeconds !== undefined) {
-    errors.push(
-      forbidden('spec.template.spec.activeDeadlineSeconds', 'activeDeadlineSeconds in StatefulSet is not Supported'),
-    );
-  }
+  validateRunsForever(spec.template ?? {}, 'StatefulSet', errors);
 }
 
 function validateSelectorAndTemplate(spec: StatefulSetSpec, rules: SpecRules, errors: FieldError[]): void {

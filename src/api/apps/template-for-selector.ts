@@ -1,6 +1,6 @@
-import { validatePodTemplateSpec } from '../core/pod-spec/template.ts';
+import { validatePodTemplateSpec, validateRunsForever } from '../core/pod-spec/template.ts';
 import { validateLabelSelector } from '../core/object-meta.ts';
-import { forbidden, invalid, notSupported, required, sortedMap, type FieldError } from '../field-error.ts';
+import { invalid, required, sortedMap, type FieldError } from '../field-error.ts';
 import { selectorOf } from '../selectors/index.ts';
 import type { LabelSelector, PodTemplateSpec } from '../types.ts';
 
@@ -63,12 +63,5 @@ function canCompile(selector: LabelSelector): boolean {
 
 function validateTemplate(template: PodTemplateSpec, errors: FieldError[]): void {
   validatePodTemplateSpec(template, 'spec.template', errors);
-  const restartPolicy = template.spec?.restartPolicy ?? '';
-  if (restartPolicy !== 'Always')
-    errors.push(notSupported('spec.template.spec.restartPolicy', restartPolicy, ['Always']));
-  if (template.spec?.activeDeadlineSeconds !== undefined) {
-    errors.push(
-      forbidden('spec.template.spec.activeDeadlineSeconds', 'activeDeadlineSeconds in ReplicaSet is not Supported'),
-    );
-  }
+  validateRunsForever(template, 'ReplicaSet', errors);
 }

@@ -1,7 +1,7 @@
 import { defineRequest, noErrors } from '../core/define.ts';
 import { sameValue } from '../core/equality.ts';
+import { validateLabelValue, validateQualifiedName } from '../field-checks.ts';
 import { forbidden, invalid, required, type FieldError } from '../field-error.ts';
-import { labelValueErrors, qualifiedNameErrors } from '../names.ts';
 import type {
   LocalSubjectAccessReview,
   NonResourceAttributes,
@@ -173,8 +173,8 @@ function validateRequirement(
   if ((operator === 'Exists' || operator === 'DoesNotExist') && values.length > 0)
     errors.push(forbidden(`${path}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"));
   if (!isLabel) return;
-  for (const problem of qualifiedNameErrors(key)) errors.push(invalid(`${path}.key`, key, problem));
+  validateQualifiedName(key, `${path}.key`, errors);
   values.forEach((value, index) => {
-    for (const problem of labelValueErrors(value)) errors.push(invalid(`${path}.values[${index}]`, value, problem));
+    validateLabelValue(value, `${path}.values[${index}]`, errors);
   });
 }

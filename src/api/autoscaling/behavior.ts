@@ -1,5 +1,5 @@
-import { notNegativeText } from '../core/object-meta.ts';
-import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { each, needed, notNegativeText, oneOf, optional, validateFields, validatePositive } from '../field-checks.ts';
+import { invalid, type FieldError } from '../field-error.ts';
 import { isQuantity, parseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscalerBehavior, HPAScalingPolicy, HPAScalingRules } from '../types.ts';
 
@@ -45,7 +45,7 @@ export function validateBehavior(behavior: HorizontalPodAutoscalerBehavior, path
 }
 
 function validateRules(rules: HPAScalingRules, path: string, errors: FieldError[]): void {
-  const { stabilizationWindowSeconds: seconds, selectPolicy, policies = [], tolerance } = rules;
+  const { stabilizationWindowSeconds: seconds, tolerance } = rules;
   if (seconds !== undefined && seconds < 0)
     errors.push(invalid(`${path}.stabilizationWindowSeconds`, seconds, 'must be greater than or equal to zero'));
   if (seconds !== undefined && seconds > stabilizationSecondsMax) {
@@ -57,22 +57,21 @@ function validateRules(rules: HPAScalingRules, path: string, errors: FieldError[
       ),
     );
   }
-  if (selectPolicy !== undefined && !selectPolicies.includes(selectPolicy))
-    errors.push(notSupported(`${path}.selectPolicy`, selectPolicy, selectPolicies));
-  if (policies.length === 0) errors.push(required(`${path}.policies`, 'must specify at least one Policy'));
-  policies.forEach((policy, index) => validatePolicy(policy, `${path}.policies[${index}]`, errors));
+  validateFields(rules, path, errors, {
+    selectPolicy: optional(oneOf(selectPolicies)),
+    policies: needed(each(validatePolicy), 'must specify at least one Policy'),
+  });
   if (tolerance !== undefined && isQuantity(tolerance) && parseQuantity(tolerance).nanos < 0n)
     errors.push(invalid(`${path}.tolerance`, tolerance, notNegativeText));
 }
 
-function validatePolicy(
-  { type = '', value = 0, periodSeconds = 0 }: HPAScalingPolicy,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (!policyTypes.includes(type)) errors.push(notSupported(`${path}.type`, type, policyTypes));
-  if (value <= 0) errors.push(invalid(`${path}.value`, value, 'must be greater than zero'));
-  if (periodSeconds <= 0) errors.push(invalid(`${path}.periodSeconds`, periodSeconds, 'must be greater than zero'));
+function validatePolicy(policy: HPAScalingPolicy, path: string, errors: FieldError[]): void {
+  validateFields(policy, path, errors, {
+    type: oneOf(policyTypes),
+    value: validatePositive,
+    periodSeconds: validatePositive,
+  });
+  const { periodSeconds } = policy;
   if (periodSeconds > periodSecondsMax)
     errors.push(invalid(`${path}.periodSeconds`, periodSeconds, `must be less than or equal to ${periodSecondsMax}`));
 }

@@ -1,11 +1,7 @@
 import { defineResource, statusSubresource } from '../core/define.ts';
-import {
-  nameIsDnsSubdomain,
-  validateNonNegative,
-  validateObjectMeta,
-  validateObjectMetaUpdate,
-} from '../core/object-meta.ts';
-import { withoutStatus, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
+import { withFields, withoutStatus, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { invalid, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type {
@@ -74,22 +70,19 @@ export const horizontalPodAutoscalers = defineResource<HorizontalPodAutoscaler>(
       validateNonNegative(next.status?.desiredReplicas, 'status.desiredReplicas', errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/autoscaling/v2, SetDefaults_HorizontalPodAutoscaler. */
 function defaultAutoscaler(autoscaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
-  const spec: Partial<HorizontalPodAutoscalerSpec> = autoscaler.spec ?? {};
-  const minReplicas = spec.minReplicas ?? 1;
-  const metrics = spec.metrics?.length ? spec.metrics : defaultMetrics;
-  const behavior = spec.behavior && defaultBehavior(spec.behavior);
-  if (minReplicas === spec.minReplicas && metrics === spec.metrics && behavior === spec.behavior) return autoscaler;
-  return {
-    ...autoscaler,
-    spec: { ...spec, minReplicas, metrics, ...(behavior ? { behavior } : {}) } as HorizontalPodAutoscalerSpec,
-  };
+  const spec = autoscaler.spec ?? ({} as HorizontalPodAutoscalerSpec);
+  return withFields(autoscaler, {
+    spec: withFields(spec, {
+      minReplicas: spec.minReplicas ?? 1,
+      metrics: spec.metrics?.length ? spec.metrics : defaultMetrics,
+      behavior: spec.behavior && defaultBehavior(spec.behavior),
+    }),
+  });
 }
 
 /** Kubernetes: autoscaling validation, validateHorizontalPodAutoscalerSpec, with the strategy's options. */

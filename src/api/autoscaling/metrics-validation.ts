@@ -1,7 +1,7 @@
 import { parseApiVersion } from '../api-version.ts';
 import { validateContainerResourceName } from '../core/resource-names.ts';
+import { atLeast, needed, optional, validateDnsLabel, validateFields, validatePathSegment } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, pathSegmentNameErrors } from '../names.ts';
 import { isQuantity, parseQuantity } from '../quantity.ts';
 import type { CrossVersionObjectReference, MetricIdentifier, MetricSpec, MetricTarget } from '../types.ts';
 
@@ -18,11 +18,10 @@ export function validateReference(
   path: string,
   errors: FieldError[],
 ): void {
-  for (const field of ['kind', 'name'] as const) {
-    const value = reference?.[field] ?? '';
-    if (value === '') errors.push(required(`${path}.${field}`));
-    else for (const text of pathSegmentNameErrors(value)) errors.push(invalid(`${path}.${field}`, value, text));
-  }
+  validateFields(reference ?? {}, path, errors, {
+    kind: needed(validatePathSegment),
+    name: needed(validatePathSegment),
+  });
   const apiVersion = reference?.apiVersion ?? '';
   const text = apiVersionError(apiVersion, rules);
   if (text !== undefined) errors.push(invalid(`${path}.apiVersion`, apiVersion, text));
@@ -115,11 +114,10 @@ function validateSource(
     if (!metric.resource.name) errors.push(required(`${path}.name`, 'must specify a resource name'));
     validateResourceTarget(metric.resource.target ?? noTarget, path, errors);
   } else if (metric.containerResource) {
-    const { name, container } = metric.containerResource;
-    if (!name) errors.push(required(`${path}.name`, 'must specify a resource name'));
-    else validateContainerResourceName(name, `${path}.name`, errors);
-    if (!container) errors.push(required(`${path}.container`, 'must specify a container'));
-    else for (const text of dns1123LabelErrors(container)) errors.push(invalid(`${path}.container`, container, text));
+    validateFields(metric.containerResource, path, errors, {
+      name: needed(validateContainerResourceName, 'must specify a resource name'),
+      container: needed(validateDnsLabel, 'must specify a container'),
+    });
     validateResourceTarget(metric.containerResource.target ?? noTarget, path, errors);
   }
 }
@@ -153,13 +151,11 @@ function validateTarget(target: MetricTarget, path: string, errors: FieldError[]
     if (text !== undefined && !(isQuantity(text) && parseQuantity(text).nanos > 0n))
       errors.push(invalid(`${path}.${field}`, text, 'must be positive'));
   }
-  const { averageUtilization } = target;
-  if (averageUtilization !== undefined && averageUtilization < 1)
-    errors.push(invalid(`${path}.averageUtilization`, averageUtilization, 'must be greater than 0'));
+  validateFields(target, path, errors, { averageUtilization: optional(atLeast(1, 'must be greater than 0')) });
 }
 
 function validateIdentifier(identifier: MetricIdentifier | undefined, path: string, errors: FieldError[]): void {
   const name = identifier?.name ?? '';
   if (name === '') errors.push(required(`${path}.name`, 'must specify a metric name'));
-  else for (const text of pathSegmentNameErrors(name)) errors.push(invalid(`${path}.name`, name, text));
+  else validatePathSegment(name, `${path}.name`, errors);
 }

@@ -1,5 +1,6 @@
-import { nameIsDnsSubdomain, validateNonNegative, validateObjectMeta } from '../core/object-meta.ts';
+import { nameIsDnsSubdomain, validateObjectMeta } from '../core/object-meta.ts';
 import type { ColumnDefinition } from '../definition.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import type { FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { formatLabels, selectorOf } from '../selectors/index.ts';

@@ -1,20 +1,17 @@
 import { defineResource, noErrors, statusSubresource } from '../core/define.ts';
 import { sameValue } from '../core/equality.ts';
-import {
-  nameIsDnsSubdomain,
-  validateNonNegative,
-  validateObjectMeta,
-  validateObjectMetaUpdate,
-} from '../core/object-meta.ts';
+import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
 import { workloadNameWarnings } from '../core/pod-spec/warnings.ts';
 import {
   bumpGeneration,
   hasNewGeneration,
+  withFields,
   withGeneration,
   withoutStatus,
   withSpecOf,
   withStatusOf,
 } from '../core/strategy-parts.ts';
+import { needed, oneOf, validateFields, validateNonNegative } from '../field-checks.ts';
 import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import { ageText } from '../printers/age.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
@@ -76,45 +73,30 @@ export const cronJobs = defineResource<CronJob>({
     prepareForStatusUpdate: withSpecOf,
     validateStatusUpdate: () => noErrors,
     warnings: cronJobWarnings,
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/batch/v1, SetDefaults_CronJob. */
 function defaultCronJob(cronJob: CronJob): CronJob {
-  const spec: Partial<CronJobSpec> = cronJob.spec ?? {};
-  const template = defaultJobTemplateSpec(spec.jobTemplate?.spec);
-  const isComplete =
-    template === spec.jobTemplate?.spec &&
-    Boolean(spec.concurrencyPolicy) &&
-    spec.suspend !== undefined &&
-    spec.successfulJobsHistoryLimit !== undefined &&
-    spec.failedJobsHistoryLimit !== undefined;
-  if (isComplete) return cronJob;
-  return {
-    ...cronJob,
-    spec: {
-      ...spec,
-      jobTemplate: { ...spec.jobTemplate, spec: template },
+  const spec = cronJob.spec ?? ({} as CronJobSpec);
+  return withFields(cronJob, {
+    spec: withFields(spec, {
+      jobTemplate: withFields(spec.jobTemplate ?? {}, { spec: defaultJobTemplateSpec(spec.jobTemplate?.spec) }),
       concurrencyPolicy: spec.concurrencyPolicy || 'Allow',
       suspend: spec.suspend ?? false,
       successfulJobsHistoryLimit: spec.successfulJobsHistoryLimit ?? 3,
       failedJobsHistoryLimit: spec.failedJobsHistoryLimit ?? 1,
-    } as CronJobSpec,
-  };
+    }),
+  });
 }
 
 /** Kubernetes: batch validation, validateCronJobSpec. */
 function validateSpec(spec: CronJobSpec, old: CronJobSpec | undefined, errors: FieldError[]): void {
-  const { schedule = '', concurrencyPolicy } = spec;
-  if (schedule === '') errors.push(required('spec.schedule'));
+  if (!spec.schedule) errors.push(required('spec.schedule'));
   else validateSchedule(spec, old?.schedule?.includes('TZ') === true, errors);
   validateNonNegative(spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds', errors);
   if (old === undefined || old.timeZone !== spec.timeZone) validateTimeZone(spec.timeZone, errors);
-  if (!concurrencyPolicy) errors.push(required('spec.concurrencyPolicy'));
-  else if (!concurrencyPolicies.includes(concurrencyPolicy))
-    errors.push(notSupported('spec.concurrencyPolicy', concurrencyPolicy, concurrencyPolicies));
+  validateFields(spec, 'spec', errors, { concurrencyPolicy: needed(oneOf(concurrencyPolicies)) });
   const template: Partial<JobSpec> = spec.jobTemplate?.spec ?? {};
   validateJobTemplateSpec(template as JobSpec, 'spec.jobTemplate.spec', errors);
   if (template.selector)

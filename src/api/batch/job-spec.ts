@@ -1,10 +1,10 @@
 import { mapShared } from '../core/strategy-parts.ts';
-import { validateNonNegative } from '../core/object-meta.ts';
 import { defaultPodTemplate } from '../core/pod-spec/defaults.ts';
 import { validatePodTemplateSpec } from '../core/pod-spec/template.ts';
 import { podTemplateWarnings } from '../core/pod-spec/warnings.ts';
+import { validateDnsSubdomain, validateNonNegative } from '../field-checks.ts';
 import { invalid, notSupported, required, tooLong, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors, regexText } from '../names.ts';
+import { regexText } from '../names.ts';
 import type { JobSpec, PodFailurePolicy } from '../types.ts';
 import { validatePodFailurePolicy } from './pod-failure-policy.ts';
 import { validateSuccessPolicy } from './success-policy.ts';
@@ -84,7 +84,7 @@ function validateDomainPrefixedPath(text: string, path: string, errors: FieldErr
     return;
   }
   const host = text.slice(0, slash);
-  for (const problem of dns1123SubdomainErrors(host)) errors.push(invalid(path, host, problem));
+  validateDnsSubdomain(host, path, errors);
   const rest = text.slice(slash + 1);
   if (!new RegExp(`^${pathPattern}$`).test(rest))
     errors.push(invalid(path, rest, regexText('Invalid path', pathPattern)));

@@ -1,5 +1,5 @@
 import { sameValue } from '../core/equality.ts';
-import { validateNonNegative } from '../core/object-meta.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { duplicate, invalid, omittedValue, required, type FieldError } from '../field-error.ts';
 import { parseTime } from '../time.ts';
 import type { Job, JobCondition, JobStatus } from '../types.ts';

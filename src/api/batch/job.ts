@@ -10,6 +10,7 @@ import { workloadNameWarnings } from '../core/pod-spec/warnings.ts';
 import {
   bumpGeneration,
   hasNewGeneration,
+  withFields,
   withGeneration,
   withLabels,
   withoutStatus,
@@ -81,38 +82,23 @@ export const jobs = defineResource<Job>({
       if (hasNewGeneration(job, old)) jobSpecWarnings(job.spec, 'spec', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/batch/v1, SetDefaults_Job. */
 function defaultJob(job: Job): Job {
   const spec = defaultJobTemplateSpec(job.spec);
-  const isComplete =
-    spec === job.spec &&
-    spec.parallelism !== undefined &&
-    spec.backoffLimit !== undefined &&
-    spec.completionMode !== undefined &&
-    spec.suspend !== undefined &&
-    spec.podReplacementPolicy !== undefined &&
-    spec.manualSelector !== undefined;
-  const completions = spec.completions ?? (spec.parallelism === undefined ? 1 : undefined);
-  const result = isComplete
-    ? job
-    : {
-        ...job,
-        spec: {
-          ...spec,
-          ...(completions === undefined ? {} : { completions }),
-          parallelism: spec.parallelism ?? 1,
-          backoffLimit: spec.backoffLimit ?? (spec.backoffLimitPerIndex === undefined ? 6 : int32Max),
-          completionMode: spec.completionMode ?? 'NonIndexed',
-          suspend: spec.suspend ?? false,
-          podReplacementPolicy: spec.podReplacementPolicy ?? (spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed'),
-          manualSelector: spec.manualSelector ?? false,
-        },
-      };
+  const result = withFields(job, {
+    spec: withFields(spec, {
+      completions: spec.completions ?? (spec.parallelism === undefined ? 1 : undefined),
+      parallelism: spec.parallelism ?? 1,
+      backoffLimit: spec.backoffLimit ?? (spec.backoffLimitPerIndex === undefined ? 6 : int32Max),
+      completionMode: spec.completionMode ?? 'NonIndexed',
+      suspend: spec.suspend ?? false,
+      podReplacementPolicy: spec.podReplacementPolicy ?? (spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed'),
+      manualSelector: spec.manualSelector ?? false,
+    }),
+  });
   const labels = spec.template?.metadata?.labels;
   return labels !== undefined && Object.keys(job.metadata.labels ?? {}).length === 0
     ? withLabels(result, labels)

@@ -1,5 +1,5 @@
+import { needed, oneOf, validateFields, validateQualifiedName } from '../field-checks.ts';
 import { duplicate, invalid, notSupported, omittedValue, required, tooMany, type FieldError } from '../field-error.ts';
-import { qualifiedNameErrors } from '../names.ts';
 import type {
   JobSpec,
   PodFailurePolicy,
@@ -63,12 +63,12 @@ function validateConditions(
   errors: FieldError[],
 ): void {
   if (patterns.length > conditionsMax) errors.push(tooMany(path, patterns.length, conditionsMax));
-  patterns.forEach(({ type = '', status }, index) => {
-    const at = `${path}[${index}]`;
-    for (const text of qualifiedNameErrors(type)) errors.push(invalid(`${at}.type`, type, text));
-    if (!status) errors.push(required(`${at}.status`, validValues(statuses)));
-    else if (!statuses.includes(status)) errors.push(notSupported(`${at}.status`, status, statuses));
-  });
+  patterns.forEach((pattern, index) =>
+    validateFields(pattern, `${path}[${index}]`, errors, {
+      type: validateQualifiedName,
+      status: needed(oneOf(statuses), validValues(statuses)),
+    }),
+  );
 }
 
 function validateExitCodes(
@@ -78,8 +78,7 @@ function validateExitCodes(
   errors: FieldError[],
 ): void {
   const { operator, containerName, values = [] } = requirement;
-  if (!operator) errors.push(required(`${path}.operator`, validValues(operators)));
-  else if (!operators.includes(operator)) errors.push(notSupported(`${path}.operator`, operator, operators));
+  validateFields(requirement, path, errors, { operator: needed(oneOf(operators), validValues(operators)) });
   if (containerName !== undefined && !containers.has(containerName)) {
     errors.push(
       invalid(

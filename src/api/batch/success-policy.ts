@@ -1,4 +1,4 @@
-import { validateNonNegative } from '../core/object-meta.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { invalid, required, tooLong, tooMany, type FieldError } from '../field-error.ts';
 import type { SuccessPolicy, SuccessPolicyRule } from '../types.ts';
 import { countIndexes } from './job-indexes.ts';

@@ -35,7 +35,6 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
     column('Condition', 'string', 'Current state of the request.', conditionText),
   ],
   strategy: {
-    defaults: (request) => request,
     prepareForCreate: (request) => ({ ...request, spec: withoutRequester(request.spec), status: {} }),
     prepareForUpdate: (next, old) => withStatusOf(withSpecOf(next, old), old),
     validateCreate: validateRequestCreate,
@@ -43,8 +42,6 @@ export const certificateSigningRequests = defineResource<CertificateSigningReque
     prepareForStatusUpdate: (next, old) =>
       preserveConditions(preserveConditions(withSpecOf(next, old), old, 'Approved'), old, 'Denied'),
     validateStatusUpdate: validateStatus,
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -1,10 +1,6 @@
 import { defineResource } from '../core/define.ts';
-import {
-  nameIsDnsSubdomain,
-  notNegativeText,
-  validateObjectMeta,
-  validateObjectMetaUpdate,
-} from '../core/object-meta.ts';
+import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
+import { notNegativeText } from '../field-checks.ts';
 import { forbidden, invalid, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { Lease, LeaseSpec } from '../types.ts';

@@ -1,34 +1,29 @@
+import {
+  needed,
+  oneOf,
+  optional,
+  unlessEmpty,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+} from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors } from '../names.ts';
 import { isQuantity, parseQuantity } from '../quantity.ts';
 import type { PersistentVolumeClaimSpec } from '../types.ts';
 import { validateLabelSelector } from './object-meta.ts';
-import { defaultResourceList } from './pod-spec/resource-defaults.ts';
 import { validateResourceQuantity } from './pod-spec/requirements.ts';
+import { defaultResources } from './pod-spec/resource-defaults.ts';
+import { withFields } from './strategy-parts.ts';
 
 const accessModes = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 const volumeModes = ['Block', 'Filesystem'];
 
 /** Fills in volumeMode Filesystem, makes quantities canonical. Kubernetes: SetDefaults_PersistentVolumeClaimSpec. */
 export function defaultClaimSpec(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
-  const { limits, requests } = spec.resources ?? {};
-  const newLimits = limits && defaultResourceList(limits);
-  const newRequests = requests && defaultResourceList(requests);
-  const sameResources = newLimits === limits && newRequests === requests;
-  if (spec.volumeMode !== undefined && sameResources) return spec;
-  return {
-    ...spec,
+  return withFields(spec, {
     volumeMode: spec.volumeMode ?? 'Filesystem',
-    ...(sameResources
-      ? {}
-      : {
-          resources: {
-            ...spec.resources,
-            ...(newLimits ? { limits: newLimits } : {}),
-            ...(newRequests ? { requests: newRequests } : {}),
-          },
-        }),
-  };
+    resources: spec.resources && defaultResources(spec.resources),
+  });
 }
 
 /**
@@ -48,16 +43,12 @@ export function validateClaimSpec(spec: PersistentVolumeClaimSpec, path: string,
     errors.push(forbidden(`${path}.accessModes`, 'may not use ReadWriteOncePod with other access modes'));
   }
   validateStorage(spec.resources?.requests?.['storage'], `${path}.resources[storage]`, errors);
-  if (spec.storageClassName)
-    for (const text of dns1123SubdomainErrors(spec.storageClassName))
-      errors.push(invalid(`${path}.storageClassName`, spec.storageClassName, text));
-  if (spec.volumeMode !== undefined && !volumeModes.includes(spec.volumeMode))
-    errors.push(notSupported(`${path}.volumeMode`, spec.volumeMode, volumeModes));
+  validateFields(spec, path, errors, {
+    storageClassName: unlessEmpty(validateDnsSubdomain),
+    volumeMode: optional(oneOf(volumeModes)),
+  });
   validateSources(spec, path, errors);
-  const { volumeAttributesClassName } = spec;
-  if (!volumeAttributesClassName) return;
-  for (const text of dns1123SubdomainErrors(volumeAttributesClassName))
-    errors.push(invalid(`${path}.volumeAttributesClassName`, volumeAttributesClassName, text));
+  validateFields(spec, path, errors, { volumeAttributesClassName: unlessEmpty(validateDnsSubdomain) });
 }
 
 function validateStorage(text: string | undefined, path: string, errors: FieldError[]): void {
@@ -75,9 +66,7 @@ function validateSources(spec: PersistentVolumeClaimSpec, path: string, errors: 
   if (dataSource) validateSource(dataSource, `${path}.dataSource`, errors);
   if (dataSourceRef) validateSource(dataSourceRef, `${path}.dataSourceRef`, errors);
   const namespace = dataSourceRef?.namespace;
-  if (namespace)
-    for (const text of dns1123LabelErrors(namespace))
-      errors.push(invalid(`${path}.dataSourceRef.namespace`, namespace, text));
+  if (namespace) validateDnsLabel(namespace, `${path}.dataSourceRef.namespace`, errors);
   if (dataSource && namespace) {
     errors.push(invalid(path, unexportedPath, 'may not be specified when dataSourceRef.namespace is specified'));
   } else if (dataSource && dataSourceRef) {
@@ -96,13 +85,10 @@ interface Source {
 }
 
 function validateSource(source: Source, path: string, errors: FieldError[]): void {
-  if (!source.name) errors.push(required(`${path}.name`));
-  if (!source.kind) errors.push(required(`${path}.kind`));
+  validateFields(source, path, errors, { name: needed(), kind: needed() });
   if (!source.apiGroup && source.kind !== 'PersistentVolumeClaim')
     errors.push(invalid(path, source.kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup"));
-  if (source.apiGroup)
-    for (const text of dns1123SubdomainErrors(source.apiGroup))
-      errors.push(invalid(`${path}.apiGroup`, source.apiGroup, text));
+  if (source.apiGroup) validateDnsSubdomain(source.apiGroup, `${path}.apiGroup`, errors);
 }
 
 /** Warns about storage that is not a whole number of bytes. Kubernetes: GetWarningsForPersistentVolumeClaimSpec. */

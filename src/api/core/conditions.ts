@@ -1,7 +1,7 @@
-import { duplicate, invalid, notSupported, required, tooLong, type FieldError } from '../field-error.ts';
+import { atLeast, needed, oneOf, validateFields, validateQualifiedName } from '../field-checks.ts';
+import { duplicate, invalid, tooLong, type FieldError } from '../field-error.ts';
 import { regexText } from '../names.ts';
 import type { Condition } from '../types.ts';
-import { validateLabelName } from './object-meta.ts';
 
 const reasonLengthMax = 1024;
 const messageLengthMax = 32 * 1024;
@@ -27,27 +27,18 @@ export function validateConditions(
 }
 
 function validateCondition(condition: Condition, path: string, errors: FieldError[]): void {
-  validateLabelName(condition.type ?? '', `${path}.type`, errors);
-  if (!statuses.includes(condition.status))
-    errors.push(notSupported(`${path}.status`, condition.status ?? '', statuses));
-  if ((condition.observedGeneration ?? 0) < 0) {
-    errors.push(
-      invalid(`${path}.observedGeneration`, condition.observedGeneration, 'must be greater than or equal to zero'),
-    );
-  }
-  if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`));
-  if (!condition.reason) errors.push(required(`${path}.reason`));
-  else {
-    if (!reason.test(condition.reason)) {
-      errors.push(
-        invalid(
-          `${path}.reason`,
-          condition.reason,
-          regexText(reasonText, reasonPattern, 'my_name', 'MY_NAME', 'MyName', 'ReasonA,ReasonB', 'ReasonA:ReasonB'),
-        ),
-      );
-    }
-    if (condition.reason.length > reasonLengthMax) errors.push(tooLong(`${path}.reason`, reasonLengthMax));
-  }
+  validateFields(condition, path, errors, {
+    type: validateQualifiedName,
+    status: oneOf(statuses),
+    observedGeneration: atLeast(0, 'must be greater than or equal to zero'),
+    lastTransitionTime: needed(),
+    reason: needed(validateReason),
+  });
   if ((condition.message ?? '').length > messageLengthMax) errors.push(tooLong(`${path}.message`, messageLengthMax));
+}
+
+function validateReason(text: string, path: string, errors: FieldError[]): void {
+  const examples = ['my_name', 'MY_NAME', 'MyName', 'ReasonA,ReasonB', 'ReasonA:ReasonB'];
+  if (!reason.test(text)) errors.push(invalid(path, text, regexText(reasonText, reasonPattern, ...examples)));
+  if (text.length > reasonLengthMax) errors.push(tooLong(path, reasonLengthMax));
 }

@@ -1,6 +1,6 @@
 import { base64Length } from '../../base/index.ts';
+import { validateConfigMapKey } from '../field-checks.ts';
 import { invalid, forbidden, tooLong, type FieldError } from '../field-error.ts';
-import { configMapKeyErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { ConfigMap } from '../types.ts';
 import { defineResource } from './define.ts';
@@ -29,9 +29,6 @@ export const configMaps = defineResource<ConfigMap>({
     ageColumn,
   ],
   strategy: {
-    defaults: (map) => map,
-    prepareForCreate: (map) => map,
-    prepareForUpdate: (next) => next,
     validateCreate,
     validateUpdate(next, old) {
       const errors = validateObjectMetaUpdate(next.metadata, old.metadata);
@@ -45,8 +42,6 @@ export const configMaps = defineResource<ConfigMap>({
       for (const error of validateCreate(next)) errors.push(error);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -55,14 +50,14 @@ function validateCreate(map: ConfigMap): FieldError[] {
   const errors = validateObjectMeta(map.metadata, true, nameIsDnsSubdomain);
   let bytes = 0;
   for (const [key, value] of Object.entries(map.data ?? {})) {
-    for (const text of configMapKeyErrors(key)) errors.push(invalid(`data[${key}]`, key, text));
+    validateConfigMapKey(key, `data[${key}]`, errors);
     if (map.binaryData !== undefined && Object.hasOwn(map.binaryData, key)) {
       errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     }
     bytes += utf8Length(value);
   }
   for (const [key, value] of Object.entries(map.binaryData ?? {})) {
-    for (const text of configMapKeyErrors(key)) errors.push(invalid(`binaryData[${key}]`, key, text));
+    validateConfigMapKey(key, `binaryData[${key}]`, errors);
     bytes += base64Length(value);
   }
   if (bytes > dataBytesMax) errors.push(tooLong('[]', dataBytesMax));

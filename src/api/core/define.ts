@@ -4,7 +4,7 @@ import type { KubernetesObject } from '../meta.ts';
 import { defaultColumns } from '../printers/columns.ts';
 import { allVerbs, subresourceVerbs } from './strategy-parts.ts';
 
-type Required = 'group' | 'resource' | 'kind' | 'namespaced' | 'schema' | 'strategy';
+type Required = 'group' | 'resource' | 'kind' | 'namespaced' | 'schema';
 type Optional =
   | 'version'
   | 'singular'
@@ -22,9 +22,23 @@ type Optional =
   | 'deprecation'
   | 'computed';
 
-/** Defines a resource. Fills in what most kinds share: version v1, all verbs, no subresources. */
+/** The rules that most kinds share: objects are stored as they come, and PUT needs no resourceVersion. */
+const usualStrategy = {
+  defaults: <T>(object: T) => object,
+  prepareForCreate: <T>(object: T) => object,
+  prepareForUpdate: <T>(next: T) => next,
+  allowUnconditionalUpdate: true,
+  allowCreateOnUpdate: false,
+};
+
+/** The rules of one kind. It can leave out those of usualStrategy. */
+export type OwnStrategy<T extends KubernetesObject> = Omit<Strategy<T>, keyof typeof usualStrategy> &
+  Partial<Strategy<T>>;
+
+/** Defines a resource. Fills in what most kinds share: version v1, all verbs, no subresources, usualStrategy. */
 export function defineResource<T extends KubernetesObject>(
-  facts: Pick<ResourceDefinition<T>, Required> & Partial<Pick<ResourceDefinition<T>, Optional>>,
+  facts: Pick<ResourceDefinition<T>, Required> &
+    Partial<Pick<ResourceDefinition<T>, Optional>> & { readonly strategy: OwnStrategy<T> },
 ): ResourceDefinition<T> {
   return {
     version: 'v1',
@@ -37,6 +51,7 @@ export function defineResource<T extends KubernetesObject>(
     selectableFields: {},
     columns: defaultColumns,
     ...facts,
+    strategy: { ...usualStrategy, ...facts.strategy },
   };
 }
 
@@ -52,12 +67,8 @@ export function defineRequest<T extends KubernetesObject>(
     verbs: ['create'],
     strategy: {
       defaults,
-      prepareForCreate: (object) => object,
-      prepareForUpdate: (next) => next,
       validateCreate,
       validateUpdate: (next) => validateCreate(next),
-      allowUnconditionalUpdate: true,
-      allowCreateOnUpdate: false,
     },
   });
 }
@@ -86,12 +97,8 @@ export const proxyVerbs: readonly string[] = ['create', 'delete', 'get', 'patch'
 export const noErrors: readonly FieldError[] = Object.freeze([]);
 
 /** The rules of objects that the server computes: nobody writes them. */
-export const computedStrategy = <T extends KubernetesObject>(): Strategy<T> => ({
-  defaults: (object) => object,
-  prepareForCreate: (object) => object,
-  prepareForUpdate: (next) => next,
+export const computedStrategy = <T extends KubernetesObject>(): OwnStrategy<T> => ({
   validateCreate: () => noErrors,
   validateUpdate: () => noErrors,
   allowUnconditionalUpdate: false,
-  allowCreateOnUpdate: false,
 });

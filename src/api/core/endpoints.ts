@@ -1,5 +1,15 @@
-import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, portNumberErrors, qualifiedNameErrors } from '../names.ts';
+import {
+  needed,
+  oneOf,
+  optional,
+  unlessEmpty,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validatePortNumber,
+  validateQualifiedName,
+} from '../field-checks.ts';
+import { required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { listText } from '../printers/cell-text.ts';
 import type { EndpointAddress, EndpointPort, Endpoints, EndpointSubset } from '../types.ts';
@@ -10,6 +20,7 @@ import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from
 import { mapShared } from './strategy-parts.ts';
 
 export const portProtocols: readonly string[] = ['SCTP', 'TCP', 'UDP'];
+export const validateProtocol = needed(oneOf(portProtocols));
 
 /** Kubernetes: pkg/registry/core/endpoint. */
 export const endpoints = defineResource<Endpoints>({
@@ -32,14 +43,11 @@ export const endpoints = defineResource<Endpoints>({
       const subsets = mapShared(object.subsets, defaultSubset);
       return subsets === object.subsets ? object : { ...object, subsets };
     },
-    prepareForCreate: (object) => object,
-    prepareForUpdate: (next) => next,
     validateCreate: (object) => validateEndpoints(object),
     validateUpdate: (next, old) => [
       ...validateObjectMetaUpdate(next.metadata, old.metadata),
       ...validateEndpoints(next, old),
     ],
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });
@@ -92,25 +100,18 @@ function validateSubset(subset: EndpointSubset, path: string, errors: FieldError
 
 function validateAddress(address: EndpointAddress, path: string, errors: FieldError[]): void {
   validateIp(address.ip ?? '', `${path}.ip`, errors);
-  if (address.hostname)
-    for (const text of dns1123LabelErrors(address.hostname))
-      errors.push(invalid(`${path}.hostname`, address.hostname, text));
-  if (address.nodeName !== undefined)
-    for (const text of dns1123SubdomainErrors(address.nodeName))
-      errors.push(invalid(`${path}.nodeName`, address.nodeName, text));
+  validateFields(address, path, errors, {
+    hostname: unlessEmpty(validateDnsLabel),
+    nodeName: optional(validateDnsSubdomain),
+  });
   validateEndpointIp(address.ip ?? '', `${path}.ip`, errors);
 }
 
 function validatePort(port: EndpointPort, requireName: boolean, path: string, errors: FieldError[]): void {
-  if (port.name)
-    for (const text of dns1123LabelErrors(port.name)) errors.push(invalid(`${path}.name`, port.name, text));
-  else if (requireName) errors.push(required(`${path}.name`));
-  for (const text of portNumberErrors(port.port)) errors.push(invalid(`${path}.port`, port.port, text));
-  if (!port.protocol) errors.push(required(`${path}.protocol`));
-  else if (!portProtocols.includes(port.protocol))
-    errors.push(notSupported(`${path}.protocol`, port.protocol, portProtocols));
-  if (port.appProtocol !== undefined) {
-    for (const text of qualifiedNameErrors(port.appProtocol))
-      errors.push(invalid(`${path}.appProtocol`, port.appProtocol, text));
-  }
+  validateFields(port, path, errors, {
+    name: requireName ? needed(validateDnsLabel) : unlessEmpty(validateDnsLabel),
+    port: validatePortNumber,
+    protocol: validateProtocol,
+    appProtocol: optional(validateQualifiedName),
+  });
 }

@@ -1,5 +1,5 @@
+import { validateDnsSubdomain, validateQualifiedName } from '../field-checks.ts';
 import { invalid, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors, qualifiedNameErrors } from '../names.ts';
 import { ageText } from '../printers/age.ts';
 import { column, wideColumn } from '../printers/columns.ts';
 import type { ColumnDefinition } from '../definition.ts';
@@ -67,12 +67,8 @@ export const events = defineResource<Event>({
   },
   columns: eventColumns,
   strategy: {
-    defaults: (event) => event,
-    prepareForCreate: (event) => event,
-    prepareForUpdate: (next) => next,
     validateCreate: (event) => validateLegacyEvent(event, 'reportingComponent'),
     validateUpdate: (next) => validateLegacyEvent(next, 'reportingComponent'),
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });
@@ -92,13 +88,13 @@ export function validateLegacyEvent(
     if (about === '' && namespace !== 'default' && namespace !== 'kube-system') mismatch();
     const controller = event.reportingComponent ?? '';
     if (controller === '') errors.push(required(controllerField));
-    for (const text of qualifiedNameErrors(controller)) errors.push(invalid(controllerField, controller, text));
+    validateQualifiedName(controller, controllerField, errors);
     requireText(event.reportingInstance, 'reportingInstance', errors);
     requireText(event.action, 'action', errors);
     requireText(event.reason, 'reason', errors);
     if ((event.message ?? '').length > 1024) errors.push(invalid('message', '', 'can have at most 1024 characters'));
   }
-  for (const text of dns1123SubdomainErrors(namespace)) errors.push(invalid('namespace', namespace, text));
+  validateDnsSubdomain(namespace, 'namespace', errors);
   return errors;
 }
 

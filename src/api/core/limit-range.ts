@@ -6,7 +6,7 @@ import { defineResource } from './define.ts';
 import { nameIsDnsSubdomain, validateObjectMeta } from './object-meta.ts';
 import { defaultResourceList } from './pod-spec/resource-defaults.ts';
 import { mayOvercommit, validateContainerResourceName, validateResourceName } from './resource-names.ts';
-import { mapShared } from './strategy-parts.ts';
+import { mapShared, withFields } from './strategy-parts.ts';
 
 /** Kubernetes: pkg/registry/core/limitrange. */
 export const limitRanges = defineResource<LimitRange>({
@@ -19,15 +19,10 @@ export const limitRanges = defineResource<LimitRange>({
   strategy: {
     defaults(range) {
       const limits = mapShared(range.spec?.limits ?? [], defaultItem);
-      return range.spec !== undefined && limits === range.spec.limits
-        ? range
-        : { ...range, spec: { ...range.spec, limits } };
+      return withFields(range, { spec: withFields(range.spec ?? { limits }, { limits }) });
     },
-    prepareForCreate: (range) => range,
-    prepareForUpdate: (next) => next,
     validateCreate: validateLimitRange,
     validateUpdate: (next) => validateLimitRange(next),
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });

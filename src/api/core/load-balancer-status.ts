@@ -1,6 +1,6 @@
+import { validateDnsSubdomain } from '../field-checks.ts';
 import type { LoadBalancerIngress, LoadBalancerStatus, Service } from '../types.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { parseIp, validateIp } from './ip.ts';
 import { mapShared } from './strategy-parts.ts';
 
@@ -40,7 +40,7 @@ export function validateLoadBalancerStatus(
     } else if (!ip) errors.push(forbidden(`${at}.ipMode`, 'may not be specified when `ip` is not set'));
     else if (!ipModes.includes(ipMode)) errors.push(notSupported(`${at}.ipMode`, ipMode, ipModes));
     if (!hostname) return;
-    for (const text of dns1123SubdomainErrors(hostname)) errors.push(invalid(`${at}.hostname`, hostname, text));
+    validateDnsSubdomain(hostname, `${at}.hostname`, errors);
     if (parseIp(hostname) !== undefined)
       errors.push(invalid(`${at}.hostname`, hostname, 'must be a DNS name, not an IP address'));
   });

@@ -61,8 +61,6 @@ export const namespaces = defineResource<Namespace>({
       }
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

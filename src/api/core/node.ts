@@ -1,3 +1,4 @@
+import { validateQualifiedName } from '../field-checks.ts';
 import { duplicate, forbidden, invalid, type FieldError } from '../field-error.ts';
 import { labelValueErrors } from '../names.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
@@ -5,7 +6,7 @@ import type { Node, Taint } from '../types.ts';
 import { defineResource, proxyVerbs, statusSubresource } from './define.ts';
 import { sameValue } from './equality.ts';
 import { parseCidr, validateCidr } from './ip.ts';
-import { nameIsDnsSubdomain, validateLabelName, validateObjectMeta, validateObjectMetaUpdate } from './object-meta.ts';
+import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from './object-meta.ts';
 import { defaultResourceList } from './pod-spec/resource-defaults.ts';
 import { validateResourceQuantity } from './pod-spec/requirements.ts';
 import { withSpecOf, withStatusOf } from './strategy-parts.ts';
@@ -53,8 +54,6 @@ export const nodes = defineResource<Node>({
     validateStatusUpdate: validateNodeUpdate,
     warnings: (node) =>
       node.spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : [],
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -169,10 +168,10 @@ function validateTaints(taints: readonly Taint[], path: string, errors: FieldErr
   const seen = new Set<string>();
   taints.forEach((taint, index) => {
     const at = `${path}[${index}]`;
-    validateLabelName(taint.key ?? '', `${at}.key`, errors);
+    validateQualifiedName(taint.key ?? '', `${at}.key`, errors);
     const valueErrors = labelValueErrors(taint.value ?? '');
     if (valueErrors.length > 0) errors.push(invalid(`${at}.value`, taint.value, valueErrors.join(';')));
-    validateTaintEffect(taint.effect, false, `${at}.effect`, errors);
+    validateTaintEffect(taint.effect, `${at}.effect`, errors);
     const key = `${taint.effect} ${taint.key}`;
     if (seen.has(key)) errors.push({ ...duplicate(at, taint), detail: 'taints must be unique by key and effect pair' });
     seen.add(key);

@@ -1,10 +1,10 @@
 import { splitApiVersion } from '../api-version.ts';
+import { validateDnsLabel, validateLabelValue, validateNonNegative, validateQualifiedName } from '../field-checks.ts';
 import { forbidden, invalid, required, tooLong, type FieldError } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';
 import {
   dns1123LabelErrors,
   dns1123SubdomainErrors,
-  labelValueErrors,
   maskTrailingDash,
   pathSegmentNameErrors,
   qualifiedNameErrors,
@@ -23,7 +23,6 @@ export type NameRule = (name: string, isPrefix: boolean) => readonly string[];
  */
 const annotationBytesMax = 256 * 1024;
 export const immutableFieldText = 'field is immutable';
-export const notNegativeText = 'must be greater than or equal to 0';
 
 export const nameIsDnsSubdomain: NameRule = (name, isPrefix) =>
   dns1123SubdomainErrors(isPrefix ? maskTrailingDash(name) : name);
@@ -49,12 +48,11 @@ export function validateObjectMeta(
   else for (const text of rule(name, false)) errors.push(invalid(`${path}.name`, name, text));
   if (namespaced) {
     if (namespace === undefined || namespace === '') errors.push(required(`${path}.namespace`));
-    else for (const text of dns1123LabelErrors(namespace)) errors.push(invalid(`${path}.namespace`, namespace, text));
+    else validateDnsLabel(namespace, `${path}.namespace`, errors);
   } else if (namespace !== undefined && namespace !== '') {
     errors.push(forbidden(`${path}.namespace`, 'not allowed on this type'));
   }
-  if (meta.generation !== undefined && meta.generation < 0)
-    errors.push(invalid(`${path}.generation`, meta.generation, notNegativeText));
+  if (meta.generation !== undefined) validateNonNegative(meta.generation, `${path}.generation`, errors);
   validateMetaParts(meta, path, errors);
   if (meta.finalizers !== undefined) validateFinalizers(meta.finalizers, `${path}.finalizers`, errors);
   return errors;
@@ -116,16 +114,11 @@ export function validateLabels(labels: StringMap, path: string, errors: FieldErr
   if (validMaps.has(labels)) return;
   const countBefore = errors.length;
   for (const key in labels) {
-    validateLabelName(key, path, errors);
+    validateQualifiedName(key, path, errors);
     const value = labels[key] ?? '';
-    for (const text of labelValueErrors(value)) errors.push(invalid(path, value, text));
+    validateLabelValue(value, path, errors);
   }
   if (errors.length === countBefore && Object.isFrozen(labels)) validMaps.add(labels);
-}
-
-/** Kubernetes: metav1 validation, ValidateLabelName. */
-export function validateLabelName(name: string, path: string, errors: FieldError[]): void {
-  for (const text of qualifiedNameErrors(name)) errors.push(invalid(path, name, text));
 }
 
 /** Checks the keys and the total size. Kubernetes: apimachinery/pkg/api/validation, ValidateAnnotations. */
@@ -186,8 +179,7 @@ function validateOwnerReferences(references: readonly OwnerReference[], path: st
 const standardFinalizers = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
 function validateFinalizers(finalizers: readonly string[], path: string, errors: FieldError[]): void {
-  for (const finalizer of finalizers)
-    for (const text of qualifiedNameErrors(finalizer)) errors.push(invalid(path, finalizer, text));
+  for (const finalizer of finalizers) validateQualifiedName(finalizer, path, errors);
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     errors.push(invalid(path, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'));
   }
@@ -196,7 +188,7 @@ function validateFinalizers(finalizers: readonly string[], path: string, errors:
 
 /** A finalizer is a qualified name. Only Kubernetes' own have no domain. Kubernetes: ValidateFinalizerName. */
 export function validateFinalizerName(finalizer: string, path: string, errors: FieldError[]): void {
-  for (const text of qualifiedNameErrors(finalizer)) errors.push(invalid(path, finalizer, text));
+  validateQualifiedName(finalizer, path, errors);
   validateStandardFinalizer(finalizer, path, errors);
 }
 
@@ -226,9 +218,9 @@ export function validateLabelSelector(selector: LabelSelector, path: string, err
       default:
         errors.push(invalid(`${at}.operator`, requirement.operator ?? '', 'not a valid selector operator'));
     }
-    validateLabelName(requirement.key ?? '', `${at}.key`, errors);
+    validateQualifiedName(requirement.key ?? '', `${at}.key`, errors);
     values.forEach((value, valueIndex) => {
-      for (const text of labelValueErrors(value)) errors.push(invalid(`${at}.values[${valueIndex}]`, value, text));
+      validateLabelValue(value, `${at}.values[${valueIndex}]`, errors);
     });
   });
 }
@@ -245,11 +237,6 @@ export function validateImmutable(
   whenUnset: unknown = null,
 ): void {
   if (!sameValue(next, old)) errors.push(invalid(path, next ?? whenUnset, immutableFieldText));
-}
-
-/** Adds an error if a number is negative. */
-export function validateNonNegative(value: number | undefined, path: string, errors: FieldError[]): void {
-  if (value !== undefined && value < 0) errors.push(invalid(path, value, notNegativeText));
 }
 
 /** The owner that controls the object, if any. Kubernetes: metav1.GetControllerOf. */

@@ -22,7 +22,7 @@ import {
 import { defaultResourceList } from './pod-spec/resource-defaults.ts';
 import { validateResourceQuantity } from './pod-spec/requirements.ts';
 import { isNativeResource } from './resource-names.ts';
-import { withSpecOf, withStatusOf } from './strategy-parts.ts';
+import { withFields, withSpecOf, withStatusOf } from './strategy-parts.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
 const resizeStatuses = [
@@ -90,28 +90,20 @@ export const persistentVolumeClaims = defineResource<PersistentVolumeClaim>({
       claimSpecWarnings(spec, 'spec', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/core/v1, SetDefaults_PersistentVolumeClaim. */
 function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {
-  const spec = defaultClaimSpec(claim.spec ?? {});
-  const status = defaultStatus(claim.status);
-  return spec === claim.spec && status === claim.status ? claim : { ...claim, spec, status };
-}
-
-function defaultStatus(status: PersistentVolumeClaimStatus | undefined): PersistentVolumeClaimStatus {
-  const capacity = status?.capacity && defaultResourceList(status.capacity);
-  const allocatedResources = status?.allocatedResources && defaultResourceList(status.allocatedResources);
-  if (status?.phase && capacity === status.capacity && allocatedResources === status.allocatedResources) return status;
-  return {
-    ...status,
-    phase: status?.phase || 'Pending',
-    ...(capacity && { capacity }),
-    ...(allocatedResources && { allocatedResources }),
-  };
+  const status = claim.status ?? {};
+  return withFields(claim, {
+    spec: defaultClaimSpec(claim.spec ?? {}),
+    status: withFields(status, {
+      phase: status.phase || 'Pending',
+      capacity: status.capacity && defaultResourceList(status.capacity),
+      allocatedResources: status.allocatedResources && defaultResourceList(status.allocatedResources),
+    }),
+  });
 }
 
 /**

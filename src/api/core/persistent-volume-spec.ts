@@ -1,9 +1,9 @@
+import { validateDnsSubdomain } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { isQuantity, parseQuantity, quantityValue } from '../quantity.ts';
 import type { NodeSelector, PersistentVolumeSpec, VolumeNodeAffinity } from '../types.ts';
 import { accessModes } from './access-modes.ts';
-import { volumeSources } from './persistent-volume-sources.ts';
+import { sourceNames, volumeSources, type SourceRule } from './persistent-volume-sources.ts';
 import { validateNodeTerm } from './pod-spec/affinity.ts';
 import { defaultResourceList } from './pod-spec/resource-defaults.ts';
 import { defaultVolumeSource } from './volume-source-defaults.ts';
@@ -50,9 +50,7 @@ export function validateVolumeSpec(
   }
   if (spec.storageClassName) {
     if (isInline) errors.push(forbidden(`${path}.storageClassName`, `may not be specified ${inlineText}`));
-    else
-      for (const text of dns1123SubdomainErrors(spec.storageClassName))
-        errors.push(invalid(`${path}.storageClassName`, spec.storageClassName, text));
+    else validateDnsSubdomain(spec.storageClassName, `${path}.storageClassName`, errors);
   }
   if (spec.volumeMode !== undefined) {
     if (isInline) {
@@ -135,15 +133,18 @@ function validateSource(
   errors: FieldError[],
 ): void {
   let count = 0;
-  for (const { name, validate, path: ownPath = name, secondPath = name } of volumeSources) {
+  for (const name of sourceNames) {
     if (!spec[name]) continue;
     // Upstream allows flexVolume together with other sources.
     if (count > 0 && name !== 'flexVolume') {
-      errors.push(forbidden(`${path}.${secondPath}`, 'may not specify more than 1 volume type'));
+      errors.push(
+        forbidden(`${path}.${name === 'cephfs' ? 'cephFS' : name}`, 'may not specify more than 1 volume type'),
+      );
       continue;
     }
     count += 1;
-    validate(spec, `${path}.${ownPath}`, errors, volumeName);
+    const at = `${path}.${name === 'gcePersistentDisk' ? 'persistentDisk' : name}`;
+    (volumeSources[name] as SourceRule<unknown>)(spec[name], at, errors, volumeName);
     if (name === 'local' && (!spec.nodeAffinity || isInline))
       errors.push(required(`${path}.nodeAffinity`, 'Local volume requires node affinity'));
   }
@@ -158,8 +159,6 @@ function validateAttributesClass(spec: PersistentVolumeSpec, path: string, error
   const name = spec.volumeAttributesClassName;
   if (name === undefined) return;
   if (name === '') errors.push(required(`${path}.volumeAttributesClassName`, 'an empty string is disallowed'));
-  else
-    for (const text of dns1123SubdomainErrors(name))
-      errors.push(invalid(`${path}.volumeAttributesClassName`, name, text));
+  else validateDnsSubdomain(name, `${path}.volumeAttributesClassName`, errors);
   if (!spec.csi) errors.push(required(`${path}.csi`, 'has to be specified when using volumeAttributesClassName'));
 }

@@ -14,8 +14,8 @@ import {
   validateObjectMetaUpdate,
 } from './object-meta.ts';
 import { defaultVolumeParts, validateVolumeSpec } from './persistent-volume-spec.ts';
-import { volumeSources } from './persistent-volume-sources.ts';
-import { withSpecOf, withStatusOf } from './strategy-parts.ts';
+import { sourceNames, type SourceName } from './persistent-volume-sources.ts';
+import { withFields, withSpecOf, withStatusOf } from './strategy-parts.ts';
 import { unifiedDiff } from './unified-diff.ts';
 
 const mountOptionsAnnotation = 'volume.beta.kubernetes.io/mount-options';
@@ -103,24 +103,19 @@ export const persistentVolumes = defineResource<PersistentVolume>({
     prepareForStatusUpdate: (next, old, nowMs) => withTransitionTime(withSpecOf(next, old), old, nowMs),
     validateStatusUpdate: (next, old) => validateObjectMetaUpdate(next.metadata, old.metadata),
     warnings: volumeWarnings,
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/core/v1, SetDefaults_PersistentVolume. */
 function defaultVolume(volume: PersistentVolume): PersistentVolume {
-  const given: PersistentVolumeSpec = volume.spec ?? {};
-  let spec = defaultVolumeParts(given);
-  if (!spec.persistentVolumeReclaimPolicy || spec.volumeMode === undefined) {
-    spec = {
-      ...spec,
+  const spec = defaultVolumeParts(volume.spec ?? {});
+  return withFields(volume, {
+    spec: withFields(spec, {
       persistentVolumeReclaimPolicy: spec.persistentVolumeReclaimPolicy || 'Retain',
       volumeMode: spec.volumeMode ?? 'Filesystem',
-    };
-  }
-  if (spec === volume.spec && volume.status?.phase) return volume;
-  return { ...volume, spec, status: { ...volume.status, phase: volume.status?.phase || 'Pending' } };
+    }),
+    status: withFields(volume.status ?? {}, { phase: volume.status?.phase || 'Pending' }),
+  });
 }
 
 /** Sets the time of a phase change if the client did not set it. Kubernetes: persistentvolumeStatusStrategy. */
@@ -193,14 +188,14 @@ function validateVolumeUpdate(next: PersistentVolume, old: PersistentVolume): Fi
   return errors;
 }
 
-type Source = Readonly<Partial<Record<(typeof volumeSources)[number]['name'], unknown>>>;
+type Source = Readonly<Partial<Record<SourceName, unknown>>>;
 
 /**
  * The sources of a spec, for comparison. Leaves out a new controllerExpandSecretRef, because CSI volumes may get one.
  */
 function sourceOf(spec: PersistentVolumeSpec, old: PersistentVolumeSpec): Source {
   const result: Record<string, unknown> = {};
-  for (const { name } of volumeSources) if (spec[name]) result[name] = spec[name];
+  for (const name of sourceNames) if (spec[name]) result[name] = spec[name];
   if (spec.csi?.controllerExpandSecretRef && old.csi && !old.csi.controllerExpandSecretRef) {
     const { controllerExpandSecretRef: _added, ...csi } = spec.csi;
     result['csi'] = csi;

@@ -51,7 +51,5 @@ export const podTemplates = defineResource<PodTemplate>({
       podTemplateWarnings(object.template, 'template', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });

@@ -1,5 +1,5 @@
+import { validateDnsSubdomain, validateQualifiedName } from '../field-checks.ts';
 import { forbidden, invalid, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors, qualifiedNameErrors } from '../names.ts';
 import type { Container, ContainerStatus, NodeSelectorTerm, Pod, PodCondition, PodSpec, Toleration } from '../types.ts';
 import { sameValue } from './equality.ts';
 import { validateIp } from './ip.ts';
@@ -274,8 +274,7 @@ export function validatePodStatusUpdate(next: Pod, old: Pod): readonly FieldErro
   const status = next.status ?? {};
   if (status.conditions && status.conditions !== old.status?.conditions) validateConditions(status.conditions, errors);
   if (status.nominatedNodeName && status.nominatedNodeName !== old.status?.nominatedNodeName) {
-    for (const text of dns1123SubdomainErrors(status.nominatedNodeName))
-      errors.push(invalid('status.nominatedNodeName', status.nominatedNodeName, text));
+    validateDnsSubdomain(status.nominatedNodeName, 'status.nominatedNodeName', errors);
     if (old.spec.nodeName)
       errors.push(forbidden('status.nominatedNodeName', 'may not be set on pods that are already bound to a node'));
   }
@@ -367,7 +366,7 @@ function validateConditions(conditions: readonly PodCondition[], errors: FieldEr
     if (observedGeneration < 0)
       errors.push(invalid(`${path}.observedGeneration`, observedGeneration, notNegativeInteger));
     if (systemConditions.has(type)) return;
-    for (const text of qualifiedNameErrors(type)) errors.push(invalid(`${path}.Type`, type, text));
+    validateQualifiedName(type, `${path}.Type`, errors);
   });
 }
 

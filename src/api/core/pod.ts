@@ -72,8 +72,6 @@ export const pods = defineResource<Pod>({
       podSpecWarnings(pod.spec, pod.metadata.annotations, '', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

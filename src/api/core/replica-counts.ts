@@ -1,5 +1,5 @@
+import { validateNonNegative } from '../field-checks.ts';
 import { invalid, type FieldError } from '../field-error.ts';
-import { validateNonNegative } from './object-meta.ts';
 
 interface ReplicaCounts {
   readonly replicas: number;

@@ -1,23 +1,20 @@
-import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { validateNonNegative } from '../field-checks.ts';
+import { invalid, required, type FieldError } from '../field-error.ts';
 import { formatLabels, selectorOfMap } from '../selectors/index.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';
 import type { ReplicationController, ReplicationControllerSpec } from '../types.ts';
 import { defineResource, scaleSubresource, statusSubresource } from './define.ts';
 import { sameValue } from './equality.ts';
-import {
-  nameIsDnsSubdomain,
-  validateNonNegative,
-  validateObjectMeta,
-  validateObjectMetaUpdate,
-} from './object-meta.ts';
+import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from './object-meta.ts';
 import { defaultPodTemplate } from './pod-spec/defaults.ts';
-import { validatePodTemplateSpec } from './pod-spec/template.ts';
+import { validatePodTemplateSpec, validateRunsForever } from './pod-spec/template.ts';
 import { podTemplateWarnings, workloadNameWarnings } from './pod-spec/warnings.ts';
 import { validateReplicaCounts } from './replica-counts.ts';
 import {
   bumpGeneration,
   hasNewGeneration,
+  withFields,
   withGeneration,
   withLabels,
   withoutStatus,
@@ -69,8 +66,6 @@ export const replicationControllers = defineResource<ReplicationController>({
       if (hasNewGeneration(controller, old)) podTemplateWarnings(controller.spec?.template, 'spec.template', warnings);
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -80,19 +75,9 @@ function defaultController(controller: ReplicationController): ReplicationContro
   const template = spec.template ? defaultPodTemplate(spec.template) : undefined;
   const labels = template?.metadata?.labels;
   const selector = labels !== undefined && Object.keys(spec.selector ?? {}).length === 0 ? labels : spec.selector;
-  const sameSpec =
-    template === spec.template && selector === spec.selector && spec.replicas !== undefined && spec === controller.spec;
-  const result = sameSpec
-    ? controller
-    : {
-        ...controller,
-        spec: {
-          ...spec,
-          replicas: spec.replicas ?? 1,
-          ...(selector === undefined ? {} : { selector }),
-          ...(template === undefined ? {} : { template }),
-        },
-      };
+  const result = withFields(controller, {
+    spec: withFields(spec, { replicas: spec.replicas ?? 1, selector, template }),
+  });
   return labels !== undefined && Object.keys(controller.metadata.labels ?? {}).length === 0
     ? withLabels(result, labels)
     : result;
@@ -124,15 +109,5 @@ function validateSpec(spec: ReplicationControllerSpec, errors: FieldError[]): vo
     );
   }
   validatePodTemplateSpec(template, 'spec.template', errors);
-  const restartPolicy = template.spec?.restartPolicy ?? '';
-  if (restartPolicy !== 'Always')
-    errors.push(notSupported('spec.template.spec.restartPolicy', restartPolicy, ['Always']));
-  if (template.spec?.activeDeadlineSeconds !== undefined) {
-    errors.push(
-      forbidden(
-        'spec.template.spec.activeDeadlineSeconds',
-        'activeDeadlineSeconds in ReplicationController is not Supported',
-      ),
-    );
-  }
+  validateRunsForever(template, 'ReplicationController', errors);
 }

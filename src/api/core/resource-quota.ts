@@ -59,8 +59,6 @@ export const resourceQuotas = defineResource<ResourceQuota>({
       return errors;
     },
     warnings: quotaWarnings,
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -1,6 +1,6 @@
 import { base64Length, decodeBase64, decodeText, encodeBase64, encodeText } from '../../base/index.ts';
+import { validateConfigMapKey } from '../field-checks.ts';
 import { forbidden, invalid, required, tooLong, type FieldError } from '../field-error.ts';
-import { configMapKeyErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { Secret } from '../types.ts';
 import { dataBytesMax } from './config-map.ts';
@@ -26,7 +26,6 @@ export const secrets = defineResource<Secret>({
   ],
   strategy: {
     defaults: defaultSecret,
-    prepareForCreate: (secret) => secret,
     prepareForUpdate: (next, old) => (next.type || !old.type ? next : { ...next, type: old.type }),
     validateCreate: validateSecret,
     validateUpdate(next, old) {
@@ -40,8 +39,6 @@ export const secrets = defineResource<Secret>({
       for (const error of validateSecret(next)) errors.push(error);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -63,7 +60,7 @@ function validateSecret(secret: Secret): FieldError[] {
   const data = secret.data ?? {};
   let bytes = 0;
   for (const [key, value] of Object.entries(data)) {
-    for (const text of configMapKeyErrors(key)) errors.push(invalid(`data[${key}]`, key, text));
+    validateConfigMapKey(key, `data[${key}]`, errors);
     bytes += base64Length(value);
   }
   if (bytes > dataBytesMax) errors.push(tooLong('data', dataBytesMax));

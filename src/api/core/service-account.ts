@@ -19,7 +19,6 @@ export const serviceAccounts = defineResource<ServiceAccount>({
   ],
   columns: [nameColumn, ageColumn],
   strategy: {
-    defaults: (account) => account,
     prepareForCreate: withPlainSecrets,
     prepareForUpdate: (next) => withPlainSecrets(next),
     validateCreate: (account) => validateObjectMeta(account.metadata, true, nameIsDnsSubdomain),
@@ -33,8 +32,6 @@ export const serviceAccounts = defineResource<ServiceAccount>({
         `metadata.annotations[${enforceMountableSecrets}]: deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets`,
       ];
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -1,7 +1,16 @@
+import {
+  needed,
+  oneOf,
+  optional,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validatePortNumber,
+  validateQualifiedName,
+} from '../field-checks.ts';
 import { duplicate, forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, portNumberErrors, qualifiedNameErrors } from '../names.ts';
 import type { Service, ServicePort, ServiceSpec } from '../types.ts';
-import { portProtocols } from './endpoints.ts';
+import { validateProtocol } from './endpoints.ts';
 import { parseIp, validateCidr, validateEndpointIp, validateIp } from './ip.ts';
 import {
   immutableFieldText,
@@ -47,8 +56,7 @@ export function validateService(service: Service): FieldError[] {
     if (validateIp(ip, `spec.externalIPs[${index}]`, errors) !== undefined)
       validateEndpointIp(ip, `spec.externalIPs[${index}]`, errors);
   });
-  if (!spec.type) errors.push(required('spec.type'));
-  else if (!serviceTypes.includes(spec.type)) errors.push(notSupported('spec.type', spec.type, serviceTypes));
+  validateFields(spec, 'spec', errors, { type: needed(oneOf(serviceTypes)) });
   if (spec.type === 'ClusterIP') {
     ports.forEach((port, index) => {
       if (port.nodePort)
@@ -74,7 +82,7 @@ function validateType(spec: ServiceSpec, headless: boolean, errors: FieldError[]
     errors.push(forbidden('spec.ipFamilyPolicy', 'may not be set for ExternalName services'));
   const name = (spec.externalName ?? '').replace(/\.$/, '');
   if (name === '') errors.push(required('spec.externalName'));
-  else for (const text of dns1123SubdomainErrors(name)) errors.push(invalid('spec.externalName', name, text));
+  else validateDnsSubdomain(name, 'spec.externalName', errors);
 }
 
 /** Kubernetes: core validation, validateServicePort. */
@@ -86,29 +94,23 @@ function validatePort(
   errors: FieldError[],
 ): void {
   if (port.name) {
-    for (const text of dns1123LabelErrors(port.name)) errors.push(invalid(`${path}.name`, port.name, text));
+    validateDnsLabel(port.name, `${path}.name`, errors);
     if (names.has(port.name)) errors.push(duplicate(`${path}.name`, port.name));
     names.add(port.name);
   } else if (requireName) {
     errors.push(required(`${path}.name`));
   }
-  const number = port.port ?? 0;
-  for (const text of portNumberErrors(number)) errors.push(invalid(`${path}.port`, number, text));
-  if (!port.protocol) errors.push(required(`${path}.protocol`));
-  else if (!portProtocols.includes(port.protocol))
-    errors.push(notSupported(`${path}.protocol`, port.protocol, portProtocols));
-  validatePortNumberOrName(port.targetPort, `${path}.targetPort`, errors);
-  if (port.appProtocol !== undefined) {
-    for (const text of qualifiedNameErrors(port.appProtocol))
-      errors.push(invalid(`${path}.appProtocol`, port.appProtocol, text));
-  }
+  validateFields(port, path, errors, {
+    port: validatePortNumber,
+    protocol: validateProtocol,
+    targetPort: validatePortNumberOrName,
+    appProtocol: optional(validateQualifiedName),
+  });
 }
 
 function validateAffinity(spec: ServiceSpec, errors: FieldError[]): void {
   const { sessionAffinity, sessionAffinityConfig: config } = spec;
-  if (!sessionAffinity) errors.push(required('spec.sessionAffinity'));
-  else if (!affinityTypes.includes(sessionAffinity))
-    errors.push(notSupported('spec.sessionAffinity', sessionAffinity, affinityTypes));
+  validateFields(spec, 'spec', errors, { sessionAffinity: needed(oneOf(affinityTypes)) });
   const path = 'spec.sessionAffinityConfig';
   if (sessionAffinity === 'None') {
     if (config !== undefined) errors.push(forbidden(path, 'must not be set when session affinity is None'));
@@ -134,7 +136,7 @@ function validateAffinity(spec: ServiceSpec, errors: FieldError[]): void {
 /** Kubernetes: core validation, ValidateServiceClusterIPsRelatedFields. */
 function validateClusterIps(spec: ServiceSpec, headless: boolean, errors: FieldError[]): void {
   const path = 'spec.clusterIPs';
-  const { clusterIP, clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec;
+  const { clusterIP, clusterIPs = [], ipFamilies = [] } = spec;
   if (clusterIP) {
     if (clusterIPs.length === 0) errors.push(required(path));
     else if (clusterIPs[0] !== clusterIP) errors.push(invalid(path, clusterIPs, 'first value must match `clusterIP`'));
@@ -145,8 +147,7 @@ function validateClusterIps(spec: ServiceSpec, headless: boolean, errors: FieldE
     if (!families.includes(family)) errors.push(notSupported(`spec.ipFamilies[${index}]`, family, families));
     if (ipFamilies.indexOf(family) < index) errors.push(duplicate(`spec.ipFamilies[${index}]`, family));
   });
-  if (ipFamilyPolicy !== undefined && !familyPolicies.includes(ipFamilyPolicy))
-    errors.push(notSupported('spec.ipFamilyPolicy', ipFamilyPolicy, familyPolicies));
+  validateFields(spec, 'spec', errors, { ipFamilyPolicy: optional(oneOf(familyPolicies)) });
   let hasInvalid = false;
   clusterIPs.forEach((ip, index) => {
     if (index === 0 && ip === 'None') {
@@ -210,13 +211,11 @@ function validateClass(spec: ServiceSpec, errors: FieldError[]): void {
   if (loadBalancerClass === undefined) return;
   if (spec.type !== 'LoadBalancer')
     errors.push(forbidden('spec.loadBalancerClass', "may only be used when `type` is 'LoadBalancer'"));
-  else
-    for (const text of qualifiedNameErrors(loadBalancerClass))
-      errors.push(invalid('spec.loadBalancerClass', loadBalancerClass, text));
+  else validateQualifiedName(loadBalancerClass, 'spec.loadBalancerClass', errors);
 }
 
 function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
-  const { externalTrafficPolicy, internalTrafficPolicy, healthCheckNodePort, trafficDistribution } = spec;
+  const { externalTrafficPolicy, internalTrafficPolicy, healthCheckNodePort } = spec;
   if (!isExternallyAccessible(spec)) {
     if (externalTrafficPolicy)
       errors.push(
@@ -226,11 +225,7 @@ function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
           'may only be set for externally-accessible services',
         ),
       );
-  } else if (!externalTrafficPolicy) {
-    errors.push(required('spec.externalTrafficPolicy'));
-  } else if (!trafficPolicies.includes(externalTrafficPolicy)) {
-    errors.push(notSupported('spec.externalTrafficPolicy', externalTrafficPolicy, trafficPolicies));
-  }
+  } else validateFields(spec, 'spec', errors, { externalTrafficPolicy: needed(oneOf(trafficPolicies)) });
   if (healthCheckNodePort) {
     if (spec.type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local') {
       errors.push(
@@ -241,19 +236,15 @@ function validateTraffic(spec: ServiceSpec, errors: FieldError[]): void {
         ),
       );
     } else {
-      for (const text of portNumberErrors(healthCheckNodePort))
-        errors.push(invalid('spec.healthCheckNodePort', healthCheckNodePort, text));
+      validatePortNumber(healthCheckNodePort, 'spec.healthCheckNodePort', errors);
     }
   }
-  if (internalTrafficPolicy === undefined) {
-    if (spec.type === 'ClusterIP' || spec.type === 'NodePort' || spec.type === 'LoadBalancer')
-      errors.push(required('spec.internalTrafficPolicy'));
-  } else if (!trafficPolicies.includes(internalTrafficPolicy)) {
-    errors.push(notSupported('spec.internalTrafficPolicy', internalTrafficPolicy, trafficPolicies));
-  }
-  if (trafficDistribution !== undefined && !trafficDistributions.includes(trafficDistribution)) {
-    errors.push(notSupported('spec.trafficDistribution', trafficDistribution, trafficDistributions));
-  }
+  const isProxied = spec.type === 'ClusterIP' || spec.type === 'NodePort' || spec.type === 'LoadBalancer';
+  if (isProxied && internalTrafficPolicy === undefined) errors.push(required('spec.internalTrafficPolicy'));
+  validateFields(spec, 'spec', errors, {
+    internalTrafficPolicy: optional(oneOf(trafficPolicies)),
+    trafficDistribution: optional(oneOf(trafficDistributions)),
+  });
 }
 
 /** Kubernetes: core validation, ValidateServiceUpdate. */

@@ -5,7 +5,7 @@ import { defaultIpModes, validateLoadBalancerStatus } from './load-balancer-stat
 import { validateObjectMetaUpdate } from './object-meta.ts';
 import { serviceColumns } from './service-columns.ts';
 import { isExternallyAccessible, validateService, validateServiceUpdate } from './service-validation.ts';
-import { mapShared, withSpecOf, withStatusOf } from './strategy-parts.ts';
+import { mapShared, withFields, withSpecOf, withStatusOf } from './strategy-parts.ts';
 
 /** The default time in seconds for which session affinity keeps a client on the same pod. */
 const affinityTimeoutSeconds = 10_800;
@@ -53,7 +53,6 @@ export const services = defineResource<Service>({
       });
       return warnings;
     },
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });
@@ -63,30 +62,24 @@ function defaultService(service: Service): Service {
   const spec: ServiceSpec = service.spec ?? {};
   const type = spec.type || 'ClusterIP';
   const sessionAffinity = spec.sessionAffinity || 'None';
-  const ports = spec.ports ? mapShared(spec.ports, defaultPort) : undefined;
-  const changes: { -readonly [K in keyof ServiceSpec]?: ServiceSpec[K] } = {};
-  if (type !== spec.type) changes.type = type;
-  if (sessionAffinity !== spec.sessionAffinity) changes.sessionAffinity = sessionAffinity;
-  if (ports !== undefined && ports !== spec.ports) changes.ports = ports;
-  if (sessionAffinity === 'ClientIP' && spec.sessionAffinityConfig?.clientIP?.timeoutSeconds === undefined) {
-    changes.sessionAffinityConfig = { clientIP: { timeoutSeconds: affinityTimeoutSeconds } };
-  }
-  if (!spec.externalTrafficPolicy && isExternallyAccessible({ ...spec, type }))
-    changes.externalTrafficPolicy = 'Cluster';
-  if (!spec.internalTrafficPolicy && type !== 'ExternalName') changes.internalTrafficPolicy = 'Cluster';
-  if (type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts === undefined)
-    changes.allocateLoadBalancerNodePorts = true;
+  const needsTimeout =
+    sessionAffinity === 'ClientIP' && spec.sessionAffinityConfig?.clientIP?.timeoutSeconds === undefined;
+  const result = withFields(spec, {
+    type,
+    sessionAffinity,
+    ports: spec.ports && mapShared(spec.ports, defaultPort),
+    sessionAffinityConfig: needsTimeout ? { clientIP: { timeoutSeconds: affinityTimeoutSeconds } } : undefined,
+    externalTrafficPolicy:
+      spec.externalTrafficPolicy || (isExternallyAccessible({ ...spec, type }) ? 'Cluster' : undefined),
+    internalTrafficPolicy: spec.internalTrafficPolicy || (type === 'ExternalName' ? undefined : 'Cluster'),
+    allocateLoadBalancerNodePorts: spec.allocateLoadBalancerNodePorts ?? (type === 'LoadBalancer' ? true : undefined),
+  });
   const dropsConfig = sessionAffinity === 'None' && spec.sessionAffinityConfig !== undefined;
-  if (Object.keys(changes).length === 0 && !dropsConfig && service.spec !== undefined) return service;
-  const result: ServiceSpec = { ...spec, ...changes };
-  return { ...service, spec: dropsConfig ? without(result, 'sessionAffinityConfig') : result };
+  return withFields(service, { spec: dropsConfig ? without(result, 'sessionAffinityConfig') : result });
 }
 
 function defaultPort(port: ServicePort): ServicePort {
-  const needsTarget =
-    port.targetPort === undefined || port.targetPort === null || port.targetPort === 0 || port.targetPort === '';
-  if (port.protocol && !needsTarget) return port;
-  return { ...port, protocol: port.protocol || 'TCP', ...(needsTarget ? { targetPort: port.port } : {}) };
+  return withFields(port, { protocol: port.protocol || 'TCP', targetPort: port.targetPort || port.port });
 }
 
 function without<K extends keyof ServiceSpec>(spec: ServiceSpec, ...keys: readonly K[]): ServiceSpec {

@@ -64,6 +64,21 @@ export function withLabels<T extends KubernetesObject>(
   return { ...object, metadata };
 }
 
+/** Sets the fields that are not undefined. Returns the same object if it has these values already. */
+export function withFields<T extends object>(
+  object: T,
+  values: { readonly [K in keyof T]?: NoInfer<T[K]> | undefined },
+): T {
+  let changes: Partial<T> | undefined;
+  for (const field in values) {
+    const value = values[field];
+    if (value === undefined || value === object[field]) continue;
+    changes ??= {};
+    changes[field] = value;
+  }
+  return changes === undefined ? object : { ...object, ...changes };
+}
+
 /** Maps a list. Returns the same list object if no item has changed. */
 export function mapShared<T>(items: readonly T[], map: (item: T, index: number) => T): readonly T[] {
   let result: T[] | undefined;

@@ -3,9 +3,20 @@ import { portProtocols } from '../core/endpoints.ts';
 import { sameValue } from '../core/equality.ts';
 import { validateEndpointIp, validateIp } from '../core/ip.ts';
 import { nameIsDnsSubdomain, validateImmutable, validateLabels, validateObjectMeta } from '../core/object-meta.ts';
-import { bumpGeneration, mapShared, withGeneration } from '../core/strategy-parts.ts';
-import { duplicate, invalid, notSupported, required, tooMany, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, labelValueErrors, qualifiedNameErrors } from '../names.ts';
+import { bumpGeneration, mapShared, withFields, withGeneration } from '../core/strategy-parts.ts';
+import {
+  needed,
+  oneOf,
+  optional,
+  unlessEmpty,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validateLabelValue,
+  validateQualifiedName,
+} from '../field-checks.ts';
+import { duplicate, invalid, required, tooMany, type FieldError } from '../field-error.ts';
+import { dns1123SubdomainErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { listText } from '../printers/cell-text.ts';
 import type { DiscoveryV1EndpointPort, Endpoint, EndpointSlice } from '../types.ts';
@@ -55,8 +66,6 @@ export const endpointSlices = defineResource<EndpointSlice>({
       return errors;
     },
     warnings: (slice) => (slice.addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : []),
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -67,24 +76,18 @@ function portText(port: DiscoveryV1EndpointPort): string {
 
 /** Kubernetes: pkg/apis/discovery/v1, SetDefaults_EndpointPort. */
 function defaultSlice(slice: EndpointSlice): EndpointSlice {
-  const ports = slice.ports ? mapShared(slice.ports, defaultPort) : undefined;
-  const endpoints = slice.endpoints ? mapShared(slice.endpoints, withConditions) : [];
-  if (endpoints === slice.endpoints && ports === (slice.ports ?? undefined)) return slice;
-  return { ...slice, endpoints, ...(ports === undefined ? {} : { ports }) };
+  return withFields(slice, {
+    endpoints: mapShared(slice.endpoints ?? [], withConditions),
+    ports: slice.ports && mapShared(slice.ports, defaultPort),
+  });
 }
 
 function defaultPort(port: DiscoveryV1EndpointPort): DiscoveryV1EndpointPort {
-  return isSet(port.name) && isSet(port.protocol)
-    ? port
-    : { ...port, name: port.name ?? '', protocol: port.protocol ?? 'TCP' };
+  return withFields(port, { name: port.name ?? '', protocol: port.protocol ?? 'TCP' });
 }
 
 function withConditions(endpoint: Endpoint): Endpoint {
   return endpoint.conditions ? endpoint : { ...endpoint, conditions: {} };
-}
-
-function isSet(value: string | null | undefined): boolean {
-  return value !== undefined && value !== null;
 }
 
 const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
@@ -92,9 +95,7 @@ const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
 /** Ignores errors in endpoints if an update does not change them. Kubernetes: ValidateEndpointSlice. */
 function validateSlice(slice: EndpointSlice, old?: EndpointSlice): FieldError[] {
   const errors = validateObjectMeta(slice.metadata, true, nameIsDnsSubdomain);
-  if (!slice.addressType) errors.push(required('addressType'));
-  else if (!addressTypes.includes(slice.addressType))
-    errors.push(notSupported('addressType', slice.addressType, addressTypes));
+  validateFields(slice, '', errors, { addressType: needed(oneOf(addressTypes)) });
   validatePorts(slice.ports ?? [], errors);
   if (old !== undefined && sameValue(slice.endpoints, old.endpoints)) return errors;
   const endpoints = slice.endpoints ?? [];
@@ -115,15 +116,14 @@ function validatePorts(ports: readonly DiscoveryV1EndpointPort[], errors: FieldE
   ports.forEach((port, index) => {
     const path = `ports[${index}]`;
     const name = port.name ?? '';
-    if (name !== '') for (const text of dns1123LabelErrors(name)) errors.push(invalid(`${path}.name`, name, text));
+    if (name !== '') validateDnsLabel(name, `${path}.name`, errors);
     if (names.has(name)) errors.push(duplicate(`${path}.name`, name));
     names.add(name);
-    if (!isSet(port.protocol)) errors.push(required(`${path}.protocol`));
-    else if (!portProtocols.includes(port.protocol as string))
-      errors.push(notSupported(`${path}.protocol`, port.protocol, portProtocols));
-    if (port.appProtocol)
-      for (const text of qualifiedNameErrors(port.appProtocol))
-        errors.push(invalid(`${path}.appProtocol`, port.appProtocol, text));
+    if (port.protocol === undefined) errors.push(required(`${path}.protocol`));
+    validateFields(port, path, errors, {
+      protocol: optional(oneOf(portProtocols)),
+      appProtocol: unlessEmpty(validateQualifiedName),
+    });
   });
 }
 
@@ -132,19 +132,13 @@ function validateEndpoint(endpoint: Endpoint, addressType: string, path: string,
   if (addresses.length === 0) errors.push(required(`${path}.addresses`, 'must contain at least 1 address'));
   else if (addresses.length > addressesMax) errors.push(tooMany(`${path}.addresses`, addresses.length, addressesMax));
   addresses.forEach((address, index) => validateAddress(address, addressType, `${path}.addresses`, index, errors));
-  if (endpoint.nodeName !== undefined) {
-    for (const text of dns1123SubdomainErrors(endpoint.nodeName))
-      errors.push(invalid(`${path}.nodeName`, endpoint.nodeName, text));
-  }
+  if (endpoint.nodeName !== undefined) validateDnsSubdomain(endpoint.nodeName, `${path}.nodeName`, errors);
   if (endpoint.deprecatedTopology !== undefined) {
     const count = Object.keys(endpoint.deprecatedTopology).length;
     if (count > topologyLabelsMax) errors.push(tooMany(`${path}.deprecatedTopology`, count, topologyLabelsMax));
     validateLabels(endpoint.deprecatedTopology, `${path}.deprecatedTopology`, errors);
   }
-  if (endpoint.hostname !== undefined) {
-    for (const text of dns1123LabelErrors(endpoint.hostname))
-      errors.push(invalid(`${path}.hostname`, endpoint.hostname, text));
-  }
+  if (endpoint.hostname !== undefined) validateDnsLabel(endpoint.hostname, `${path}.hostname`, errors);
   validateZoneHints(endpoint, `${path}.hints.forZones`, errors);
 }
 
@@ -182,6 +176,6 @@ function validateZoneHints(endpoint: Endpoint, path: string, errors: FieldError[
     const at = `${path}[${index}].name`;
     if (names.has(zone.name)) errors.push(duplicate(at, zone.name));
     names.add(zone.name);
-    for (const text of labelValueErrors(zone.name)) errors.push(invalid(at, zone.name, text));
+    validateLabelValue(zone.name, at, errors);
   });
 }

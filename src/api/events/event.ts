@@ -103,12 +103,8 @@ export const eventsV1Events = defineResource<EventsV1Event>({
   },
   columns,
   strategy: {
-    defaults: (event) => event,
-    prepareForCreate: (event) => event,
-    prepareForUpdate: (next) => next,
     validateCreate: (event) => validateCreate(coreEventOf(event)),
     validateUpdate: (next, old) => validateUpdate(coreEventOf(next), coreEventOf(old)),
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });

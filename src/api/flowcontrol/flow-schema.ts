@@ -3,7 +3,8 @@ import { sameValue } from '../core/equality.ts';
 import { nameIsDnsSubdomain, validateObjectMeta } from '../core/object-meta.ts';
 import { withMetadataForStatus } from '../core/status-metadata.ts';
 import { bumpGeneration, withGeneration, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
-import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { needed, validateDnsSubdomain } from '../field-checks.ts';
+import { invalid, notSupported, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { FlowSchema, FlowSchemaSpec } from '../types.ts';
 import { validateConditionTypes } from './conditions.ts';
@@ -69,8 +70,6 @@ export const flowSchemas = defineResource<FlowSchema>({
       validateConditionTypes(status?.conditions, errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -98,10 +97,7 @@ function validateSpec(name: string, spec: FlowSchemaSpec, errors: FieldError[]):
       notSupported('spec.distinguisherMethod.type', { Type: distinguisherMethod.type ?? '' }, distinguisherMethods),
     );
   }
-  const level = spec.priorityLevelConfiguration?.name ?? '';
-  if (level === '') errors.push(required('spec.priorityLevelConfiguration.name', 'must reference a priority level'));
-  else
-    for (const text of nameIsDnsSubdomain(level, false))
-      errors.push(invalid('spec.priorityLevelConfiguration.name', level, text));
+  const validateLevel = needed(validateDnsSubdomain, 'must reference a priority level');
+  validateLevel(spec.priorityLevelConfiguration?.name, 'spec.priorityLevelConfiguration.name', errors);
   rules?.forEach((rule, index) => validateRulesWithSubjects(rule, `spec.rules[${index}]`, errors));
 }

@@ -2,7 +2,7 @@ import { defineResource, statusSubresource } from '../core/define.ts';
 import { sameValue } from '../core/equality.ts';
 import { nameIsDnsSubdomain, validateObjectMeta } from '../core/object-meta.ts';
 import { withMetadataForStatus } from '../core/status-metadata.ts';
-import { bumpGeneration, withGeneration, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { bumpGeneration, withFields, withGeneration, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type {
@@ -59,8 +59,6 @@ export const priorityLevelConfigurations = defineResource<PriorityLevelConfigura
       validateConditionTypes(status?.conditions, errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -78,16 +76,12 @@ function defaults(level: PriorityLevelConfiguration): PriorityLevelConfiguration
 }
 
 function defaultLimited(limited: LimitedPriorityLevelConfiguration): LimitedPriorityLevelConfiguration {
-  const queuing = limited.limitResponse?.queuing;
-  const whole = queuing && defaultQueuing(queuing);
-  if (limited.nominalConcurrencyShares !== undefined && limited.lendablePercent !== undefined && whole === queuing)
-    return limited;
-  return {
-    ...limited,
+  const response = limited.limitResponse;
+  return withFields(limited, {
     nominalConcurrencyShares: limited.nominalConcurrencyShares ?? 30,
     lendablePercent: limited.lendablePercent ?? 0,
-    ...(whole && limited.limitResponse && { limitResponse: { ...limited.limitResponse, queuing: whole } }),
-  };
+    limitResponse: response?.queuing && withFields(response, { queuing: defaultQueuing(response.queuing) }),
+  });
 }
 
 function defaultExempt(exempt: ExemptPriorityLevelConfiguration): ExemptPriorityLevelConfiguration {

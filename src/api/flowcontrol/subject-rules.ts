@@ -1,4 +1,5 @@
-import { nameIsDnsLabel, nameIsDnsSubdomain } from '../core/object-meta.ts';
+import { nameIsDnsLabel } from '../core/object-meta.ts';
+import { needed, validateDnsLabel, validateDnsSubdomain, validateFields } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import type {
   FlowcontrolV1Subject,
@@ -61,16 +62,11 @@ function validateSubject(subject: FlowcontrolV1Subject, path: string, errors: Fi
   }
 }
 
-function validateServiceAccount(
-  { name = '', namespace = '' }: ServiceAccountSubject,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (name === '') errors.push(required(`${path}.name`));
-  else if (name !== '*')
-    for (const text of nameIsDnsSubdomain(name, false)) errors.push(invalid(`${path}.name`, name, text));
-  if (namespace === '') errors.push(required(`${path}.namespace`, 'must specify namespace for service account'));
-  else for (const text of nameIsDnsLabel(namespace, false)) errors.push(invalid(`${path}.namespace`, namespace, text));
+function validateServiceAccount(account: ServiceAccountSubject, path: string, errors: FieldError[]): void {
+  if (account.name !== '*') validateFields(account, path, errors, { name: needed(validateDnsSubdomain) });
+  validateFields(account, path, errors, {
+    namespace: needed(validateDnsLabel, 'must specify namespace for service account'),
+  });
 }
 
 function validateVerbs(named: readonly string[], path: string, errors: FieldError[]): void {

@@ -5,7 +5,7 @@ import { type FieldError, forbidden, invalid, notSupported, required } from '../
 import type { KubernetesObject } from '../meta.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
-import { labStrategy } from './strategy.ts';
+import { labStrategy, withSpec } from './strategy.ts';
 
 /** What can break. The description of the field spec.type says what happens. */
 const faultTypes = [
@@ -151,7 +151,7 @@ export const faults = defineResource<Fault>({
     ageColumn,
     wideColumn('Message', 'string', 'What happens now.', ({ status }) => status?.message ?? ''),
   ],
-  strategy: { ...strategy, defaults: (fault) => withoutEmptyFields(strategy.defaults(fault)) },
+  strategy: { ...strategy, defaults: (fault) => withoutEmptyFields(withSpec(fault)) },
 });
 
 /** An empty text means that the field is not set, as in all of Kubernetes. */

@@ -56,13 +56,8 @@ export const folders = defineResource<Folder>({
     ageColumn,
   ],
   strategy: {
-    defaults: (folder) => folder,
-    prepareForCreate: (folder) => folder,
-    prepareForUpdate: (next) => next,
     validateCreate: (folder) => validateObjectMeta(folder.metadata, false, nameIsDnsSubdomain),
     validateUpdate: (next, old) => validateObjectMetaUpdate(next.metadata, old.metadata),
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

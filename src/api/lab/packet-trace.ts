@@ -1,8 +1,8 @@
 import { computedStrategy, defineResource } from '../core/define.ts';
 import { parseIp } from '../core/ip.ts';
-import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
+import { oneOf, optional, validateFields, validatePortNumber } from '../field-checks.ts';
+import { type FieldError, invalid, required } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';
-import { portNumberErrors } from '../names.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { addSchema, schemaFromOpenApi } from '../schema/index.ts';
 import { packetEndText, type PacketEnd, type PacketHop } from './packet-parts.ts';
@@ -144,15 +144,16 @@ export const packetTraces = defineResource<PacketTrace>({
 });
 
 function validateQuestion({ spec }: PacketTrace): readonly FieldError[] {
-  const { from = {}, to = {}, port, protocol }: Partial<PacketTrace['spec']> = spec ?? {};
+  const { from = {}, to = {} }: Partial<PacketTrace['spec']> = spec ?? {};
   const errors: FieldError[] = [];
   if (!(from.pod || from.node || from.address)) errors.push(required('spec.from', 'give a pod, node or address'));
   if (!(to.service || to.pod || to.node || to.address))
     errors.push(required('spec.to', 'give a service, pod, node or address'));
   for (const [path, address] of Object.entries({ 'spec.from.address': from.address, 'spec.to.address': to.address }))
     if (address && parseIp(address)?.family !== 4) errors.push(invalid(path, address, 'must be an IPv4 address'));
-  if (port !== undefined) for (const detail of portNumberErrors(port)) errors.push(invalid('spec.port', port, detail));
-  if (protocol !== undefined && !protocols.includes(protocol))
-    errors.push(notSupported('spec.protocol', protocol, protocols));
+  validateFields(spec ?? {}, 'spec', errors, {
+    port: optional(validatePortNumber),
+    protocol: optional(oneOf(protocols)),
+  });
   return errors;
 }

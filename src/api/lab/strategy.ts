@@ -1,4 +1,4 @@
-import type { Strategy } from '../definition.ts';
+import type { OwnStrategy } from '../core/define.ts';
 import { bumpGeneration, withGeneration, withoutStatus, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
 import { sameValue } from '../core/equality.ts';
 import {
@@ -20,9 +20,9 @@ export function labStrategy<T extends KubernetesObject & { readonly spec?: unkno
   readonly validateSpec: (object: T) => readonly FieldError[];
   /** Whether the spec of an object can be changed. */
   readonly canChange: boolean;
-}): Strategy<T> {
+}): OwnStrategy<T> {
   return {
-    defaults: (object) => (object.spec ? object : { ...object, spec: {} }),
+    defaults: withSpec,
     prepareForCreate: (object) => withGeneration(withoutStatus(object), 1),
     prepareForUpdate: (next, old) => bumpGeneration(withStatusOf(next, old), old, !sameValue(next.spec, old.spec)),
     validateCreate: (object) => [...validateObjectMeta(object.metadata, false, name), ...validateSpec(object)],
@@ -33,7 +33,10 @@ export function labStrategy<T extends KubernetesObject & { readonly spec?: unkno
     },
     prepareForStatusUpdate: withSpecOf,
     validateStatusUpdate: (next, old) => validateObjectMetaUpdate(next.metadata, old.metadata),
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   };
+}
+
+/** Gives an object without a spec an empty one. */
+export function withSpec<T extends { readonly spec?: unknown }>(object: T): T {
+  return object.spec ? object : { ...object, spec: {} };
 }

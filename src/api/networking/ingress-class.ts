@@ -6,12 +6,13 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
-import { bumpGeneration, withGeneration } from '../core/strategy-parts.ts';
+import { bumpGeneration, withFields, withGeneration } from '../core/strategy-parts.ts';
+import { validateDnsLabel, validateDnsSubdomain } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, tooLong, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, regexText } from '../names.ts';
+import { regexText } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { IngressClass, IngressClassParametersReference, IngressClassSpec } from '../types.ts';
-import { validatePathSegment } from './ingress-validation.ts';
+import { validateTypedReference } from './ingress-validation.ts';
 
 const controllerLengthMax = 250;
 /** Marks the default class, for Ingresses that do not specify one. */
@@ -54,8 +55,6 @@ export const ingressClasses = defineResource<IngressClass>({
       for (const error of validateIngressClass(next)) errors.push(error);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -63,9 +62,11 @@ export const ingressClasses = defineResource<IngressClass>({
 function defaultIngressClass(ingressClass: IngressClass): IngressClass {
   const spec: IngressClassSpec = ingressClass.spec ?? {};
   const { parameters } = spec;
-  if (!parameters || parameters.scope !== undefined)
-    return ingressClass.spec ? ingressClass : { ...ingressClass, spec };
-  return { ...ingressClass, spec: { ...spec, parameters: { ...parameters, scope: 'Cluster' } } };
+  return withFields(ingressClass, {
+    spec: withFields(spec, {
+      parameters: parameters && withFields(parameters, { scope: parameters.scope ?? 'Cluster' }),
+    }),
+  });
 }
 
 function parametersText(parameters: IngressClassParametersReference | undefined): string {
@@ -97,24 +98,18 @@ function validateDomainPrefixedPath(value: string, path: string, errors: FieldEr
     errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
     return;
   }
-  for (const text of dns1123SubdomainErrors(host)) errors.push(invalid(path, host, text));
+  validateDnsSubdomain(host, path, errors);
   if (!httpPath.test(rest)) errors.push(invalid(path, rest, regexText('Invalid path', httpPathPattern)));
 }
 
 /** Kubernetes: networking validation, validateIngressClassParametersReference. */
-function validateParameters(
-  { apiGroup, kind, name, scope, namespace }: IngressClassParametersReference,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (apiGroup !== undefined)
-    for (const text of dns1123SubdomainErrors(apiGroup)) errors.push(invalid(`${path}.apiGroup`, apiGroup, text));
-  validatePathSegment(kind, `${path}.kind`, errors);
-  validatePathSegment(name, `${path}.name`, errors);
+function validateParameters(parameters: IngressClassParametersReference, path: string, errors: FieldError[]): void {
+  validateTypedReference(parameters, path, errors);
+  const { scope, namespace } = parameters;
   if (scope === undefined) errors.push(required(`${path}.scope`));
   else if (scope === 'Namespace') {
     if (namespace === undefined) errors.push(required(`${path}.namespace`, "`parameters.scope` is set to 'Namespace'"));
-    else for (const text of dns1123LabelErrors(namespace)) errors.push(invalid(`${path}.namespace`, namespace, text));
+    else validateDnsLabel(namespace, `${path}.namespace`, errors);
   } else if (scope !== 'Cluster') {
     errors.push(notSupported(`${path}.scope`, scope, ['Cluster', 'Namespace']));
   } else if (namespace !== undefined) {

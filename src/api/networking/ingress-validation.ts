@@ -1,14 +1,18 @@
 import { parseIp, validateIp } from '../core/ip.ts';
 import { nameIsDnsSubdomain, validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
-import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import {
-  dns1123LabelErrors,
-  dns1123SubdomainErrors,
-  pathSegmentNameErrors,
-  portNameErrors,
-  portNumberErrors,
-  wildcardSubdomainErrors,
-} from '../names.ts';
+  fields,
+  needed,
+  optional,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validatePathSegment,
+  validatePortName,
+  validatePortNumber,
+} from '../field-checks.ts';
+import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { dns1123SubdomainErrors, wildcardSubdomainErrors } from '../names.ts';
 import type {
   HTTPIngressPath,
   Ingress,
@@ -81,10 +85,7 @@ function validateSpec(spec: IngressSpec, leniency: Leniency, errors: FieldError[
   rules.forEach((rule, index) => validateRule(rule, `spec.rules[${index}]`, leniency, errors));
   spec.tls?.forEach((tls, index) => validateTls(tls, `spec.tls[${index}]`, leniency, errors));
   const { ingressClassName } = spec;
-  if (ingressClassName !== undefined) {
-    for (const text of dns1123SubdomainErrors(ingressClassName))
-      errors.push(invalid('spec.ingressClassName', ingressClassName, text));
-  }
+  if (ingressClassName !== undefined) validateDnsSubdomain(ingressClassName, 'spec.ingressClassName', errors);
 }
 
 function validateTls(tls: IngressTLS, path: string, leniency: Leniency, errors: FieldError[]): void {
@@ -144,40 +145,26 @@ function validatePath(item: HTTPIngressPath, at: string, errors: FieldError[]): 
 /** Kubernetes: networking validation, validateIngressBackend. */
 function validateBackend({ service, resource }: IngressBackend, path: string, errors: FieldError[]): void {
   if (service && resource) errors.push(invalid(path, '', 'cannot set both resource and service backends'));
-  else if (resource) validateResourceBackend(resource, `${path}.resource`, errors);
+  else if (resource) validateTypedReference(resource, `${path}.resource`, errors);
   else if (service) validateServiceBackend(service, path, errors);
   else errors.push(invalid(path, '', 'resource or service backend is required'));
 }
 
 function validateServiceBackend(service: IngressServiceBackend, path: string, errors: FieldError[]): void {
-  if (!service.name) errors.push(required(`${path}.service.name`));
-  else
-    for (const text of dns1123LabelErrors(service.name))
-      errors.push(invalid(`${path}.service.name`, service.name, text));
+  validateFields(service, `${path}.service`, errors, { name: needed(validateDnsLabel) });
   const { name, number } = service.port ?? {};
   if (name && number) errors.push(invalid(path, '', 'cannot set both port name & port number'));
-  else if (name) for (const text of portNameErrors(name)) errors.push(invalid(`${path}.service.port.name`, name, text));
-  else if (number)
-    for (const text of portNumberErrors(number)) errors.push(invalid(`${path}.service.port.number`, number, text));
+  else if (name) validatePortName(name, `${path}.service.port.name`, errors);
+  else if (number) validatePortNumber(number, `${path}.service.port.number`, errors);
   else errors.push(required(path, 'port name or number is required'));
 }
 
-function validateResourceBackend(
-  { apiGroup, kind, name }: TypedLocalObjectReference,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (apiGroup !== undefined)
-    for (const text of dns1123SubdomainErrors(apiGroup)) errors.push(invalid(`${path}.apiGroup`, apiGroup, text));
-  validatePathSegment(kind, `${path}.kind`, errors);
-  validatePathSegment(name, `${path}.name`, errors);
-}
-
-/** Checks a required name that must be a valid path segment. */
-export function validatePathSegment(value: string | undefined, path: string, errors: FieldError[]): void {
-  if (!value) errors.push(required(path));
-  else for (const text of pathSegmentNameErrors(value)) errors.push(invalid(path, value, text));
-}
+/** Checks a reference to an object of any kind. */
+export const validateTypedReference = fields<TypedLocalObjectReference>({
+  apiGroup: optional(validateDnsSubdomain),
+  kind: needed(validatePathSegment),
+  name: needed(validatePathSegment),
+});
 
 /** Kubernetes: networking validation, ValidateIngressStatusUpdate. */
 export function validateIngressStatusUpdate(next: Ingress, old: Ingress): FieldError[] {
@@ -187,7 +174,7 @@ export function validateIngressStatusUpdate(next: Ingress, old: Ingress): FieldE
     const path = `status.loadBalancer.ingress[${index}]`;
     if (ip) validateIp(ip, `${path}.ip`, errors, known);
     if (!hostname) return;
-    for (const text of dns1123SubdomainErrors(hostname)) errors.push(invalid(`${path}.hostname`, hostname, text));
+    validateDnsSubdomain(hostname, `${path}.hostname`, errors);
     if (parseIp(hostname) !== undefined) errors.push(invalid(`${path}.hostname`, hostname, notAnAddressText));
   });
   return errors;

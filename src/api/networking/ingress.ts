@@ -62,8 +62,6 @@ export const ingresses = defineResource<Ingress>({
       });
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

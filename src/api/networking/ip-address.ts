@@ -1,11 +1,17 @@
 import { defineResource } from '../core/define.ts';
 import { validateCanonicalIp } from '../core/ip.ts';
 import { type NameRule, validateImmutable, validateObjectMeta, validateObjectMetaUpdate } from '../core/object-meta.ts';
-import { invalid, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors, pathSegmentNameErrors } from '../names.ts';
+import {
+  fields,
+  needed,
+  unlessEmpty,
+  validateDnsSubdomain,
+  validateFields,
+  validatePathSegment,
+} from '../field-checks.ts';
+import type { FieldError } from '../field-error.ts';
 import { column, nameColumn } from '../printers/columns.ts';
 import type { IPAddress, ParentReference } from '../types.ts';
-import { validatePathSegment } from './ingress-validation.ts';
 
 const nameIsAddress: NameRule = (name) => {
   const errors: FieldError[] = [];
@@ -27,8 +33,6 @@ export const ipAddresses = defineResource<IPAddress>({
   ],
   strategy: {
     defaults: (address) => (address.spec ? address : { ...address, spec: {} }),
-    prepareForCreate: (address) => address,
-    prepareForUpdate: (next) => next,
     validateCreate: validateAddress,
     validateUpdate(next, old) {
       const errors = validateAddress(next);
@@ -36,8 +40,6 @@ export const ipAddresses = defineResource<IPAddress>({
       validateImmutable(next.spec.parentRef, old.spec.parentRef, 'spec.parentRef', errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -48,18 +50,17 @@ function parentText(parent: ParentReference | undefined): string {
 }
 
 /** Kubernetes: networking validation, ValidateIPAddress. */
-function validateAddress({ metadata, spec: { parentRef } }: IPAddress): FieldError[] {
+function validateAddress({ metadata, spec }: IPAddress): FieldError[] {
   const errors = validateObjectMeta(metadata, false, nameIsAddress);
-  const path = 'spec.parentRef';
-  if (!parentRef) {
-    errors.push(required(path));
-    return errors;
-  }
-  const { group, resource, namespace, name } = parentRef;
-  if (group) for (const text of dns1123SubdomainErrors(group)) errors.push(invalid(`${path}.group`, group, text));
-  validatePathSegment(resource, `${path}.resource`, errors);
-  validatePathSegment(name, `${path}.name`, errors);
-  if (namespace)
-    for (const text of pathSegmentNameErrors(namespace)) errors.push(invalid(`${path}.namespace`, namespace, text));
+  validateFields(spec, 'spec', errors, {
+    parentRef: needed(
+      fields<ParentReference>({
+        group: unlessEmpty(validateDnsSubdomain),
+        resource: needed(validatePathSegment),
+        name: needed(validatePathSegment),
+        namespace: unlessEmpty(validatePathSegment),
+      }),
+    ),
+  });
   return errors;
 }

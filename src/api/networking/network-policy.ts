@@ -7,9 +7,9 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
-import { bumpGeneration, mapShared, withGeneration } from '../core/strategy-parts.ts';
+import { bumpGeneration, mapShared, withFields, withGeneration } from '../core/strategy-parts.ts';
+import { oneOf, optional, validateFields, validatePortName, validatePortNumber } from '../field-checks.ts';
 import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { portNameErrors, portNumberErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { formatLabelSelector } from '../selectors/index.ts';
 import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../types.ts';
@@ -53,29 +53,21 @@ export const networkPolicies = defineResource<NetworkPolicy>({
       }
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: pkg/apis/networking/v1, SetDefaults_NetworkPolicy and SetDefaults_NetworkPolicyPort. */
 function defaultNetworkPolicy(policy: NetworkPolicy): NetworkPolicy {
   const { spec = { podSelector: {} } } = policy as { readonly spec?: NetworkPolicySpec };
-  const ingress = spec.ingress && mapShared(spec.ingress, withProtocols);
-  const egress = spec.egress && mapShared(spec.egress, withProtocols);
-  const hasTypes = (spec.policyTypes ?? []).length > 0;
-  if (hasTypes && spec.podSelector && ingress === spec.ingress && egress === spec.egress) return policy;
-  const policyTypes = hasTypes ? spec.policyTypes : ['Ingress', ...((egress ?? []).length > 0 ? ['Egress'] : [])];
-  return {
-    ...policy,
-    spec: {
-      ...spec,
+  const usualTypes = spec.egress?.length ? ['Ingress', 'Egress'] : ['Ingress'];
+  return withFields(policy, {
+    spec: withFields(spec, {
       podSelector: spec.podSelector ?? {},
-      ...(policyTypes && { policyTypes }),
-      ...(ingress && { ingress }),
-      ...(egress && { egress }),
-    },
-  };
+      policyTypes: spec.policyTypes?.length ? spec.policyTypes : usualTypes,
+      ingress: spec.ingress && mapShared(spec.ingress, withProtocols),
+      egress: spec.egress && mapShared(spec.egress, withProtocols),
+    }),
+  });
 }
 
 function withProtocols<T extends { readonly ports?: readonly NetworkPolicyPort[] }>(rule: T): T {
@@ -122,22 +114,21 @@ function validateSpec(spec: NetworkPolicySpec, known: readonly string[] | undefi
 }
 
 /** Kubernetes: networking validation, ValidateNetworkPolicyPort. */
-function validatePort({ protocol, port, endPort }: NetworkPolicyPort, path: string, errors: FieldError[]): void {
-  if (protocol !== undefined && protocol !== 'TCP' && protocol !== 'UDP' && protocol !== 'SCTP') {
-    errors.push(notSupported(`${path}.protocol`, protocol, ['TCP', 'UDP', 'SCTP']));
-  }
+function validatePort(rule: NetworkPolicyPort, path: string, errors: FieldError[]): void {
+  const { port, endPort } = rule;
+  validateFields(rule, path, errors, { protocol: optional(oneOf(['TCP', 'UDP', 'SCTP'])) });
   if (port === undefined) {
     if (endPort !== undefined)
       errors.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is not specified'));
   } else if (typeof port === 'number') {
-    for (const text of portNumberErrors(port)) errors.push(invalid(`${path}.port`, port, text));
+    validatePortNumber(port, `${path}.port`, errors);
     if (endPort === undefined) return;
     if (endPort < port) errors.push(invalid(`${path}.endPort`, port, 'must be greater than or equal to `port`'));
-    for (const text of portNumberErrors(endPort)) errors.push(invalid(`${path}.endPort`, endPort, text));
+    validatePortNumber(endPort, `${path}.endPort`, errors);
   } else {
     if (endPort !== undefined)
       errors.push(invalid(`${path}.endPort`, endPort, 'may not be specified when `port` is non-numeric'));
-    for (const text of portNameErrors(port)) errors.push(invalid(`${path}.port`, port, text));
+    validatePortName(port, `${path}.port`, errors);
   }
 }
 

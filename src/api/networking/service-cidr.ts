@@ -41,8 +41,6 @@ export const serviceCidrs = defineResource<ServiceCIDR>({
     validateUpdate,
     prepareForStatusUpdate: (next, old) => withMetadataForStatus(withSpecOf(next, old), old),
     validateStatusUpdate: (next, old) => validateObjectMetaUpdate(next.metadata, old.metadata),
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

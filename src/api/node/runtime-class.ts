@@ -9,8 +9,8 @@ import {
 } from '../core/object-meta.ts';
 import { validateResources } from '../core/pod-spec/requirements.ts';
 import { validateTolerations } from '../core/pod-spec/scheduling.ts';
-import { duplicate, invalid, required, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors } from '../names.ts';
+import { validateDnsLabel } from '../field-checks.ts';
+import { duplicate, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { RuntimeClass, Toleration } from '../types.ts';
 
@@ -27,9 +27,6 @@ export const runtimeClasses = defineResource<RuntimeClass>({
     ageColumn,
   ],
   strategy: {
-    defaults: (runtimeClass) => runtimeClass,
-    prepareForCreate: (runtimeClass) => runtimeClass,
-    prepareForUpdate: (next) => next,
     validateCreate: validateRuntimeClass,
     validateUpdate(next, old) {
       const errors = validateRuntimeClass(next);
@@ -46,7 +43,6 @@ export const runtimeClasses = defineResource<RuntimeClass>({
       return warnings;
     },
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -54,7 +50,7 @@ export const runtimeClasses = defineResource<RuntimeClass>({
 function validateRuntimeClass({ metadata, handler, overhead, scheduling }: RuntimeClass): FieldError[] {
   const errors = validateObjectMeta(metadata, false, nameIsDnsSubdomain);
   if (!handler) errors.push(required('handler'));
-  else for (const text of dns1123LabelErrors(handler)) errors.push(invalid('handler', handler, text));
+  else validateDnsLabel(handler, 'handler', errors);
   if (overhead?.podFixed) validateResources({ limits: overhead.podFixed }, 'overhead', errors);
   if (!scheduling) return errors;
   if (scheduling.nodeSelector) validateLabels(scheduling.nodeSelector, 'scheduling.nodeSelector', errors);

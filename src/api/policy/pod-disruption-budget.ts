@@ -5,11 +5,11 @@ import { sameValue } from '../core/equality.ts';
 import {
   nameIsPathSegment,
   validateLabelSelector,
-  validateNonNegative,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
 import { bumpGeneration, withGeneration, withoutStatus, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { validateNonNegative } from '../field-checks.ts';
 import { invalid, notSupported, type FieldError } from '../field-error.ts';
 import type { IntOrString } from '../int-or-string.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
@@ -69,7 +69,6 @@ export const podDisruptionBudgets = defineResource<PodDisruptionBudget>({
       return errors;
     },
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 

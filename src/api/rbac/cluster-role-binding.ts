@@ -16,15 +16,12 @@ export const clusterRoleBindings = defineResource<ClusterRoleBinding>({
   columns: bindingColumns,
   strategy: {
     defaults: (binding) => defaultBinding(binding),
-    prepareForCreate: (binding) => binding,
-    prepareForUpdate: (next) => next,
     validateCreate,
     validateUpdate(next, old) {
       const errors = [...validateCreate(next), ...validateObjectMetaUpdate(next.metadata, old.metadata)];
       if (!sameValue(next.roleRef, old.roleRef)) errors.push(invalid('roleRef', next.roleRef, 'cannot change roleRef'));
       return errors;
     },
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });

@@ -17,12 +17,8 @@ export const clusterRoles = defineResource<ClusterRole>({
   namespaced: false,
   schema: 'io.k8s.api.rbac.v1.ClusterRole',
   strategy: {
-    defaults: (role) => role,
-    prepareForCreate: (role) => role,
-    prepareForUpdate: (next) => next,
     validateCreate: validateRole,
     validateUpdate: (next, old) => [...validateRole(next), ...validateObjectMetaUpdate(next.metadata, old.metadata)],
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });

@@ -1,6 +1,5 @@
-import { nameIsPathSegment } from '../core/object-meta.ts';
+import { needed, oneOf, validateDnsSubdomain, validateFields, validatePathSegment } from '../field-checks.ts';
 import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { mapShared } from '../core/strategy-parts.ts';
 import type { PolicyRule, RoleRef, Subject } from '../types.ts';
 
@@ -62,14 +61,11 @@ function defaultSubject(subject: Subject): Subject {
 
 /** Kubernetes: rbac validation, ValidateRoleBinding and ValidateClusterRoleBinding without the metadata. */
 export function validateBinding(binding: Binding, namespaced: boolean, errors: FieldError[]): void {
-  const roleRef: Partial<RoleRef> = binding.roleRef ?? {};
-  if (roleRef.apiGroup !== rbacGroup)
-    errors.push(notSupported('roleRef.apiGroup', roleRef.apiGroup ?? '', [rbacGroup]));
-  const kinds = namespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'];
-  if (!kinds.includes(roleRef.kind ?? '')) errors.push(notSupported('roleRef.kind', roleRef.kind ?? '', kinds));
-  if (!roleRef.name) errors.push(required('roleRef.name'));
-  else
-    for (const text of nameIsPathSegment(roleRef.name, false)) errors.push(invalid('roleRef.name', roleRef.name, text));
+  validateFields<Partial<RoleRef>>(binding.roleRef ?? {}, 'roleRef', errors, {
+    apiGroup: oneOf([rbacGroup]),
+    kind: oneOf(namespaced ? ['Role', 'ClusterRole'] : ['ClusterRole']),
+    name: needed(validatePathSegment),
+  });
   binding.subjects?.forEach((subject, index) => validateSubject(subject, namespaced, `subjects[${index}]`, errors));
 }
 
@@ -79,8 +75,7 @@ function validateSubject(subject: Subject, namespaced: boolean, path: string, er
   if (name === '') errors.push(required(`${path}.name`));
   switch (kind) {
     case 'ServiceAccount':
-      if (name !== '')
-        for (const text of dns1123SubdomainErrors(name)) errors.push(invalid(`${path}.name`, name, text));
+      if (name !== '') validateDnsSubdomain(name, `${path}.name`, errors);
       if (apiGroup !== '') errors.push(notSupported(`${path}.apiGroup`, apiGroup, ['']));
       if (!namespaced && !subject.namespace) errors.push(required(`${path}.namespace`));
       break;

@@ -12,12 +12,8 @@ export const roles = defineResource<Role>({
   namespaced: true,
   schema: 'io.k8s.api.rbac.v1.Role',
   strategy: {
-    defaults: (role) => role,
-    prepareForCreate: (role) => role,
-    prepareForUpdate: (next) => next,
     validateCreate: validateRole,
     validateUpdate: (next, old) => [...validateRole(next), ...validateObjectMetaUpdate(next.metadata, old.metadata)],
-    allowUnconditionalUpdate: true,
     allowCreateOnUpdate: true,
   },
 });

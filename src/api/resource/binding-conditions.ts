@@ -1,4 +1,4 @@
-import { validateLabelName } from '../core/object-meta.ts';
+import { validateQualifiedName } from '../field-checks.ts';
 import { duplicate, invalid, type FieldError } from '../field-error.ts';
 import { validateList } from './validate-lists.ts';
 
@@ -17,7 +17,7 @@ export function validateBindingConditions(holder: BindingConditions, path: strin
   const { bindingConditions: wanted = [], bindingFailureConditions: failures = [] } = holder;
   const wantedPath = `${path}.bindingConditions`;
   const failuresPath = `${path}.bindingFailureConditions`;
-  const validateName = (name: string, at: string) => validateLabelName(name, at, errors);
+  const validateName = (name: string, at: string) => validateQualifiedName(name, at, errors);
   validateList(wanted, conditionCountMax, wantedPath, errors, validateName);
   validateList(failures, conditionCountMax, failuresPath, errors, validateName);
   wanted.forEach((condition, index) => {

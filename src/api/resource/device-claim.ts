@@ -1,7 +1,16 @@
 import { mapShared } from '../core/strategy-parts.ts';
-import { validateLabelName } from '../core/object-meta.ts';
+import {
+  each,
+  needed,
+  oneOf,
+  unlessEmpty,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validateLabelValue,
+  validateQualifiedName,
+} from '../field-checks.ts';
 import { invalid, notSupported, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import type {
   DeviceClaim,
   DeviceConstraint,
@@ -13,7 +22,7 @@ import type {
 } from '../types.ts';
 import { validateList, validateSet } from './validate-lists.ts';
 import { configCountMax, validateDeviceConfiguration, validateDeviceSelectors } from './device-configuration.ts';
-import { validateFullyQualifiedKey, validateLabelLikeName, validateLabelValue } from './device-names.ts';
+import { validateFullyQualifiedKey } from './device-names.ts';
 
 const requestCountMax = 32;
 const constraintCountMax = 32;
@@ -88,7 +97,7 @@ export function validateClaimSpec(spec: ResourceClaimSpec, path: string, errors:
 
 function validateRequest(request: DeviceRequest, path: string, errors: FieldError[]): void {
   const { name, exactly, firstAvailable = [] } = request;
-  validateLabelLikeName(name, `${path}.name`, errors);
+  validateDnsLabel(name, `${path}.name`, errors);
   const hasAlternatives = firstAvailable.length > 0;
   if (!hasAlternatives && !exactly) {
     errors.push(required(path, 'exactly one of `exactly` or `firstAvailable` is required'));
@@ -106,7 +115,7 @@ function validateRequest(request: DeviceRequest, path: string, errors: FieldErro
       errors,
       (item) => item.name ?? '',
       (item, itemPath) => {
-        validateLabelLikeName(item.name, `${itemPath}.name`, errors);
+        validateDnsLabel(item.name, `${itemPath}.name`, errors);
         validateAmount(item, itemPath, errors);
       },
     );
@@ -115,11 +124,8 @@ function validateRequest(request: DeviceRequest, path: string, errors: FieldErro
 
 /** Kubernetes: resource validation, validateExactDeviceRequest and validateDeviceSubRequest. */
 function validateAmount(request: ExactDeviceRequest | DeviceSubRequest, path: string, errors: FieldError[]): void {
-  const { deviceClassName, allocationMode = '', count = 0 } = request;
-  if (!deviceClassName) errors.push(required(`${path}.deviceClassName`));
-  else
-    for (const text of dns1123SubdomainErrors(deviceClassName))
-      errors.push(invalid(`${path}.deviceClassName`, deviceClassName, text));
+  const { allocationMode = '', count = 0 } = request;
+  validateFields(request, path, errors, { deviceClassName: needed(validateDnsSubdomain) });
   validateDeviceSelectors(request.selectors ?? [], `${path}.selectors`, errors);
   if (allocationMode === 'All') {
     if (count !== 0) errors.push(invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'"));
@@ -128,28 +134,20 @@ function validateAmount(request: ExactDeviceRequest | DeviceSubRequest, path: st
   } else {
     errors.push(notSupported(`${path}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   }
-  request.tolerations?.forEach((toleration, index) =>
-    validateToleration(toleration, `${path}.tolerations[${index}]`, errors),
-  );
+  validateFields(request, path, errors, { tolerations: each(validateToleration) });
 }
 
 /** Kubernetes: resource validation, validateDeviceToleration. */
-function validateToleration(
-  { key, operator, value = '', effect }: DeviceToleration,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (key) validateLabelName(key, `${path}.key`, errors);
-  if (operator === 'Exists') {
-    if (value !== '') errors.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
-  } else if (operator === 'Equal') {
-    validateLabelValue(value, `${path}.value`, errors);
-  } else if (!operator) {
-    errors.push(required(`${path}.operator`));
-  } else {
-    errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']));
-  }
-  if (effect && !taintEffects.includes(effect)) errors.push(notSupported(`${path}.effect`, effect, taintEffects));
+function validateToleration(toleration: DeviceToleration, path: string, errors: FieldError[]): void {
+  const { operator, value } = toleration;
+  validateFields(toleration, path, errors, {
+    key: unlessEmpty(validateQualifiedName),
+    operator: needed(oneOf(['Equal', 'Exists'])),
+  });
+  if (operator === 'Equal') validateLabelValue(value, `${path}.value`, errors);
+  if (operator === 'Exists' && value)
+    errors.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
+  validateFields(toleration, path, errors, { effect: unlessEmpty(oneOf(taintEffects)) });
 }
 
 function validateConstraint(
@@ -193,7 +191,7 @@ export function validateRequestRef(name: string, names: RequestNames, path: stri
     errors.push(invalid(path, name, requestRefText));
     return;
   }
-  for (const part of parts) validateLabelLikeName(part, path, errors);
+  for (const part of parts) validateDnsLabel(part, path, errors);
   const [request = '', alternative] = parts;
   const alternatives = names.get(request);
   const isKnown = alternatives !== undefined && (alternative === undefined || alternatives.has(alternative));

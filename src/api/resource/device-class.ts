@@ -32,8 +32,6 @@ export const deviceClasses = defineResource<DeviceClass>({
       validateSpec(next.spec, old.spec, errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -1,7 +1,8 @@
 import { utf8Length } from '../core/object-meta.ts';
 import { validateDriverName } from '../core/persistent-volume-sources.ts';
+import { validateDnsSubdomain } from '../field-checks.ts';
 import { invalid, required, tooLong, type FieldError } from '../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, labelValueErrors, regexText } from '../names.ts';
+import { regexText } from '../names.ts';
 
 const poolNameLengthMax = 253;
 const identifierLengthMax = 32;
@@ -12,11 +13,6 @@ const identifier = new RegExp(`^${identifierPattern}$`);
 const normalizedUid = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
 const anyUid = /^(urn:uuid:|\{)?[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}\}?$/i;
 
-/** Checks the name of a request, device or counter. */
-export function validateLabelLikeName(name: string | undefined, path: string, errors: FieldError[]): void {
-  for (const text of dns1123LabelErrors(name ?? '')) errors.push(invalid(path, name ?? '', text));
-}
-
 /** Checks a pool name: subdomains joined by slashes. Kubernetes: resource validation, validatePoolName. */
 export function validatePoolName(name: string | undefined, path: string, errors: FieldError[]): void {
   if (!name) {
@@ -24,8 +20,7 @@ export function validatePoolName(name: string | undefined, path: string, errors:
     return;
   }
   if (name.length > poolNameLengthMax) errors.push(tooLong(path, poolNameLengthMax));
-  for (const part of name.split('/'))
-    for (const text of dns1123SubdomainErrors(part)) errors.push(invalid(path, part, text));
+  for (const part of name.split('/')) validateDnsSubdomain(part, path, errors);
 }
 
 /**
@@ -63,9 +58,4 @@ export function validateUid(uid: string, path: string, errors: FieldError[]): vo
     ? 'uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters'
     : `error validating uid: ${[32, 36, 38, 45].includes(uid.length) ? 'invalid UUID format' : `invalid UUID length: ${uid.length}`}`;
   errors.push(invalid(path, uid, text));
-}
-
-/** Checks the value of a label. */
-export function validateLabelValue(value: string, path: string, errors: FieldError[]): void {
-  for (const text of labelValueErrors(value)) errors.push(invalid(path, value, text));
 }

@@ -1,15 +1,22 @@
 import { sameValue } from '../core/equality.ts';
-import { validateLabelName } from '../core/object-meta.ts';
 import { validateNodeSelector } from '../core/persistent-volume-spec.ts';
 import { utf8Length } from '../core/object-meta.ts';
 import { mapShared } from '../core/strategy-parts.ts';
-import { forbidden, invalid, notSupported, required, tooLong, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
+import {
+  needed,
+  oneOf,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateFields,
+  validateLabelValue,
+  validateQualifiedName,
+} from '../field-checks.ts';
+import { forbidden, invalid, required, tooLong, type FieldError } from '../field-error.ts';
 import type { Device, DeviceAttribute, DeviceCounterConsumption, DeviceTaint } from '../types.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import { validateList, validateMap, validateSet } from './validate-lists.ts';
 import { taintEffects } from './device-claim.ts';
-import { validateLabelLikeName, validateLabelValue, validateQualifiedKey } from './device-names.ts';
+import { validateQualifiedKey } from './device-names.ts';
 import { validateRequestPolicy } from './request-policy.ts';
 
 const partCountMax = 32;
@@ -66,7 +73,7 @@ export function validateDevice(
   path: string,
   errors: FieldError[],
 ): void {
-  validateLabelLikeName(device.name, `${path}.name`, errors);
+  validateDnsLabel(device.name, `${path}.name`, errors);
   const { attributes = {}, capacity = {}, taints = [] } = device;
   const partCount = Object.keys(attributes).length + Object.keys(capacity).length;
   if (partCount > partCountMax)
@@ -147,11 +154,12 @@ function validateVersion(text: string, path: string, errors: FieldError[]): void
   validateText(text, path, errors);
 }
 
-function validateTaint({ key, value, effect }: DeviceTaint, path: string, errors: FieldError[]): void {
-  validateLabelName(key ?? '', `${path}.key`, errors);
-  if (value) validateLabelValue(value, `${path}.value`, errors);
-  if (!effect) errors.push(required(`${path}.effect`));
-  else if (!taintEffects.includes(effect)) errors.push(notSupported(`${path}.effect`, effect, taintEffects));
+function validateTaint(taint: DeviceTaint, path: string, errors: FieldError[]): void {
+  validateFields(taint, path, errors, {
+    key: validateQualifiedName,
+    value: validateLabelValue,
+    effect: needed(oneOf(taintEffects)),
+  });
 }
 
 function validateConsumption(
@@ -160,9 +168,9 @@ function validateConsumption(
   errors: FieldError[],
 ): void {
   if (!counterSet) errors.push(required(`${path}.counterSet`));
-  else validateLabelLikeName(counterSet, `${path}.counterSet`, errors);
+  else validateDnsLabel(counterSet, `${path}.counterSet`, errors);
   if (Object.keys(counters).length === 0) errors.push(required(`${path}.counters`));
-  else validateMap(counters, counterCountMax, labelLengthMax, `${path}.counters`, errors, validateLabelLikeName);
+  else validateMap(counters, counterCountMax, labelLengthMax, `${path}.counters`, errors, validateDnsLabel);
 }
 
 /** Checks which nodes can use this device, if the slice lets each device define this. */
@@ -187,7 +195,7 @@ function validatePlace(
   if (nodeName === '') errors.push(invalid(`${path}.nodeName`, nodeName, 'must not be empty'));
   else if (nodeName !== undefined) {
     ways.push('`nodeName`');
-    for (const text of dns1123SubdomainErrors(nodeName)) errors.push(invalid(`${path}.nodeName`, nodeName, text));
+    validateDnsSubdomain(nodeName, `${path}.nodeName`, errors);
   }
   if (nodeSelector) {
     ways.push('`nodeSelector`');

@@ -4,7 +4,8 @@ import { formatIp, isMappedIpv4, parseCidr } from '../core/ip.ts';
 import { utf8Length, validateImmutable } from '../core/object-meta.ts';
 import { validateNodeSelector } from '../core/persistent-volume-spec.ts';
 import { validateDriverName } from '../core/persistent-volume-sources.ts';
-import { forbidden, invalid, notSupported, required, tooLong, tooMany, type FieldError } from '../field-error.ts';
+import { needed, oneOf, validateDnsLabel, validateFields } from '../field-checks.ts';
+import { forbidden, invalid, required, tooLong, tooMany, type FieldError } from '../field-error.ts';
 import type {
   AllocatedDeviceStatus,
   AllocationResult,
@@ -17,7 +18,7 @@ import { validateBindingConditions } from './binding-conditions.ts';
 import { validateList, validateSet } from './validate-lists.ts';
 import { type RequestNames, validateRequestRef, validateRequestRefs } from './device-claim.ts';
 import { configCountMax, validateDeviceConfiguration, validateRawObject } from './device-configuration.ts';
-import { validateLabelLikeName, validatePoolName, validateUid } from './device-names.ts';
+import { validatePoolName, validateUid } from './device-names.ts';
 
 const reservedForCountMax = 256;
 const resultCountMax = 32;
@@ -115,9 +116,7 @@ function validateAllocation(
     validateResult(result, names, at, errors),
   );
   validateList(devices.config ?? [], 2 * configCountMax, `${path}.devices.config`, errors, (config, at) => {
-    if (!config.source) errors.push(required(`${at}.source`));
-    else if (config.source !== 'FromClaim' && config.source !== 'FromClass')
-      errors.push(notSupported(`${at}.source`, config.source, ['FromClaim', 'FromClass']));
+    validateFields(config, at, errors, { source: needed(oneOf(['FromClaim', 'FromClass'])) });
     validateRequestRefs(config.requests ?? [], names, `${at}.requests`, errors);
     validateDeviceConfiguration(config, at, errors);
   });
@@ -139,7 +138,7 @@ function validateResult(
 function validateDeviceRef({ driver, pool, device }: DeviceRef, path: string, errors: FieldError[]): void {
   validateDriverName(driver, `${path}.driver`, errors);
   validatePoolName(pool, `${path}.pool`, errors);
-  validateLabelLikeName(device, `${path}.device`, errors);
+  validateDnsLabel(device, `${path}.device`, errors);
 }
 
 /** Kubernetes: resource validation, validateDeviceStatus. */

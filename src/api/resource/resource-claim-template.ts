@@ -22,8 +22,6 @@ export const resourceClaimTemplates = defineResource<ResourceClaimTemplate>({
   columns: [nameColumn, ageColumn],
   strategy: {
     defaults: defaultTemplate,
-    prepareForCreate: (template) => template,
-    prepareForUpdate: (next) => next,
     validateCreate: validateTemplate,
     validateUpdate(next, old) {
       const errors = validateTemplate(next);
@@ -31,8 +29,6 @@ export const resourceClaimTemplates = defineResource<ResourceClaimTemplate>({
       validateImmutable(next.spec, old.spec, 'spec', errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

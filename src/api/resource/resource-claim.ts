@@ -6,7 +6,7 @@ import {
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
 import { withMetadataForStatus } from '../core/status-metadata.ts';
-import { mapShared, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { mapShared, withFields, withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
 import type { FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { AllocationResult, ResourceClaimSpec, ResourceV1ResourceClaim } from '../types.ts';
@@ -46,8 +46,6 @@ export const resourceClaims = defineResource<ResourceV1ResourceClaim>({
       );
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -62,16 +60,12 @@ function defaultClaim(claim: ResourceV1ResourceClaim): ResourceV1ResourceClaim {
 }
 
 function defaultAllocation(allocation: AllocationResult): AllocationResult {
-  const { results } = allocation.devices ?? {};
-  const complete =
-    results &&
-    mapShared(results, (result) => {
-      const tolerations = result.tolerations && defaultTolerations(result.tolerations);
-      return tolerations === result.tolerations || !tolerations ? result : { ...result, tolerations };
-    });
-  return complete === results || !complete
-    ? allocation
-    : { ...allocation, devices: { ...allocation.devices, results: complete } };
+  const { devices } = allocation;
+  if (!devices?.results) return allocation;
+  const results = mapShared(devices.results, (result) =>
+    withFields(result, { tolerations: result.tolerations && defaultTolerations(result.tolerations) }),
+  );
+  return withFields(allocation, { devices: withFields(devices, { results }) });
 }
 
 /** Kubernetes: resource validation, ValidateResourceClaim. */

@@ -9,14 +9,14 @@ import {
 import { validateNodeSelector } from '../core/persistent-volume-spec.ts';
 import { validateDriverName } from '../core/persistent-volume-sources.ts';
 import { bumpGeneration, withGeneration } from '../core/strategy-parts.ts';
+import { atLeast, validateDnsLabel, validateDnsSubdomain, validateFields, validatePositive } from '../field-checks.ts';
 import { invalid, required, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { formatTime } from '../time.ts';
 import type { CounterSet, ResourcePool, ResourceSlice, ResourceSliceSpec } from '../types.ts';
 import { validateMap, validateSet } from './validate-lists.ts';
 import { validateDevice, withTaintTimes, withoutAlphaFields } from './device.ts';
-import { validateLabelLikeName, validatePoolName } from './device-names.ts';
+import { validatePoolName } from './device-names.ts';
 
 const deviceCountMax = 128;
 /** The most devices in a slice if one of them has taints or uses counters. */
@@ -66,8 +66,6 @@ export const resourceSlices = defineResource<ResourceSlice>({
       if (driver === driver.toLowerCase()) return [];
       return [`spec.driver: driver names should be lowercase; ${JSON.stringify(driver)} contains uppercase characters`];
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -120,15 +118,12 @@ function validateSpec(spec: ResourceSliceSpec, old: ResourceSliceSpec | undefine
   );
 }
 
-function validatePool(
-  { name, resourceSliceCount = 0, generation = 0 }: Partial<ResourcePool>,
-  path: string,
-  errors: FieldError[],
-): void {
-  validatePoolName(name, `${path}.name`, errors);
-  if (resourceSliceCount <= 0)
-    errors.push(invalid(`${path}.resourceSliceCount`, resourceSliceCount, 'must be greater than zero'));
-  if (generation < 0) errors.push(invalid(`${path}.generation`, generation, 'must be greater than or equal to zero'));
+function validatePool(pool: Partial<ResourcePool>, path: string, errors: FieldError[]): void {
+  validateFields(pool, path, errors, {
+    name: validatePoolName,
+    resourceSliceCount: validatePositive,
+    generation: atLeast(0, 'must be greater than or equal to zero'),
+  });
 }
 
 /** Checks which nodes can use the devices. Exactly one of four fields must define this. */
@@ -141,7 +136,7 @@ function validatePlace(
     errors.push(invalid('spec.nodeName', nodeName, 'must be either unset or set to a non-empty string'));
   } else if (nodeName !== undefined) {
     ways.push('`nodeName`');
-    for (const text of dns1123SubdomainErrors(nodeName)) errors.push(invalid('spec.nodeName', nodeName, text));
+    validateDnsSubdomain(nodeName, 'spec.nodeName', errors);
   }
   if (nodeSelector) {
     ways.push('`nodeSelector`');
@@ -164,7 +159,7 @@ function validatePlace(
 
 function validateCounterSet({ name, counters = {} }: CounterSet, path: string, errors: FieldError[]): void {
   if (!name) errors.push(required(`${path}.name`));
-  else validateLabelLikeName(name, `${path}.name`, errors);
+  else validateDnsLabel(name, `${path}.name`, errors);
   if (Object.keys(counters).length === 0) errors.push(required(`${path}.counters`));
-  else validateMap(counters, counterCountMax, labelLengthMax, `${path}.counters`, errors, validateLabelLikeName);
+  else validateMap(counters, counterCountMax, labelLengthMax, `${path}.counters`, errors, validateDnsLabel);
 }

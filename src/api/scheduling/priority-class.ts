@@ -5,8 +5,10 @@ import {
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
+import { validatePreemptionPolicy } from '../core/pod-spec/scheduling.ts';
 import { withGeneration } from '../core/strategy-parts.ts';
-import { forbidden, notSupported, required, type FieldError } from '../field-error.ts';
+import { optional, validateFields } from '../field-checks.ts';
+import { forbidden, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { PriorityClass } from '../types.ts';
 
@@ -56,8 +58,6 @@ export const priorityClasses = defineResource<PriorityClass>({
       validateImmutable(next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy', errors);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -79,7 +79,7 @@ function validateCreate(priorityClass: PriorityClass): FieldError[] {
   } else if (value > userPriorityMax) {
     errors.push(forbidden('value', `maximum allowed value of a user defined priority is ${userPriorityMax}`));
   }
-  validatePreemptionPolicy(priorityClass.preemptionPolicy, 'preemptionPolicy', errors);
+  validateFields(priorityClass, '', errors, { preemptionPolicy: optional(validatePreemptionPolicy) });
   return errors;
 }
 
@@ -88,12 +88,4 @@ function systemProblem({ metadata: { name }, value = 0, globalDefault = false }:
   if (known === undefined) return `${name} is not a known system priority class`;
   if (value !== known) return `value of ${name} PriorityClass must be ${known}`;
   return globalDefault ? `globalDefault of ${name} PriorityClass must be false` : undefined;
-}
-
-/** Kubernetes: core validation, ValidatePreemptionPolicy. */
-function validatePreemptionPolicy(policy: string | undefined, path: string, errors: FieldError[]): void {
-  if (policy === undefined) return;
-  if (policy === '') errors.push(required(path));
-  else if (policy !== 'PreemptLowerPriority' && policy !== 'Never')
-    errors.push(notSupported(path, policy, ['PreemptLowerPriority', 'Never']));
 }

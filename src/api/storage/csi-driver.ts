@@ -7,6 +7,7 @@ import {
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
 import { bumpGeneration } from '../core/strategy-parts.ts';
+import { atLeast, oneOf, optional, validateFields } from '../field-checks.ts';
 import { duplicate, invalid, notSupported, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { CSIDriver, CSIDriverSpec, TokenRequest } from '../types.ts';
@@ -102,7 +103,6 @@ export const csiDrivers = defineResource<CSIDriver>({
       return asks && !sameValue(spec.tokenRequests, old?.spec.tokenRequests) ? [tokenWarning] : [];
     },
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -127,19 +127,15 @@ function validateSpec(spec: CSIDriverSpec, errors: FieldError[]): void {
   if (spec.attachRequired === undefined) errors.push(required('spec.attachedRequired'));
   if (spec.podInfoOnMount === undefined) errors.push(required('spec.podInfoOnMount'));
   if (spec.storageCapacity === undefined) errors.push(required('spec.storageCapacity'));
-  const { fsGroupPolicy, nodeAllocatableUpdatePeriodSeconds: period } = spec;
-  if (fsGroupPolicy !== undefined && !groupPolicies.includes(fsGroupPolicy))
-    errors.push(notSupported('spec.fsGroupPolicy', fsGroupPolicy, groupPolicies));
+  validateFields(spec, 'spec', errors, { fsGroupPolicy: optional(oneOf(groupPolicies)) });
   validateTokenRequests(spec.tokenRequests ?? [], 'spec.tokenRequests', errors);
   for (const mode of spec.volumeLifecycleModes ?? []) {
     if (!lifecycleModes.includes(mode)) errors.push(notSupported('spec.volumeLifecycleModes', mode, lifecycleModes));
   }
   if (spec.seLinuxMount === undefined) errors.push(required('spec.seLinuxMount'));
-  if (period !== undefined && period < 10) {
-    errors.push(
-      invalid('spec.nodeAllocatableUpdatePeriodSeconds', period, 'must be greater than or equal to 10 seconds'),
-    );
-  }
+  validateFields(spec, 'spec', errors, {
+    nodeAllocatableUpdatePeriodSeconds: optional(atLeast(10, 'must be greater than or equal to 10 seconds')),
+  });
   if (spec.serviceAccountTokenInSecrets !== undefined && (spec.tokenRequests ?? []).length === 0) {
     const text = 'serviceAccountTokenInSecrets is set but no tokenRequests are specified';
     errors.push(invalid('spec.serviceAccountTokenInSecrets', spec.serviceAccountTokenInSecrets, text));

@@ -1,8 +1,8 @@
 import { defineResource } from '../core/define.ts';
-import { nameIsDnsSubdomain, validateImmutable, validateNonNegative, validateObjectMeta } from '../core/object-meta.ts';
+import { nameIsDnsSubdomain, validateImmutable, validateObjectMeta } from '../core/object-meta.ts';
 import { validateDriverName } from '../core/persistent-volume-sources.ts';
+import { validateNonNegative, validateQualifiedName } from '../field-checks.ts';
 import { duplicate, invalid, required, type FieldError } from '../field-error.ts';
-import { qualifiedNameErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { CSINode, CSINodeDriver } from '../types.ts';
 
@@ -22,8 +22,6 @@ export const csiNodes = defineResource<CSINode>({
   ],
   strategy: {
     defaults: (node) => (node.spec?.drivers ? node : { ...node, spec: { ...node.spec, drivers: [] } }),
-    prepareForCreate: (node) => node,
-    prepareForUpdate: (next) => next,
     validateCreate: validateCsiNode,
     validateUpdate(next, old) {
       const errors = validateCsiNode(next);
@@ -36,7 +34,6 @@ export const csiNodes = defineResource<CSINode>({
       return errors;
     },
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -64,6 +61,6 @@ function validateDriver(driver: CSINodeDriver, names: Set<string>, path: string,
   topologyKeys.forEach((key, index) => {
     if (key === '') errors.push(required(path));
     if (topologyKeys.indexOf(key) < index) errors.push(duplicate(path, key));
-    for (const text of qualifiedNameErrors(key)) errors.push(invalid(path, key, text));
+    validateQualifiedName(key, path, errors);
   });
 }

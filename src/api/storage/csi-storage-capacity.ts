@@ -1,16 +1,14 @@
 import { defineResource } from '../core/define.ts';
-import { sameValue } from '../core/equality.ts';
 import { nodeSelectorWarnings } from '../core/node-label-warnings.ts';
 import {
-  immutableFieldText,
   nameIsDnsSubdomain,
-  notNegativeText,
+  validateImmutable,
   validateLabelSelector,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
+import { notNegativeText, validateDnsSubdomain } from '../field-checks.ts';
 import { invalid, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { defaultColumns } from '../printers/columns.ts';
 import { isQuantity, parseQuantity } from '../quantity.ts';
 import type { CSIStorageCapacity } from '../types.ts';
@@ -24,17 +22,12 @@ export const csiStorageCapacities = defineResource<CSIStorageCapacity>({
   schema: 'io.k8s.api.storage.v1.CSIStorageCapacity',
   columns: defaultColumns,
   strategy: {
-    defaults: (capacity) => capacity,
-    prepareForCreate: (capacity) => capacity,
-    prepareForUpdate: (next) => next,
     validateCreate: validateCapacity,
     validateUpdate(next, old) {
       const errors = validateCapacity(next);
       for (const error of validateObjectMetaUpdate(next.metadata, old.metadata)) errors.push(error);
-      if (!sameValue(next.nodeTopology, old.nodeTopology))
-        errors.push(invalid('nodeTopology', next.nodeTopology ?? null, immutableFieldText));
-      if (next.storageClassName !== old.storageClassName)
-        errors.push(invalid('storageClassName', next.storageClassName ?? '', immutableFieldText));
+      validateImmutable(next.nodeTopology, old.nodeTopology, 'nodeTopology', errors);
+      validateImmutable(next.storageClassName, old.storageClassName, 'storageClassName', errors, '');
       return errors;
     },
     warnings({ nodeTopology }) {
@@ -43,7 +36,6 @@ export const csiStorageCapacities = defineResource<CSIStorageCapacity>({
       return warnings;
     },
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -56,8 +48,7 @@ function validateCapacity({
 }: CSIStorageCapacity): FieldError[] {
   const errors = validateObjectMeta(metadata, true, nameIsDnsSubdomain);
   if (nodeTopology) validateLabelSelector(nodeTopology, 'nodeTopology', errors);
-  for (const text of dns1123SubdomainErrors(storageClassName))
-    errors.push(invalid('storageClassName', storageClassName, text));
+  validateDnsSubdomain(storageClassName, 'storageClassName', errors);
   if (capacity !== undefined && isQuantity(capacity) && parseQuantity(capacity).nanos < 0n)
     errors.push(invalid('capacity', capacity, notNegativeText));
   return errors;

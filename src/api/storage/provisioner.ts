@@ -1,6 +1,6 @@
 import { utf8Length } from '../core/object-meta.ts';
+import { validateQualifiedName } from '../field-checks.ts';
 import { invalid, required, tooLong, type FieldError } from '../field-error.ts';
-import { qualifiedNameErrors } from '../names.ts';
 
 /** The largest total size of all keys and values, in bytes. */
 const parametersBytesMax = 256 * 1024;
@@ -9,7 +9,7 @@ const parametersCountMax = 512;
 /** Checks the name of a driver or provisioner. Kubernetes: storage validation, validateProvisioner. */
 export function validateProvisioner(name: string | undefined, path: string, errors: FieldError[]): void {
   if (!name) errors.push(required(path));
-  else for (const text of qualifiedNameErrors(name.toLowerCase())) errors.push(invalid(path, name.toLowerCase(), text));
+  else validateQualifiedName(name.toLowerCase(), path, errors);
 }
 
 /** Checks the parameters for a provisioner. Kubernetes: storage validation, validateParameters. */

@@ -4,11 +4,12 @@ import { deprecatedNodeLabels } from '../core/node-label-warnings.ts';
 import {
   nameIsDnsSubdomain,
   validateImmutable,
-  validateLabelName,
   validateObjectMeta,
   validateObjectMetaUpdate,
 } from '../core/object-meta.ts';
-import { duplicate, notSupported, required, type FieldError } from '../field-error.ts';
+import { withFields } from '../core/strategy-parts.ts';
+import { oneOf, optional, unlessEmpty, validateFields, validateQualifiedName } from '../field-checks.ts';
+import { duplicate, required, type FieldError } from '../field-error.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type { StorageClass, TopologySelectorTerm } from '../types.ts';
 import { validateParameters, validateProvisioner } from './provisioner.ts';
@@ -60,17 +61,11 @@ export const storageClasses = defineResource<StorageClass>({
     ageColumn,
   ],
   strategy: {
-    defaults(storageClass) {
-      const { reclaimPolicy, volumeBindingMode } = storageClass;
-      if (reclaimPolicy !== undefined && volumeBindingMode !== undefined) return storageClass;
-      return {
-        ...storageClass,
-        reclaimPolicy: reclaimPolicy ?? 'Delete',
-        volumeBindingMode: volumeBindingMode ?? 'Immediate',
-      };
-    },
-    prepareForCreate: (storageClass) => storageClass,
-    prepareForUpdate: (next) => next,
+    defaults: (storageClass) =>
+      withFields(storageClass, {
+        reclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
+        volumeBindingMode: storageClass.volumeBindingMode ?? 'Immediate',
+      }),
     validateCreate: validateStorageClass,
     validateUpdate(next, old) {
       const errors = validateStorageClass(next);
@@ -92,23 +87,19 @@ export const storageClasses = defineResource<StorageClass>({
       );
       return warnings;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 
 /** Kubernetes: storage validation, ValidateStorageClass. */
 function validateStorageClass(storageClass: StorageClass): FieldError[] {
   const errors = validateObjectMeta(storageClass.metadata, false, nameIsDnsSubdomain);
-  validateProvisioner(storageClass.provisioner, 'provisioner', errors);
-  validateParameters(storageClass.parameters ?? {}, 'parameters', errors);
-  const { reclaimPolicy, volumeBindingMode } = storageClass;
-  if (reclaimPolicy && reclaimPolicy !== 'Delete' && reclaimPolicy !== 'Retain')
-    errors.push(notSupported('reclaimPolicy', reclaimPolicy, ['Delete', 'Retain']));
-  if (volumeBindingMode === undefined) errors.push(required('volumeBindingMode'));
-  else if (volumeBindingMode !== 'Immediate' && volumeBindingMode !== 'WaitForFirstConsumer') {
-    errors.push(notSupported('volumeBindingMode', volumeBindingMode, ['Immediate', 'WaitForFirstConsumer']));
-  }
+  validateFields(storageClass, '', errors, {
+    provisioner: validateProvisioner,
+    parameters: optional(validateParameters),
+    reclaimPolicy: unlessEmpty(oneOf(['Delete', 'Retain'])),
+    volumeBindingMode: optional(oneOf(['Immediate', 'WaitForFirstConsumer'])),
+  });
+  if (storageClass.volumeBindingMode === undefined) errors.push(required('volumeBindingMode'));
   validateTopologies(storageClass.allowedTopologies ?? [], errors);
   return errors;
 }
@@ -138,7 +129,7 @@ function validateTerm(
     values.forEach((value, valueIndex) => {
       if (values.indexOf(value) < valueIndex) errors.push(duplicate(`${at}.values[${valueIndex}]`, value));
     });
-    validateLabelName(key, `${at}.key`, errors);
+    validateQualifiedName(key, `${at}.key`, errors);
     if (valuesOf.has(key)) errors.push(duplicate(`${at}.key`, key));
     valuesOf.set(key, [...new Set(values)].sort());
   });

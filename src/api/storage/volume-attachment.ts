@@ -4,8 +4,8 @@ import { validateDriverName } from '../core/persistent-volume-sources.ts';
 import { defaultVolumeParts, validateVolumeSpec } from '../core/persistent-volume-spec.ts';
 import { withMetadataForStatus } from '../core/status-metadata.ts';
 import { withSpecOf, withStatusOf } from '../core/strategy-parts.ts';
+import { validateDnsSubdomain } from '../field-checks.ts';
 import { forbidden, invalid, required, tooLong, type FieldError } from '../field-error.ts';
-import { dns1123SubdomainErrors } from '../names.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import type {
   VolumeAttachment,
@@ -52,7 +52,6 @@ export const volumeAttachments = defineResource<VolumeAttachment>({
     prepareForStatusUpdate: (next, old) => withMetadataForStatus(withSpecOf(next, old), old),
     validateStatusUpdate: validateAttachmentUpdate,
     allowUnconditionalUpdate: false,
-    allowCreateOnUpdate: false,
   },
 });
 
@@ -77,13 +76,10 @@ function validateAttachment({ metadata, spec, status }: VolumeAttachment): Field
   const errors = validateObjectMeta(metadata, false, nameIsDnsSubdomain);
   validateDriverName(spec.attacher, 'spec.attacher', errors);
   validateSource(spec.source, errors);
-  for (const text of dns1123SubdomainErrors(spec.nodeName ?? ''))
-    errors.push(invalid('spec.nodeName', spec.nodeName ?? '', text));
+  validateDnsSubdomain(spec.nodeName, 'spec.nodeName', errors);
   if (status) validateStatus(status, errors);
   const name = spec.source.persistentVolumeName;
-  if (name !== undefined)
-    for (const text of dns1123SubdomainErrors(name))
-      errors.push(invalid('spec.source.persistentVolumeName', name, text));
+  if (name !== undefined) validateDnsSubdomain(name, 'spec.source.persistentVolumeName', errors);
   return errors;
 }
 

@@ -20,9 +20,6 @@ export const volumeAttributesClasses = defineResource<VolumeAttributesClass>({
     ageColumn,
   ],
   strategy: {
-    defaults: (attributes) => attributes,
-    prepareForCreate: (attributes) => attributes,
-    prepareForUpdate: (next) => next,
     validateCreate: validateAttributesClass,
     validateUpdate(next, old) {
       const errors = validateObjectMetaUpdate(next.metadata, old.metadata);
@@ -33,8 +30,6 @@ export const volumeAttributesClasses = defineResource<VolumeAttributesClass>({
       for (const error of validateAttributesClass(next)) errors.push(error);
       return errors;
     },
-    allowUnconditionalUpdate: true,
-    allowCreateOnUpdate: false,
   },
 });
 

@@ -1,6 +1,7 @@
 import { parseApiVersion } from '../../api-version.ts';
+import { validateKindName } from '../../field-checks.ts';
 import { type FieldError, invalid, required } from '../../field-error.ts';
-import { dns1035LabelErrors, maskTrailingDash, pathSegmentNameErrors } from '../../names.ts';
+import { maskTrailingDash, pathSegmentNameErrors } from '../../names.ts';
 import { DecodeError, decodeStrict } from '../../schema/decode.ts';
 import { schemaOf } from '../../schema/known-schemas.ts';
 import { validateObjectMeta } from '../../core/object-meta.ts';
@@ -166,11 +167,7 @@ function validateApiVersion(apiVersion: unknown, path: string, errors: FieldErro
 function validateKind(kind: unknown, path: string, errors: FieldError[]): void {
   if (typeof kind !== 'string') errors.push(invalid(path, kind, 'must be a string'));
   else if (kind === '') errors.push(invalid(path, kind, 'must not be empty'));
-  else {
-    const texts = dns1035LabelErrors(kind.toLowerCase());
-    if (texts.length > 0)
-      errors.push(invalid(path, kind, `may have mixed case, but should otherwise match: ${texts.join(',')}`));
-  }
+  else validateKindName(kind, path, errors);
 }
 
 function child(path: string, key: string): string {

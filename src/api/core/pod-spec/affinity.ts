@@ -1,5 +1,10 @@
+import {
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateLabelValue,
+  validateQualifiedName,
+} from '../../field-checks.ts';
 import { forbidden, invalid, required, type FieldError } from '../../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors, labelValueErrors } from '../../names.ts';
 import type {
   Affinity,
   LabelSelector,
@@ -8,7 +13,7 @@ import type {
   PodAffinityTerm,
   WeightedPodAffinityTerm,
 } from '../../types.ts';
-import { validateLabelName, validateLabelSelector } from '../object-meta.ts';
+import { validateLabelSelector } from '../object-meta.ts';
 
 const requiredField = 'requiredDuringSchedulingIgnoredDuringExecution';
 const preferredField = 'preferredDuringSchedulingIgnoredDuringExecution';
@@ -85,10 +90,10 @@ function validateNodeRequirement(
     default:
       errors.push(invalid(`${path}.operator`, requirement.operator ?? '', 'not a valid selector operator'));
   }
-  validateLabelName(requirement.key ?? '', `${path}.key`, errors);
+  validateQualifiedName(requirement.key ?? '', `${path}.key`, errors);
   if (!checkValues) return;
   values.forEach((value, index) => {
-    for (const text of labelValueErrors(value)) errors.push(invalid(`${path}.values[${index}]`, value, text));
+    validateLabelValue(value, `${path}.values[${index}]`, errors);
   });
 }
 
@@ -107,7 +112,7 @@ function validateNodeField(requirement: NodeSelectorRequirement, path: string, e
     return;
   }
   values.forEach((value, index) => {
-    for (const text of dns1123SubdomainErrors(value)) errors.push(invalid(`${path}.values[${index}]`, value, text));
+    validateDnsSubdomain(value, `${path}.values[${index}]`, errors);
   });
 }
 
@@ -115,8 +120,7 @@ function validateNodeField(requirement: NodeSelectorRequirement, path: string, e
 function validatePodTerm(term: PodAffinityTerm, path: string, errors: FieldError[]): void {
   if (term.labelSelector) validateLabelSelector(term.labelSelector, `${path}.labelSelector`, errors);
   if (term.namespaceSelector) validateLabelSelector(term.namespaceSelector, `${path}.namespaceSelector`, errors);
-  for (const name of term.namespaces ?? [])
-    for (const text of dns1123LabelErrors(name)) errors.push(invalid(`${path}.namespace`, name, text));
+  for (const name of term.namespaces ?? []) validateDnsLabel(name, `${path}.namespace`, errors);
   validateKeys(term.matchLabelKeys, term.labelSelector, `${path}.matchLabelKeys`, errors);
   validateKeys(term.mismatchLabelKeys, term.labelSelector, `${path}.mismatchLabelKeys`, errors);
   term.matchLabelKeys?.forEach((key, index) => {
@@ -126,7 +130,7 @@ function validatePodTerm(term: PodAffinityTerm, path: string, errors: FieldError
       );
   });
   if (!term.topologyKey) errors.push(required(`${path}.topologyKey`, 'can not be empty'));
-  validateLabelName(term.topologyKey ?? '', `${path}.topologyKey`, errors);
+  validateQualifiedName(term.topologyKey ?? '', `${path}.topologyKey`, errors);
 }
 
 function validateKeys(
@@ -140,5 +144,5 @@ function validateKeys(
     errors.push(forbidden(path, 'must not be specified when labelSelector is not set'));
     return;
   }
-  keys.forEach((key, index) => validateLabelName(key, `${path}[${index}]`, errors));
+  keys.forEach((key, index) => validateQualifiedName(key, `${path}[${index}]`, errors));
 }

@@ -1,10 +1,10 @@
-import { duplicate, forbidden, invalid, notSupported, required, type FieldError } from '../../field-error.ts';
-import { dns1123LabelErrors } from '../../names.ts';
+import { needed, oneOf, validateDnsLabel } from '../../field-checks.ts';
+import { duplicate, forbidden, invalid, required, type FieldError } from '../../field-error.ts';
 import type { Container, ContainerResizePolicy, EphemeralContainer, PodSpec, Volume } from '../../types.ts';
 import { validateEnv, validateEnvFrom } from './env.ts';
 import { validateDevices, validateMounts } from './mounts.ts';
 import { validateContainerPorts, validateLifecycle, validateLivenessProbe, validateReadinessProbe } from './probes.ts';
-import { pullPolicies } from './pull-policy.ts';
+import { validatePullPolicy } from './pull-policy.ts';
 import { validateContainerClaims } from './resource-claims.ts';
 import { validateResources } from './requirements.ts';
 import { validateInitRestartRules, validateRestartRules } from './restart-rules.ts';
@@ -114,38 +114,34 @@ function validateContainer(
   errors: FieldError[],
 ): void {
   if (!container.name) errors.push(required(`${path}.name`));
-  else
-    for (const text of dns1123LabelErrors(container.name)) errors.push(invalid(`${path}.name`, container.name, text));
+  else validateDnsLabel(container.name, `${path}.name`, errors);
   if (!container.image) errors.push(required(`${path}.image`));
-  const messagePolicy = container.terminationMessagePolicy;
-  if (!messagePolicy) errors.push(required(`${path}.terminationMessagePolicy`));
-  else if (messagePolicy !== 'File' && messagePolicy !== 'FallbackToLogsOnError') {
-    errors.push(notSupported(`${path}.terminationMessagePolicy`, messagePolicy, ['File', 'FallbackToLogsOnError']));
-  }
-  validatePart(container.ports, `${path}.ports`, errors, validateContainerPorts);
-  validatePart(container.env, `${path}.env`, errors, validateEnv);
-  validatePart(container.envFrom, `${path}.envFrom`, errors, validateEnvFrom);
+  validateMessagePolicy(container.terminationMessagePolicy, `${path}.terminationMessagePolicy`, errors);
+  validatePart(container.ports, path, 'ports', errors, validateContainerPorts);
+  validatePart(container.env, path, 'env', errors, validateEnv);
+  validatePart(container.envFrom, path, 'envFrom', errors, validateEnvFrom);
   if (container.volumeMounts) validateMounts(container, volumes, `${path}.volumeMounts`, errors);
   if (container.volumeDevices) validateDevices(container, volumes, `${path}.volumeDevices`, errors);
-  const pullPolicy = container.imagePullPolicy;
-  if (!pullPolicy) errors.push(required(`${path}.imagePullPolicy`));
-  else if (!pullPolicies.includes(pullPolicy))
-    errors.push(notSupported(`${path}.imagePullPolicy`, pullPolicy, pullPolicies));
-  validatePart(container.resources, `${path}.resources`, errors, validateResources);
+  validatePullPolicy(container.imagePullPolicy, `${path}.imagePullPolicy`, errors);
+  validatePart(container.resources, path, 'resources', errors, validateResources);
   if (container.resources?.claims)
     validateContainerClaims(container.resources.claims, spec.resourceClaims, `${path}.resources.claims`, errors);
   if (container.resizePolicy)
     validateResizePolicy(container.resizePolicy, spec.restartPolicy, `${path}.resizePolicy`, errors);
-  validatePart(container.securityContext, `${path}.securityContext`, errors, validateSecurityContext);
+  validatePart(container.securityContext, path, 'securityContext', errors, validateSecurityContext);
 }
+
+const validateMessagePolicy = needed(oneOf(['File', 'FallbackToLogsOnError']));
+const validateResizedResource = needed(oneOf(['cpu', 'memory']));
+const validateResizeRestart = needed(oneOf(['NotRequired', 'RestartContainer']));
 
 /** Checks probes and hooks, which only containers that keep running can have. */
 function validateRunning(container: Container, spec: PodSpec, path: string, errors: FieldError[]): void {
   if (container.lifecycle)
     validateLifecycle(container.lifecycle, spec.terminationGracePeriodSeconds, `${path}.lifecycle`, errors);
-  validatePart(container.livenessProbe, `${path}.livenessProbe`, errors, validateLivenessProbe);
-  validatePart(container.readinessProbe, `${path}.readinessProbe`, errors, validateReadinessProbe);
-  validatePart(container.startupProbe, `${path}.startupProbe`, errors, validateLivenessProbe);
+  validatePart(container.livenessProbe, path, 'livenessProbe', errors, validateLivenessProbe);
+  validatePart(container.readinessProbe, path, 'readinessProbe', errors, validateReadinessProbe);
+  validatePart(container.startupProbe, path, 'startupProbe', errors, validateLivenessProbe);
 }
 
 /** Reports host ports that two containers use. Kubernetes: core validation, AccumulateUniqueHostPorts. */
@@ -174,13 +170,8 @@ function validateResizePolicy(
   policies.forEach((policy, index) => {
     if (seen.has(policy.resourceName)) errors.push(duplicate(`${path}[${index}]`, policy.resourceName));
     seen.add(policy.resourceName);
-    if (!policy.resourceName) errors.push(required(path));
-    else if (policy.resourceName !== 'cpu' && policy.resourceName !== 'memory')
-      errors.push(notSupported(path, policy.resourceName, ['cpu', 'memory']));
-    if (!policy.restartPolicy) errors.push(required(path));
-    else if (policy.restartPolicy !== 'NotRequired' && policy.restartPolicy !== 'RestartContainer') {
-      errors.push(notSupported(path, policy.restartPolicy, ['NotRequired', 'RestartContainer']));
-    }
+    validateResizedResource(policy.resourceName, path, errors);
+    validateResizeRestart(policy.restartPolicy, path, errors);
     if (restartPolicy === 'Never' && policy.restartPolicy !== 'NotRequired') {
       errors.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
     }

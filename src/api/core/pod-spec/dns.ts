@@ -1,5 +1,6 @@
+import { validateDnsSubdomain } from '../../field-checks.ts';
 import { invalid, required, type FieldError } from '../../field-error.ts';
-import { dns1123SubdomainErrors, regexText, subdomainLengthMax } from '../../names.ts';
+import { regexText, subdomainLengthMax } from '../../names.ts';
 import type { HostAlias, PodDNSConfig } from '../../types.ts';
 import { validateIp } from '../ip.ts';
 
@@ -62,8 +63,7 @@ export function validateHostAliases(aliases: readonly HostAlias[], path: string,
   aliases.forEach((alias, index) => {
     validateIp(alias.ip ?? '', `${path}[${index}].ip`, errors);
     alias.hostnames?.forEach((hostname, nameIndex) => {
-      for (const text of dns1123SubdomainErrors(hostname))
-        errors.push(invalid(`${path}[${index}].hostnames[${nameIndex}]`, hostname, text));
+      validateDnsSubdomain(hostname, `${path}[${index}].hostnames[${nameIndex}]`, errors);
     });
   });
 }

@@ -1,12 +1,14 @@
-import { invalid, notSupported, required, type FieldError } from '../../field-error.ts';
 import {
-  configMapKeyErrors,
-  dns1123LabelErrors,
-  dns1123SubdomainErrors,
-  environmentNameErrors,
-  maskTrailingDash,
-  qualifiedNameErrors,
-} from '../../names.ts';
+  needed,
+  validateConfigMapKey,
+  validateDnsLabel,
+  validateDnsSubdomain,
+  validateEnvironmentName,
+  validateFields,
+  validateQualifiedName,
+} from '../../field-checks.ts';
+import { invalid, notSupported, required, type FieldError } from '../../field-error.ts';
+import { dns1123SubdomainErrors, maskTrailingDash } from '../../names.ts';
 import type {
   ConfigMapKeySelector,
   EnvFromSource,
@@ -16,6 +18,7 @@ import type {
   ObjectFieldSelector,
   ResourceFieldSelector,
 } from '../../types.ts';
+import { validateNoBacksteps } from './file-paths.ts';
 
 const envFieldPaths = [
   'metadata.name',
@@ -59,8 +62,7 @@ export function validateEnv(variables: readonly EnvVar[], path: string, errors: 
     const variable = variables[index] as EnvVar;
     const at = `${path}[${index}]`;
     if (!variable.name) errors.push(required(`${at}.name`));
-    else
-      for (const text of environmentNameErrors(variable.name)) errors.push(invalid(`${at}.name`, variable.name, text));
+    else validateEnvironmentName(variable.name, `${at}.name`, errors);
     if (variable.valueFrom) validateValueFrom(variable.valueFrom, variable.value, `${at}.valueFrom`, errors);
   }
 }
@@ -101,17 +103,12 @@ function validateValueFrom(source: EnvVarSource, value: string | undefined, path
 }
 
 /** Kubernetes: core validation, validateFileKeySelector. */
-function validateFileKeyRef(
-  { key = '', volumeName = '', path: file = '' }: Partial<FileKeySelector>,
-  path: string,
-  errors: FieldError[],
-): void {
-  if (key === '') errors.push(required(`${path}.key`));
-  else for (const text of environmentNameErrors(key)) errors.push(invalid(`${path}.key`, key, text));
-  if (volumeName === '') errors.push(required(`${path}.volumeName`));
-  else for (const text of dns1123LabelErrors(volumeName)) errors.push(invalid(`${path}.volumeName`, volumeName, text));
-  if (file === '') errors.push(required(`${path}.path`));
-  else if (file.split('/').includes('..')) errors.push(invalid(`${path}.path`, file, "must not contain '..'"));
+function validateFileKeyRef(ref: Partial<FileKeySelector>, path: string, errors: FieldError[]): void {
+  validateFields(ref, path, errors, {
+    key: needed(validateEnvironmentName),
+    volumeName: needed(validateDnsLabel),
+    path: needed(validateNoBacksteps),
+  });
 }
 
 /** Kubernetes: core validation, validateObjectFieldSelector. */
@@ -162,7 +159,7 @@ export function validateFieldRef(
 }
 
 function pushNameErrors(name: string, path: string, errors: FieldError[]): void {
-  for (const text of qualifiedNameErrors(name)) errors.push(invalid(path, name, text));
+  validateQualifiedName(name, path, errors);
 }
 
 /** Kubernetes: core validation, validateContainerResourceFieldSelector. */
@@ -199,19 +196,16 @@ function validateDivisor({ resource, divisor }: ResourceFieldSelector, path: str
 
 /** Kubernetes: core validation, validateConfigMapKeySelector and validateSecretKeySelector. */
 function validateKeyRef(ref: ConfigMapKeySelector, path: string, errors: FieldError[]): void {
-  const name = ref.name ?? '';
-  for (const text of dns1123SubdomainErrors(name)) errors.push(invalid(`${path}.name`, name, text));
+  validateDnsSubdomain(ref.name, `${path}.name`, errors);
   if (!ref.key) errors.push(required(`${path}.key`));
-  else for (const text of configMapKeyErrors(ref.key)) errors.push(invalid(`${path}.key`, ref.key, text));
+  else validateConfigMapKey(ref.key, `${path}.key`, errors);
 }
 
 /** Kubernetes: core validation, ValidateEnvFrom. */
 export function validateEnvFrom(sources: readonly EnvFromSource[], path: string, errors: FieldError[]): void {
   sources.forEach((source, index) => {
     const at = `${path}[${index}]`;
-    if (source.prefix)
-      for (const text of environmentNameErrors(source.prefix))
-        errors.push(invalid(`${at}.prefix`, source.prefix, text));
+    if (source.prefix) validateEnvironmentName(source.prefix, `${at}.prefix`, errors);
     let count = 0;
     for (const kind of ['configMapRef', 'secretRef'] as const) {
       const ref = source[kind];

@@ -1,6 +1,6 @@
 import { forbidden, invalid, notSupported, required, type FieldError } from '../../field-error.ts';
 import type { Container, Volume, VolumeDevice, VolumeMount } from '../../types.ts';
-import { validateDescendingPath } from './volumes.ts';
+import { validateDescendingPath } from './file-paths.ts';
 
 const propagations = ['Bidirectional', 'HostToContainer', 'None'];
 

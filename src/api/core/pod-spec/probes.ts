@@ -1,8 +1,8 @@
-import { forbidden, invalid, notSupported, required, type FieldError } from '../../field-error.ts';
-import { httpHeaderNameErrors, portNameErrors, portNumberErrors } from '../../names.ts';
+import { oneOf, validateNonNegative, validatePortName, validatePortNumber } from '../../field-checks.ts';
+import { duplicate, forbidden, invalid, required, type FieldError } from '../../field-error.ts';
+import { httpHeaderNameErrors, portNameErrors } from '../../names.ts';
 import type { ContainerPort, HTTPGetAction, Lifecycle, LifecycleHandler, Probe } from '../../types.ts';
-import { portProtocols } from '../endpoints.ts';
-import { validateNonNegative } from '../object-meta.ts';
+import { validateProtocol } from '../endpoints.ts';
 
 const onlyOneHandler = 'may not specify more than 1 handler type';
 
@@ -77,22 +77,20 @@ function validateHandler(handler: Handler, graceSeconds: number | undefined, pat
   if (count === 0) errors.push(required(path, 'must specify a handler type'));
 }
 
+const validateScheme = oneOf(['HTTP', 'HTTPS']);
+
 function validateHttpGet(action: HTTPGetAction, path: string, errors: FieldError[]): void {
   if (!action.path) errors.push(required(`${path}.path`));
   validatePortNumberOrName(action.port, `${path}.port`, errors);
-  if (action.scheme !== 'HTTP' && action.scheme !== 'HTTPS')
-    errors.push(notSupported(`${path}.scheme`, action.scheme ?? '', ['HTTP', 'HTTPS']));
-  for (const header of action.httpHeaders ?? []) {
-    for (const text of httpHeaderNameErrors(header.name ?? ''))
-      errors.push(invalid(`${path}.httpHeaders`, header.name, text));
-  }
+  validateScheme(action.scheme, `${path}.scheme`, errors);
+  for (const { name } of action.httpHeaders ?? [])
+    for (const text of httpHeaderNameErrors(name ?? '')) errors.push(invalid(`${path}.httpHeaders`, name, text));
 }
 
 /** Kubernetes: core validation, ValidatePortNumOrName. */
 export function validatePortNumberOrName(port: number | string | undefined, path: string, errors: FieldError[]): void {
-  const value = port ?? 0;
-  const texts = typeof value === 'number' ? portNumberErrors(value) : portNameErrors(value);
-  for (const text of texts) errors.push(invalid(path, value, text));
+  if (typeof port === 'string') validatePortName(port, path, errors);
+  else validatePortNumber(port, path, errors);
 }
 
 /** Kubernetes: core validation, validateContainerPorts. */
@@ -103,18 +101,12 @@ export function validateContainerPorts(ports: readonly ContainerPort[], path: st
     if (port.name) {
       const texts = portNameErrors(port.name);
       for (const text of texts) errors.push(invalid(`${at}.name`, port.name, text));
-      if (texts.length === 0 && names.has(port.name))
-        errors.push({ type: 'Duplicate', field: `${at}.name`, value: port.name, detail: '' });
+      if (texts.length === 0 && names.has(port.name)) errors.push(duplicate(`${at}.name`, port.name));
       names.add(port.name);
     }
     if (!port.containerPort) errors.push(required(`${at}.containerPort`));
-    else
-      for (const text of portNumberErrors(port.containerPort))
-        errors.push(invalid(`${at}.containerPort`, port.containerPort, text));
-    if (port.hostPort)
-      for (const text of portNumberErrors(port.hostPort)) errors.push(invalid(`${at}.hostPort`, port.hostPort, text));
-    if (!port.protocol) errors.push(required(`${at}.protocol`));
-    else if (!portProtocols.includes(port.protocol))
-      errors.push(notSupported(`${at}.protocol`, port.protocol, portProtocols));
+    else validatePortNumber(port.containerPort, `${at}.containerPort`, errors);
+    if (port.hostPort) validatePortNumber(port.hostPort, `${at}.hostPort`, errors);
+    validateProtocol(port.protocol, `${at}.protocol`, errors);
   });
 }

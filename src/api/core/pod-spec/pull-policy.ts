@@ -1,2 +1,4 @@
-/** The image pull policies. */
-export const pullPolicies: readonly string[] = ['Always', 'IfNotPresent', 'Never'];
+import { needed, oneOf } from '../../field-checks.ts';
+
+/** Kubernetes: core validation, validatePullPolicy. */
+export const validatePullPolicy = needed(oneOf(['Always', 'IfNotPresent', 'Never']));

@@ -1,7 +1,7 @@
+import { notNegativeText } from '../../field-checks.ts';
 import { forbidden, invalid, required, type FieldError } from '../../field-error.ts';
 import { compareQuantities, isQuantity, parseQuantity } from '../../quantity.ts';
 import type { ResourceRequirements } from '../../types.ts';
-import { notNegativeText } from '../object-meta.ts';
 import { isHugePages, isIntegerResource, mayOvercommit, validateContainerResourceName } from '../resource-names.ts';
 
 export { isNativeResource } from '../resource-names.ts';

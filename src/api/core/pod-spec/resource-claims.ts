@@ -1,5 +1,5 @@
+import { optional, validateDnsLabel, validateDnsSubdomain, validateFields } from '../../field-checks.ts';
 import { duplicate, invalid, required, type FieldError } from '../../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../names.ts';
 import type { PodResourceClaim, ResourceClaim } from '../../types.ts';
 
 /** Checks the resource claims of a pod. Kubernetes: core validation, validatePodResourceClaims. */
@@ -10,7 +10,7 @@ export function validatePodClaims(claims: readonly PodResourceClaim[], path: str
     const { name = '', resourceClaimName, resourceClaimTemplateName } = claim;
     if (name === '') errors.push(required(`${at}.name`));
     else if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
-    else for (const text of dns1123LabelErrors(name)) errors.push(invalid(`${at}.name`, name, text));
+    else validateDnsLabel(name, `${at}.name`, errors);
     names.add(name);
     if (resourceClaimName !== undefined && resourceClaimTemplateName !== undefined) {
       errors.push(
@@ -24,11 +24,10 @@ export function validatePodClaims(claims: readonly PodResourceClaim[], path: str
     if (resourceClaimName === undefined && resourceClaimTemplateName === undefined) {
       errors.push(invalid(at, goClaim(claim), 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`'));
     }
-    for (const field of ['resourceClaimName', 'resourceClaimTemplateName'] as const) {
-      const value = claim[field];
-      if (value !== undefined)
-        for (const text of dns1123SubdomainErrors(value)) errors.push(invalid(`${at}.${field}`, value, text));
-    }
+    validateFields(claim, at, errors, {
+      resourceClaimName: optional(validateDnsSubdomain),
+      resourceClaimTemplateName: optional(validateDnsSubdomain),
+    });
   });
 }
 
@@ -60,8 +59,7 @@ export function validateContainerClaims(
       errors.push(duplicate(at, name)); // the container already uses the whole claim
     } else {
       const key = request === '' ? name : `${name}/${request}`;
-      if (request !== '')
-        for (const text of dns1123LabelErrors(request)) errors.push(invalid(`${at}.request`, request, text));
+      if (request !== '') validateDnsLabel(request, `${at}.request`, errors);
       if (keys.has(key)) errors.push(duplicate(at, key));
       else if (request === '')
         for (const other of keys) if (other.startsWith(`${name}/`)) errors.push(duplicate(at, name));

@@ -1,17 +1,23 @@
-import { duplicate, forbidden, invalid, notSupported, required, type FieldError } from '../../field-error.ts';
+import {
+  needed,
+  oneOf,
+  optional,
+  validateFields,
+  validatePositive,
+  validateQualifiedName,
+} from '../../field-checks.ts';
+import { duplicate, forbidden, invalid, notSupported, type FieldError } from '../../field-error.ts';
 import { labelValueErrors, qualifiedNameErrors } from '../../names.ts';
 import type { PodReadinessGate, PodSchedulingGate, Toleration, TopologySpreadConstraint } from '../../types.ts';
-import { validateLabelName, validateLabelSelector } from '../object-meta.ts';
+import { validateLabelSelector } from '../object-meta.ts';
 import { validateTaintEffect } from '../taint-effect.ts';
-
-const notPositiveText = 'must be greater than zero';
 
 /** Kubernetes: core validation, ValidateTolerations. */
 export function validateTolerations(tolerations: readonly Toleration[], path: string, errors: FieldError[]): void {
   tolerations.forEach((toleration, index) => {
     const at = `${path}[${index}]`;
     const { key = '', operator = '', value = '', effect = '' } = toleration;
-    if (key !== '') validateLabelName(key, `${at}.key`, errors);
+    if (key !== '') validateQualifiedName(key, `${at}.key`, errors);
     else if (operator !== 'Exists') {
       errors.push(
         invalid(
@@ -33,7 +39,7 @@ export function validateTolerations(tolerations: readonly Toleration[], path: st
     } else {
       errors.push(notSupported(`${at}.operator`, operator, ['Equal', 'Exists']));
     }
-    validateTaintEffect(effect, true, `${at}.effect`, errors);
+    if (effect !== '') validateTaintEffect(effect, `${at}.effect`, errors);
   });
 }
 
@@ -45,19 +51,19 @@ export function validateTopologySpread(
 ): void {
   constraints.forEach((constraint, index) => {
     const at = `${path}[${index}]`;
-    const { maxSkew = 0, topologyKey = '', whenUnsatisfiable = '', minDomains, labelSelector } = constraint;
-    if (maxSkew <= 0) errors.push(invalid(`${at}.maxSkew`, maxSkew, notPositiveText));
-    if (topologyKey === '') errors.push(required(`${at}.topologyKey`, 'can not be empty'));
-    if (whenUnsatisfiable !== 'DoNotSchedule' && whenUnsatisfiable !== 'ScheduleAnyway') {
-      errors.push(notSupported(`${at}.whenUnsatisfiable`, whenUnsatisfiable, ['DoNotSchedule', 'ScheduleAnyway']));
-    }
+    const { topologyKey = '', whenUnsatisfiable = '', minDomains, labelSelector } = constraint;
+    validateFields(constraint, at, errors, {
+      maxSkew: validatePositive,
+      topologyKey: needed(undefined, 'can not be empty'),
+      whenUnsatisfiable: oneOf(['DoNotSchedule', 'ScheduleAnyway']),
+    });
     const isRepeated = constraints
       .slice(index + 1)
       .some((other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable);
     if (isRepeated)
       errors.push(duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, `{${topologyKey}, ${whenUnsatisfiable}}`));
     if (minDomains !== undefined) {
-      if (minDomains <= 0) errors.push(invalid(`${at}.minDomains`, minDomains, notPositiveText));
+      validatePositive(minDomains, `${at}.minDomains`, errors);
       if (whenUnsatisfiable !== 'DoNotSchedule') {
         errors.push(
           invalid(
@@ -68,11 +74,8 @@ export function validateTopologySpread(
         );
       }
     }
-    for (const policy of ['nodeAffinityPolicy', 'nodeTaintsPolicy'] as const) {
-      const value = constraint[policy];
-      if (value !== undefined && value !== 'Honor' && value !== 'Ignore')
-        errors.push(notSupported(`${at}.${policy}`, value, ['Honor', 'Ignore']));
-    }
+    const policy = optional(oneOf(['Honor', 'Ignore']));
+    validateFields(constraint, at, errors, { nodeAffinityPolicy: policy, nodeTaintsPolicy: policy });
     validateMatchLabelKeys(constraint, at, errors);
     if (labelSelector) validateLabelSelector(labelSelector, `${at}.labelSelector`, errors);
   });
@@ -93,7 +96,7 @@ function validateMatchLabelKeys(
     errors.push(forbidden(`${path}.matchLabelKeys`, 'must not be specified when labelSelector is not set'));
     return;
   }
-  matchLabelKeys.forEach((key, index) => validateLabelName(key, `${path}.matchLabelKeys[${index}]`, errors));
+  matchLabelKeys.forEach((key, index) => validateQualifiedName(key, `${path}.matchLabelKeys[${index}]`, errors));
   const seen = new Set(Object.keys(labelSelector.matchLabels ?? {}));
   for (const { key } of labelSelector.matchExpressions ?? []) {
     const index = matchLabelKeys.lastIndexOf(key);
@@ -120,3 +123,6 @@ export function validateSchedulingGates(gates: readonly PodSchedulingGate[], pat
     seen.add(gate.name);
   });
 }
+
+/** Kubernetes: core validation, ValidatePreemptionPolicy. */
+export const validatePreemptionPolicy = needed(oneOf(['PreemptLowerPriority', 'Never']));

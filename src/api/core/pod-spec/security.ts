@@ -1,6 +1,7 @@
+import { between, each, needed, oneOf, validateFields } from '../../field-checks.ts';
 import { duplicate, invalid, notSupported, required, type FieldError } from '../../field-error.ts';
 import type { PodSecurityContext, PodSpec, SeccompProfile, SecurityContext } from '../../types.ts';
-import { validateDescendingPath } from './volumes.ts';
+import { validateDescendingPath } from './file-paths.ts';
 import { validateWindowsOptions } from './windows-options.ts';
 
 const idText = 'must be between 0 and 2147483647, inclusive';
@@ -9,9 +10,9 @@ const sysctlText =
   'must have at most 253 characters and match regex ^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
 const seccompTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 
-function validateId(id: number | undefined, path: string, errors: FieldError[]): void {
-  if (id !== undefined && (id < 0 || id > 0x7fff_ffff)) errors.push(invalid(path, id, idText));
-}
+const validateId = between(0, 0x7fff_ffff, idText);
+const validateIds = each(validateId);
+const validateChangePolicy = oneOf(['Always', 'OnRootMismatch']);
 
 /** Kubernetes: core validation, validatePodSpecSecurityContext. */
 export function validatePodSecurity(
@@ -23,9 +24,7 @@ export function validatePodSecurity(
   validateId(context.fsGroup, `${path}.fsGroup`, errors);
   validateId(context.runAsUser, `${path}.runAsUser`, errors);
   validateId(context.runAsGroup, `${path}.runAsGroup`, errors);
-  context.supplementalGroups?.forEach((group, index) =>
-    validateId(group, `${path}.supplementalGroups[${index}]`, errors),
-  );
+  if (context.supplementalGroups) validateIds(context.supplementalGroups, `${path}.supplementalGroups`, errors);
   if (spec.shareProcessNamespace === true && spec.hostPID === true) {
     errors.push(
       invalid(`${path}.shareProcessNamespace`, true, 'ShareProcessNamespace and HostPID cannot both be enabled'),
@@ -40,14 +39,8 @@ export function validatePodSecurity(
     else if (names.has(sysctl.name)) errors.push(duplicate(at, sysctl.name));
     names.add(sysctl.name);
   });
-  const { fsGroupChangePolicy } = context;
-  if (
-    fsGroupChangePolicy !== undefined &&
-    fsGroupChangePolicy !== 'Always' &&
-    fsGroupChangePolicy !== 'OnRootMismatch'
-  ) {
-    errors.push(notSupported(`${path}.fsGroupChangePolicy`, fsGroupChangePolicy, ['Always', 'OnRootMismatch']));
-  }
+  if (context.fsGroupChangePolicy !== undefined)
+    validateChangePolicy(context.fsGroupChangePolicy, `${path}.fsGroupChangePolicy`, errors);
   validateSeccomp(context.seccompProfile, `${path}.seccompProfile`, errors);
   if (context.windowsOptions) validateWindowsOptions(context.windowsOptions, `${path}.windowsOptions`, errors);
 }
@@ -78,8 +71,9 @@ function validateEscalation(context: SecurityContext, path: string, errors: Fiel
 /** Kubernetes: core validation, validateSeccompProfileField. */
 function validateSeccomp(profile: SeccompProfile | undefined, path: string, errors: FieldError[]): void {
   if (!profile) return;
-  if (!profile.type) errors.push(required(`${path}.type`, 'type is required when seccompProfile is set'));
-  else if (!seccompTypes.includes(profile.type)) errors.push(notSupported(`${path}.type`, profile.type, seccompTypes));
+  validateFields(profile, path, errors, {
+    type: needed(oneOf(seccompTypes), 'type is required when seccompProfile is set'),
+  });
   const { localhostProfile } = profile;
   if (profile.type === 'Localhost') {
     if (localhostProfile === undefined)

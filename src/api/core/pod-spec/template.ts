@@ -1,4 +1,4 @@
-import { forbidden, invalid, type FieldError } from '../../field-error.ts';
+import { forbidden, invalid, notSupported, type FieldError } from '../../field-error.ts';
 import { annotationPodDeletionCost } from '../../labels.ts';
 import type { PodSpec, PodTemplateSpec } from '../../types.ts';
 import { validateAnnotations, validateLabels } from '../object-meta.ts';
@@ -17,6 +17,15 @@ export function validatePodTemplateSpec(template: PodTemplateSpec, path: string,
   validatePodSpec(template.spec ?? emptySpec, `${path}.spec`, errors, false);
   if (template.spec?.ephemeralContainers?.length)
     errors.push(forbidden(`${path}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'));
+}
+
+/** The pods of a controller that keeps them running always restart, and have no deadline. */
+export function validateRunsForever({ spec }: PodTemplateSpec, kind: string, errors: FieldError[]): void {
+  const path = 'spec.template.spec';
+  if (spec?.restartPolicy !== 'Always')
+    errors.push(notSupported(`${path}.restartPolicy`, spec?.restartPolicy ?? '', ['Always']));
+  if (spec?.activeDeadlineSeconds !== undefined)
+    errors.push(forbidden(`${path}.activeDeadlineSeconds`, `activeDeadlineSeconds in ${kind} is not Supported`));
 }
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';

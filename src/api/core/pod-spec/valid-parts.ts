@@ -6,15 +6,16 @@ import type { FieldError } from '../../field-error.ts';
  */
 const validParts = new WeakSet<object>();
 
-/** Checks a part if it exists and is not known to be valid. */
+/** Checks a part if it exists and is not known to be valid. Most parts are absent, so their path is made only here. */
 export function validatePart<T extends object>(
   part: T | null | undefined,
-  path: string,
+  parentPath: string,
+  field: string,
   errors: FieldError[],
   check: (part: T, path: string, errors: FieldError[]) => void,
 ): void {
   if (part === undefined || part === null || validParts.has(part)) return;
   const countBefore = errors.length;
-  check(part, path, errors);
+  check(part, `${parentPath}.${field}`, errors);
   if (errors.length === countBefore && Object.isFrozen(part)) validParts.add(part);
 }

@@ -1,5 +1,5 @@
-import { forbidden, invalid, notSupported, required, tooLong, type FieldError } from '../../field-error.ts';
-import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../names.ts';
+import { between, needed, oneOf, validateDnsLabel, validateDnsSubdomain } from '../../field-checks.ts';
+import { forbidden, invalid, required, tooLong, type FieldError } from '../../field-error.ts';
 import type { Container, PodSpec, Volume } from '../../types.ts';
 import { validateLabels } from '../object-meta.ts';
 import { validateAffinity } from './affinity.ts';
@@ -10,6 +10,7 @@ import { validatePodResources } from './pod-resources.ts';
 import { validatePodClaims } from './resource-claims.ts';
 import { validateResources } from './requirements.ts';
 import {
+  validatePreemptionPolicy,
   validateReadinessGates,
   validateSchedulingGates,
   validateTolerations,
@@ -57,68 +58,44 @@ function validateAll(spec: PodSpec, path: string, errors: FieldError[], isPod: b
   validateVolumesAndContainers(spec, path, errors, isPod);
   validatePodResources(spec, `${path}.resources`, errors);
   if (spec.hostNetwork === true) validateHostNetworkPorts(spec, path, errors, isPod);
-  validateOneOf(spec.restartPolicy, restartPolicies, `${path}.restartPolicy`, errors);
-  validateOneOf(spec.dnsPolicy, dnsPolicies, `${path}.dnsPolicy`, errors);
+  validateRestartPolicy(spec.restartPolicy, `${path}.restartPolicy`, errors);
+  validateDnsPolicy(spec.dnsPolicy, `${path}.dnsPolicy`, errors);
   if (spec.nodeSelector) validateLabels(spec.nodeSelector, `${path}.nodeSelector`, errors);
   if (spec.securityContext) validatePodSecurity(spec.securityContext, spec, `${path}.securityContext`, errors);
   spec.imagePullSecrets?.forEach((secret, index) => {
     if (Object.keys(secret).some((key) => key !== 'name'))
       errors.push(invalid(`${path}.imagePullSecrets[${index}]`, secret, 'only name may be set'));
   });
-  validatePart(spec.affinity, `${path}.affinity`, errors, validateAffinity);
+  validatePart(spec.affinity, path, 'affinity', errors, validateAffinity);
   if (spec.dnsConfig || spec.dnsPolicy === 'None')
     validateDnsConfig(spec.dnsConfig, spec.dnsPolicy, `${path}.dnsConfig`, errors);
-  validatePart(spec.readinessGates, `${path}.readinessGates`, errors, validateReadinessGates);
-  validatePart(spec.schedulingGates, `${path}.schedulingGates`, errors, validateSchedulingGates);
-  validatePart(spec.topologySpreadConstraints, `${path}.topologySpreadConstraints`, errors, validateTopologySpread);
+  validatePart(spec.readinessGates, path, 'readinessGates', errors, validateReadinessGates);
+  validatePart(spec.schedulingGates, path, 'schedulingGates', errors, validateSchedulingGates);
+  validatePart(spec.topologySpreadConstraints, path, 'topologySpreadConstraints', errors, validateTopologySpread);
   validateHostProcess(spec, path, errors);
   validateHostUsers(spec, path, errors);
   validateHostnameOverride(spec, `${path}.hostnameOverride`, errors);
-  if (spec.serviceAccountName)
-    pushAll(
-      dns1123SubdomainErrors(spec.serviceAccountName),
-      `${path}.serviceAccountName`,
-      spec.serviceAccountName,
-      errors,
-    );
-  if (spec.nodeName) pushAll(dns1123SubdomainErrors(spec.nodeName), `${path}.nodeName`, spec.nodeName, errors);
-  const deadline = spec.activeDeadlineSeconds;
-  if (deadline !== undefined && (deadline < 1 || deadline > int32Max)) {
-    errors.push(invalid(`${path}.activeDeadlineSeconds`, deadline, `must be between 1 and ${int32Max}, inclusive`));
-  }
-  if (spec.hostname) pushAll(dns1123LabelErrors(spec.hostname), `${path}.hostname`, spec.hostname, errors);
-  if (spec.subdomain) pushAll(dns1123LabelErrors(spec.subdomain), `${path}.subdomain`, spec.subdomain, errors);
-  validatePart(spec.tolerations, `${path}.tolerations`, errors, validateTolerations);
-  validatePart(spec.hostAliases, `${path}.hostAliases`, errors, validateHostAliases);
-  if (spec.priorityClassName)
-    pushAll(
-      dns1123SubdomainErrors(spec.priorityClassName),
-      `${path}.priorityClassName`,
-      spec.priorityClassName,
-      errors,
-    );
+  if (spec.serviceAccountName) validateDnsSubdomain(spec.serviceAccountName, `${path}.serviceAccountName`, errors);
+  if (spec.nodeName) validateDnsSubdomain(spec.nodeName, `${path}.nodeName`, errors);
+  if (spec.activeDeadlineSeconds !== undefined)
+    validateDeadline(spec.activeDeadlineSeconds, `${path}.activeDeadlineSeconds`, errors);
+  if (spec.hostname) validateDnsLabel(spec.hostname, `${path}.hostname`, errors);
+  if (spec.subdomain) validateDnsLabel(spec.subdomain, `${path}.subdomain`, errors);
+  validatePart(spec.tolerations, path, 'tolerations', errors, validateTolerations);
+  validatePart(spec.hostAliases, path, 'hostAliases', errors, validateHostAliases);
+  if (spec.priorityClassName) validateDnsSubdomain(spec.priorityClassName, `${path}.priorityClassName`, errors);
   if (spec.runtimeClassName !== undefined)
-    pushAll(dns1123SubdomainErrors(spec.runtimeClassName), `${path}.runtimeClassName`, spec.runtimeClassName, errors);
+    validateDnsSubdomain(spec.runtimeClassName, `${path}.runtimeClassName`, errors);
   if (spec.preemptionPolicy !== undefined)
-    validateOneOf(spec.preemptionPolicy, ['PreemptLowerPriority', 'Never'], `${path}.preemptionPolicy`, errors);
+    validatePreemptionPolicy(spec.preemptionPolicy, `${path}.preemptionPolicy`, errors);
   if (spec.overhead) validateResources({ limits: spec.overhead }, `${path}.overhead`, errors);
   if (spec.os) validateOperatingSystem(spec, path, errors);
   validateFileVolumes(spec, path, errors);
 }
 
-function pushAll(texts: readonly string[], path: string, value: string, errors: FieldError[]): void {
-  for (const text of texts) errors.push(invalid(path, value, text));
-}
-
-function validateOneOf(
-  value: string | undefined,
-  supported: readonly string[],
-  path: string,
-  errors: FieldError[],
-): void {
-  if (!value) errors.push(required(path));
-  else if (!supported.includes(value)) errors.push(notSupported(path, value, supported));
-}
+const validateRestartPolicy = needed(oneOf(restartPolicies));
+const validateDnsPolicy = needed(oneOf(dnsPolicies));
+const validateDeadline = between(1, int32Max, `must be between 1 and ${int32Max}, inclusive`);
 
 function validateVolumesAndContainers(spec: PodSpec, path: string, errors: FieldError[], isPod: boolean): void {
   const {
@@ -192,7 +169,7 @@ function validateHostnameOverride(spec: PodSpec, path: string, errors: FieldErro
     errors.push(forbidden(path, 'may not be specified when setHostnameAsFQDN is true'));
   if (spec.hostNetwork === true) errors.push(forbidden(path, 'may not be specified when hostNetwork is true'));
   if (hostnameOverride.length > hostnameLengthMax) errors.push(tooLong(path, hostnameLengthMax));
-  pushAll(dns1123SubdomainErrors(hostnameOverride), path, hostnameOverride, errors);
+  validateDnsSubdomain(hostnameOverride, path, errors);
 }
 
 /** Variables from files need a volume of type emptyDir. Kubernetes: core validation, validateFileKeyRefVolumes. */

@@ -1,5 +1,5 @@
+import { validateDnsSubdomain } from '../../field-checks.ts';
 import { invalid, type FieldError } from '../../field-error.ts';
-import { dns1123SubdomainErrors } from '../../names.ts';
 import type { WindowsSecurityContextOptions } from '../../types.ts';
 
 const credentialSpecKibMax = 64;
@@ -17,9 +17,7 @@ export function validateWindowsOptions(
   errors: FieldError[],
 ): void {
   const { gmsaCredentialSpecName: specName, gmsaCredentialSpec: spec, runAsUserName } = options;
-  if (specName !== undefined)
-    for (const text of dns1123SubdomainErrors(specName))
-      errors.push(invalid(`${path}.gmsaCredentialSpecName`, specName, text));
+  if (specName !== undefined) validateDnsSubdomain(specName, `${path}.gmsaCredentialSpecName`, errors);
   if (spec === '')
     errors.push(invalid(`${path}.gmsaCredentialSpec`, spec, 'gmsaCredentialSpec cannot be an empty string'));
   else if (spec !== undefined && spec.length > credentialSpecKibMax * 1024) {
