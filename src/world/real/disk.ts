@@ -41,7 +41,7 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
     async readPart(relative, offset, bytesMax) {
       let file: FileHandle | undefined;
       try {
-        file = await open(absolute(relative));
+        file = await open(absolute(relative), 'r');
         const part = Buffer.allocUnsafeSlow(Math.max(0, Math.min(bytesMax, (await file.stat()).size - offset)));
         let length = 0;
         while (length < part.length) {
