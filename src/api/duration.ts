@@ -23,25 +23,30 @@ function unlessZero(count: number, unit: string): string {
   return count === 0 ? '' : `${count}${unit}`;
 }
 
-const unitMs: Readonly<Record<string, number>> = {
-  ns: 1e-6,
-  us: 1e-3,
-  µs: 1e-3,
-  μs: 1e-3,
-  ms: 1,
-  s: 1000,
-  m: 60_000,
-  h: 3_600_000,
+const unitNanos: Readonly<Record<string, bigint>> = {
+  ns: 1n,
+  us: 1000n,
+  µs: 1000n,
+  μs: 1000n,
+  ms: 1_000_000n,
+  s: 1_000_000_000n,
+  m: 60_000_000_000n,
+  h: 3_600_000_000_000n,
 };
 
-/** Parses a Go duration such as 1h30m into milliseconds. Returns NaN if it is invalid. Go: time.ParseDuration. */
+/** Parses a Go duration such as 1h30m or -1.5s into nanoseconds. undefined if it is invalid. Go: time.ParseDuration. */
+export function parseDurationNanos(text: string): bigint | undefined {
+  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/.exec(text);
+  if (match === null) return undefined;
+  let total = 0n;
+  for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(/(\d*)(?:\.(\d*))?([^\d.]+)/g))
+    total += (BigInt(whole + fraction) * (unitNanos[unit] ?? 0n)) / 10n ** BigInt(fraction.length);
+  return match[1] === '-' ? -total : total;
+}
+
+/** Parses a Go duration into milliseconds. Returns NaN if it is invalid. */
 export function parseDuration(text: string): number {
-  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+)$/.exec(text);
-  if (match === null) return text === '0' || text === '+0' || text === '-0' ? 0 : Number.NaN;
-  let ms = 0;
-  for (const [, count, unit] of (match[2] ?? '').matchAll(/([\d.]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g))
-    ms += Number(count) * (unitMs[unit ?? ''] ?? Number.NaN);
-  return match[1] === '-' ? -ms : ms;
+  return Number(parseDurationNanos(text)) / 1e6;
 }
 
 /** The error message for a text that parseDuration can't parse. Go: time.ParseDuration. */
@@ -54,8 +59,7 @@ export function durationProblem(text: string): string {
     rest = rest.slice(number.length);
     const unit = /^[^.\d]*/.exec(rest)?.[0] ?? '';
     if (unit === '') return `time: missing unit in duration ${quoted}`;
-    if (!/^(ns|us|\u00b5s|\u03bcs|ms|s|m|h)$/.test(unit))
-      return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
+    if (!Object.hasOwn(unitNanos, unit)) return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
     rest = rest.slice(unit.length);
   }
   return `time: invalid duration ${quoted}`;

@@ -1,4 +1,5 @@
 import type { StatusCause } from './types.ts';
+import { goJson } from './json-object.ts';
 import { StatusError } from './meta.ts';
 
 /** An error in one field. Kubernetes: apimachinery/pkg/util/validation/field. */
@@ -91,11 +92,7 @@ export function fieldErrorBody(error: FieldError): string {
 
 function formatValue(value: unknown): string {
   if (value === null || value === undefined) return 'null';
-  const text = JSON.stringify(value);
-  // Strings are quoted. Other values are encoded like in Go's encoding/json.
-  return typeof value === 'string'
-    ? text
-    : text.replace(/[<>&\u2028\u2029]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  return typeof value === 'string' ? JSON.stringify(value) : goJson(value);
 }
 
 /** Creates the error 422 Invalid with one cause for each field error. Kubernetes: apierrors.NewInvalid. */

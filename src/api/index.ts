@@ -7,6 +7,7 @@ export type * from './types.ts';
 export * from './duration.ts';
 export * from './encoding/index.ts';
 export * from './int-or-string.ts';
+export { isJsonObject, type JsonObject } from './json-object.ts';
 export * from './labels.ts';
 export * from './names.ts';
 export * from './object-ref.ts';

@@ -35,3 +35,8 @@ export function dateOfDays(days: number): { readonly year: number; readonly mont
     day: dayOfYear - Math.floor((153 * marchMonth + 2) / 5) + 1,
   };
 }
+
+/** True if the date exists. Month and day count from 1. */
+export function isDate(year: number, month: number, day: number): boolean {
+  return month >= 1 && month <= 12 && day >= 1 && daysOfDate(year, month, day) < daysOfDate(year, month + 1, 1);
+}

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { isQuantity, parseDuration } from '../../src/api/index.ts';
-import { parseGoDuration } from '../../src/cel/values/time.ts';
 import { expand } from '../../src/kubelet/pod/environment.ts';
 import { computedMs } from '../containers/holds.ts';
 
@@ -11,7 +10,6 @@ const long = 100_000;
 
 it.each<[string, () => unknown, unknown]>([
   ['a duration of many parts and no end', () => parseDuration(`${'11m'.repeat(27)}!`), Number.NaN],
-  ['the same in CEL', () => parseGoDuration(`${'11m'.repeat(27)}!`), undefined],
   ['a quantity of many digits and no unit', () => isQuantity(`${'1'.repeat(long)}!`), false],
   ['variables that nothing closes', () => expand('$('.repeat(long), () => 'x').length, 2 * long],
 ])('reads %s at once', (_, read, answer) => {

@@ -2,13 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { readSourceFiles, type SourceFile, type SourceImport } from './source-files.ts';
 
 /** In these folders, imports of types may form a circle. Imports of code may not. */
-const foldersWithCircles = [
-  'src/cel/functions/',
-  'src/extension/',
-  'src/helm/functions/',
-  'src/lessons/',
-  'webview/graph/',
-];
+const foldersWithCircles = ['src/extension/', 'src/helm/functions/', 'src/lessons/', 'webview/graph/'];
 
 /** Wholes whose parts point back to them. Only imports of their types may close a circle. */
 const wholes = [

@@ -8,7 +8,7 @@ import type { KubernetesObject } from '../meta.ts';
 import { schemaFromOpenApi, type OpenApiSchema } from '../schema/open-api.ts';
 import { decodeCustomResource } from './decode-custom-resource.ts';
 import { deprecationText } from './deprecation.ts';
-import type { JsonObject } from './json-value.ts';
+import type { JsonObject } from '../json-object.ts';
 import { parseJsonPath } from './json-path.ts';
 import { publishedSchema } from './published-schema.ts';
 import { finalizerWarnings, validatePlainMeta } from './plain-meta.ts';

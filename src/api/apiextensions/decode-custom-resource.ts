@@ -1,7 +1,7 @@
 import { fieldErrorBody } from '../field-error.ts';
 import { type KubernetesObject, newStatusError } from '../meta.ts';
 import { DecodeError } from '../schema/decode.ts';
-import type { JsonObject } from './json-value.ts';
+import type { JsonObject } from '../json-object.ts';
 import { coerceEmbedded, decodeMetadata } from './structural/embedded.ts';
 import { prune, pruneNulls } from './structural/prune.ts';
 import type { JsonSchemaProps } from './types.ts';

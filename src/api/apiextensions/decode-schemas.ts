@@ -1,7 +1,7 @@
 import { newStatusError } from '../meta.ts';
 import { DecodeError, decodeStrict } from '../schema/decode.ts';
 import { schemaOf } from '../schema/known-schemas.ts';
-import { isJsonObject, type JsonObject } from './json-value.ts';
+import { isJsonObject, type JsonObject } from '../json-object.ts';
 import type { CustomResourceDefinitionSpec, CustomResourceDefinitionVersion, JsonSchemaProps } from './types.ts';
 
 const props = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps';

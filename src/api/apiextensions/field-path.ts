@@ -1,4 +1,4 @@
-import { own } from './json-value.ts';
+import { ownValue } from '../json-object.ts';
 import { valuesOf } from './structural/schema-parts.ts';
 import type { JsonSchemaProps } from './types.ts';
 
@@ -36,7 +36,7 @@ export function validFieldPath(text: string, root: JsonSchemaProps, allowsArrayN
       return { error: `expected [ or . but got: ${token}` };
     }
     const named = schema.properties !== undefined;
-    const next = named ? own(schema.properties, name) : valuesOf(schema);
+    const next = named ? ownValue(schema.properties, name) : valuesOf(schema);
     if (next === undefined) return { error: 'does not refer to a valid field' };
     path += named ? `${path === '' ? '' : '.'}${name}` : `[${name}]`;
     steps.push(name);

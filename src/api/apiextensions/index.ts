@@ -12,4 +12,5 @@ export type { RuleChecks } from './validation-options.ts';
 export { structuralProblem } from './structural/convertible.ts';
 export { validateStructural } from './structural/invariants.ts';
 export { prune, pruneNulls } from './structural/prune.ts';
+export { itemsOf, propertyOf, valuesOf } from './structural/schema-parts.ts';
 export { formatCheck } from './values/formats.ts';

@@ -1,4 +1,4 @@
-import { isJsonObject, own } from './json-value.ts';
+import { isJsonObject, ownValue } from '../json-object.ts';
 
 /** Finds the values at a path. Returns an empty list if the path does not exist. */
 export type JsonPath = (root: unknown) => readonly unknown[];
@@ -166,7 +166,7 @@ function compare(a: unknown, b: unknown, operator: string): boolean {
 function field(name: string): Step {
   return (values) =>
     values.flatMap((value) => {
-      const found = isJsonObject(value) ? own(value, name) : undefined;
+      const found = isJsonObject(value) ? ownValue(value, name) : undefined;
       return found === undefined ? [] : [found];
     });
 }

@@ -1,5 +1,6 @@
 import { type FieldError, invalid } from '../field-error.ts';
-import { goTypeOf, isJsonObject, type JsonObject, withKey } from './json-value.ts';
+import { isJsonObject, type JsonObject } from '../json-object.ts';
+import { goTypeOf, withKey } from './json-value.ts';
 import type { CustomResourceSubresourceScale } from './types.ts';
 
 const int32Max = 2_147_483_647;

@@ -1,3 +1,4 @@
+import { goJson } from '../json-object.ts';
 import { defineResource, statusSubresource } from '../core/define.ts';
 import { sameValue } from '../core/equality.ts';
 import { withAnnotation } from '../core/strategy-parts.ts';
@@ -124,14 +125,6 @@ function statusToV1Fields(status: HorizontalPodAutoscalerStatus): V1['status'] {
     currentReplicas,
     ...(utilization === undefined ? {} : { currentCPUUtilizationPercentage: utilization }),
   };
-}
-
-/** Writes JSON like Go's json.Marshal, which escapes characters that are unsafe in HTML. */
-function goJson(value: unknown): string {
-  return JSON.stringify(value).replace(
-    /[<>&\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 }
 
 /** Writes the behavior with Go's field names, including fields that are not set. */

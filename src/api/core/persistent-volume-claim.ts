@@ -1,4 +1,4 @@
-import { forbidden, invalid, notSupported, required, type FieldError } from '../field-error.ts';
+import { forbidden, invalid, notSupported, required, sortedMap, type FieldError } from '../field-error.ts';
 import { qualifiedNameErrors } from '../names.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { compareQuantities, isQuantity, parseQuantity, quantityValue } from '../quantity.ts';
@@ -232,13 +232,11 @@ function goJson(spec: PersistentVolumeClaimSpec): string {
     Name: spec.dataSourceRef.name,
     Namespace: spec.dataSourceRef.namespace ?? null,
   };
-  const sorted = (list: Readonly<Record<string, string>> | undefined) =>
-    list ? Object.fromEntries(Object.entries(list).sort(([a], [b]) => (a < b ? -1 : 1))) : null;
   return JSON.stringify(
     {
       AccessModes: spec.accessModes ?? null,
       Selector: spec.selector ?? null,
-      Resources: { Limits: sorted(spec.resources?.limits), Requests: sorted(spec.resources?.requests) },
+      Resources: { Limits: sortedMap(spec.resources?.limits), Requests: sortedMap(spec.resources?.requests) },
       VolumeName: spec.volumeName ?? '',
       StorageClassName: spec.storageClassName ?? null,
       VolumeMode: spec.volumeMode ?? null,

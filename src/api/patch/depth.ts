@@ -1,6 +1,6 @@
 import { newStatusError } from '../meta.ts';
 import { depthMax } from '../schema/decode.ts';
-import { exceedsDepth } from './json.ts';
+import { exceedsDepth } from '../json-object.ts';
 
 /** Throws 400 if a patch or its result nests too deeply for recursive code. */
 export function checkPatchDepth(patch: unknown): void {

@@ -1,5 +1,4 @@
 export { applyJsonPatch, type JsonPatchOperation } from './json-patch.ts';
-export { isJsonObject, type JsonObject } from './json.ts';
 export * from './merge-diff.ts';
 export { applyMergePatch } from './merge-patch.ts';
 export * from './strategic-merge-diff.ts';

@@ -1,4 +1,4 @@
-import { isJsonObject } from './json.ts';
+import { isJsonObject } from '../json-object.ts';
 
 /**
  * Sorts a merged list. Items in the patch have the patch's order, and the others keep their old order. Both are merged:

@@ -65,7 +65,7 @@ function checkCall(call: Call, found: Readonly<Record<'duration' | 'timestamp' |
   const wrong =
     name === 'matches'
       ? typeof argument.value === 'string' && !isPattern(argument.value)
-      : callFunction(name, '', [argument.value]) instanceof CelError;
+      : callFunction(name, [argument.value]) instanceof CelError;
   if (wrong) found[name].push({ offset: argument.offset, message: `invalid ${name} argument` });
 }
 

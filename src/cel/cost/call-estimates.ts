@@ -1,5 +1,6 @@
 import type { Expression } from '../syntax/expression.ts';
 import { type CelType, sameType } from '../types.ts';
+import { checkCost, regexLength, traversalCost, unitCost } from './prices.ts';
 import {
   bounded,
   exactly,
@@ -31,54 +32,12 @@ export interface CallEstimate {
   readonly resultSize?: Range | undefined;
 }
 
-const traversalCost = 0.1;
-const regexLength = 0.25;
 const one = exactly(1n);
 const listCreate = exactly(10n);
 const nameFormatLength = 128;
 const formatNameLength = 64n;
 const addressSize: Range = { min: 4n, max: 16n };
 
-const unitCost: ReadonlySet<string> = new Set([
-  'serviceAccount',
-  'path',
-  'group',
-  'resource',
-  'subresource',
-  'namespace',
-  'name',
-  'allowed',
-  'reason',
-  'error',
-  'errored',
-  'masked',
-  'prefixLength',
-  'family',
-  'isUnspecified',
-  'isLoopback',
-  'isLinkLocalMulticast',
-  'isLinkLocalUnicast',
-  'isGlobalUnicast',
-  'format.named',
-  'sign',
-  'asInteger',
-  'isInteger',
-  'asApproximateFloat',
-  'isGreaterThan',
-  'isLessThan',
-  'compareTo',
-  'add',
-  'sub',
-  'major',
-  'minor',
-  'patch',
-  'getScheme',
-  'getHostname',
-  'getHost',
-  'getPort',
-  'getEscapedPath',
-  'getQuery',
-]);
 const unitEquality: ReadonlySet<string> = new Set([
   'net.IP',
   'net.CIDR',
@@ -182,7 +141,7 @@ function library(
   sizeOf: SizeOf,
 ): CallEstimate | undefined {
   const [first, second] = args;
-  if (name === 'check') return { cost: exactly(350_000n) };
+  if (name === 'check') return { cost: exactly(BigInt(checkCost)) };
   if (unitCost.has(name)) return { cost: one };
   switch (name) {
     case 'fieldSelector':

@@ -1,52 +1,9 @@
+import { checkCost, regexLength, traversalCost, unitCost } from '../cost/prices.ts';
 import { CelDuration, CelList, CelMap, CelOpaque, CelOptional, codePointLength, type Value } from '../values/value.ts';
 
-const traversalCost = 0.1;
-const regexLength = 0.25;
-/** So high that an expression can make only two authorization checks. */
-const checkCost = 350_000;
 const listCreate = 10;
 const structCreate = 40;
 
-const unitCost: ReadonlySet<string> = new Set([
-  'serviceAccount',
-  'path',
-  'group',
-  'resource',
-  'subresource',
-  'namespace',
-  'name',
-  'allowed',
-  'reason',
-  'error',
-  'errored',
-  'masked',
-  'prefixLength',
-  'family',
-  'isUnspecified',
-  'isLoopback',
-  'isLinkLocalMulticast',
-  'isLinkLocalUnicast',
-  'isGlobalUnicast',
-  'format.named',
-  'sign',
-  'asInteger',
-  'isInteger',
-  'asApproximateFloat',
-  'isGreaterThan',
-  'isLessThan',
-  'compareTo',
-  'add',
-  'sub',
-  'major',
-  'minor',
-  'patch',
-  'getScheme',
-  'getHostname',
-  'getHost',
-  'getPort',
-  'getEscapedPath',
-  'getQuery',
-]);
 const perElement: ReadonlySet<string> = new Set(['isSorted', 'sum', 'max', 'min', 'indexOf', 'lastIndexOf']);
 const oneTraversal: ReadonlySet<string> = new Set([
   'url',

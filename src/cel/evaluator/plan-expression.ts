@@ -172,8 +172,7 @@ class Planner {
     const plans = (target === undefined ? args : [target, ...args]).map((argument) => this.plan(argument));
     const overload = overloads.length === 1 ? (overloads[0] as string) : '';
     const [first, second] = plans;
-    if (name in conversions && plans.length === 1 && first?.constant !== undefined)
-      return folded(name, overload, first.constant);
+    if (name in conversions && plans.length === 1 && first?.constant !== undefined) return folded(name, first.constant);
     if (overload === 'in_list' && second?.constant instanceof CelList) {
       const membership = setMembership(first as Plan, second.constant);
       if (membership !== undefined) return membership;
@@ -402,7 +401,7 @@ function callStep(name: string, overload: string, steps: readonly Step[]): Step 
         if (steps.length > 2) return failure;
       }
     }
-    const result = failure ?? callFunction(name, overload, values);
+    const result = failure ?? callFunction(name, values);
     frame.spend(callCost(name, overload, values, result));
     return result;
   };
@@ -417,8 +416,8 @@ function spending(build: Step, cost: number): Step {
 }
 
 /** Computes conversions of constants, such as int('3'), only once. */
-function folded(name: string, overload: string, argument: Value): Plan {
-  const value = callFunction(name, overload, [argument]);
+function folded(name: string, argument: Value): Plan {
+  const value = callFunction(name, [argument]);
   if (value instanceof CelError) throw new ProgramError(value.message);
   return constantPlan(value);
 }

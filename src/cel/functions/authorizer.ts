@@ -1,7 +1,6 @@
 import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../api/index.ts';
 import { type CelType, objectType } from '../types.ts';
-import { CelError, CelOpaque, noSuchOverload, type Value } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelError, CelOpaque, noSuchOverload, type Value, type CelFunction } from '../values/value.ts';
 
 const authorizerType = objectType('kubernetes.authorization.Authorizer');
 const pathCheck = objectType('kubernetes.authorization.PathCheck');

@@ -1,5 +1,5 @@
 import { conversions } from '../values/convert.ts';
-import { CelError, typeNameOf, type Value } from '../values/value.ts';
+import { CelError, type CelFunction, typeNameOf, type Value } from '../values/value.ts';
 import { authorizerFunctions } from './authorizer.ts';
 import { formatFunctions } from './formats.ts';
 import { addressFunctions } from './ip-address.ts';
@@ -11,9 +11,6 @@ import { semverFunctions } from './semver.ts';
 import { stringFunctions } from './strings.ts';
 import { timeFunctions } from './time-parts.ts';
 import { urlFunctions } from './urls.ts';
-
-/** A function. Its receiver is the first argument. Returns undefined if it does not accept these arguments. */
-export type CelFunction = (args: readonly Value[]) => Value | undefined;
 
 /** Several tables can have a function of the same name. The first one that accepts the arguments is used. */
 const tables: readonly Readonly<Record<string, CelFunction>>[] = [
@@ -48,7 +45,7 @@ function collect(): ReadonlyMap<string, readonly CelFunction[]> {
 }
 
 /** Calls a function. The arguments must not be errors. */
-export function callFunction(name: string, _overload: string, args: readonly Value[]): Value {
+export function callFunction(name: string, args: readonly Value[]): Value {
   for (const implementation of functions.get(name) ?? []) {
     const result = implementation(args);
     if (result !== undefined) return result;

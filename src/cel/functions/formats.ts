@@ -1,3 +1,4 @@
+import { isDate } from '../../base/index.ts';
 import {
   dns1035LabelErrors,
   dns1123LabelErrors,
@@ -8,9 +9,8 @@ import {
 } from '../../api/index.ts';
 import { type CelType, objectType } from '../types.ts';
 import { goQuote } from '../values/convert.ts';
-import { isDate, parseTimestamp } from '../values/time.ts';
-import { CelOpaque, CelOptional, noSuchOverload, type Value, ValueList } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { parseTimestamp } from '../values/time.ts';
+import { CelOpaque, CelOptional, noSuchOverload, type Value, ValueList, type CelFunction } from '../values/value.ts';
 import { parseRequestUri, UrlError } from './parse-url.ts';
 
 const type = objectType('kubernetes.NamedFormat');

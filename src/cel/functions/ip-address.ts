@@ -1,7 +1,6 @@
 import { type CelType, opaqueType } from '../types.ts';
 import { goQuote } from '../values/convert.ts';
-import { CelError, CelOpaque, noSuchOverload, type Value } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelError, CelOpaque, noSuchOverload, type Value, type CelFunction } from '../values/value.ts';
 import { AddressError, formatAddress, parseAddress } from './parse-address.ts';
 
 const ip = opaqueType('net.IP');

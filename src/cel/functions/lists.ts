@@ -9,8 +9,8 @@ import {
   typeNameOf,
   type Value,
   ValueList,
+  type CelFunction,
 } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
 import { contains, operators } from './operators.ts';
 
 /** Functions of lists. Kubernetes: apiserver/pkg/cel/library/lists.go; cel-go ext.Lists (version 3), ext.Sets. */

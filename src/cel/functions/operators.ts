@@ -13,9 +13,9 @@ import {
   noSuchOverload,
   type Value,
   ValueMap,
+  type CelFunction,
 } from '../values/value.ts';
 import { shown } from '../values/convert.ts';
-import type { CelFunction } from './call-function.ts';
 
 /** The operators of the language. Kubernetes: cel-go common/stdlib and common/types. */
 export const operators: Readonly<Record<string, CelFunction>> = {

@@ -7,8 +7,8 @@ import {
   CelUint,
   type Value,
   ValueList,
+  type CelFunction,
 } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
 
 const unwrap: CelFunction = ([list]) => {
   if (!(list instanceof CelList)) return undefined;

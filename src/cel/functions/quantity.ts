@@ -7,8 +7,7 @@ import {
   subtractQuantities,
 } from '../../api/index.ts';
 import { type CelType, objectType } from '../types.ts';
-import { CelError, CelOpaque, noSuchOverload, type Value } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelError, CelOpaque, noSuchOverload, type Value, type CelFunction } from '../values/value.ts';
 
 const type = objectType('kubernetes.Quantity');
 const nano = 1_000_000_000n;

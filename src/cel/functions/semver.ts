@@ -1,8 +1,7 @@
 import { type CelType, objectType } from '../types.ts';
 import { goQuote } from '../values/convert.ts';
 import { compareText } from '../values/equality.ts';
-import { CelError, CelOpaque, noSuchOverload, type Value } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelError, CelOpaque, noSuchOverload, type Value, type CelFunction } from '../values/value.ts';
 
 const type = objectType('kubernetes.Semver');
 const numberMax = 2n ** 64n - 1n;

@@ -1,7 +1,6 @@
 import { compileRegex, RegexError } from '../../base/index.ts';
 import { shown } from '../values/convert.ts';
-import { CelError, CelList, type Value, ValueList } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelError, CelList, type Value, ValueList, type CelFunction } from '../values/value.ts';
 import { formatText } from './format-text.ts';
 
 const space = String.raw`[\t\n\v\f\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]+`;

@@ -1,7 +1,6 @@
 import { daysOfDate } from '../../base/index.ts';
 import { civilTime, type CivilTime } from '../values/time.ts';
-import { CelDuration, CelError, CelTimestamp } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import { CelDuration, CelError, CelTimestamp, type CelFunction } from '../values/value.ts';
 
 const second = 1_000_000_000n;
 

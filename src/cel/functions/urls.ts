@@ -1,7 +1,14 @@
 import { type CelType, objectType } from '../types.ts';
 import { goQuote } from '../values/convert.ts';
-import { CelError, CelOpaque, noSuchOverload, type Value, ValueList, ValueMap } from '../values/value.ts';
-import type { CelFunction } from './call-function.ts';
+import {
+  CelError,
+  CelOpaque,
+  noSuchOverload,
+  type Value,
+  ValueList,
+  ValueMap,
+  type CelFunction,
+} from '../values/value.ts';
 import { parseRequestUri, type ParsedUrl, UrlError } from './parse-url.ts';
 
 const type = objectType('kubernetes.URL');

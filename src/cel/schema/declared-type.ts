@@ -1,3 +1,4 @@
+import { itemsOf, valuesOf } from '../../api/index.ts';
 import {
   bool,
   bytes,
@@ -14,7 +15,7 @@ import {
 } from '../types.ts';
 import type { StructType } from '../environment.ts';
 import { byEscapedName, escapeProperty } from './escape-property.ts';
-import { itemsOf, type Schema, valuesOf, withTypeAndObjectMeta } from './schema.ts';
+import { type Schema, withTypeAndObjectMeta } from './schema.ts';
 
 /** A type and the possible sizes of its values. Kubernetes: apiserver/pkg/cel, DeclType. */
 export interface DeclaredType {

@@ -1,9 +1,9 @@
-import { type FieldError, forbidden, invalid, type ValidationRule } from '../../api/index.ts';
+import { type FieldError, forbidden, invalid, type ValidationRule, itemsOf, valuesOf } from '../../api/index.ts';
 import { bounded } from '../cost/range.ts';
 import { type CompiledRule, compileRules } from './compile-rule.ts';
 import { type DeclaredType, declaredTypeOf } from './declared-type.ts';
 import { escapeProperty } from './escape-property.ts';
-import { itemsOf, type Schema, valuesOf } from './schema.ts';
+import type { Schema } from './schema.ts';
 
 /** The highest estimated cost of one rule. Kubernetes: StaticEstimatedCostLimit. */
 const ruleCostMax = 10_000_000n;

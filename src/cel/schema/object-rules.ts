@@ -8,6 +8,11 @@ import {
   required,
   type ValidationRule,
   validFieldPath,
+  itemsOf,
+  propertyOf,
+  valuesOf,
+  isJsonObject,
+  type JsonObject,
 } from '../../api/index.ts';
 import { jsonEqual } from '../../base/index.ts';
 import type { Outcome, Program } from '../compile.ts';
@@ -18,7 +23,7 @@ import { type CompiledRule, compileRules } from './compile-rule.ts';
 import { type DeclaredType, declaredTypeOf } from './declared-type.ts';
 import { escapeProperty } from './escape-property.ts';
 import { fromJsonWithSchema } from './schema-value.ts';
-import { itemsOf, propertyOf, type Schema, valuesOf, withTypeAndObjectMeta } from './schema.ts';
+import { type Schema, withTypeAndObjectMeta } from './schema.ts';
 
 /** The highest cost of all rules for one object together. Kubernetes: apiserver/pkg/apis/cel, RuntimeCELCostBudget. */
 const objectCostBudget = 10_000_000;
@@ -115,12 +120,6 @@ interface Correlated {
   readonly schema: Schema;
 }
 
-type Json = Readonly<Record<string, unknown>>;
-
-function isObject(value: unknown): value is Json {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** Checks one object once, with its own cost budget. */
 class Run {
   readonly errors: FieldError[] = [];
@@ -140,7 +139,7 @@ class Run {
     if (this.costLeft < 0) return;
     const below = correlated ?? around;
     if (Array.isArray(value)) this.array(node, path, value, Array.isArray(old) ? old : [], correlated, below);
-    else if (isObject(value)) this.object(node, path, value, isObject(old) ? old : {}, correlated, below);
+    else if (isJsonObject(value)) this.object(node, path, value, isJsonObject(old) ? old : {}, correlated, below);
   }
 
   private array(
@@ -165,8 +164,8 @@ class Run {
   private object(
     node: Node,
     path: string,
-    object: Json,
-    old: Json,
+    object: JsonObject,
+    old: JsonObject,
     correlated: Correlated | undefined,
     around: Correlated | undefined,
   ): void {
@@ -180,7 +179,7 @@ class Run {
       // The old and the new object already have the same version here.
       const hidden = around === correlated && path === '' && (name === 'apiVersion' || name === 'kind');
       const inner =
-        correlated === undefined || !isObject(correlated.old) || !Object.hasOwn(correlated.old, name) || hidden
+        correlated === undefined || !isJsonObject(correlated.old) || !Object.hasOwn(correlated.old, name) || hidden
           ? undefined
           : { value: object[name], old: correlated.old[name], schema: child.schema };
       const at = property === undefined ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`;
@@ -353,7 +352,7 @@ function oldItems(schema: Schema, olds: readonly unknown[]): (item: unknown) => 
   const keyOf = (item: unknown): string =>
     JSON.stringify(
       keys.map((key) => {
-        const value = isObject(item) && Object.hasOwn(item, key) ? item[key] : undefined;
+        const value = isJsonObject(item) && Object.hasOwn(item, key) ? item[key] : undefined;
         return value ?? (items === undefined ? null : (propertyOf(items, key)?.default ?? null));
       }),
     );

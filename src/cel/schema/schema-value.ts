@@ -1,11 +1,12 @@
-import { daysOfDate, decodeBase64 } from '../../base/index.ts';
+import { parseDurationNanos, itemsOf, propertyOf, valuesOf } from '../../api/index.ts';
+import { daysOfDate, decodeBase64, isDate } from '../../base/index.ts';
 import { celEquals } from '../values/equality.ts';
-import { isDate, newTimestamp, parseGoDuration, parseTimestamp, newDuration } from '../values/time.ts';
+import { newTimestamp, parseTimestamp, newDuration } from '../values/time.ts';
 import { CelError, CelList, CelMap, CelOpaque, noSuchOverload, type Value } from '../values/value.ts';
 import { rawEquals } from '../values/equality.ts';
 import { type CelType, opaqueType } from '../types.ts';
 import { escapeProperty, unescapeProperty } from './escape-property.ts';
-import { itemsOf, propertyOf, type Schema, valuesOf, withTypeAndObjectMeta } from './schema.ts';
+import { type Schema, withTypeAndObjectMeta } from './schema.ts';
 
 const unknown = opaqueType('unknown');
 
@@ -83,7 +84,7 @@ function fromArray(json: unknown, schema: Schema): Value {
 function fromText(text: string, schema: Schema): Value {
   switch (schema.format) {
     case 'duration': {
-      const nanoseconds = parseGoDuration(text);
+      const nanoseconds = parseDurationNanos(text);
       return nanoseconds === undefined
         ? new CelError(`Invalid duration ${text}: unable to parse ${text} as duration`)
         : newDuration(nanoseconds);

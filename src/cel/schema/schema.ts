@@ -1,22 +1,7 @@
-import type { JSONSchemaProps } from '../../api/index.ts';
+import { type JSONSchemaProps, propertyOf } from '../../api/index.ts';
 
 /** The structural schema of a custom resource's version, or a part of it. */
 export type Schema = JSONSchemaProps;
-
-/** The schema of a list's elements. */
-export function itemsOf({ items }: Schema): Schema | undefined {
-  return items === undefined || Array.isArray(items) ? undefined : (items as Schema);
-}
-
-/** The schema of a map's values. */
-export function valuesOf({ additionalProperties }: Schema): Schema | undefined {
-  return typeof additionalProperties === 'object' ? (additionalProperties as Schema) : undefined;
-}
-
-/** The schema of a property. Returns undefined if the schema does not list it. */
-export function propertyOf({ properties }: Schema, name: string): Schema | undefined {
-  return properties !== undefined && Object.hasOwn(properties, name) ? properties[name] : undefined;
-}
 
 const text: Schema = { type: 'string' };
 const meta: Schema = { type: 'object', properties: { name: text, generateName: text } };

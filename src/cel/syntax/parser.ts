@@ -1,5 +1,5 @@
 import type { Issue } from '../issue.ts';
-import { CelUint } from '../values/value.ts';
+import { CelUint, codePointLength } from '../values/value.ts';
 import type { Call, Expression, MapEntry, StructField } from './expression.ts';
 import { tokenize, type Token } from './lexer.ts';
 import { LiteralError, unquoteBytes, unquoteString } from './literal-text.ts';
@@ -84,7 +84,7 @@ class Abandoned extends Error {}
  * parser.
  */
 export function parse(source: string, issues: Issue[]): Expression | undefined {
-  const size = codePoints(source);
+  const size = codePointLength(source);
   if (size > expressionSizeMax) {
     issues.push({
       offset: -1,
@@ -492,10 +492,4 @@ function balanced(
 
 function set(kinds: readonly string[]): string {
   return kinds.length === 1 ? (kinds[0] as string) : `{${kinds.join(', ')}}`;
-}
-
-function codePoints(text: string): number {
-  let count = 0;
-  for (const _character of text) count++;
-  return count;
 }

@@ -1,11 +1,5 @@
-import {
-  formatDurationSeconds,
-  formatTimestamp,
-  newDuration,
-  newTimestamp,
-  parseGoDuration,
-  parseTimestamp,
-} from './time.ts';
+import { parseDurationNanos } from '../../api/index.ts';
+import { formatDurationSeconds, formatTimestamp, newDuration, newTimestamp, parseTimestamp } from './time.ts';
 import { CelDuration, CelError, CelTimestamp, CelTypeValue, CelUint, typeNameOf, type Value } from './value.ts';
 
 const intMax = 2n ** 63n - 1n;
@@ -125,7 +119,7 @@ function toDuration(value: Value): Value | undefined {
   if (value instanceof CelDuration) return value;
   if (typeof value === 'bigint') return newDuration(value);
   if (typeof value !== 'string') return undefined;
-  const nanoseconds = parseGoDuration(value);
+  const nanoseconds = parseDurationNanos(value);
   return nanoseconds === undefined ? conversionError('google.protobuf.Duration') : newDuration(nanoseconds);
 }
 

@@ -1,4 +1,4 @@
-import { dateOfDays, daysOfDate } from '../../base/index.ts';
+import { dateOfDays, daysOfDate, isDate } from '../../base/index.ts';
 import { CelDuration, CelError, CelTimestamp } from './value.ts';
 
 const nanosPerSecond = 1_000_000_000n;
@@ -8,17 +8,6 @@ const intMin = -(2n ** 63n);
 const timestampMin = -62_135_596_800n * nanosPerSecond;
 const timestampMax = 253_402_300_799n * nanosPerSecond + 999_999_999n;
 const daySeconds = 86_400n;
-
-const units: Readonly<Record<string, bigint>> = {
-  ns: 1n,
-  us: 1000n,
-  µs: 1000n,
-  μs: 1000n,
-  ms: 1_000_000n,
-  s: nanosPerSecond,
-  m: 60n * nanosPerSecond,
-  h: 3600n * nanosPerSecond,
-};
 
 /** Creates a duration. Returns an overflow error if it does not fit into 64 bits. */
 export function newDuration(nanoseconds: bigint): CelDuration | CelError {
@@ -30,21 +19,6 @@ export function newTimestamp(nanoseconds: bigint): CelTimestamp | CelError {
   return nanoseconds > timestampMax || nanoseconds < timestampMin
     ? new CelError('timestamp overflow')
     : new CelTimestamp(nanoseconds);
-}
-
-/** Parses durations such as 1h30m or -1.5s into nanoseconds. Kubernetes: Go's time.ParseDuration. */
-export function parseGoDuration(text: string): bigint | undefined {
-  const match = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/.exec(text);
-  if (match === null) return undefined;
-  let total = 0n;
-  for (const [, whole = '', fraction = '', unit = ''] of (match[2] ?? '').matchAll(
-    /(\d*)(?:\.(\d*))?(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g,
-  )) {
-    const size = units[unit] ?? 0n;
-    total += BigInt(whole || '0') * size;
-    if (fraction !== '') total += (BigInt(fraction) * size) / 10n ** BigInt(fraction.length);
-  }
-  return match[1] === '-' ? -total : total;
 }
 
 /** Formats a duration in seconds, like CEL. */
@@ -109,13 +83,6 @@ export function parseTimestamp(text: string): bigint | undefined {
   const seconds =
     BigInt(daysOfDate(year, month, day)) * daySeconds + BigInt(hour * 3600 + minute * 60 + second - offset);
   return seconds * nanosPerSecond + BigInt((match[7] ?? '').slice(0, 9).padEnd(9, '0'));
-}
-
-/** True if the date exists. */
-export function isDate(year: number, month: number, day: number): boolean {
-  if (month < 1 || month > 12 || day < 1) return false;
-  const leap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-  return day <= ([31, leap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0);
 }
 
 /** Formats a timestamp in RFC 3339 and UTC, with as many decimals as needed. */

@@ -292,3 +292,6 @@ export function codePointLength(text: string): number {
 }
 
 export const noSuchOverload = new CelError('no such overload');
+
+/** A function. Its receiver is the first argument. Returns undefined if it does not accept these arguments. */
+export type CelFunction = (args: readonly Value[]) => Value | undefined;

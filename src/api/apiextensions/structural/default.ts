@@ -1,4 +1,4 @@
-import { type JsonObject, own, setKey } from '../json-value.ts';
+import { type JsonObject, ownValue, setOwn } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { itemsOf, propertyOf, valuesOf } from './schema-parts.ts';
 
@@ -18,9 +18,9 @@ function defaultObject(object: JsonObject, schema: JsonSchemaProps): JsonObject 
     for (const key of Object.keys(properties)) {
       const property = properties[key] as JsonSchemaProps;
       if (property.default === undefined) continue;
-      const item = own(object, key);
+      const item = ownValue(object, key);
       if (item === undefined || (item === null && property.nullable !== true))
-        setKey((copy ??= { ...object }), key, property.default);
+        setOwn((copy ??= { ...object }), key, property.default);
     }
   }
   const values = valuesOf(schema);
@@ -31,7 +31,7 @@ function defaultObject(object: JsonObject, schema: JsonSchemaProps): JsonObject 
     if (child === undefined) continue;
     const filled = property === undefined && item === null && child.nullable !== true ? (child.default ?? null) : item;
     const next = applyDefaults(filled, child);
-    if (next !== item) setKey((copy ??= { ...object }), key, next);
+    if (next !== item) setOwn((copy ??= { ...object }), key, next);
   }
   return copy ?? object;
 }

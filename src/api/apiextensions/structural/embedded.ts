@@ -6,7 +6,7 @@ import { DecodeError, decodeStrict } from '../../schema/decode.ts';
 import { schemaOf } from '../../schema/known-schemas.ts';
 import { validateObjectMeta } from '../../core/object-meta.ts';
 import type { ObjectMeta } from '../../types.ts';
-import { isJsonObject, type JsonObject } from '../json-value.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { asResourceRoot, itemsOf, propertyOf, valuesOf } from './schema-parts.ts';
 

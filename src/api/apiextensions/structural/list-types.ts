@@ -1,5 +1,5 @@
 import { duplicate, type FieldError, invalid } from '../../field-error.ts';
-import { isJsonObject, type JsonObject } from '../json-value.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { itemsOf, propertyOf, valuesOf } from './schema-parts.ts';
 

@@ -1,4 +1,4 @@
-import type { JsonObject } from '../json-value.ts';
+import type { JsonObject } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { allowsOtherKeys, asResourceRoot, isMetaField, itemsOf, propertyOf, valuesOf } from './schema-parts.ts';
 

@@ -1,4 +1,4 @@
-import { own } from '../json-value.ts';
+import { ownValue } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 
 /** The schema of a list's items. Returns undefined if it is missing or is a list of schemas, which is not allowed. */
@@ -20,7 +20,7 @@ export function allowsOtherKeys(schema: JsonSchemaProps): boolean {
 
 /** The schema of a property. Returns undefined if the schema does not list it. */
 export function propertyOf(schema: JsonSchemaProps, name: string): JsonSchemaProps | undefined {
-  return own(schema.properties, name);
+  return ownValue(schema.properties, name);
 }
 
 /** True for the fields that all Kubernetes objects have, even if the schema does not list them. */

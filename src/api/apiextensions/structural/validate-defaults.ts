@@ -1,6 +1,6 @@
 import { jsonEqual } from '../../../base/index.ts';
 import { type FieldError, fieldErrorBody, invalid } from '../../field-error.ts';
-import { isJsonObject, type JsonObject } from '../json-value.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import { someSchema } from '../schema-walk.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { validateValue } from '../values/validate-value.ts';

@@ -1,5 +1,5 @@
 import { jsonEqual } from '../../../base/index.ts';
-import { isJsonObject } from '../json-value.ts';
+import { isJsonObject } from '../../json-object.ts';
 import { itemsOf, propertyOf, valuesOf } from '../structural/schema-parts.ts';
 import type { JsonSchemaProps } from '../types.ts';
 

@@ -1,3 +1,4 @@
+import { isDate } from '../../../base/index.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../names.ts';
 import { parseDuration } from '../../duration.ts';
 import type { JsonSchemaProps } from '../types.ts';
@@ -37,7 +38,7 @@ const checks: Readonly<Record<string, Check>> = {
   ),
   byte: matches(/^(?:[A-Za-z0-9+\\/]{4})*(?:[A-Za-z0-9+\\/]{2}==|[A-Za-z0-9+\\/]{3}=|[A-Za-z0-9+\\/]{4})$/),
   password: () => true,
-  date: isDate,
+  date: isDateText,
   duration: isDuration,
   datetime: isDateTime,
   k8sshortname: (text) => dns1123LabelErrors(text).length === 0,
@@ -171,22 +172,15 @@ function isCreditCard(text: string): boolean {
   return sum % 10 === 0;
 }
 
-function isDate(text: string): boolean {
+function isDateText(text: string): boolean {
   const parts = /^(\d{4})-(\d{2})-(\d{2})$/.exec(text);
-  if (parts === null) return false;
-  const [year, month, day] = [Number(parts[1]), Number(parts[2]), Number(parts[3])];
-  return month >= 1 && month <= 12 && day >= 1 && day <= daysIn(year, month);
-}
-
-function daysIn(year: number, month: number): number {
-  if (month === 2) return year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0) ? 29 : 28;
-  return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31;
+  return parts !== null && isDate(Number(parts[1]), Number(parts[2]), Number(parts[3]));
 }
 
 /** Kubernetes: strfmt.IsDateTime. */
 function isDateTime(text: string): boolean {
   const parts = /^(\d{4}-\d{2}-\d{2})t(\d{2}):(\d{2}):(\d{2})(?:\.\d+)?(?:z|[+-]\d{2}:\d{2})$/i.exec(text);
-  if (parts === null || !isDate(parts[1] ?? '')) return false;
+  if (parts === null || !isDateText(parts[1] ?? '')) return false;
   return Number(parts[2]) <= 23 && Number(parts[3]) <= 59 && Number(parts[4]) <= 59;
 }
 

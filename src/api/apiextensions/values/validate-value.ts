@@ -1,6 +1,6 @@
 import type { FieldError } from '../../field-error.ts';
 import { compilePattern } from '../pattern.ts';
-import { isJsonObject, type JsonObject } from '../json-value.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import type { JsonSchemaProps } from '../types.ts';
 import { jsonEqual } from '../../../base/index.ts';
 import { CheckResult } from './check-result.ts';

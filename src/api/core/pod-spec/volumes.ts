@@ -94,16 +94,19 @@ const sourceRules: { readonly [K in SourceName]?: SourceRule<NonNullable<Volume[
 };
 
 const ruleOf = new Map(Object.entries(sourceRules)) as ReadonlyMap<SourceName, SourceRule<unknown> | undefined>;
+const sourceNames = [...ruleOf.keys()];
 
 function validateSource(volume: Volume, path: string, errors: FieldError[], isPod: boolean): void {
-  // Nearly every volume has one source. Its few keys are faster to search than all sources.
-  const given = (Object.keys(volume) as SourceName[]).filter((name) => ruleOf.has(name) && volume[name]);
-  const names = given.length > 1 ? [...ruleOf.keys()].filter((name) => volume[name]) : given;
-  if (names.length === 0) errors.push(required(path, 'must specify a volume type'));
-  names.forEach((name, index) => {
-    if (index === 0) ruleOf.get(name)?.(volume[name], `${path}.${name}`, errors, isPod);
+  let count = 0;
+  // A volume has few keys, so they are faster to search than all sources. The order matters only for several sources.
+  const keys = Object.keys(volume) as SourceName[];
+  for (const name of keys.length > 2 || !('name' in volume) ? sourceNames : keys) {
+    if (!ruleOf.has(name) || !volume[name]) continue;
+    count += 1;
+    if (count === 1) ruleOf.get(name)?.(volume[name], `${path}.${name}`, errors, isPod);
     else errors.push(forbidden(`${path}.${name}`, 'may not specify more than 1 volume type'));
-  });
+  }
+  if (count === 0) errors.push(required(path, 'must specify a volume type'));
 }
 
 /** Kubernetes: core validation, validateHostPathVolumeSource. */

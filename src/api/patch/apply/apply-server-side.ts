@@ -3,7 +3,7 @@ import { type KubernetesObject, newStatusError } from '../../meta.ts';
 import { annotationLastApplied } from '../../labels.ts';
 import { zeroObject } from '../../schema/decode.ts';
 import { checkPatchDepth } from '../depth.ts';
-import { isJsonObject, type JsonObject } from '../json.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import { changedFields, compareObjects } from './compare.ts';
 import { type Conflict, newApplyConflict } from './conflict.ts';
 import { difference, type FieldSet, intersection, isEmptySet, recursiveDifference, union } from './field-set.ts';

@@ -1,4 +1,4 @@
-import { isJsonObject, type JsonObject } from '../json.ts';
+import { isJsonObject, type JsonObject } from '../../json-object.ts';
 import type { FieldSet } from './field-set.ts';
 
 /** Decoded sets. Every write reads managedFields, and most of them have not changed since the previous write. */

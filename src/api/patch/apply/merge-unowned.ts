@@ -1,5 +1,5 @@
 import type { Field, Schema } from '../../schema/schema.ts';
-import { isJsonObject, ownValue } from '../json.ts';
+import { isJsonObject, ownValue } from '../../json-object.ts';
 import { mergeApplied } from './merge.ts';
 import { problemsOf } from './set-of.ts';
 import { schemaOfField, shapeOf } from './shape.ts';

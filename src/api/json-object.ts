@@ -1,4 +1,4 @@
-/** A JSON object. */
+/** A JSON object. Users choose its keys. */
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** True for JSON objects, false for null and lists. */
@@ -7,8 +7,8 @@ export function isJsonObject(value: unknown): value is JsonObject {
 }
 
 /** The value of an object's own key. Returns undefined for missing and inherited keys, such as constructor. */
-export function ownValue(object: JsonObject, key: string): unknown {
-  return Object.hasOwn(object, key) ? object[key] : undefined;
+export function ownValue<T>(object: Readonly<Record<string, T>> | undefined, key: string): T | undefined {
+  return object !== undefined && Object.hasOwn(object, key) ? object[key] : undefined;
 }
 
 /** Sets an own property. Works for __proto__ too, where a normal assignment would set the prototype. */
@@ -44,4 +44,12 @@ export function jsonLength(value: unknown, limit: number): number {
     if (length > limit) return length;
   }
   return length;
+}
+
+/** Writes JSON like Go's json.Marshal, which escapes characters that are unsafe in HTML. */
+export function goJson(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[<>&\u2028\u2029]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }
