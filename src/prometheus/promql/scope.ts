@@ -63,11 +63,11 @@ export class Meter {
     return this.spend(rowUnits + row.id.key.length + row.values.length);
   }
 
-  /** Runs work that does not count itself. Each of its parts costs the same. */
-  *count<T>(work: Work<T>): Work<T> {
-    for (let part = work.next(); ; part = work.next()) {
+  /** Runs work that does not count itself. If it is one long job, all its parts after the first are full ones. */
+  *count<T>(work: Work<T>, isOneJob = false): Work<T> {
+    for (let part = work.next(), isFull = false; ; part = work.next(), isFull = isOneJob) {
       if (part.done === true) return part.value;
-      this.spend(unitsPerPart / 10);
+      this.spend(isFull ? unitsPerPart : unitsPerPart / 10);
       yield;
     }
   }

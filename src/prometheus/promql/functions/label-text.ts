@@ -19,7 +19,7 @@ export const labelFunctions: Definitions = {
       const rows: Row[] = [];
       for (const row of yield* scope.query.evaluate(vector, scope)) {
         const text = row.id.labels.get(source) ?? '';
-        const match = yield* scope.query.meter.count(matchWhole(regex, text));
+        const match = yield* scope.query.meter.count(matchWhole(regex, text), true);
         const parts = match && replace(text, match);
         rows.push(parts === undefined ? row : { ...row, id: withLabel(scope, row.id, target, parts, '') });
       }
