@@ -6,7 +6,8 @@ import type { RequestNote } from './tracing/note.ts';
 
 /**
  * The one record of a request. It is made at the door, and each stage fills in what it finds out. Flow control, audit,
- * authorization, admission and the registry all read this same object.
+ * authorization, admission and the registry all read this same object. Only a watch and the admission of a connection
+ * get a new one from the HTTP server.
  */
 export interface NewCall extends RequestInfo {
   /** '' if the resource has no namespaces. */
@@ -28,7 +29,7 @@ export interface NewCall extends RequestInfo {
   note: RequestNote | undefined;
   /** What admission is asked about now. A patch is an UPDATE, or a CREATE if there is no object yet. */
   operation: AdmissionOperation;
-  /** The name of the object that admission is asked about. '' if it will be generated later. */
+  /** Plugins need this, not `name`, which is '' for a POST. '' if the name will be generated later. */
   objectName: string;
   reinvocation: Reinvocation | undefined;
   /** Set if a subresource writes the resource itself. managedFields then show the subresource's name. */
@@ -117,8 +118,8 @@ export function isForMany(verb: string): boolean {
 }
 
 /**
- * The request as rules see it. That is the record itself, but for two cases: a Namespace lies in itself, and a selector
- * for one name counts as that name. Kubernetes: RequestInfoFactory.
+ * The request as rules see it. That is the record itself, but for two cases: the namespace of a Namespace is its own
+ * name, and a selector for one name counts as that name. Kubernetes: RequestInfoFactory.
  */
 export function infoOf(call: NewCall): RequestInfo {
   const isNamespace = call.resource === 'namespaces' && call.group === '';

@@ -27,7 +27,7 @@ export function isConnection({ group, resource, subresource = '' }: HttpCall): b
 export async function serveConnect(deps: HttpDeps, call: HttpCall): Promise<void> {
   const { exchange, group, version, resource, subresource = '', namespace, name, rest } = call;
   authorizeOrThrow(deps, call);
-  if (call.verb === 'watch') throw newUnknownResource();
+  if (call.verb === 'watch') throw newUnknownResource(); // the old path /watch/ has no connections
   // A WebSocket starts with GET, but it runs a program. Kubernetes: AuthorizePodWebsocketUpgradeCreatePermission.
   if (runningSubresources.has(subresource) && exchange.method === 'GET')
     authorizeOrThrow(deps, call, { ...call, verb: 'create' });

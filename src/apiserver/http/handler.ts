@@ -36,6 +36,10 @@ export function handleExchange(deps: HttpDeps, exchange: Exchange): void {
   }
 }
 
+/**
+ * No stage refuses a user without rights: upstream answers some mistakes before that. So each handler must authorize,
+ * with `authorizeOrThrow` or through the ApiServer.
+ */
 function route(deps: HttpDeps, call: HttpCall): Promise<void> {
   const other = aggregatedRoute(deps, call.urlPath);
   if (other !== undefined) return serveAggregated(deps, call, other);

@@ -1,3 +1,4 @@
+import { metricsType } from '../../base/index.ts';
 import { newUnknownResource } from '../errors.ts';
 import { dumpPriorityLevels, dumpQueues, dumpRequests } from '../flowcontrol/index.ts';
 import { mediaTypeOf, negotiate, type Negotiated } from './accept.ts';
@@ -71,7 +72,7 @@ function respondPlainText(exchange: Exchange, text: string): void {
 function respondMetrics(deps: HttpDeps, exchange: Exchange): void {
   exchange.respond(
     200,
-    { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
+    { 'content-type': metricsType },
     Buffer.from(deps.metrics.text(deps.version.gitVersion), 'utf8'),
   );
 }

@@ -8,6 +8,7 @@ import {
 } from '../../api/index.ts';
 import type { ApiRequest } from '../../client/index.ts';
 import type { AuditRecord } from '../audit/index.ts';
+import { isForMany } from '../call.ts';
 import { newBadRequest, newUnknownResource } from '../errors.ts';
 import { negotiate, type Negotiated, type Offer } from './accept.ts';
 import { authorizeOrThrow } from './authorization.ts';
@@ -112,10 +113,7 @@ function hasProtobuf({ group, version, kind }: ResourceDefinition): boolean {
 /** Checks that the path of a namespaced resource has a namespace. Only requests for all namespaces have none. */
 function isWellPlaced(definition: ResourceDefinition, { verb, namespace, resource, name }: HttpCall): boolean {
   if (!definition.namespaced) return namespace === '' || resource === 'namespaces';
-  return (
-    namespace !== '' ||
-    (name === '' && (verb === 'list' || verb === 'watch' || verb === 'create' || verb === 'deletecollection'))
-  );
+  return namespace !== '' || (name === '' && (verb === 'create' || isForMany(verb)));
 }
 
 /** Upstream checks permission first, so that users without it can't find out what exists. */

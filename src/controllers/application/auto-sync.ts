@@ -10,7 +10,7 @@ import {
 } from '../../api/index.ts';
 import { jsonEqual } from '../../base/index.ts';
 
-/** A change in the cluster stays so long. It can be seen, and a fight with an autoscaler stays slow. */
+/** Self-heal waits this long, so that a learner can see the drift, and a fight with an autoscaler stays slow. */
 const selfHealAfterMs = 5000;
 
 /** What an Application does by itself. Empty: nothing. */

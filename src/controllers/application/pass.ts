@@ -119,7 +119,7 @@ export async function finalize({ context, live, memory }: Tools, application: Ap
   const left = live
     .leftOver(application, [])
     .filter(({ key, object }) => key.kind !== 'CustomResourceDefinition' && !optionsOf(object).includes('Delete=false'))
-    // Each of these would wait for the Application in turn.
+    // The Application itself and its namespace can't end before it, so it must not wait for them.
     .filter(
       ({ key, object }) =>
         object.metadata.uid !== metadata.uid && !(key.kind === 'Namespace' && key.name === metadata.namespace),

@@ -44,7 +44,11 @@ export function sourceProblem(source: ApplicationSource): string | undefined {
 /** Names the first sync option that the lab lacks. */
 export function optionsProblem(options: readonly string[]): string | undefined {
   const unknown = options.find((option) => !knownOptions.test(option));
-  return unknown && `The lab lacks the sync option ${unknown}. Remove it. To replace an object, delete it and sync.`;
+  if (unknown === undefined) return undefined;
+  const wayOut = /^(Replace|Force)=/.test(unknown)
+    ? 'Remove it. To replace an object, delete it and sync.'
+    : 'Check its spelling, or remove it.';
+  return `The lab lacks the sync option ${unknown}. ${wayOut}`;
 }
 
 function unknownField(object: object, known: string): string | undefined {

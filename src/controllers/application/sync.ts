@@ -81,7 +81,7 @@ function failure(resources: readonly SyncedResource[], how = ''): SyncProgress {
   return { phase: 'Failed', message, resources };
 }
 
-/** The objects that are wrong in themselves. Then none is applied. What another object may bring is not missed yet. */
+/** The objects that the server refuses. A missing kind or namespace is no error if this sync may still create it. */
 async function dryRun({ live }: Sync, targets: readonly Target[]): Promise<readonly SyncedResource[]> {
   const refused: SyncedResource[] = [];
   const bringsKinds = targets.some(({ key }) => key.kind === 'CustomResourceDefinition');

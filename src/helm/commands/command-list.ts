@@ -4,7 +4,7 @@ import { type Command, command, globalFlags } from './command.ts';
 import { create } from './create.ts';
 import { dependencyBuild, dependencyList, dependencyUpdate } from './dependency.ts';
 import { getAll, getHooks, getManifest, getMetadata, getNotes, getValues } from './get.ts';
-import { install, upgrade } from './install.ts';
+import { install, upgrade } from './install-and-upgrade.ts';
 import { lint } from './lint.ts';
 import { history, list } from './list.ts';
 import { packageChart, pull, push, registryLogin, registryLogout } from './publish.ts';
@@ -12,7 +12,7 @@ import { showAll, showChart, showCrds, showReadme, showValues } from './show.ts'
 import { status } from './status.ts';
 import { template } from './template.ts';
 import { test } from './test.ts';
-import { rollback, uninstall } from './undo.ts';
+import { rollback, uninstall } from './rollback-and-uninstall.ts';
 
 /** All commands by their names. The first of two words names a group. */
 export const allCommands: Readonly<Record<string, Command>> = {

@@ -7,7 +7,7 @@ import { fail } from '../errors.ts';
 import { checkNameForm } from '../release/install.ts';
 import { writeAnew } from './chart-files.ts';
 import { type Call, command } from './command.ts';
-import { commonFlags } from './manner.ts';
+import { commonFlags } from './change-flags.ts';
 import { capabilitiesOf, givenValues, installableChart, nameAndChart, renderFlags, renderWith } from './prepare.ts';
 
 const templateFlags = {

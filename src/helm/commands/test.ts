@@ -4,7 +4,7 @@ import { cleanUpHooks, hooksOf, runHook } from '../release/hooks.ts';
 import type { StoredHook } from '../release/release.ts';
 import { revisionOf, saveRevision } from '../release/store.ts';
 import { command } from './command.ts';
-import { timeoutFlag } from './manner.ts';
+import { timeoutFlag } from './change-flags.ts';
 import { statusText } from './status.ts';
 
 export const test = command({

@@ -1,7 +1,7 @@
 import type { GoFunction } from '../../template/index.ts';
 import type { ChartHost } from '../chart/host.ts';
 import { certificateFunctions } from './certificates.ts';
-import { chanceFunctions } from './chance.ts';
+import { chanceFunctions } from './random.ts';
 import { cryptoFunctions } from './crypto.ts';
 import { dateFunctions } from './dates.ts';
 import { dictFunctions } from './dicts.ts';

@@ -35,7 +35,7 @@ export function aggregatedRoute(deps: HttpDeps, path: string): Route | undefined
 /** Authorizes a request, and sends it to an APIService's server. Kubernetes: kube-aggregator, proxyHandler. */
 export async function serveAggregated(deps: HttpDeps, call: HttpCall, route: Route): Promise<void> {
   const { exchange, user, urlPath: path, parameters } = call;
-  authorizeOrThrow(deps, call);
+  authorizeOrThrow(deps, call, call); // a selector's name does not count, because that server may ignore the selector
   if (route.type === 'builtIn') {
     if (exchange.method !== 'GET') throw methodNotAllowed();
     const { server, groupVersion } = route;

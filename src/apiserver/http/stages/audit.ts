@@ -29,7 +29,7 @@ export const audited: Stage = (deps, call, next) => {
   return record();
 };
 
-/** Notes the authorizers' decision in the audit event. The handlers enforce it, where upstream's answers need it. */
+/** Notes the authorizers' decision in the audit event. It refuses nothing: the handlers do. */
 export const decisionAudited: Stage = (deps, call, next) => {
   const { audit } = call.exchange.answer;
   if (audit !== undefined) {

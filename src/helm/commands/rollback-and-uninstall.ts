@@ -5,7 +5,7 @@ import { historyOf } from '../release/store.ts';
 import { uninstall as uninstallRelease } from '../release/uninstall.ts';
 import { rollBack } from '../release/upgrade.ts';
 import { command } from './command.ts';
-import { applyFlags, commonFlags, descriptionFlag, mannerOf, revisionFlags } from './manner.ts';
+import { applyFlags, commonFlags, descriptionFlag, mannerOf, revisionFlags } from './change-flags.ts';
 
 export const rollback = command({
   usage: '<RELEASE> [REVISION]',

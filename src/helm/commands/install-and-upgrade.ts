@@ -10,7 +10,7 @@ import { historyOf, systemLabels } from '../release/store.ts';
 import { computedValues } from '../release/stored-chart.ts';
 import { baseOfUpgrade, methodAfter, upgrade as upgradeRelease } from '../release/upgrade.ts';
 import { type Call, command } from './command.ts';
-import { mannerOf, releaseFlags, revisionFlags } from './manner.ts';
+import { mannerOf, releaseFlags, revisionFlags } from './change-flags.ts';
 import { checkFormat, outputFlag, printAs } from './output.ts';
 import {
   capabilitiesOf,
