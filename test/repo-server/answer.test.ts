@@ -1,4 +1,4 @@
-import { existsSync, symlinkSync } from 'node:fs';
+import { existsSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -114,6 +114,41 @@ describe('the repo server', () => {
     expect(await read(folder, { path: 'k/../..' })).toBe('k/../..: app path outside root');
     for (const targetRevision of ['--output=x', ':/One', 'HEAD:k', '../../x', 'main@{upstream}'])
       expect(await read(folder, { targetRevision })).toMatch(/is not a branch, a tag or the hash of a commit\.$/);
+  });
+
+  it('does not believe a repository that a clone has brought along', async () => {
+    const [own, cloned] = [createRepository(), createRepository()];
+    own.commit('One', { 'a.yaml': configMap('private') });
+    own.git('config', '--unset', 'drydock.shared');
+    const HEAD = own.git('rev-parse', 'HEAD');
+    const files = { HEAD, config: '[drydock]\nshared = true', 'refs/keep': '' };
+    for (const [name, text] of Object.entries(files)) for (const x of ['x', 'y']) cloned.write(`a/${x}/${name}`, text);
+    symlinkSync(path.join(own.folder, '.git/objects'), path.join(cloned.folder, 'a/x/objects'));
+    cloned.commit('One', { 'a/y/objects/info/alternates': `${own.folder}/.git/objects`, 'z/HEAD': HEAD });
+    cloned.write('z/commondir', '../a/y');
+    for (const name of ['a/x', 'a/y', 'z'])
+      expect(await read(path.join(cloned.folder, name))).toMatch(/^REPO is among the files of the repository /);
+  });
+
+  it('reads a bare repository and a second working tree', async () => {
+    const [{ folder, commit, git }, empty] = [createRepository(), createRepository().folder];
+    commit('One', { 'a.yaml': configMap('a') });
+    rmSync(path.join(empty, '.git'), { recursive: true });
+    git('clone', '--bare', '--config=drydock.shared=true', '.', empty);
+    git('worktree', 'add', 'second');
+    for (const each of [empty, path.join(folder, 'second')]) expect(await read(each)).toBe('Directory: a');
+  });
+
+  it('takes a branch before a tag of the same name, and never the stash', async () => {
+    const { folder, commit, git } = createRepository();
+    commit('One', { 'a.yaml': configMap('a') });
+    for (const ref of ['refs/tags/main', 'refs/stash']) git('update-ref', ref, 'HEAD');
+    commit('Two', { 'a.yaml': configMap('b') });
+    expect(await read(folder, { targetRevision: 'main' })).toBe('Directory: b');
+    for (const targetRevision of ['refs/tags/main', 'main~1', git('rev-parse', '--short', 'HEAD~')])
+      expect(await read(folder, { targetRevision })).toBe('Directory: a');
+    for (const targetRevision of ['stash', 'refs/stash'])
+      expect(await read(folder, { targetRevision })).toMatch(/^Unable to resolve/);
   });
 
   it("runs nothing that the repository's config names", async () => {

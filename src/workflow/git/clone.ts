@@ -12,6 +12,10 @@ const isUnsafe = (name: string) =>
   /^(\.git|git~\d+)?[. ]*$/i.test(name.replace(/\p{Cf}/gu, '')) || // macOS ignores invisible characters
   (path.sep === '\\' && /[\\:]|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i.test(name));
 
+/** As on GitHub, origin offers only branches and tags. The user's stash, for one, stays at home. */
+const uploadPack =
+  'git -c transfer.hideRefs=refs -c transfer.hideRefs=!refs/heads -c transfer.hideRefs=!refs/tags upload-pack';
+
 /**
  * A job's own clone. The lab has no git, so the machine's works on it, in a temporary folder. That git reads none of the
  * user's settings, and its own folder is outside the files. Those are a copy of the container's, without links.
@@ -47,8 +51,10 @@ export class Clone {
       'core.longpaths=true',
       'core.quotePath=false',
       'gpg.program=/dev/null',
+      `remote.origin.uploadpack=${uploadPack}`,
+      'protocol.version=0', // version 2 hands out any object to whoever names its hash
     ];
-    const options = ['--quiet', '--shared', '--no-checkout', '--template=', '--origin=origin'];
+    const options = ['--quiet', '--no-local', '--no-checkout', '--template=', '--origin=origin'];
     const args = [
       ...options,
       ...settings.map((setting) => `--config=${setting}`),
@@ -58,6 +64,8 @@ export class Clone {
     try {
       await textOf(repository.program.at(clone.temporary)('clone', ...args, '--', repository.folder, clone.files));
       await rm(path.join(clone.files, '.git'));
+      // The user may have amended the run's commit since.
+      await textOf(clone.git('-c', 'protocol.version=2', 'fetch', '--quiet', 'origin', repository.commit));
       return clone;
     } catch (error) {
       await clone.dispose();

@@ -1,5 +1,5 @@
-import path from 'node:path';
 import { type Git, textIfAny, textOf } from './git-program.ts';
+import { findGuarded } from './guarded-files.ts';
 import type { Repository } from './repository.ts';
 
 /** One branch or tag that a step pushes. */
@@ -9,9 +9,6 @@ export interface Update {
   /** Such as refs/heads/main. */
   readonly ref: string;
 }
-
-/** Files that make git, VS Code or GitHub run something later. */
-const startsPrograms = /^(\.github\/workflows|\.vscode|\.githooks|\.husky)(\/|$)|(^|\/)\.git(attributes|modules)$/i;
 
 /**
  * Takes a push from a step's clone into the user's repository. A branch only moves forward. If it is checked out, the
@@ -24,21 +21,18 @@ export async function receivePush(
   { object, ref }: Update,
 ): Promise<string | undefined> {
   const { git } = repository;
-  const old = await textIfAny(git('rev-parse', '--verify', ref));
+  const old = await textIfAny(git('show-ref', '--verify', '--hash', ref));
   if (old === object) return old;
   if (old !== undefined && ref.startsWith('refs/tags/')) throw new Error('already exists');
-  // The clone shares the repository's objects, so it also knows commits that the user has made since.
+  const commit = await textOf(clone.git('rev-parse', '--verify', `${object}^{commit}`));
+  if (old === undefined) await checkNewName(git, ref.replace(/^refs\/\w+\//, ''), commit);
   if (old !== undefined && (await clone.git('merge-base', '--is-ancestor', old, object)).exitCode !== 0)
     throw new Error(
       "fetch first\nThe branch has commits that this job does not have. Run the workflow again, or use 'git pull --rebase' in the step.",
     );
-  const changed = await textOf(
-    clone.git('diff', '--name-only', '-z', '--no-renames', old ?? repository.commit, object),
-  );
-  const guarded = await guardedPaths(repository);
-  const refused = changed
-    .split('\0')
-    .find((file) => startsPrograms.test(file) || guarded.some((start) => `${file.toLowerCase()}/`.startsWith(start)));
+  const changed = await changedFiles(clone.git, old ?? repository.commit, commit);
+  const existing = await textOf(clone.git('ls-tree', '-r', '--name-only', '-z', commit));
+  const refused = await findGuarded(repository, changed, existing.split('\0'));
   if (refused !== undefined)
     throw new Error(
       `refusing to let a workflow change ${refused}\nSuch a file can start programs on your computer. Change it yourself.`,
@@ -58,16 +52,20 @@ export async function receivePush(
   );
 }
 
-/** The hooks, included settings and filter programs that the user's git finds among the repository's files. */
-async function guardedPaths({ git, folder }: Repository): Promise<readonly string[]> {
-  const names = '^(core\\.(hookspath|fsmonitor)|include(if\\..*)?\\.path|filter\\..*\\.(clean|smudge|process))$';
-  const settings = (await textIfAny(git('config', '-z', '--get-regexp', names))) ?? '';
-  return settings
-    .split('\0')
-    .flatMap((setting) => {
-      const [name = '', value = ''] = setting.split('\n');
-      const base = name.startsWith('include') ? path.join(folder, '.git') : folder;
-      return [value, ...value.split(/[\s"']+/)].filter(Boolean).map((word) => path.resolve(base, word));
-    })
-    .map((file) => `${path.relative(folder, file).replaceAll('\\', '/').toLowerCase()}/`);
+/** A tag `main` would hide the branch, and a tag `abc1234` that commit. Only the commit itself may be called so. */
+async function checkNewName(git: Git, name: string, commit: string): Promise<void> {
+  const meant = await textIfAny(git('rev-parse', '--verify', '--end-of-options', `${name}^{commit}`));
+  if (meant !== undefined && !(meant === commit && commit.startsWith(name)))
+    throw new Error(
+      `the name is taken\nIn your repository, ${name} already means something else. Choose another name.`,
+    );
+}
+
+/** What differs between the two ends, and what each commit between them changes: the user may check out any of them. */
+async function changedFiles(git: Git, from: string, to: string): Promise<readonly string[]> {
+  const names = ['--name-only', '-z', '--no-renames'];
+  const atEnds = await textOf(git('diff', ...names, from, to, '--'));
+  // With -c, a merge counts for the files that it has from none of its parents.
+  const between = await textOf(git('log', '--format=', '-c', '--root', ...names, `${from}..${to}`, '--'));
+  return [...new Set(`${atEnds}\0${between}`.split('\0'))].filter(Boolean);
 }

@@ -1,4 +1,4 @@
-import { encodeText } from '../../base/index.ts';
+import { encodeBase64, encodeText } from '../../base/index.ts';
 import type { Annotation, RunPart, WorkflowEvent } from '../../protocol/index.ts';
 import type { Print } from '../container/job-container.ts';
 
@@ -6,6 +6,22 @@ import type { Print } from '../container/job-container.ts';
 const linesMax = 20_000;
 const lengthMax = 4 * 1024 * 1024;
 const lineLengthMax = 16 * 1024;
+
+/** Shorter pieces of base64 would also match ordinary words. */
+const encodedLengthMin = 6;
+
+/** How a secret looks in base64: alone, as `echo | base64` prints it, and at each of the three places in a longer text. */
+function inBase64(secret: string): readonly string[] {
+  const encoded = (text: string) => encodeBase64(encodeText(text));
+  const alone = [secret, `${secret}\n`].flatMap((text) => encoded(text).match(/.{1,76}/g) ?? []);
+  // The letters at both ends also depend on the neighbours.
+  const within = [0, 1, 2].map((shift) =>
+    encoded(' '.repeat(shift) + secret)
+      .replace(/.=+$/, '')
+      .slice(shift && shift + 1),
+  );
+  return [encoded(secret), ...alone, ...within].filter((text) => text.length >= encodedLengthMin);
+}
 
 /** The way out for all that a run tells. It hides secrets. */
 export class RunLog {
@@ -16,10 +32,10 @@ export class RunLog {
     this.send = send;
   }
 
-  /** Hides a text from now on. As on GitHub, each of its lines is hidden by itself. */
+  /** Hides a text from now on, also in base64. As on GitHub, each of its lines is hidden by itself. */
   hide(secret: string): void {
     const lines = secret.split('\n').flatMap((line) => line.trim() || []);
-    this.secrets = [...new Set([...this.secrets, ...lines])].sort((a, b) => b.length - a.length);
+    this.secrets = [...new Set([...this.secrets, ...lines, ...inBase64(secret)])].sort((a, b) => b.length - a.length);
   }
 
   mask(text: string): string {
