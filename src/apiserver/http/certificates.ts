@@ -1,4 +1,4 @@
-import { webcrypto, X509Certificate } from 'node:crypto';
+import { createPrivateKey, webcrypto, X509Certificate } from 'node:crypto';
 import type { Extension } from '@peculiar/x509';
 import { assertDefined, decodeText, encodeText } from '../../base/index.ts';
 import type { Clock, Disk, Random } from '../../world/index.ts';
@@ -51,18 +51,23 @@ const serverDnsNames = [
   'kubernetes.default.svc',
   'kubernetes.default.svc.cluster.local',
 ];
-const serverIps = ['127.0.0.1', '10.96.0.1'];
+/** The machine, the Service default/kubernetes, and its endpoint. That is the first node, also with 3 or 5 control planes. */
+const serverIps = ['127.0.0.1', '10.96.0.1', '172.18.0.2'];
 
 /** Makes a new authority, and server, admin and token keys. This takes about 30 ms. */
 export async function createCertificates(port: Port): Promise<Certificates> {
   const authority = await createAuthority('kubernetes', port);
   const [server, admin, tokenKeys, frontProxy] = await Promise.all([
-    issueServerCertificate(authority, 'kube-apiserver', serverDnsNames, serverIps, port),
+    issueOwnCertificate(authority, port),
     issueClientCertificate(authority, 'kubernetes-admin', ['system:masters'], port),
     newKeys(),
     createFrontProxy(port),
   ]);
   return { authority, server, admin, tokenKeyPem: await privateKeyPem(tokenKeys), frontProxy };
+}
+
+function issueOwnCertificate(authority: KeyPair, port: Port): Promise<KeyPair> {
+  return issueServerCertificate(authority, 'kube-apiserver', serverDnsNames, serverIps, port);
 }
 
 async function createFrontProxy(port: Port): Promise<FrontProxy> {
@@ -177,7 +182,7 @@ const frontProxyFiles = {
  * with mode 0600.
  */
 export async function loadOrCreateCertificates(disk: Disk, folder: string, port: Port): Promise<Certificates> {
-  const known = await loadCertificates(disk, folder, port.clock);
+  const known = await loadCertificates(disk, folder, port);
   const frontProxy = await loadFrontProxy(disk, folder, port.clock);
   if (known !== undefined && frontProxy !== undefined) return { ...known, frontProxy };
   if (known !== undefined) {
@@ -222,20 +227,31 @@ export async function readAll(
   return (name) => assertDefined(texts.get(name), name);
 }
 
+/** Renews only the server's certificate if it is not usable, so that kubeconfigs and tokens stay valid. */
 async function loadCertificates(
   disk: Disk,
   folder: string,
-  clock: Clock,
+  port: Port,
 ): Promise<Omit<Certificates, 'frontProxy'> | undefined> {
-  const text = await readAll(disk, folder, files, clock);
-  return text === undefined
-    ? undefined
-    : {
-        authority: { certificatePem: text('ca.crt'), keyPem: text('ca.key') },
-        server: { certificatePem: text('apiserver.crt'), keyPem: text('apiserver.key') },
-        admin: { certificatePem: text('admin.crt'), keyPem: text('admin.key') },
-        tokenKeyPem: text('sa.key'),
-      };
+  const text = await readAll(disk, folder, files, port.clock);
+  if (text === undefined) return undefined;
+  const pair = (name: string) => ({ certificatePem: text(`${name}.crt`), keyPem: text(`${name}.key`) });
+  const known = { authority: pair('ca'), server: pair('apiserver'), admin: pair('admin'), tokenKeyPem: text('sa.key') };
+  if (isUsable(known.server)) return known;
+  const server = await issueOwnCertificate(known.authority, port);
+  await disk.writeAtomic(`${folder}/apiserver.key`, encodeText(server.keyPem));
+  await disk.writeAtomic(`${folder}/apiserver.crt`, encodeText(server.certificatePem));
+  return { ...known, server };
+}
+
+/** An older lab's certificate lacks an address. After a crash in a renewal, the key may be another one. */
+function isUsable({ certificatePem, keyPem }: KeyPair): boolean {
+  try {
+    const certificate = new X509Certificate(certificatePem);
+    return serverIps.every((ip) => certificate.checkIP(ip)) && certificate.checkPrivateKey(createPrivateKey(keyPem));
+  } catch {
+    return false;
+  }
 }
 
 async function loadFrontProxy(disk: Disk, folder: string, clock: Clock): Promise<FrontProxy | undefined> {

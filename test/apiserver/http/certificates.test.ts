@@ -1,8 +1,10 @@
-import { X509Certificate } from 'node:crypto';
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { createTokenSigner, kubeconfigText, loadOrCreateCertificates } from '../../../src/apiserver/http/index.ts';
+import { issueServerCertificate } from '../../../src/apiserver/http/certificates.ts';
+import { apiAddress } from '../../../src/cluster/node-settings.ts';
 import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
 import { testCertificates } from './harness.ts';
 
@@ -12,7 +14,7 @@ describe('certificates', () => {
     const ca = new X509Certificate(authority.certificatePem);
     const certificate = new X509Certificate(server.certificatePem);
     expect(certificate.subjectAltName).toBe(
-      'DNS:localhost, DNS:kubernetes, DNS:kubernetes.default, DNS:kubernetes.default.svc, DNS:kubernetes.default.svc.cluster.local, IP Address:127.0.0.1, IP Address:10.96.0.1',
+      'DNS:localhost, DNS:kubernetes, DNS:kubernetes.default, DNS:kubernetes.default.svc, DNS:kubernetes.default.svc.cluster.local, IP Address:127.0.0.1, IP Address:10.96.0.1, IP Address:172.18.0.2',
     );
     expect(new X509Certificate(admin.certificatePem).subject).toBe('O=system:masters\nCN=kubernetes-admin');
     for (const each of [certificate, new X509Certificate(admin.certificatePem)])
@@ -36,6 +38,23 @@ describe('certificates', () => {
       'sa.key',
     ]);
     expect(await loadOrCreateCertificates(world.disk, 'pki', world)).toEqual(first);
+  });
+
+  it.each([
+    ["lacks the endpoint's address", ['crt', 'key']],
+    ['does not fit its key', ['key']],
+  ])("stay, except the server's if it %s", async (_, replaced) => {
+    const world = createSimulatedWorld(4);
+    const { server: _first, ...others } = await loadOrCreateCertificates(world.disk, 'pki', world);
+    const old = await issueServerCertificate(others.authority, 'kube-apiserver', [], ['127.0.0.1'], world);
+    for (const end of replaced)
+      await world.disk.writeAtomic(`pki/apiserver.${end}`, encodeText(end === 'crt' ? old.certificatePem : old.keyPem));
+    const renewed = await loadOrCreateCertificates(world.disk, 'pki', world);
+    const certificate = new X509Certificate(renewed.server.certificatePem);
+    expect(renewed).toMatchObject(others);
+    expect(certificate.checkIP(apiAddress.ip)).toBe(apiAddress.ip);
+    expect(certificate.checkPrivateKey(createPrivateKey(renewed.server.keyPem))).toBe(true);
+    expect(await loadOrCreateCertificates(world.disk, 'pki', world)).toEqual(renewed);
   });
 
   it('are made anew where a file is broken or missing', async () => {
