@@ -33,5 +33,6 @@ export * from './text.ts';
 export { createTurns } from './turns.ts';
 export * from './variable-lines.ts';
 export * from './digest.ts';
+export * from './md5.ts';
 export * from './sha256.ts';
 export * from './sharing.ts';

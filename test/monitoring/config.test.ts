@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import type { Ingress } from '../../src/api/index.ts';
 import { messageOf } from '../../src/base/index.ts';
 import { type Job, readConfig } from '../../src/prometheus/config/config.ts';
+import { ingressTargets } from '../../src/prometheus/discovery/object-labels.ts';
 import { discoveredLabels, toTarget } from '../../src/prometheus/scrape/target.ts';
 import { finishWork } from '../../src/prometheus/storage/index.ts';
 
@@ -48,6 +50,17 @@ scrape_configs:
   });
 });
 
+it('has the role ingress, with a target for each path', () => {
+  expect(problemOf('scrape_configs: [{job_name: a, kubernetes_sd_configs: [{role: ingress}]}]')).toBe('');
+  const rules = [{ host: 'a.shop.test', http: { paths: [{ path: '/cart' }, {}] } }, { host: 'shop.test' }];
+  const ingress = { metadata: { name: 'shop' }, spec: { tls: [{ hosts: ['*.shop.test'] }], rules } };
+  expect(
+    [...ingressTargets(ingress as unknown as Ingress)].map(
+      (meta) => `${meta['ingress_name']} ${meta['ingress_scheme']}://${meta['address']}${meta['ingress_path']}`,
+    ),
+  ).toEqual(['shop https://a.shop.test/cart', 'shop https://a.shop.test/', 'shop http://shop.test/']);
+});
+
 describe('relabeling', () => {
   function target(rules: string, labels: Record<string, string> = {}) {
     const job = finishWork(readConfig(`scrape_configs: [{job_name: j, relabel_configs: [${rules}]}]`)).jobs[0] as Job;
@@ -69,6 +82,12 @@ describe('relabeling', () => {
       'instance=web:80 job=j x_h=op  $',
     ],
   ])('%s', (rule, labels) => expect(target(rule)).toBe(labels && `http://web:80/metrics ${labels}`));
+
+  it("shards with the real one's hash", () => {
+    const rule = 'source_labels: [c], target_label: d, action: hashmod';
+    expect(target(`{${rule}, modulus: 1000}`, { c: 'baz' })).toContain(' d=976 ');
+    expect(() => target(`{${rule}}`)).toThrow('relabel configuration for hashmod requires non-zero modulus');
+  });
 
   it('makes the URL from the labels', () => {
     const rule = String.raw`{source_labels: [__address__, __meta_port], regex: '([^:]+)(?::\d+)?;(\d+)', replacement: '$1:$2', target_label: __address__}`;

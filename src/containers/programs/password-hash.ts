@@ -1,5 +1,4 @@
-import { concatBytes, encodeText } from '../../base/index.ts';
-import { createMd5 } from './md5.ts';
+import { createMd5, concatBytes, encodeText } from '../../base/index.ts';
 import type { Work } from './work.ts';
 
 /** The letters of a salt, and the digits of a hash. */

@@ -23,7 +23,7 @@ export type Job = Struct<typeof jobFields> & {
 
 export type KubernetesSearch = ReturnType<typeof kubernetesSearch>;
 
-const roles = ['pod', 'service', 'endpoints', 'endpointslice', 'node'] as const;
+const roles = ['pod', 'service', 'endpoints', 'endpointslice', 'node', 'ingress'] as const;
 export type Role = (typeof roles)[number];
 
 const texts = listOf('[]string', text);
@@ -34,7 +34,6 @@ const labels = checked(mapOf('model.LabelSet', text), (given) => {
   return given;
 });
 const role = checked(text, (name): Role => {
-  if (name === 'ingress') throw new Error("the lab's Prometheus has no role ingress. Use the role service");
   if (!roles.includes(name as Role)) throw new Error(`unknown Kubernetes SD role "${name}"`);
   return name as Role;
 });

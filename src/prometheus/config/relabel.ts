@@ -1,5 +1,5 @@
 // Prometheus: model/relabel.
-import type { Regex } from '../../base/index.ts';
+import { createMd5, encodeText, type Regex, replacer } from '../../base/index.ts';
 import { type Labels, matchWhole, wholePattern, type Work } from '../storage/index.ts';
 import { checked, count, listOf, struct, text } from './decode.ts';
 
@@ -9,13 +9,16 @@ export interface RelabelRule {
   readonly sourceLabels: readonly string[];
   readonly separator: string;
   readonly regex: Regex;
-  /** The name of each group of the pattern, or ''. */
-  readonly groupNames: readonly string[];
+  readonly modulus: number;
   readonly targetLabel: string;
-  readonly replacement: string;
+  /** target_label and replacement, with the groups of a match in place of $1. */
+  readonly expandTarget: Expand;
+  readonly expandReplacement: Expand;
 }
 
-const withTarget = ['replace', 'lowercase', 'uppercase', 'keepequal', 'dropequal'];
+type Expand = (value: string, match: readonly number[]) => string;
+
+const withTarget = ['replace', 'hashmod', 'lowercase', 'uppercase', 'keepequal', 'dropequal'];
 const actions = [...withTarget, 'keep', 'drop', 'labelmap', 'labeldrop', 'labelkeep'];
 /** Each rule can double a value, and add a label for each label. */
 const valueLengthMax = 8192;
@@ -43,8 +46,8 @@ export const relabelRules = listOf(
     const action = (given.action ?? 'replace').toLowerCase();
     const wrongName = sourceLabels.find((name) => !isLabelName(name));
     if (wrongName !== undefined) throw new Error(`"${wrongName}" is not a valid label name`);
-    if (action === 'hashmod')
-      throw new Error("the lab's Prometheus has no action hashmod. Choose the targets with keep or drop");
+    if (action === 'hashmod' && !given.modulus)
+      throw new Error('relabel configuration for hashmod requires non-zero modulus');
     if (!actions.includes(action)) throw new Error(`unknown relabel action "${given.action}"`);
     if (withTarget.includes(action) && targetLabel === '')
       throw new Error(`relabel configuration for ${action} action requires 'target_label' value`);
@@ -52,10 +55,9 @@ export const relabelRules = listOf(
       throw new Error(`"${targetLabel}" is invalid 'target_label' for ${action} action`);
     if (/^label(drop|keep)$/.test(action) && Object.keys(given).some((name) => name !== 'regex' && name !== 'action'))
       throw new Error(`${action} action requires only 'regex', and no other fields`);
-    const { separator = ';', replacement = '$1' } = given;
-    const groups = regex.matchAll(/\\.|\[(?:\\.|[^\]\\])*\]|\((?!\?)()|\(\?P?<(\w+)>/gs);
-    const groupNames = [...groups].flatMap(([, plain, name]) => plain ?? name ?? []);
-    return { action, sourceLabels, separator, regex: wholePattern(regex), groupNames, targetLabel, replacement };
+    const { separator = ';', replacement = '$1', modulus = 0 } = given;
+    const expanders = { expandTarget: expander(regex, targetLabel), expandReplacement: expander(regex, replacement) };
+    return { action, sourceLabels, separator, regex: wholePattern(regex), modulus, targetLabel, ...expanders };
   }),
 );
 
@@ -68,12 +70,13 @@ export function* relabel(given: Labels, rules: readonly RelabelRule[]): Work<Map
     const value = rule.sourceLabels.map((name) => labels.get(name) ?? '').join(rule.separator);
     if (action === 'lowercase') set(targetLabel, value.toLowerCase().slice(0, valueLengthMax + 1));
     else if (action === 'uppercase') set(targetLabel, value.toUpperCase().slice(0, valueLengthMax + 1));
+    else if (action === 'hashmod') set(targetLabel, `${hashOf(value) % BigInt(Math.min(rule.modulus, 2 ** 64))}`);
     else if (action.endsWith('equal')) {
       if ((value === (labels.get(targetLabel) ?? '')) !== (action === 'keepequal')) return undefined;
     } else if (action.startsWith('label')) {
       for (const [name, own] of [...labels]) {
         const match = yield* matchWhole(regex, name);
-        if (action === 'labelmap' && match !== undefined) set(expand(rule.replacement, rule, name, match), own);
+        if (action === 'labelmap' && match !== undefined) set(rule.expandReplacement(name, match), own);
         if (action === (match === undefined ? 'labelkeep' : 'labeldrop')) labels.delete(name);
       }
       if (labels.size > labelsMax) return undefined;
@@ -81,23 +84,23 @@ export function* relabel(given: Labels, rules: readonly RelabelRule[]): Work<Map
       const match = yield* matchWhole(regex, value);
       if (action === (match === undefined ? 'keep' : 'drop')) return undefined;
       if (action !== 'replace' || match === undefined) continue;
-      const name = expand(targetLabel, rule, value, match);
-      if (isLabelName(name)) set(name, expand(rule.replacement, rule, value, match));
+      const name = rule.expandTarget(value, match);
+      if (isLabelName(name)) set(name, rule.expandReplacement(value, match));
     }
   }
   return labels;
 }
 
-/** Puts the groups of a match in place of $1, ${1} and $name. Go: regexp.Expand. */
-function expand(template: string, { groupNames }: RelabelRule, value: string, match: readonly number[]): string {
-  let room = valueLengthMax + 1; // the storage refuses a value of this length, and says why
-  return template.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_, braced?: string, bare?: string) => {
-    const name = braced ?? bare;
-    if (name === undefined) return '$';
-    const group = /^\d+$/.test(name) ? Number(name) : groupNames.indexOf(name) + 1 || -1;
-    const start = match[group * 2] ?? -1;
-    const part = start < 0 ? '' : value.slice(start, match[group * 2 + 1]).slice(0, room);
-    room -= part.length;
-    return part;
-  });
+/** Stops just over the limit: the storage refuses such a value, and says why. */
+function expander(pattern: string, template: string): Expand {
+  const partsOf = replacer(pattern, template);
+  return (value, match) =>
+    partsOf(value, match).reduce((all, part) => all + part.slice(0, valueLengthMax + 1 - all.length), '');
+}
+
+/** The last 8 bytes of the MD5, as a number. */
+function hashOf(value: string): bigint {
+  const md5 = createMd5();
+  md5.add(encodeText(value));
+  return BigInt(`0x${md5.end().slice(16)}`);
 }

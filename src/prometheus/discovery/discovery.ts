@@ -1,4 +1,4 @@
-import type { Endpoints, EndpointSlice, KubernetesObject, Node, Pod, Service } from '../../api/index.ts';
+import type { Endpoints, EndpointSlice, Ingress, KubernetesObject, Node, Pod, Service } from '../../api/index.ts';
 import { type Disposable, messageOf } from '../../base/index.ts';
 import type { Job, KubernetesSearch, Role } from '../config/config.ts';
 import type { Host } from '../program/host.ts';
@@ -8,6 +8,7 @@ import { accountFolder, inClusterAccess, type Watched, watchCluster } from './cl
 import {
   endpointsTargets,
   type FindPod,
+  ingressTargets,
   type Meta,
   nodeTargets,
   podTargets,
@@ -30,6 +31,7 @@ const types: Readonly<Record<Role, string>> = {
   service: 'v1/Service/services',
   endpoints: 'v1/Endpoints/endpoints',
   endpointslice: 'discovery.k8s.io/v1/EndpointSlice/endpointslices',
+  ingress: 'networking.k8s.io/v1/Ingress/ingresses',
 };
 const watchesMax = 100;
 
@@ -113,6 +115,7 @@ export class Discovery implements Disposable {
 function plainGroups(role: Role): (object: KubernetesObject) => TargetGroup {
   const targetsOf = (object: KubernetesObject) => {
     if (role === 'pod') return podTargets(object as Pod);
+    if (role === 'ingress') return ingressTargets(object as Ingress);
     return role === 'node' ? nodeTargets(object as Node) : serviceTargets(object as Service);
   };
   return (object) => ({ sources: [object], targets: () => toLabels(targetsOf(object)) });

@@ -1,5 +1,14 @@
 // The __meta_kubernetes_ labels of targets. Prometheus: discovery/kubernetes.
-import type { Container, Endpoints, EndpointSlice, KubernetesObject, Node, Pod, Service } from '../../api/index.ts';
+import type {
+  Container,
+  Endpoints,
+  EndpointSlice,
+  Ingress,
+  KubernetesObject,
+  Node,
+  Pod,
+  Service,
+} from '../../api/index.ts';
 
 /** Labels without the prefix __meta_kubernetes_. `address` and `instance` are not meta labels. */
 export type Meta = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -53,6 +62,18 @@ export function* serviceTargets(service: Service): Iterable<Meta> {
       service_external_name: spec.externalName,
       address: `${metadata.name}.${metadata.namespace}.svc:${port.port}`,
     };
+}
+
+/** One target for each path of each rule, at the rule's host. */
+export function* ingressTargets(ingress: Ingress): Iterable<Meta> {
+  const { rules = [], tls = [], ingressClassName } = ingress.spec ?? {};
+  const common = { ...objectMeta('ingress', ingress), ingress_class_name: ingressClassName };
+  const secured = new Set(tls.flatMap(({ hosts = [] }) => hosts));
+  for (const { host = '', http } of rules) {
+    const ingress_scheme = secured.has(host) || secured.has(host.replace(/^[^.]+/, '*')) ? 'https' : 'http';
+    for (const path of http?.paths.map((each) => each.path) ?? ['/'])
+      yield { ...common, ingress_scheme, ingress_host: host, ingress_path: path || '/', address: host };
+  }
 }
 
 /** One target for each port of each address, and for the other ports of their pods. */

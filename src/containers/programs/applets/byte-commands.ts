@@ -1,11 +1,10 @@
-import { concatBytes, decodeBase64, encodeBase64 } from '../../../base/index.ts';
+import { createMd5, concatBytes, decodeBase64, encodeBase64 } from '../../../base/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import type { Digest } from '../../../base/index.ts';
 import { createSha256 } from '../../../base/index.ts';
 import { printText, chunksOf, complainAbout, hasBusybox, linesOf, readBytes } from '../input.ts';
 import { parseOptions, programName } from '../parse-options.ts';
 import { type Work, doWork } from '../work.ts';
-import { createMd5 } from '../md5.ts';
 import { parseSize } from './file-commands.ts';
 
 async function digestOf(process: Process, path: string, digest: Digest): Promise<string> {

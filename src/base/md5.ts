@@ -1,9 +1,9 @@
-import { type Digest, createBlockDigest } from '../../base/index.ts';
+import { type Digest, createBlockDigest } from './digest.ts';
 
 const shifts = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
 const sines = Uint32Array.from({ length: 64 }, (_, index) => Math.floor(Math.abs(Math.sin(index + 1)) * 0x1_0000_0000));
 
-/** Computes MD5, for md5sum and old passwords. RFC 1321. */
+/** Computes MD5, for md5sum, old passwords and Prometheus' hashmod. RFC 1321. */
 export function createMd5(): Digest {
   const state = new Uint32Array([0x67452301, 0xefcdab89, 0x98badcfe, 0x10325476]);
   return createBlockDigest({
