@@ -2,6 +2,7 @@ import { messageOf } from '../base/index.ts';
 import { type Message, message } from '../health/index.ts';
 import type { Dashboard, Panel, Section, Variable } from './dashboard.ts';
 import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf } from './loose-json.ts';
+import { panelsOfRows } from './old-formats.ts';
 import { parsePanel } from './parse-panel.ts';
 
 const panelsMax = 300;
@@ -17,11 +18,12 @@ export function parseDashboard(text: string): { readonly dashboard: Dashboard } 
     return { problem: message('This is not JSON: {0}', messageOf(error)) };
   }
   const root = fieldsOf(json['dashboard'] ?? json);
-  if (!Array.isArray(root['panels']))
+  if (!Array.isArray(root['panels']) && !Array.isArray(root['rows']))
     return { problem: message('This file has no list `panels`. In Grafana, export the dashboard as classic JSON.') };
   const variables = objectsOf(fieldsOf(root, 'templating')['list']).filter(({ type }) => type !== 'datasource');
   const isKnown = ({ type }: Fields) => variableTypes.includes(textOf(type));
-  const all = inReadingOrder(objectsOf(root['panels'])).flatMap((panel) => [
+  const rows = objectsOf(root['rows']);
+  const all = inReadingOrder(rows.length > 0 ? panelsOfRows(rows) : objectsOf(root['panels'])).flatMap((panel) => [
     panel,
     ...inReadingOrder(objectsOf(panel['panels'])), // a collapsed row has its panels inside
   ]);
@@ -36,6 +38,7 @@ export function parseDashboard(text: string): { readonly dashboard: Dashboard } 
     sections: sectionsOf(all.slice(0, panelsMax)),
     leftOut: [
       ...variables.filter((variable) => !isKnown(variable)).map(({ type }) => `variable ${textOf(type)}`),
+      ...[from, to].flatMap((time) => (textOf(time).includes('/') ? `time ${textOf(time)}` : [])),
       ...(variables.length > variablesMax ? [`variables > ${variablesMax}`] : []),
       ...(all.length > panelsMax ? [`panels > ${panelsMax}`] : []),
       ...(all.some(({ type, repeat }) => type === 'row' && textOf(repeat) !== '') ? ['row repeat'] : []),

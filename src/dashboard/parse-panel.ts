@@ -1,5 +1,6 @@
 import type { Columns, Panel, PanelKind, Target } from './dashboard.ts';
 import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf, within } from './loose-json.ts';
+import { oldCalculation, oldDefaults, oldHiddenColumns, oldOverrides } from './old-formats.ts';
 import { parseLook, parseOverride } from './parse-look.ts';
 import { isCalculation } from './values.ts';
 
@@ -24,8 +25,10 @@ export function parsePanel(panel: Fields): Panel {
   const type = textOf(panel['type']) || 'libraryPanel';
   const kind = kinds.get(type);
   const { reduceOptions, content } = fieldsOf(panel, 'options');
-  const calculation = textOf(listOf(fieldsOf(reduceOptions)['calcs'])[0]) || 'lastNotNull';
-  const overrides = objectsOf(fieldsOf(panel, 'fieldConfig')['overrides']).map(parseOverride);
+  const calculation = textOf(listOf(fieldsOf(reduceOptions)['calcs'])[0]) || oldCalculation(panel) || 'lastNotNull';
+  const overrides = [...oldOverrides(panel), ...objectsOf(fieldsOf(panel, 'fieldConfig')['overrides'])].map(
+    parseOverride,
+  );
   const transformations = objectsOf(panel['transformations']).filter(({ disabled }) => disabled !== true);
   const targets = kind === 'text' ? [] : objectsOf(panel['targets']).filter(({ hide }) => hide !== true);
   const sourceOf = (target: Fields) => otherSource(target['datasource'] ?? panel['datasource']);
@@ -36,6 +39,7 @@ export function parsePanel(panel: Fields): Panel {
       .filter((id) => kind !== 'table' || !tableTransformations.includes(id))
       .map((id) => `transformation ${id}`),
     ...overrides.filter((override) => typeof override === 'string'),
+    ...(kind === 'timeseries' ? axisOptions(panel) : []),
     ...['repeat', 'timeFrom', 'timeShift'].filter((name) => textOf(panel[name]) !== ''),
     ...(isCalculation(calculation) ? [] : [`calculation ${calculation}`]),
     ...(targets.length > targetsMax ? [`targets > ${targetsMax}`] : []),
@@ -58,6 +62,7 @@ export function parsePanel(panel: Fields): Panel {
         transformations.find(({ id }) => id === 'organize'),
         'options',
       ),
+      oldHiddenColumns(panel),
     ),
     content: textOf(content ?? panel['content']),
     leftOut: [...new Set(leftOut)],
@@ -87,17 +92,33 @@ function parsePlace(place: Fields): Panel['place'] {
   return { x: within(whole('x', 0), 0, 24 - w), y: whole('y', 0), w, h: within(whole('h', 8), 2, heightMax) };
 }
 
-/** What `graph` and `singlestat` have in other places. */
-function oldDefaults(panel: Fields): Fields {
-  const { format = panel['format'], min, max } = objectsOf(panel['yaxes'])[0] ?? {};
-  const stacking = panel['stack'] === true ? { mode: 'normal' } : undefined;
-  return { unit: format, min, max, decimals: panel['decimals'], custom: { stacking } };
+/** Names the options of a chart, in new and old words, without which its lines mean something else. */
+function axisOptions(panel: Fields): readonly string[] {
+  const custom = fieldsOf(panel, 'fieldConfig', 'defaults', 'custom');
+  const set = objectsOf(fieldsOf(panel, 'fieldConfig')['overrides']).flatMap(({ properties }) => objectsOf(properties));
+  const overridden = (name: string) => set.filter(({ id }) => id === `custom.${name}`).map(({ value }) => value);
+  const valuesOf = (name: string) => [custom[name], ...overridden(name)];
+  const series = objectsOf(panel['seriesOverrides']);
+  const has = {
+    'logarithmic axis':
+      valuesOf('scaleDistribution').some((scale) => textOf(fieldsOf(scale)['type']).endsWith('log')) ||
+      (numberOf(objectsOf(panel['yaxes'])[0]?.['logBase']) ?? 1) > 1,
+    'second axis': overridden('axisPlacement').includes('right') || series.some(({ yaxis }) => yaxis === 2),
+    'negative-Y': [...valuesOf('transform'), ...series.map(({ transform }) => transform)].includes('negative-Y'),
+    'stacking percent':
+      valuesOf('stacking').some((stacking) => fieldsOf(stacking)['mode'] === 'percent') ||
+      (panel['stack'] === true && panel['percentage'] === true),
+  };
+  return Object.entries(has).flatMap(([name, isSet]) => (isSet ? name : []));
 }
 
-function parseColumns(options: Fields): Columns {
+function parseColumns(options: Fields, hidden: readonly string[]): Columns {
   const entries = (name: string) => Object.entries(fieldsOf(options, name));
   return {
-    hidden: new Set(entries('excludeByName').flatMap(([name, isHidden]) => (isHidden === true ? name : []))),
+    hidden: new Set([
+      ...hidden,
+      ...entries('excludeByName').flatMap(([name, isHidden]) => (isHidden === true ? name : [])),
+    ]),
     names: new Map(entries('renameByName').map(([name, other]) => [name, textOf(other) || name])),
     order: new Map(entries('indexByName').map(([name, index]) => [name, numberOf(index) ?? 0])),
   };

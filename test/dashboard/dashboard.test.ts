@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { fieldsOf } from '../../src/dashboard/loose-json.ts';
 import { loadPanel, parseDashboard, parsePanel, resolveVariables } from '../../src/dashboard/index.ts';
+import { lookOf } from '../../src/dashboard/panel-data.ts';
 import { builtInDashboards } from '../../src/protocol/index.ts';
 import { dashboardOf, scope } from './small-prometheus.ts';
 
@@ -72,6 +73,55 @@ describe('reading a dashboard', () => {
       yaxes: [{ format: 'bytes', min: '0', max: null }],
     });
     expect([kind, look]).toEqual(['timeseries', { unit: 'bytes', min: 0, isStacked: true }]);
+  });
+
+  it('reads rows, as they were before Grafana 5', () => {
+    const panels = [6, 6, 4].map((span) => ({ type: 'graph', span }));
+    const places = (rows: readonly object[]) =>
+      dashboardOf({ rows }).sections.map(({ title, isCollapsed, panels }) =>
+        [title, isCollapsed, ...panels.map(({ place }) => Object.values(place))].join(' '),
+      );
+    expect(
+      places([
+        { title: 'CPU', showTitle: true, height: '100px', panels },
+        { title: 'Disk', collapse: true, panels: [{}] },
+      ]),
+    ).toEqual(['CPU false 0,0,12,3 12,0,12,3 0,3,8,3', 'Disk true 0,0,8,7']);
+    expect(places([{ title: 'Row', panels: [{}] }, { panels: [{}] }])).toEqual([' false 0,0,8,7 0,7,8,7']);
+  });
+
+  it("reads an old stat's calculation, and an old table's styles", () => {
+    expect(parsePanel({ type: 'singlestat', valueName: 'avg' }).calculation).toBe('mean');
+    const styles = [
+      { pattern: 'Value #A', alias: 'Memory', unit: 'bytes' },
+      { pattern: 'job', type: 'hidden' },
+      { pattern: '/.*/', alias: '', unit: 'short' },
+    ];
+    const table = parsePanel({ type: 'table', styles });
+    expect([lookOf(table, ['Value #A'], 'A'), [...table.columns.hidden]]).toEqual([
+      { displayName: 'Memory', unit: 'bytes' },
+      ['job'],
+    ]);
+  });
+
+  it('names the options that would change what a panel means', () => {
+    const custom = { scaleDistribution: { type: 'log' }, stacking: { mode: 'percent' } };
+    const properties = [
+      { id: 'custom.axisPlacement', value: 'right' },
+      { id: 'custom.transform', value: 'negative-Y' },
+    ];
+    const overrides = [{ matcher: { id: 'byName' }, properties }];
+    const seriesOverrides = [{ yaxis: 2, transform: 'negative-Y' }];
+    const { leftOut, sections } = dashboardOf({
+      time: { from: 'now/d', to: 'now' },
+      panels: [
+        { type: 'timeseries', fieldConfig: { defaults: { custom }, overrides } },
+        { type: 'graph', yaxes: [{ logBase: 2 }], stack: true, percentage: true, seriesOverrides },
+        { type: 'graph', yaxes: [{ logBase: 1 }], percentage: true },
+      ],
+    });
+    const all = ['logarithmic axis', 'second axis', 'negative-Y', 'stacking percent'];
+    expect([leftOut, sections[0]?.panels.map((panel) => panel.leftOut)]).toEqual([['time now/d'], [all, all, []]]);
   });
 
   it('reads what the HTTP API returns, as Windows saves it', () =>
