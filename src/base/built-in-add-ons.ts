@@ -11,6 +11,16 @@ export function builtInAddOn(image: string): string | undefined {
   return addOns.find(([, pattern]) => pattern.test(image))?.[0];
 }
 
+/** Marks the lab's own definition of the kind Application. */
+export const ownDefinitionLabel = 'lab.drydock.dev/built-in';
+
+/** The add-on that the lab has made this object for. The add-on's chart has an object of the same name. */
+export function builtInAddOnOf(name: string, labels: Readonly<Record<string, string>> = {}): string | undefined {
+  if (name === 'applications.argoproj.io' && ownDefinitionLabel in labels) return 'Argo CD';
+  const isLocal = 'kube-aggregator.kubernetes.io/automanaged' in labels;
+  return name === 'v1beta1.metrics.k8s.io' && isLocal ? 'metrics-server' : undefined;
+}
+
 /** What a learner reads who has installed such an add-on. */
 export function builtInAddOnText(addOn: string): string {
   return `this lab has its own ${addOn} built in, so nothing needs installing. The installed one can't run, and gets in the way. Undo it with: kubectl delete -f <the same file>`;

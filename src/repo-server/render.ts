@@ -102,7 +102,8 @@ async function objectsOf(name: string, text: string): Promise<readonly Kubernete
   return documents
     .flatMap((each) => (/List$/.test(each.kind ?? '') && Array.isArray(each.items) ? each.items : [each]))
     .filter((each) => (each?.apiVersion ?? each?.kind ?? each?.metadata) !== undefined)
-    .map((object: KubernetesObject) => {
+    .map(withHookName)
+    .map((object) => {
       const { apiVersion, kind, metadata } = object;
       const needed = {
         apiVersion,
@@ -115,4 +116,11 @@ async function objectsOf(name: string, text: string): Promise<readonly Kubernete
         throw new Error(`Failed to unmarshal ${JSON.stringify(name)}: an object has no text as ${missing[0]}`);
       return object;
     });
+}
+
+/** A hook may have only generateName. That is no mistake in the file: the controller says what it does with hooks. */
+function withHookName(object: KubernetesObject): KubernetesObject {
+  const { name, generateName, annotations } = object.metadata ?? {};
+  const hook = annotations?.['argocd.argoproj.io/hook'] ?? annotations?.['helm.sh/hook'];
+  return hook && !name && generateName ? { ...object, metadata: { ...object.metadata, name: generateName } } : object;
 }

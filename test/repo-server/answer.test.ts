@@ -27,6 +27,15 @@ async function read(repoURL: string, source: Partial<ApplicationSource> = {}): P
 }
 
 describe('the repo server', () => {
+  it('passes on a hook that has only generateName, so that the controller can say what it is', async () => {
+    const { folder, commit } = createRepository();
+    const job = (annotations: string) =>
+      `{apiVersion: batch/v1, kind: Job, metadata: {generateName: migrate-, annotations: {${annotations}}}}`;
+    commit('One', { 'hook/a.yaml': job('argocd.argoproj.io/hook: PreSync'), 'plain/a.yaml': job('') });
+    expect(await read(folder, { path: 'hook' })).toBe('Directory: migrate- {}');
+    expect(await read(folder, { path: 'plain' })).toContain('an object has no text as metadata.name');
+  });
+
   it('reads the plain manifests that are committed', async () => {
     const { folder, commit, write, git } = createRepository();
     commit('One', { 'a.yaml': configMap('a'), 'package.json': '{"name":"x"}', '한글/b.yml': configMap('b') });

@@ -1,5 +1,6 @@
 // A short definition of Argo CD's Application. The official one may replace it.
 import { applications } from '../../api/index.ts';
+import { ownDefinitionLabel } from '../../base/index.ts';
 import { anything, column, integer, list, object, text } from '../shared/schema-parts.ts';
 
 const flag = { type: 'boolean' };
@@ -106,9 +107,6 @@ const version = {
     { ...column('Project', '.spec.project'), priority: 10 },
   ],
 };
-
-/** Marks the definition as the lab's. */
-export const ownDefinitionLabel = 'lab.drydock.dev/built-in';
 
 /** The CustomResourceDefinition. */
 export const applicationDefinition = {

@@ -1,10 +1,10 @@
 import { applications, customResourceDefinitions, type Namespace, namespaces } from '../../api/index.ts';
-import { argoCdLabel, argoCdNamespace, DisposableStore } from '../../base/index.ts';
+import { argoCdLabel, argoCdNamespace, DisposableStore, ownDefinitionLabel } from '../../base/index.ts';
 import { onEveryChange, RateLimitedQueue, reconciled, type ReconcileResult } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { createUnlessThere, unlessGone } from '../shared/retry.ts';
 import { whenNeeded } from '../shared/when-needed.ts';
-import { applicationDefinition, ownDefinitionLabel } from './definition.ts';
+import { applicationDefinition } from './definition.ts';
 
 function asksForApplications({ metadata }: Namespace): boolean {
   return metadata.name === argoCdNamespace || metadata.labels?.[argoCdLabel] === 'on';
@@ -16,6 +16,11 @@ const startInstaller: StartController = (context) => {
   const queue = new RateLimitedQueue<string>(clock);
   const informer = informers.informer(namespaces);
   disposables.add(onEveryChange(informer, (each) => asksForApplications(each) && queue.add('')));
+  disposables.add(
+    informers.informer(customResourceDefinitions).addEventHandler({
+      onDelete: ({ metadata }) => metadata.name === applicationDefinition.metadata.name && queue.add(''),
+    }),
+  );
   disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile }));
   return disposables;
 
@@ -35,7 +40,7 @@ const startInstaller: StartController = (context) => {
 };
 
 /**
- * Installs the kind Application when a namespace asks for it, and removes it with the last such namespace unless it is
- * in use. It changes no definition of somebody else.
+ * Installs the kind Application as long as a namespace asks for it, and removes it with the last such namespace unless
+ * it is in use. It changes no definition of somebody else.
  */
 export const applicationInstaller: StartController = whenNeeded(namespaces, startInstaller, asksForApplications);

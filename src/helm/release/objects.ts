@@ -1,6 +1,6 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
 import { hasReason, isJsonObject, type KubernetesObject } from '../../api/index.ts';
-import { messageOf } from '../../base/index.ts';
+import { builtInAddOnOf, messageOf } from '../../base/index.ts';
 import { CommandError, type Place, placePath, readDocuments } from '../../kubectl/index.ts';
 import { fail, failWith } from '../errors.ts';
 import type { Cluster, Release } from './release.ts';
@@ -105,11 +105,18 @@ export async function adoptable(
     if (problems.length > 0)
       fail(
         `${what} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`,
-        `This release did not create the ${item.mapping.kind}. Delete it, give yours another name, or add --take-ownership.`,
+        ownershipHint(item, live),
       );
     existing.push(item);
   }
   return existing;
+}
+
+function ownershipHint({ name, mapping }: Item, live: KubernetesObject): string {
+  const addOn = builtInAddOnOf(name, live.metadata.labels);
+  return addOn === undefined
+    ? `This release did not create the ${mapping.kind}. Delete it, give yours another name, or add --take-ownership.`
+    : `This lab has its own ${addOn} built in, so nothing needs installing. Skip this step, and leave the ${mapping.kind} as it is.`;
 }
 
 function ownershipProblems({ metadata }: KubernetesObject, release: Release): readonly string[] {
