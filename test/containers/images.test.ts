@@ -98,9 +98,17 @@ describe('the error for an image that the registry does not have', () => {
     expect(complaint(wanted)).toBe('there it is');
   });
 
+  it.each([
+    'gcr.io/google-samples/gb-frontend:v5',
+    'prom/prometheus:v2.19.2',
+    'quay.io/prometheus/node-exporter:v0.18.1',
+    'quay.io/coreos/kube-state-metrics:v1.9.7',
+    'grafana/grafana',
+  ])('does not come for %s, which books use', (name) => expect(complaint(name)).toBe('there it is'));
+
   it('suggests no image if none has a similar name', () => {
     const others =
-      'python golang java haproxy traefik vault grafana/grafana prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
+      'python golang java haproxy traefik vault prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
     expect(others.split(' ').filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 

@@ -74,7 +74,11 @@ export const courseImages: readonly ImageSpec[] = [
   votingPart('vote', 80),
   votingPart('worker', 0),
   votingPart('result', 80),
-  app(`${samples}/gb-frontend:v5 gcr.io/google_samples/gb-frontend:v5`, 'guestbook', 80),
+  app(
+    `${samples}/gb-frontend:v5 gcr.io/google_samples/gb-frontend:v5 gcr.io/google-samples/gb-frontend:v5`,
+    'guestbook',
+    80,
+  ),
   app('gcr.io/google-samples/gb-frontend:v4 gcr.io/google_samples/gb-frontend:v3', 'old-guestbook', 80),
   redis(`${samples}/gb-redis-follower:v2 gcr.io/google_samples/gb-redis-follower:v2`, '--replicaof redis-leader 6379'),
   redis(
@@ -127,6 +131,12 @@ export const courseImages: readonly ImageSpec[] = [
     'fluent/fluent-bit fluent/fluent-bit:1.4.6 fluent/fluent-bit:1.8.11',
     'Fluent Bit',
     'It collects no logs.',
+  ),
+  placeholder(
+    'latest 5.2.3 6.2.2 6.7.4 7.0.0'.replace(/\S+/g, 'grafana/grafana:$&'),
+    'Grafana',
+    'In VS Code, run "Drydock: Open Dashboard". It shows the JSON files of Grafana.',
+    3000,
   ),
   placeholder(
     'gcr.io/google_containers/volume-nfs:0.8 registry.k8s.io/volume-nfs:0.8 arisu1000/nfs-server',
