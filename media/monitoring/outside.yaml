@@ -23,6 +23,11 @@ rules:
   - apiGroups: [""]
     resources: [nodes/proxy, pods/proxy]
     verbs: [get]
+  # For /federate of the lab's own Prometheus.
+  - apiGroups: [""]
+    resources: [services/proxy]
+    resourceNames: ["prometheus:9090"]
+    verbs: [get]
   - nonResourceURLs: [/metrics]
     verbs: [get]
 ---

@@ -3,7 +3,14 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Commands } from './command-ids.ts';
 import { t } from './l10n.ts';
-import { grafanaLines, grantAccess, type OutsideProgram, prometheusLines, tokenDays } from './outside-monitoring.ts';
+import {
+  federateLines,
+  grafanaLines,
+  grantAccess,
+  type OutsideProgram,
+  prometheusLines,
+  tokenDays,
+} from './outside-monitoring.ts';
 import type { Parts } from './parts.ts';
 import type { LabSession } from './session.ts';
 
@@ -28,7 +35,7 @@ export function monitoringCommands(parts: Parts) {
 
 function dashboardInEditor(): vscode.Uri | undefined {
   const document = vscode.window.activeTextEditor?.document;
-  return document?.languageId === 'json' && document.getText().includes('"gridPos"') ? document.uri : undefined;
+  return document?.languageId === 'json' && /"gridPos"|"span"/.test(document.getText()) ? document.uri : undefined;
 }
 
 async function pickProgram(): Promise<OutsideProgram | undefined> {
@@ -69,12 +76,15 @@ async function linesFor(
   const caFile = path.join(globalStorageUri.fsPath, 'lab-ca.crt');
   await mkdir(path.dirname(caFile), { recursive: true });
   await writeFile(caFile, certificateAuthority);
+  const federate = `# ${t('The lab needs its Prometheus: “Open Dashboard” installs it.')}\n${federateLines(access, caFile)}`;
   return withComments(
-    prometheusLines(access, caFile),
+    `${prometheusLines(access, caFile)}\n${federate.replace(/^(?=.)/gm, '# ')}`,
     t(
       'Save this as a file, and run: {0}',
       'prometheus --config.file=prometheus.yml --web.listen-address=127.0.0.1:9090',
     ),
-    t('The packages of Debian and Ubuntu cannot find pods. With them, keep only the first job.'),
+    t(
+      'The packages of Debian and Ubuntu cannot find pods. With them, use only the lines at the end, without their first #.',
+    ),
   );
 }

@@ -91,6 +91,21 @@ export function prometheusLines({ server, token }: OutsideAccess, caFile: string
   return stringify({ global: { scrape_interval: '15s' }, scrape_configs: jobs }, { lineWidth: 0, anchorPrefix: 'lab' });
 }
 
+/** A whole prometheus.yml that needs no discovery: it takes all series from the lab's own Prometheus. */
+export function federateLines({ server, token }: OutsideAccess, caFile: string): string {
+  const job = {
+    job_name: 'drydock',
+    scheme: 'https',
+    authorization: { credentials: token },
+    tls_config: { ca_file: caFile },
+    static_configs: [{ targets: [new URL(server).host] }],
+    metrics_path: `${proxyPath({ namespace, name: 'prometheus', port: 9090 })}/federate`,
+    params: { 'match[]': ['{job=~".+"}'] },
+    honor_labels: true,
+  };
+  return stringify({ global: { scrape_interval: '15s' }, scrape_configs: [job] }, { lineWidth: 0 });
+}
+
 /** A file for Grafana's provisioning/datasources, which makes the lab's Prometheus a data source. */
 export function grafanaLines({ server, token }: OutsideAccess, certificateAuthority: string): string {
   const source = {

@@ -10,7 +10,7 @@ import type { KubernetesObject } from '../../src/api/index.ts';
 import { DisposableStore } from '../../src/base/index.ts';
 import { type Ask, loadPanel, readNowMs, resolveVariables } from '../../src/dashboard/index.ts';
 import { createHttpsTransport } from '../../src/extension/https-transport.ts';
-import { grafanaLines, grantAccess, prometheusLines } from '../../src/extension/outside-monitoring.ts';
+import { federateLines, grafanaLines, grantAccess, prometheusLines } from '../../src/extension/outside-monitoring.ts';
 import { sendManifest, targetIn } from '../../src/extension/send-manifest.ts';
 import { connectSession } from '../../src/extension/session.ts';
 import { builtInDashboards } from '../../src/protocol/index.ts';
@@ -82,16 +82,19 @@ it('fills the four dashboards through the data source for Grafana, whose token c
     await expect(transport.get(other)).rejects.toThrow('forbidden');
 });
 
-it('fills the four dashboards from a real Prometheus that scrapes the lab', async ({ skip }) => {
+it.for([
+  ['scrapes the lab', prometheusLines],
+  ["federates the lab's", federateLines],
+] as const)('fills the four dashboards from a real Prometheus that %s', async ([, linesOf], { skip }) => {
   skip(spawnSync('prometheus', ['--version']).status !== 0, 'there is no prometheus on the PATH');
   const access = await grantAccess(session, 'prometheus', read('media/monitoring/outside.yaml'));
   const caFile = path.join(folder, 'lab ca.crt');
   writeFileSync(caFile, session.credentials.certificateAuthority ?? '');
-  writeFileSync(path.join(folder, 'prometheus.yml'), prometheusLines(access, caFile));
+  writeFileSync(path.join(folder, 'prometheus.yml'), linesOf(access, caFile));
   const address = `127.0.0.1:${await freePort()}`;
   const child = spawn(
     'prometheus',
-    ['--config.file=prometheus.yml', '--storage.tsdb.path=data', `--web.listen-address=${address}`],
+    ['--config.file=prometheus.yml', `--storage.tsdb.path=${linesOf.name}`, `--web.listen-address=${address}`],
     { cwd: folder, stdio: ['ignore', 'ignore', 'pipe'] },
   );
   const ended = once(child, 'close');
