@@ -96,6 +96,15 @@ export async function readAlertRules(ask: Ask): Promise<readonly AlertRule[]> {
     .sort((a, b) => rank(b) - rank(a));
 }
 
+/** The names of the metrics in a query that Prometheus has accepted. */
+export function metricNamesIn(query: string): readonly string[] {
+  const bare = query
+    .replace(/"(\\.|[^"\\])*"|'(\\.|[^'\\])*'|`[^`]*`|#.*/g, ' ')
+    .replace(/\{[^{}]*\}|\[[^[\]]*\]|\b(by|without|on|ignoring|group_left|group_right)\s*\([^()]*\)/gi, ' ');
+  const keyword = /^(and|or|unless|bool|offset|atan2|group_left|group_right|inf|nan)$/i;
+  return (bare.match(/(?<![\w:.])[a-z_:][\w:]*(?![\w:]|\s*\()/gi) ?? []).filter((name) => !keyword.test(name));
+}
+
 /** A series as PromQL writes it: `up{job="node"}`. */
 export function seriesText(labels: Labels): string {
   const pairs = [...labels].flatMap(([name, value]) => (name === '__name__' ? [] : `${name}=${JSON.stringify(value)}`));

@@ -114,6 +114,8 @@ class DashboardPanel implements Disposable {
         return this.needs.log.error(`dashboard: ${message.message}`);
       case 'startCluster':
         return this.needs.chosen.start();
+      case 'chooseLab':
+        return vscode.commands.executeCommand('drydock.chooseLab');
       case 'ask':
         return this.answer(message);
       case 'install':

@@ -15,6 +15,10 @@ export function lessonColumn(): vscode.ViewColumn {
     : vscode.ViewColumn.One;
 }
 
+/** The column for what has to be seen together with a lesson in this one. */
+export const columnBeside = (column: vscode.ViewColumn | undefined): vscode.ViewColumn =>
+  column === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One;
+
 /** Finds a column for dashboards: that of the graph, so that a lesson stays in sight, or else beside the user's editor. */
 export function dashboardColumn(): vscode.ViewColumn {
   const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;

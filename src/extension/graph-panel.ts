@@ -15,6 +15,7 @@ import type { Choice } from './other-cluster/connection.ts';
 import { addUnseenNodes, withoutWrongLoad } from './other-cluster/graph-nodes.ts';
 import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
+import { columnBeside } from './editor-column.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import type { Course } from '../lessons/index.ts';
 import { followApplications } from './follow-applications.ts';
@@ -38,6 +39,8 @@ const graphViewType = 'drydock.graph';
 export interface GraphPanel extends Disposable {
   /** Opens or shows the panel. Selects an object if `ref` is given. */
   show(ref?: ObjectRef, preserveFocus?: boolean): void;
+  /** Opens, shows or moves the panel so that it does not cover this column. The focus stays. */
+  showBeside(column: vscode.ViewColumn | undefined): void;
   /**
    * Call this when the welcome page or a lesson is opened or closed. Beside such a page, an empty graph shows no
    * buttons to begin with.
@@ -95,23 +98,30 @@ export function createGraphPanel(options: GraphPanelOptions): GraphPanel {
     });
     return host;
   };
+  const open = (viewColumn: vscode.ViewColumn, preserveFocus: boolean) =>
+    adopt(
+      vscode.window.createWebviewPanel(
+        graphViewType,
+        t('Cluster Graph'),
+        { viewColumn, preserveFocus },
+        {
+          enableScripts: true,
+          retainContextWhenHidden: true,
+          localResourceRoots: [...panelRoots(options.extensionUri)],
+        },
+      ),
+    );
   const panel: GraphPanel = {
     show(ref, preserveFocus = false) {
-      if (current === undefined) {
-        adopt(
-          vscode.window.createWebviewPanel(
-            graphViewType,
-            t('Cluster Graph'),
-            { viewColumn: vscode.ViewColumn.Beside, preserveFocus },
-            {
-              enableScripts: true,
-              retainContextWhenHidden: true,
-              localResourceRoots: [...panelRoots(options.extensionUri)],
-            },
-          ),
-        );
-      } else current.panel.reveal(undefined, preserveFocus);
+      if (current === undefined) open(vscode.ViewColumn.Beside, preserveFocus);
+      else current.panel.reveal(undefined, preserveFocus);
       if (ref !== undefined) current?.host.select(ref);
+    },
+    showBeside(column) {
+      // A panel that is moved becomes a preview, which the next file would replace.
+      if (column !== undefined && current?.panel.viewColumn === column) current.panel.dispose();
+      if (current === undefined) open(columnBeside(column), true);
+      else current.panel.reveal(undefined, true);
     },
     guide(page, isThere) {
       if (isThere) guides.add(page);

@@ -1,23 +1,35 @@
 import * as vscode from 'vscode';
+import { isBrokenCluster, type Lesson, type Term } from '../lessons/index.ts';
 import { t } from './l10n.ts';
 import { welcomedKey } from './welcomed-key.ts';
 import { createWorkspaceLesson } from './workspace-lessons.ts';
 import type { Parts } from './parts.ts';
 import type { Commands } from './command-ids.ts';
 
+/** The words by which a lesson is found: its id and concepts, also as the glossary translates them. A riddle has none. */
+function topicsOf(lesson: Lesson, glossary: readonly Term[]): readonly string[] {
+  if (isBrokenCluster(lesson)) return [];
+  const ids = new Set([lesson.id, ...lesson.steps.flatMap(({ covers }) => covers)]);
+  return [...ids].map((id) => {
+    const words = id.replaceAll('-', ' ');
+    const term = glossary.find(({ name, otherName }) => name !== otherName && otherName.toLowerCase() === words);
+    return term === undefined ? words : `${term.name} (${words})`;
+  });
+}
+
 /** The commands for the welcome page, lessons and the course. */
 export function lessonCommands({ context, chosen, graph, library, lessonPanel, course, welcome, ready }: Parts) {
   const pickLesson = async (): Promise<string | undefined> => {
-    const lessons = await library.lessons();
+    const [lessons, glossary] = await Promise.all([library.lessons(), library.glossary()]);
     return (
       await vscode.window.showQuickPick(
         lessons.map((lesson) => ({
           label: lesson.title,
-          description: t('{0} min', lesson.minutes),
+          description: [t('{0} min', lesson.minutes), ...topicsOf(lesson, glossary)].join(' · '),
           detail: lesson.summary,
           id: lesson.id,
         })),
-        { placeHolder: t('Lesson') },
+        { placeHolder: t('Lesson'), matchOnDescription: true, matchOnDetail: true },
       )
     )?.id;
   };

@@ -25,7 +25,7 @@ import {
 import { realClock } from '../world/real/index.ts';
 import { ask } from './ask.ts';
 import type { Cluster } from './cluster.ts';
-import { lessonColumn } from './editor-column.ts';
+import { columnBeside, lessonColumn } from './editor-column.ts';
 import type { MissingTrust } from './folder-trust.ts';
 import { currentLanguage, t } from './l10n.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
@@ -47,6 +47,8 @@ const openLessonKey = 'drydock.openLesson';
 export interface LessonPanel extends Disposable {
   /** Opens a lesson in a column. Default: beside the graph, or else beside the user's editor. */
   open(lessonId: string, column?: vscode.ViewColumn): Promise<void>;
+  /** Where the panel is, if it is open. */
+  column(): vscode.ViewColumn | undefined;
   restore(panel: vscode.WebviewPanel): Promise<void>;
   close(): void;
   /** The terminal of the lesson in sight, if that has a namespace of its own. */
@@ -68,6 +70,8 @@ export interface LessonPanelOptions {
   point(point: GraphPoint): void;
   /** See GraphPanel.uncover. In a lesson that uses metrics, an open dashboard comes to the front instead. */
   uncover(besides: vscode.ViewColumn | undefined, usesMetrics: boolean): void;
+  /** Opens the graph beside the lesson. One with a repository needs its buttons. */
+  showGraph(): void;
   /** Keeps the answer of the open step to itself. See Reasons.hide. */
   hide(riddle: Riddle | undefined): void;
   /** Called when the panel is opened (true) or closed (false). */
@@ -123,6 +127,7 @@ export function createLessonPanel(options: LessonPanelOptions): LessonPanel {
     },
     terminalPlace: async () =>
       panel?.visible && host?.lesson.namespace !== 'default' ? host?.place(host.lesson.title) : undefined,
+    column: () => panel?.viewColumn,
     close: () => panel?.dispose(),
     async retell() {
       const lesson = await find(host?.lesson.id ?? '');
@@ -340,6 +345,7 @@ class LessonHost implements Disposable {
 
   private begin(): void {
     this.shown = '';
+    if (this.lesson.repository) this.options.showGraph();
     const { language, strings } = currentLanguage();
     this.post({
       type: 'init',
@@ -433,6 +439,7 @@ class LessonHost implements Disposable {
   }
 
   private uncover(): void {
+    if (this.lesson.repository) return this.options.showGraph();
     const usesMetrics = this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
     this.options.uncover(this.panel.viewColumn, usesMetrics);
   }
@@ -473,7 +480,7 @@ class LessonHost implements Disposable {
     const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file)));
     const start = lineWith === undefined ? -1 : document.getText().indexOf(lineWith);
     await vscode.window.showTextDocument(document, {
-      viewColumn: this.panel.viewColumn === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One,
+      viewColumn: columnBeside(this.panel.viewColumn),
       preview: false,
       ...(start === -1
         ? {}

@@ -172,6 +172,7 @@ function createTeaching(parts: Core & Actions & Views) {
     if (isThere) chosen.chooseLab();
     graph.guide(page, isThere);
   };
+  const showGraph = (): void => graph.showBeside(lessonPanel.column());
   const lessonPanel = keep(
     createLessonPanel({
       context,
@@ -182,6 +183,7 @@ function createTeaching(parts: Core & Actions & Views) {
       log,
       showObject: (ref) => graph.show(ref),
       uncover: (besides, usesMetrics) => (usesMetrics && parts.dashboards.uncover(besides)) || graph.uncover(besides),
+      showGraph,
       point: (point) => graph.point(point),
       hide(riddle) {
         reasons.hide(riddle);
@@ -197,7 +199,7 @@ function createTeaching(parts: Core & Actions & Views) {
       library,
       lessonPanel,
       log,
-      showGraph: () => graph.show(undefined, true),
+      showGraph,
       report: (run) => void report(run),
     }),
   );

@@ -107,6 +107,7 @@ export function createUserTerminal(
           session.credentials.server,
         ),
         t('docker uses the lab too, not your own Docker.'),
+        t('`helm` and `drydock` are here as well.'),
       ].join(' '),
     };
     return { options, readyFile };

@@ -56,6 +56,7 @@ export type DashboardPanelMessage =
   | PanelProblem
   | PanelStartCluster
   | DashboardAsk
+  | { readonly type: 'chooseLab' }
   | { readonly type: 'install'; readonly id: number }
   | { readonly type: 'openJson'; readonly name: BuiltInDashboard };
 
@@ -70,7 +71,7 @@ export function parseDashboardPanelMessage(message: unknown): DashboardPanelMess
   const fields = parseFields(message);
   const text = (name: string) => parseText(fields, name);
   const type = text('type');
-  if (type === 'ready' || type === 'startCluster') return { type };
+  if (type === 'ready' || type === 'startCluster' || type === 'chooseLab') return { type };
   if (type === 'problem') return { type, message: text('message') };
   if (type === 'install') return { type, id: parseCount(fields, 'id') };
   if (type === 'ask')

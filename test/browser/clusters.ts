@@ -149,9 +149,10 @@ export async function clustersWalk(walk: Walk): Promise<void> {
     await step('a guest who logs in with a plugin works in one namespace', async () => {
       await runCommand(page, 'View: Close All Editors');
       await openFile(page, 'shop.yaml');
-      await page.keyboard.press('Control+Home'); // with the fix's selection, only the Service would be applied
       await choose('team-shop');
       await row('no permission').waitFor();
+      // With the fix's selection, only the Service would be applied.
+      await page.locator('.view-line', { hasText: /kind:\sDeployment/ }).click();
       await runCommand(page, 'Drydock: Apply');
       await answer('Deployment shop · Namespace team', 'Apply');
       await runCommand(page, 'Drydock: Open Graph');
@@ -168,8 +169,11 @@ export async function clustersWalk(walk: Walk): Promise<void> {
     });
     await step('a lesson goes back to the lab, and the kubeconfig is as it was', async () => {
       await runCommand(page, 'Drydock: Open Lesson');
-      await pick('Your first app').click();
+      await pick('Your first app').waitFor();
+      await page.keyboard.type('argo cd');
+      await pick('As written in Git').click();
       await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+      await webviewWith(page, '.facts');
       assert.equal(home.read('.kube/config'), kubeconfig);
     });
   } finally {

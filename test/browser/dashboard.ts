@@ -113,9 +113,17 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
     const field = board.getByRole('textbox');
     await field.fill('sum(up');
     await field.press('Enter');
-    await panel('Now')
-      .getByText(/parse error: unclosed left parenthesis/)
-      .waitFor();
+    await board.locator('.advice', { hasText: 'parse error: unclosed left parenthesis' }).waitFor();
+    assert.equal((await board.locator('main').innerText()).split('parse error').length, 2);
+    for (const [query, hint] of [
+      ['rate(up)', '[1m]'],
+      ['sum by (pod) (kube_pod_inof)', 'Did you mean kube_pod_info?'],
+    ] as const) {
+      await field.fill(query);
+      await field.press('Enter');
+      await board.locator('.advice', { hasText: hint }).waitFor();
+    }
+    await picture('76-hint');
     await field.fill('sum by (job) (up)');
     await field.press('Enter');
     await board.getByRole('cell', { name: 'kubelet' }).waitFor();

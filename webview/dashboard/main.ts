@@ -9,7 +9,7 @@ import { onThemeChange } from '../graph/theme.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { setStrings } from '../shared/translate.ts';
-import { offerToInstall } from './offer.ts';
+import { offerToInstall, offerWaysOut } from './offer.ts';
 import { Page } from './page.ts';
 import { Requests } from './requests.ts';
 import { dashboardStyles } from './styles.ts';
@@ -23,6 +23,7 @@ const offer = element('div', {});
 document.body.replaceChildren(stateLine, offer, page.root);
 
 let state: ClusterState = 'starting';
+/** Why another cluster is not connected. */
 let stateMessage: string | undefined;
 /** Undefined until the cluster's Services are known. */
 let sources: readonly PrometheusService[] | undefined;
@@ -61,6 +62,7 @@ function onMessage(message: DashboardHostMessage): void {
       break;
   }
   showState(stateLine, state, stateMessage, () => channel.post({ type: 'startCluster' }));
+  if (stateMessage !== undefined) stateLine.replaceChildren(offerWaysOut(stateMessage, channel.post));
   offer.hidden = sources?.length !== 0;
   page.root.hidden = (sources ?? []).length === 0;
   page.setActive(isInSight && !page.root.hidden);

@@ -1,3 +1,4 @@
+import type { DashboardPanelMessage } from '../../src/protocol/index.ts';
 import { element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
@@ -33,5 +34,19 @@ export function offerToInstall(install: () => Promise<unknown>): HTMLElement {
         translate('This creates the namespace monitoring, with Prometheus and two programs that measure for it.'),
       ),
     ),
+  );
+}
+
+/** The page of another cluster that is not connected: why, and the ways out. */
+export function offerWaysOut(why: string, post: (message: DashboardPanelMessage) => void): HTMLElement {
+  const button = (look: string, text: string, type: 'startCluster' | 'chooseLab') =>
+    element('button', { class: `button ${look}`, onclick: () => post({ type }) }, text);
+  return element(
+    'div',
+    { class: 'offer' },
+    element('h1', {}, translate('The cluster is not connected.')),
+    element('p', {}, why),
+    button('primary', translate('Try Again'), 'startCluster'),
+    button('secondary', translate('Back to the Lab'), 'chooseLab'),
   );
 }

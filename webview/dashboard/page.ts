@@ -93,7 +93,7 @@ export class Page {
     const { dashboard, chosen } = this.shelf;
     const say = chosen === 'file' ? (text: string) => text : translate;
     this.scrapeMs = undefined;
-    this.alerts.replaceChildren();
+    for (const part of [this.alerts, this.badge, this.trouble, this.foot]) part.replaceChildren();
     this.board?.dispose();
     this.query?.dispose();
     this.board = dashboard && new Board(dashboard, say, this.wanted, this.refresh);

@@ -19,7 +19,8 @@ export class PanelView {
   private readonly title = element('h3', {});
   private readonly queries = element('pre', {});
   private readonly notes = element('div', { class: 'notes' });
-  private data: PanelData | undefined;
+  /** What the latest load has found. */
+  data: PanelData | undefined;
   /** Counts the loads. The answer to an older one may come later. */
   private turn = 0;
 

@@ -1,5 +1,6 @@
-import { parsePanel, type Scope } from '../../src/dashboard/index.ts';
-import { element } from '../shared/dom.ts';
+import { closest } from '../../src/base/index.ts';
+import { metricNamesIn, type PanelData, parsePanel, readLabels, type Scope } from '../../src/dashboard/index.ts';
+import { element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { PanelView } from './panel-view.ts';
 
@@ -11,6 +12,7 @@ export class QueryBox {
   private readonly field: HTMLTextAreaElement;
   private readonly result = element('div', { class: 'result' });
   private readonly status = element('p', { class: 'sr-only', role: 'status' });
+  private readonly advice = element('div', { class: 'advice', role: 'status' });
   private readonly refresh: () => void;
   private views: readonly PanelView[] = [];
   private isNew = false;
@@ -37,7 +39,14 @@ export class QueryBox {
       { class: 'button primary', onclick: () => this.run(this.query) },
       translate('Run query'),
     );
-    this.root = element('div', {}, element('div', { class: 'query' }, this.field, button), this.status, this.result);
+    this.root = element(
+      'div',
+      {},
+      element('div', { class: 'query' }, this.field, button),
+      this.status,
+      this.advice,
+      this.result,
+    );
     this.show(query);
   }
 
@@ -47,16 +56,27 @@ export class QueryBox {
 
   async load(scope: Omit<Scope, 'choices'>): Promise<void> {
     await Promise.all(this.views.map((view) => view.load({ ...scope, choices: [] })));
-    if (!this.isNew) return;
+    const { views } = this;
+    const data = views.at(-1)?.data;
+    if (data === undefined) return;
+    const [error] = data.errors;
+    const hint = await hintFor(data, scope);
+    if (views !== this.views) return;
+    this.result.hidden = error !== undefined;
+    this.advise(error === undefined ? '' : `✕ ${error}`, hint);
+    if (this.isNew && error === undefined) this.status.textContent = translate('Series found: {0}', data.lines.length);
     this.isNew = false;
-    const now = this.views.at(-1)?.root;
-    this.status.textContent =
-      now?.querySelector('.notes')?.textContent ||
-      translate('Series found: {0}', now?.querySelectorAll('tbody tr').length ?? 0);
   }
 
   dispose(): void {
     for (const view of this.views) view.dispose();
+  }
+
+  /** A screen reader would read the same text again. */
+  private advise(error: string, hint: string): void {
+    const parts = [element('p', { class: 'error' }, error), element('p', {}, ...withCode(hint))];
+    if (this.advice.textContent !== parts.map((part) => part.textContent).join(''))
+      this.advice.replaceChildren(...parts);
   }
 
   private run(query: string): void {
@@ -68,6 +88,9 @@ export class QueryBox {
   private show(expr: string): void {
     this.dispose();
     this.field.value = expr;
+    this.result.hidden = false;
+    this.status.textContent = '';
+    this.advise('', '');
     const panels = [
       { type: 'timeseries', title: translate('Over time'), targets: [{ expr }] },
       { type: 'table', title: translate('Now'), targets: [{ expr, instant: true }] },
@@ -86,4 +109,18 @@ export class QueryBox {
     ];
     this.result.replaceChildren(...(this.views.length === 0 ? help : this.views.map(({ root }) => root)));
   }
+}
+
+/** What a beginner can do about an error, or about an empty result. May be empty. */
+async function hintFor({ errors, lines, queries }: PanelData, { ask, range }: Omit<Scope, 'choices'>): Promise<string> {
+  if (errors.some((error) => error.includes('expected type range vector')))
+    return translate('This function needs a span of time after the metric, as in `rate(http_requests_total[1m])`.');
+  if (errors.length + lines.length > 0) return '';
+  const known = await readLabels(ask, '__name__', '', range).catch((): readonly string[] => []);
+  const unknown = metricNamesIn(queries.join(' ')).find((name) => !known.includes(name));
+  if (unknown === undefined || known.length === 0) return '';
+  const meant = closest(unknown, known);
+  return meant === undefined
+    ? translate('Prometheus has no metric `{0}`.', unknown)
+    : translate('Prometheus has no metric `{0}`. Did you mean `{1}`?', unknown, meant);
 }

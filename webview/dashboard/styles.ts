@@ -25,7 +25,7 @@ pre { margin: 0; white-space: pre-wrap; }
 .cluster-state { display: flex; gap: 12px; align-items: center; padding: 12px; }
 .action { padding: 3px 14px; color: var(--vscode-button-foreground); background: var(--vscode-button-background); border: 1px solid var(--vscode-contrastBorder, transparent); }
 .offer { max-width: 560px; margin: 12vh auto 0; padding: 0 24px; font-size: 14px; }
-.offer .button { min-height: 40px; margin-bottom: 12px; padding: 0 20px; }
+.offer .button { min-height: 40px; margin: 0 8px 12px 0; padding: 0 20px; }
 
 .page { display: flex; flex-direction: column; min-height: 0; }
 main { padding: 10px 12px; overflow-y: auto; }
@@ -66,6 +66,7 @@ select, .variable summary, .variable input[type=text] { height: 26px; max-width:
 .plot { position: relative; flex: 1; min-height: 60px; overflow: hidden; }
 .legend { display: flex; flex: none; flex-wrap: wrap; column-gap: 12px; max-height: 72px; overflow-y: auto; font-size: 11px; line-height: 24px; font-variant-numeric: tabular-nums; }
 .legend button { display: flex; gap: 5px; align-items: center; max-width: 100%; white-space: nowrap; outline-offset: -1px; }
+.series .more { flex: none; margin: 0; font-size: 11px; }
 .legend svg { flex: none; }
 .legend button span { overflow: hidden; text-overflow: ellipsis; }
 .legend .off, .legend .time { color: var(--vscode-descriptionForeground); }
@@ -95,8 +96,9 @@ th.value, td.value { text-align: right; }
 [aria-sort=ascending] button::after { content: ' ↑'; }
 [aria-sort=descending] button::after { content: ' ↓'; }
 
-.query { display: flex; gap: 8px; align-items: start; margin-bottom: 10px; }
-.query textarea { font-size: 13px; resize: vertical; }
+.query { display: flex; flex-wrap: wrap; gap: 8px; align-items: start; margin-bottom: 10px; }
+.query textarea { flex: 1 1 260px; min-width: 0; min-height: 48px; max-height: 40vh; font-size: 13px; field-sizing: content; resize: vertical; }
+.advice p { margin: 0 0 8px; }
 .query .button { flex: none; }
 .result .panel { max-height: 420px; margin-bottom: 8px; }
 .result .series { flex: none; height: 250px; }

@@ -17,13 +17,18 @@ export class TimeSeries implements Drawing {
   private readonly plot = element('div', { class: 'plot', role: 'slider', tabindex: '0', 'aria-valuemin': '0' });
   private readonly legend = element('div', { class: 'legend' });
   private readonly time = element('span', { class: 'time', 'aria-hidden': 'true' });
-  readonly root = element('div', { class: 'series' }, this.plot, this.legend);
-  private readonly resizes = new ResizeObserver(() => this.chart?.setSize(this.size()));
+  private readonly more = element('p', { class: 'note more' });
+  readonly root = element('div', { class: 'series' }, this.plot, this.legend, this.more);
+  private readonly resizes = new ResizeObserver(() => {
+    this.chart?.setSize(this.size());
+    this.tellOfMore();
+  });
   private chart: uPlot | undefined;
   /** What the chart was made for. While it stays the same, the chart only gets new values. */
   private shape = '';
   private data: PanelData | undefined;
   private aligned: ReturnType<typeof alignLines> | undefined;
+  private entries: readonly HTMLElement[] = [];
   private valueTexts: readonly HTMLElement[] = [];
   /** The name of the one line that the user wants to see. */
   private alone: string | undefined;
@@ -55,10 +60,13 @@ export class TimeSeries implements Drawing {
       this.alone,
       themeColour('descriptionForeground'),
     ]);
-    if (shape === this.shape) this.chart?.setData(table);
-    else {
+    if (shape === this.shape) {
+      this.chart?.setData(table);
+      if (!this.legend.matches(':hover, :focus-within')) this.sortLegend();
+    } else {
       this.shape = shape;
-      this.drawLegend(lines, pens);
+      this.makeEntries(lines, pens);
+      this.sortLegend();
       this.chart?.destroy();
       const options = chartOptions(lines[0]?.look ?? {}, lines, pens);
       const hooks = { ...options.hooks, setCursor: [() => this.showValues()] };
@@ -66,6 +74,7 @@ export class TimeSeries implements Drawing {
     }
     // While it has the focus, a screen reader would read each refresh aloud.
     if (document.activeElement !== this.plot) this.showValues();
+    this.tellOfMore();
   }
 
   dispose(): void {
@@ -75,9 +84,9 @@ export class TimeSeries implements Drawing {
 
   private size = () => ({ width: Math.max(120, this.plot.clientWidth), height: Math.max(60, this.plot.clientHeight) });
 
-  private drawLegend(lines: readonly Line[], pens: readonly Pen[]): void {
+  private makeEntries(lines: readonly Line[], pens: readonly Pen[]): void {
     this.valueTexts = lines.map(() => element('b', {}));
-    const entries = lines.map(({ name }, index) => {
+    this.entries = lines.map(({ name }, index) => {
       const { colour = '', dash = [] } = pens[index] ?? {};
       const sample = svg('svg', { width: 16, height: 8, 'aria-hidden': 'true' });
       sample.append(svg('path', { d: 'M0 4H16', stroke: colour, 'stroke-width': 3, 'stroke-dasharray': dash.join() }));
@@ -90,13 +99,28 @@ export class TimeSeries implements Drawing {
         class: (this.alone ?? name) === name ? undefined : 'off',
         title: translate('Show only this line'),
         'aria-pressed': String(this.alone === name),
-        tabindex: index === 0 ? '0' : '-1',
         onclick: choose,
         onkeydown: moveInLegend,
       };
       return element('button', attributes, sample, element('span', {}, name), this.valueTexts[index] ?? '');
     });
-    refill(this.legend, this.time, ...entries);
+  }
+
+  /** The line that is highest now comes first. Lines that have ended come last. */
+  private sortLegend(): void {
+    const latest = (at: number) => this.aligned?.values[at]?.at(-1) ?? -Number.MAX_VALUE;
+    const sorted = [...this.entries.entries()].sort(([a], [b]) => latest(b) - latest(a)).map(([, entry]) => entry);
+    for (const entry of sorted) entry.tabIndex = entry === sorted[0] ? 0 : -1;
+    const { scrollTop } = this.legend;
+    refill(this.legend, this.time, ...sorted);
+    this.legend.scrollTop = scrollTop;
+  }
+
+  private tellOfMore(): void {
+    const isCut = this.legend.scrollHeight > this.legend.clientHeight;
+    this.more.textContent = isCut
+      ? translate('↓ Scroll for all {0}. The highest come first.', this.entries.length)
+      : '';
   }
 
   /** The index of the time at the cursor, or else of the latest one. */

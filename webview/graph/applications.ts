@@ -9,7 +9,7 @@ type State = Pick<ApplicationItem, 'sync' | 'health'>;
 /** A cluster at work may have hundreds. The tree has them all. */
 const shownMax = 20;
 
-/** Fills the box above the cluster with a line for each Application: its commit → itself → its objects. */
+/** Fills the box above the cluster with a line for each Application: its commit → itself → its objects. Several are folded. */
 export function showApplications(root: HTMLElement, items: readonly ApplicationItem[], post: Post): void {
   const shown = items
     .toSorted((a, b) => Number(lookOf(a) === '') - Number(lookOf(b) === ''))
@@ -20,25 +20,56 @@ export function showApplications(root: HTMLElement, items: readonly ApplicationI
   root.dataset['shown'] = now;
   root.hidden = shown.length === 0;
   const focused = root.querySelector<HTMLElement>(':focus')?.dataset['key'];
-  root.replaceChildren(...shown.map((item) => lineOf(item, post)));
+  const opened = root.querySelector<HTMLElement>('details[open]')?.dataset['uid'];
+  root.replaceChildren(
+    ...shown.map((item) => (shown.length === 1 ? lineOf(item, post) : foldedLineOf(item, item.uid === opened, post))),
+  );
   if (items.length > shown.length) root.append(translate('{0} more', items.length - shown.length));
-  for (const button of root.querySelectorAll('button')) if (button.dataset['key'] === focused) button.focus();
+  for (const button of root.querySelectorAll<HTMLElement>('[data-key]'))
+    if (button.dataset['key'] === focused) button.focus();
 }
 
-function lineOf(item: ApplicationItem, post: Post): HTMLElement {
-  const { apiVersion, kind, name, namespace = '', commit, subject, objects, objectCount } = item;
+function actionsOf(item: ApplicationItem, post: Post): HTMLElement {
+  const { apiVersion, kind, name, namespace = '' } = item;
   const button = (action: GraphAction, text: string) => {
     const onclick = () => post({ type: 'action', action, ref: { apiVersion, kind, name, namespace } });
     return element('button', { class: 'link', 'data-key': `${item.uid} ${action}`, onclick }, text);
   };
+  return element(
+    'div',
+    { class: 'actions' },
+    button('sync', translate('Sync')),
+    button('diff', translate('Show Diff')),
+    button('history', translate('History and Roll Back…')),
+  );
+}
+
+function lineOf(item: ApplicationItem, post: Post): HTMLElement {
+  const attributes = { class: 'application', role: 'group', 'aria-label': `${item.kind} ${item.name}` };
+  return element('div', attributes, ...stationsOf(item), actionsOf(item, post));
+}
+
+/** The name, the state and the buttons in one line. At most one such line is unfolded. */
+function foldedLineOf(item: ApplicationItem, open: boolean, post: Post): HTMLElement {
+  const { uid, kind, name, sync, health } = item;
+  const summary = element('summary', { 'data-key': uid }, chip(lookOf(item), name, `${sync} · ${health}`));
+  const stations = element('div', { class: 'application' }, ...stationsOf(item));
+  return element(
+    'div',
+    { class: 'folded', role: 'group', 'aria-label': `${kind} ${name}` },
+    element('details', { name: 'application', 'data-uid': uid, open }, summary, stations),
+    actionsOf(item, post),
+  );
+}
+
+function stationsOf(item: ApplicationItem): readonly HTMLElement[] {
+  const { name, commit, subject, objects, objectCount } = item;
   const stop = (title: string, ...parts: readonly (Node | string)[]) =>
     element('div', { class: 'station' }, element('span', { class: 'k', title }, title), ...parts);
   const rest = objectCount - objects.length;
-  return element(
-    'div',
-    { class: 'application', role: 'group', 'aria-label': `${kind} ${name}` },
+  return [
     stop(
-      `${translate('Repository')} ${item.repository}`,
+      `${translate('Repository')} “${item.repository}”`,
       commit === '' ? chip('waiting', translate('no commit read'), '') : chip('commit', commit, subject),
     ),
     stop(
@@ -46,19 +77,12 @@ function lineOf(item: ApplicationItem, post: Post): HTMLElement {
       chip(lookOf(item), name, `${item.sync} · ${item.health}`),
     ),
     stop(
-      translate('Its objects in {0}', item.destination),
+      translate('Its objects in “{0}”', item.destination),
       ...objects.map((each) => chip(lookOf(each), each.name, [each.kind, wordOf(each)].filter(Boolean).join(' · '))),
       ...(objectCount === 0 && item.sync === 'Unknown' ? [chip('waiting', translate('not known yet'), '')] : []),
       ...(rest > 0 ? [element('span', { class: 'k' }, translate('{0} more', rest))] : []),
     ),
-    element(
-      'div',
-      { class: 'actions' },
-      button('sync', translate('Sync')),
-      button('diff', translate('Show Diff')),
-      button('history', translate('History and Roll Back…')),
-    ),
-  );
+  ];
 }
 
 /** The looks of pods serve here, too. */
@@ -93,5 +117,12 @@ body:has(> .past:not([hidden]), > .grid[hidden]) .applications, .has-packet .app
 .application .commit { --app: var(--muted); }
 .application .commit i { background: none; border-width: 2.5px; }
 .application .actions { grid-column: 1 / 3; gap: 0 14px; align-self: start; }
-.application .actions .link { margin: 0; }
+.applications .actions .link { margin: 0; }
+.applications .folded { display: flex; flex-wrap: wrap; gap: 0 14px; align-items: center; max-width: 820px; margin: 4px 0; }
+.applications .folded details { flex: 1 1 200px; min-width: 0; }
+.applications .folded details[open] { flex-basis: 100%; }
+.applications .folded summary { white-space: nowrap; cursor: pointer; }
+.applications .folded summary .pod { position: static; display: inline-flex; max-width: calc(100% - 18px); height: 24px; color: var(--vscode-foreground); }
+.applications .folded summary small { display: inline; margin-left: 8px; }
+.applications .folded .actions { gap: 0 14px; }
 `;

@@ -1,6 +1,7 @@
 import type { DockerItem } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { withShortHash } from './state-words.ts';
 
 /**
  * Fills the box above the cluster with what Docker has. It is hidden while Docker has nothing, and unfolds when
@@ -37,7 +38,7 @@ export function showDocker(root: HTMLElement, items: readonly DockerItem[]): voi
 }
 
 function chipOf({ place, name, image, state, exitCode, ports }: DockerItem): HTMLElement {
-  if (place !== 'container') return element('span', { class: 'image' }, image);
+  if (place !== 'container') return element('span', { class: 'image', title: image }, withShortHash(image));
   const [look, words] =
     state === 'running'
       ? ['', ports === '' ? translate('running') : ports.replaceAll(':', ' → ')]
@@ -46,6 +47,6 @@ function chipOf({ place, name, image, state, exitCode, ports }: DockerItem): HTM
         : exitCode === 0
           ? ['done', translate('ended')]
           : ['broken', translate('ended with code {0}', exitCode)];
-  const text = element('span', { class: 't' }, name, element('small', {}, `${image} · ${words}`));
+  const text = element('span', { class: 't' }, name, element('small', {}, `${withShortHash(image)} · ${words}`));
   return element('span', { class: `pod ${look}` }, element('i', {}), text);
 }

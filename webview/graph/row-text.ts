@@ -3,7 +3,7 @@ import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { policyText } from './policy-text.ts';
 import { objectKey, type Scene } from './scene.ts';
-import { countText, taskOf } from './state-words.ts';
+import { countText, taskOf, withShortHash } from './state-words.ts';
 
 /** The texts of a row: its Services, its name, what it uses, and during an update what is new and what is old. */
 export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
@@ -173,4 +173,4 @@ function imageOf(sets: PlannedRow['shape']['bands'][number]['sets']): string {
 }
 
 /** An image without its registry: `nginx:1.27`. */
-const shortImage = (image: string): string => image.slice(image.lastIndexOf('/') + 1);
+const shortImage = (image: string): string => withShortHash(image.slice(image.lastIndexOf('/') + 1));

@@ -100,3 +100,6 @@ export function durationText(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   return seconds < 120 ? translate('{0} s', seconds) : translate('{0} min', Math.floor(seconds / 60));
 }
+
+/** An image whose tag or digest has only the first 7 digits of a long hash, as git shows a commit. */
+export const withShortHash = (image: string): string => image.replace(/([\da-f]{7})[\da-f]{25,}/g, '$1…');

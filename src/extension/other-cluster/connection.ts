@@ -122,7 +122,7 @@ export function openConnection(choice: Choice, options: ConnectionOptions): Conn
 }
 
 function explain(name: string, error: unknown): string {
-  const why = messageOf(error).replace(/\s+/g, ' ');
+  const why = messageOf(error).replace(/\s+/g, ' ').replace(/^EOF$/, t('The connection was closed.'));
   return hasReason(error, 'Unauthorized', 'Forbidden')
     ? t('The login to {0} has failed or expired. Log in as you do for kubectl, then try again. ({1})', name, why)
     : t('{0} does not answer. Check your network, and that the cluster runs. ({1})', name, why);

@@ -35,16 +35,22 @@ const actions: Readonly<Record<string, Action>> = {
   ),
 };
 
+const clusterWords = 'On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.';
+const leaveOutWords = 'To leave the step out in the lab only, give it: if: ${{ !env.DRYDOCK }}';
+
+/** Lines that explain why a script did not find a program for clusters. None for other programs. */
+export const whyMissing = (program: string): readonly string[] =>
+  ['kubectl', 'helm', 'argocd'].includes(program)
+    ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords]
+    : [];
+
 /** What well-known actions do on GitHub, and what to do here. */
 const lacking: readonly (readonly [names: RegExp, words: string])[] = [
   [/^\.\//, 'On GitHub it runs an action of this repository. Put its commands into a run step.'],
   [/^docker:/, 'On GitHub it runs that image. Use docker run in a run step.'],
   [/commit|github-push/, 'On GitHub it commits or pushes. Use git commit and git push in a run step.'],
   [/\byq\b|yaml-update|kustomize/, 'On GitHub it changes YAML files. Use sed -i in a run step.'],
-  [
-    /kubectl|k8s-|helm|argo/,
-    'On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.',
-  ],
+  [/kubectl|k8s-|helm|argo/, clusterWords],
   [
     /^(aws-actions|azure|google-github-actions)\//,
     'On GitHub it uses an account of a cloud. For the registry of the lab, use docker/login-action.',
@@ -62,7 +68,7 @@ export async function runAction(step: RunningStep, uses: string, inputs: Texts):
       [
         `The lab cannot run ${uses}.`,
         lacking.find(([names]) => names.test(name))?.[1],
-        'To leave the step out in the lab only, give it: if: ${{ !env.DRYDOCK }}',
+        leaveOutWords,
         `The lab has: ${Object.keys(actions).join(', ')}`,
       ].join('\n'),
     );

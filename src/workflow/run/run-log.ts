@@ -57,6 +57,8 @@ export class RunLog {
 export class PartLog {
   /** From `::set-output`, which older tutorials use. */
   readonly outputs = new Map<string, string>();
+  /** The last program that a shell did not find. */
+  missingProgram = '';
   private readonly run: RunLog;
   private readonly part: RunPart;
   private readonly place: Pick<Annotation, 'line'>;
@@ -105,6 +107,7 @@ export class PartLog {
     this.count++;
     this.length += line.length;
     if (isFull()) return this.annotate('warning', 'The step prints too much. The lab leaves out the rest.');
+    this.missingProgram = /: ([\w-]+): (?:command )?not found$/.exec(line)?.[1] ?? this.missingProgram;
     const [, command, list = '', escaped = ''] = /^\s*::([a-z-]+)(?: (.*?))?::(.*)$/.exec(line) ?? [];
     const value = unescaped(escaped);
     const fields = new Map(

@@ -1,7 +1,7 @@
 import { concatBytes, messageOf, ownValue, sha256 } from '../../base/index.ts';
 import { readDockerignore } from '../../docker/cli/index.ts';
 import type { RunPart, WorkflowResult } from '../../protocol/index.ts';
-import { runAction } from '../actions/run-action.ts';
+import { runAction, whyMissing } from '../actions/run-action.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
 import { expand, expandText, expandTexts, holds, type Scope } from '../file/expressions.ts';
@@ -100,7 +100,8 @@ async function runScript(running: RunningStep, step: Step, scope: Scope): Promis
   const exitCode = await container.run({ args, folder, environment, print: log.print }, signal);
   log.flush();
   await obeyFiles(running);
-  if (exitCode !== 0) throw new Error(`Process completed with exit code ${exitCode}.`);
+  if (exitCode !== 0)
+    throw new Error([`Process completed with exit code ${exitCode}.`, ...whyMissing(log.missingProgram)].join('\n'));
 }
 
 async function obeyFiles({ container, log, env, path }: RunningStep): Promise<void> {
