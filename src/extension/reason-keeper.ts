@@ -187,12 +187,12 @@ function createLogs({ readLog }: Pick<ReasonKeeperOptions, 'readLog'>, changed: 
   const facts = new Map<string, LogFacts | undefined>();
   const used = new Set<string>();
   let reading = 0;
-  const read = async (key: string, pod: Pod, container: string) => {
+  const read = async (key: string, pod: Pod, container: string, port: number | undefined) => {
     reading++;
     facts.set(key, undefined);
     const text = await readLog(pod, container).catch(() => ''); // without its log, the reason has no proof
     reading--;
-    if (facts.has(key)) facts.set(key, logFacts(text));
+    if (facts.has(key)) facts.set(key, { ...(port === undefined ? {} : { port }), ...logFacts(text) });
     changed();
   };
   return {
@@ -203,9 +203,13 @@ function createLogs({ readLog }: Pick<ReasonKeeperOptions, 'readLog'>, changed: 
       const status = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])].find(
         ({ name }) => name === container,
       );
-      const key = `${pod.metadata.uid}/${container}/${status?.restartCount ?? 0}`;
+      const keyOf = (restarts: number) => `${pod.metadata.uid}/${container}/${restarts}`;
+      const restarts = status?.restartCount ?? 0;
+      const key = keyOf(restarts);
       used.add(key);
-      if (!facts.has(key) && reading < readsMax && facts.size < logsMax) void read(key, pod, container);
+      // A program that has just started again has not told its port yet, so that of its last run counts.
+      if (!facts.has(key) && reading < readsMax && facts.size < logsMax)
+        void read(key, pod, container, facts.get(keyOf(restarts - 1))?.port);
       return facts.get(key);
     },
     /** Call this after each look at all pods. */

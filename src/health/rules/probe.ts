@@ -32,33 +32,65 @@ export function probeReason(pod: Pod, view: HealthView): Reason | undefined {
 interface Failure {
   readonly name: ProbeName;
   readonly probe: Probe;
-  /** What the check got. */
-  readonly answer: string;
+  /** What the check got. Undefined: no event tells it any more. */
+  readonly answer: string | undefined;
 }
 
-function failureOf(pod: Pod, { spec, status }: ContainerView, view: HealthView): Failure | undefined {
-  const event = view
-    .warningsOf(pod)
-    .find(
-      ({ reason, involvedObject }) => reason === 'Unhealthy' && involvedObject.fieldPath?.includes(`{${spec.name}}`),
-    );
-  const [, word = '', answer = ''] = /^(\w+) probe (?:failed|errored[^:]*): ([^]*)$/.exec(event?.message ?? '') ?? [];
-  const name = word.toLowerCase();
-  const probe = name === 'startup' || name === 'liveness' || name === 'readiness' ? spec[`${name}Probe`] : undefined;
-  if (event === undefined || probe === undefined) return undefined;
-  const { running } = status.state ?? {};
-  const last = status.lastState?.terminated;
-  if (name !== 'readiness') {
+/** A check that restarts the program comes before one that only keeps requests away. */
+function failureOf(pod: Pod, container: ContainerView, view: HealthView): Failure | undefined {
+  for (const name of ['startup', 'liveness', 'readiness'] as const) {
+    const probe = container.spec[`${name}Probe`];
+    if (probe === undefined) continue;
+    const { answer, atMs = 0 } = lastAnswer(pod, container, name, view) ?? {};
+    const failure = { name, probe, answer };
+    const { state, lastState } = container.status;
+    if (name === 'readiness') {
+      const startedMs = Date.parse(state?.running?.startedAt ?? '');
+      const isFailing =
+        atMs >= startedMs && view.isPast(startedMs + (probe.initialDelaySeconds ?? 0) * 1_000 + startMs);
+      return isFailing ? failure : undefined;
+    }
     // It matters only if the kubelet has restarted the program because of it.
-    const isCause = last !== undefined && timeOf(event) >= Date.parse(last.startedAt ?? '');
-    return isCause ? { name: name as ProbeName, probe, answer } : undefined;
+    const last = lastState?.terminated ?? state?.terminated;
+    if (last === undefined) continue;
+    if (atMs >= Date.parse(last.startedAt ?? '')) return failure;
+    // After 25 events about a pod, only one in five minutes gets through. So the event may be old, or gone.
+    if (!looksStoppedBy(probe, last, pod)) continue;
+    if (answer !== undefined || otherPortOf(pod, container, probe, view) !== undefined) return failure;
   }
-  if (running === undefined) return undefined;
-  const startedMs = Date.parse(running.startedAt ?? '');
-  if (timeOf(event) < startedMs) return undefined;
-  return view.isPast(startedMs + (probe.initialDelaySeconds ?? 0) * 1_000 + startMs)
-    ? { name, probe, answer }
-    : undefined;
+  return undefined;
+}
+
+/** What a check got when it last failed, as far as the events tell. */
+function lastAnswer(pod: Pod, { spec }: ContainerView, name: ProbeName, view: HealthView) {
+  for (const event of view.warningsOf(pod)) {
+    if (event.reason !== 'Unhealthy' || !event.involvedObject.fieldPath?.includes(`{${spec.name}}`)) continue;
+    const [, word, answer] = /^(\w+) probe (?:failed|errored[^:]*): ([^]*)$/.exec(event.message ?? '') ?? [];
+    if (word?.toLowerCase() === name) return { answer, atMs: timeOf(event) };
+  }
+  return undefined;
+}
+
+type Ended = NonNullable<NonNullable<ContainerView['status']['state']>['terminated']>;
+
+/** True if a program ended as it does on a signal, after as long as it takes to fail a check from the start. */
+function looksStoppedBy(probe: Probe, { exitCode, reason, startedAt = '', finishedAt = '' }: Ended, pod: Pod): boolean {
+  const { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1, failureThreshold = 3 } = probe;
+  const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
+  const seconds = (Date.parse(finishedAt) - Date.parse(startedAt)) / 1_000 - initialDelaySeconds;
+  return (
+    [0, 137, 143].includes(exitCode) &&
+    reason !== 'OOMKilled' &&
+    seconds >= (failureThreshold - 1) * periodSeconds - 1 &&
+    seconds <= (failureThreshold + 1) * Math.max(periodSeconds, timeoutSeconds) + graceSeconds
+  );
+}
+
+/** The port on which the program listens, if the check asks another one. */
+function otherPortOf(pod: Pod, container: ContainerView, probe: Probe, view: HealthView): number | undefined {
+  const port = askedPort(probe, container);
+  const listensOn = port === undefined ? undefined : portOf(pod, container.spec, view);
+  return listensOn === port ? undefined : listensOn;
 }
 
 const timeOf = ({ series, lastTimestamp, eventTime }: Event) =>
@@ -67,13 +99,12 @@ const timeOf = ({ series, lastTimestamp, eventTime }: Event) =>
 function explain(pod: Pod, container: ContainerView, failure: Failure, view: HealthView): Reason {
   const { name, probe, answer } = failure;
   const source = sourceOf(pod, view);
-  const asked = probe.httpGet ?? probe.tcpSocket;
   const handler = probe.httpGet === undefined ? 'tcpSocket' : 'httpGet';
-  const port = asked === undefined ? undefined : numberOf(asked.port, container);
-  const isRefused = answer.endsWith('connection refused');
-  const listensOn = isRefused ? portOf(pod, container.spec, view) : undefined;
-  const isWrongPort = port !== undefined && listensOn !== undefined && listensOn !== port;
-  const statusCode = /statuscode: (\d+)/.exec(answer)?.[1];
+  const port = askedPort(probe, container);
+  const isRefused = answer?.endsWith('connection refused') ?? true;
+  const listensOn = isRefused ? otherPortOf(pod, container, probe, view) : undefined;
+  const isWrongPort = port !== undefined && listensOn !== undefined;
+  const statusCode = /statuscode: (\d+)/.exec(answer ?? '')?.[1];
   const more = isWrongPort
     ? message('The check asks port {0}; the program listens on {1}.', port, listensOn)
     : isRefused && port !== undefined
@@ -92,7 +123,7 @@ function explain(pod: Pod, container: ContainerView, failure: Failure, view: Hea
         : message('The program runs, but is restarted because it fails its check.'),
     ...(more === undefined ? {} : { more }),
     short: name === 'readiness' ? message('not ready') : message('fails its check'),
-    proof: proofOf(labels[name], answer, isWrongPort ? port : undefined),
+    ...(answer === undefined ? {} : { proof: proofOf(labels[name], answer, isWrongPort ? port : undefined) }),
     fixes: [
       ...(isWrongPort ? changeField(message('Check port {0}', listensOn), source?.ref, path, listensOn) : []),
       ...(source === undefined ? [] : [openManifest(source.ref)]),
@@ -100,8 +131,9 @@ function explain(pod: Pod, container: ContainerView, failure: Failure, view: Hea
   };
 }
 
-function numberOf(port: string | number, { spec }: ContainerView): number | undefined {
-  return typeof port === 'number' ? port : spec.ports?.find(({ name }) => name === port)?.containerPort;
+function askedPort({ httpGet, tcpSocket }: Probe, { spec }: ContainerView): number | undefined {
+  const port = (httpGet ?? tcpSocket)?.port;
+  return typeof port === 'string' ? spec.ports?.find(({ name }) => name === port)?.containerPort : port;
 }
 
 /** Shortens Go's error: `GET http://10.244.2.9:8080/health connection refused`. */
