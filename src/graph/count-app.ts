@@ -31,6 +31,13 @@ export function countApp(app: App, isLost: IsLost): AppCount {
   return { pods, ready, broken, done };
 }
 
+/** How many pods an app should have now. A pod without a controller that has finished is not missing. */
+export function wantedOf({ wanted, sets }: App): number | undefined {
+  if (wanted === undefined) return undefined;
+  const cells = sets.flatMap(({ workload, pods }) => (workload.kind === 'Pod' ? [...pods.cells.values()] : []));
+  return cells.reduce((rest, { done }) => rest - done, wanted);
+}
+
 /** Counts an app's pods on some nodes, and those of them that are broken. Nobody knows of pods on lost nodes. */
 export function countOn(app: App, nodes: readonly string[], isLost: IsLost): Pick<AppCount, 'pods' | 'broken'> {
   let pods = 0;

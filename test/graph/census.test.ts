@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Census, countApp, type GraphItem } from '../../src/graph/index.ts';
+import { Census, countApp, type GraphItem, wantedOf } from '../../src/graph/index.ts';
 import { node, ownedBy, pod, service, slice, workload } from './items.ts';
 
 const nobodyIsLost = () => false;
@@ -40,6 +40,13 @@ describe('an app', () => {
     const labels = { app: 'kubia' };
     const census = censusOf(pod('one', { labels }), pod('two', { labels }), service('kubia', labels), pod('other'));
     expect(rows(census)).toEqual(['Pod kubia 2/2 <- kubia', 'Pod other 1/1']);
+  });
+  it('does not want a pod that stands alone and has finished, as that of helm test', () => {
+    const test = pod('web-test', { labels: web.labels, node: 'node-1' });
+    const census = censusOf({ ...web, wanted: 2 }, webSet, ...webPods, test, service('front', { app: 'web' }));
+    expect(census.apps.map(wantedOf)).toEqual([3]);
+    census.update([{ ...test, state: 'done' }], [], 0);
+    expect(census.apps.map(wantedOf)).toEqual([2]);
   });
   it('finds the pods of a Service without a selector in its EndpointSlice', () => {
     const census = censusOf(pod('db'), service('data'), slice('data', [['db', true]]));

@@ -1,4 +1,11 @@
-import type { App, Grid, PlannedRow, ServiceItem, ServiceLine } from '../../src/graph/index.ts';
+import {
+  type App,
+  type Grid,
+  type PlannedRow,
+  type ServiceItem,
+  type ServiceLine,
+  wantedOf,
+} from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { policyText } from './policy-text.ts';
@@ -97,7 +104,7 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
   const isTight = shape.level === 'mark';
   const task = taskOf(app);
   const isShort =
-    task === undefined ? count.broken > 0 && count.ready < (app.wanted ?? count.pods) : task.state === 'failed';
+    task === undefined ? count.broken > 0 && count.ready < (wantedOf(app) ?? count.pods) : task.state === 'failed';
   const refused = reasons.ofMissingPods(app);
   const hasKind = grid.isWide && !isTight && refused === undefined && hasRoomForKind(app, grid);
   const own = reasons.ofOwnRow(app);

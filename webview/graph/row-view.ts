@@ -5,6 +5,7 @@ import {
   type PlannedRow,
   railPath,
   railStart,
+  wantedOf,
 } from '../../src/graph/index.ts';
 import { element, svg } from '../shared/dom.ts';
 import { isStill } from '../shared/motion.ts';
@@ -70,7 +71,7 @@ export function createRowView(): RowView {
   /** Pods that were refused have no node, but they are wanted: their places are dotted. */
   const drawMissing = ({ app, count, shape }: PlannedRow, scene: Scene) => {
     const isRefused = scene.reasons.ofMissingPods(app) !== undefined;
-    const places = isRefused ? placeMissing(shape, scene.plan.grid, (app.wanted ?? 0) - count.pods) : [];
+    const places = isRefused ? placeMissing(shape, scene.plan.grid, (wantedOf(app) ?? 0) - count.pods) : [];
     missing.replaceChildren(
       ...places.map(({ x, y, width, height }) => {
         const place = element('div', { class: 'missing' }, translate('refused'));

@@ -1,4 +1,12 @@
-import type { App, AppCount, FaultItem, PodItem, PodLook, Task } from '../../src/graph/index.ts';
+import {
+  type App,
+  type AppCount,
+  type FaultItem,
+  type PodItem,
+  type PodLook,
+  type Task,
+  wantedOf,
+} from '../../src/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 
 /** Controllers that give their pods a name of their own and five letters. The other names are short and are shown whole. */
@@ -73,8 +81,8 @@ export function countText(app: App, { ready, pods, done }: AppCount, withKind: b
   if (app.workloads.length === 0) return '';
   const task = taskOf(app);
   if (task !== undefined) return withKind ? `${app.kind} · ${taskText(task)}` : taskText(task);
-  const wanted = app.wanted ?? pods;
-  const count = app.wanted === undefined && pods === 0 ? '' : `${ready}/${wanted}`;
+  const wanted = wantedOf(app) ?? pods;
+  const count = wanted === 0 && (app.wanted === undefined || done > 0) ? '' : `${ready}/${wanted}`;
   return [withKind ? app.kind : '', count, done > 0 ? translate('{0} done', done) : '']
     .filter((text) => text !== '')
     .join(' · ');
@@ -87,7 +95,7 @@ export const taskOf = ({ workloads }: App): Task | undefined =>
 /** How far a row is, for a screen reader: `2 of 3 ready`, `4/6 done`. */
 export function progressText(app: App, { ready, pods }: AppCount): string {
   const task = taskOf(app);
-  return task === undefined ? translate('{0} of {1} ready', ready, app.wanted ?? pods) : taskText(task);
+  return task === undefined ? translate('{0} of {1} ready', ready, wantedOf(app) ?? pods) : taskText(task);
 }
 
 function taskText({ state, progress, schedule = '' }: Task): string {
