@@ -11,7 +11,7 @@ import {
   type Lister,
   objectKey,
 } from './indexer.ts';
-import { type ReflectorSelection, startReflector } from './reflector.ts';
+import { type Reflector, type ReflectorSelection, startReflector } from './reflector.ts';
 
 /**
  * Receives each change as soon as it arrives, in order. The lister already has the change. A handler must not throw or
@@ -63,9 +63,14 @@ export function createInformerFactory(options: InformerFactoryOptions): Informer
   const informers = new Map<string, SharedInformer<KubernetesObject>>();
   const started = new DisposableStore();
   let isStarted = false;
+  /** By the name that a CustomResourceDefinition of their resource has. */
+  const reflectors = new Map<string, readonly Reflector[]>();
+  const seeDefinition = ({ metadata }: KubernetesObject) => {
+    for (const reflector of reflectors.get(metadata.name) ?? []) reflector.expectServed();
+  };
 
   const run = (informer: SharedInformer<KubernetesObject>, selection: ReflectorSelection) => {
-    started.add(
+    const reflector = started.add(
       startReflector({
         resource: options.client.resource(informer.ref),
         selection,
@@ -75,6 +80,10 @@ export function createInformerFactory(options: InformerFactoryOptions): Informer
         onError: (error) => options.onError?.(informer.ref, error),
       }),
     );
+    const name = `${informer.ref.resource}.${informer.ref.group}`;
+    reflectors.set(name, [...(reflectors.get(name) ?? []), reflector]);
+    if (name === 'customresourcedefinitions.apiextensions.k8s.io')
+      informer.addEventHandler({ onAdd: seeDefinition, onUpdate: (_, next) => seeDefinition(next) });
   };
   const waiting: (() => void)[] = [];
   return {

@@ -1,4 +1,4 @@
-import { type Disposable, toDisposable } from '../base/index.ts';
+import type { Disposable } from '../base/index.ts';
 import { hasReason, type KubernetesObject, type StatusError } from '../api/index.ts';
 import type { Clock } from '../world/index.ts';
 import type { ResourceClient } from './client.ts';
@@ -29,19 +29,26 @@ export interface ReflectorSelection {
   readonly fieldSelector?: string;
 }
 
+export interface Reflector extends Disposable {
+  /** Says that the server is about to serve the resource, so that a reflector which waits for that asks soon. */
+  expectServed(): void;
+}
+
 /** Waits after failures: 800 ms, doubled up to 30 s, reset after 2 min. As client-go's reflector, without jitter. */
 const backoffMsInitial = 800;
 const backoffMsMax = 30_000;
 const backoffResetMs = 120_000;
 /** A watch that ends sooner than this without an event counts as a failure. Kubernetes: "very short watch". */
 const shortWatchMs = 1000;
+/** For so long after expectServed, a resource that is not served is asked for often. */
+const expectedMs = 5000;
 
 /**
  * Keeps a target equal to the server's state. It lists, then watches from the list's revision. An interrupted watch
  * continues at the last revision seen. If the server no longer has that revision (410), the reflector lists again.
  * Kubernetes: client-go tools/cache, Reflector.
  */
-export function startReflector<T extends KubernetesObject>(options: ReflectorOptions<T>): Disposable {
+export function startReflector<T extends KubernetesObject>(options: ReflectorOptions<T>): Reflector {
   const { resource, selection, clock, target } = options;
   let disposed = false;
   let watch: Disposable | undefined;
@@ -51,6 +58,8 @@ export function startReflector<T extends KubernetesObject>(options: ReflectorOpt
   let lastListMs = Number.NEGATIVE_INFINITY;
   let failures = 0;
   let lastFailureMs = Number.NEGATIVE_INFINITY;
+  let isUnserved = false;
+  let expectedAtMs = Number.NEGATIVE_INFINITY;
 
   const afterBackoff = (run: () => void) => {
     const nowMs = clock.elapsedMs();
@@ -63,6 +72,7 @@ export function startReflector<T extends KubernetesObject>(options: ReflectorOpt
 
   const relist = (fromResourceVersion: string) => {
     if (disposed) return;
+    isUnserved = false;
     resourceVersion = fromResourceVersion;
     lastListMs = clock.elapsedMs();
     if (watchListWorks) return startWatch(true);
@@ -87,8 +97,10 @@ export function startReflector<T extends KubernetesObject>(options: ReflectorOpt
   /** Treats a resource that the server does not have (yet) as empty, so that no one waits for it. Tries again later. */
   const waitUntilServed = () => {
     target.replace([]);
+    isUnserved = true;
     timer?.dispose();
-    timer = clock.schedule(backoffMsMax, () => relist('0'));
+    const isExpected = clock.elapsedMs() - expectedAtMs < expectedMs;
+    timer = clock.schedule(isExpected ? backoffMsInitial : backoffMsMax, () => relist('0'));
   };
 
   const startWatch = (withInitialEvents: boolean) => {
@@ -150,12 +162,20 @@ export function startReflector<T extends KubernetesObject>(options: ReflectorOpt
   };
 
   relist('0');
-  return toDisposable(() => {
-    disposed = true;
-    timer?.dispose();
-    watch?.dispose();
-    watch = undefined;
-  });
+  return {
+    expectServed() {
+      expectedAtMs = clock.elapsedMs();
+      if (!isUnserved) return;
+      timer?.dispose();
+      relist('0');
+    },
+    dispose() {
+      disposed = true;
+      timer?.dispose();
+      watch?.dispose();
+      watch = undefined;
+    },
+  };
 }
 
 /** Adds initial events to items. Returns the events after the final bookmark, or undefined if it is not here yet. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { byOwnerUid, createClient, createInformerFactory } from '../../src/client/index.ts';
 import type { Pod, ResourceRef } from '../../src/api/index.ts';
-import { newStatusError } from '../../src/api/index.ts';
+import { applications, newStatusError } from '../../src/api/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { FakeApi } from './fake-api.ts';
 
@@ -85,6 +85,23 @@ describe('an informer', () => {
     api.intercept = undefined;
     await clock.advance(31_000);
     expect(log).toEqual(['add a']);
+  });
+
+  it('does not wait that long if its factory sees the definition of the resource come', async () => {
+    const { clock, api, factory } = setUp();
+    const informer = factory.informer(applications);
+    factory.informer({ ...pods, group: 'apiextensions.k8s.io', resource: 'customresourcedefinitions' });
+    api.intercept = ({ resource }) => {
+      if (resource === 'applications') throw newStatusError(404, 'NotFound', 'not served');
+    };
+    factory.start();
+    await clock.advance(2_000);
+    api.put('customresourcedefinitions', { metadata: { name: 'applications.argoproj.io' } });
+    await clock.advance(100); // it is served a moment later
+    api.intercept = undefined;
+    api.put('applications', pod('a'));
+    await clock.advance(1_000);
+    expect(informer.lister.size).toBe(1);
   });
 
   it('is shared by all who ask for the same resource and selection', () => {
