@@ -186,3 +186,15 @@ export function automationOf({ spec }: Application) {
   const automated = spec?.syncPolicy?.automated;
   return automated?.enabled === false ? undefined : automated;
 }
+
+/** Marks the objects that an Application has synced. */
+export const trackingAnnotation = 'argocd.argoproj.io/tracking-id';
+
+/** The instance that has synced an object. A copy of the annotation, as on a ReplicaSet, does not count. */
+export function trackedBy({ kind, metadata }: KubernetesObject): string | undefined {
+  const id = metadata.annotations?.[trackingAnnotation];
+  const [, instance, ownKind, namespace, name] = (id && /^([^:]+):[^/]*\/([^:]+):([^/]*)\/(.+)$/.exec(id)) || [];
+  return ownKind === kind && name === metadata.name && namespace === (metadata.namespace ?? namespace)
+    ? instance
+    : undefined;
+}

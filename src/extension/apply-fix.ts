@@ -1,10 +1,12 @@
 import * as vscode from 'vscode';
-import { hasReason, type ObjectRef } from '../api/index.ts';
+import { hasReason, type KubernetesObject, type ObjectRef, trackedBy } from '../api/index.ts';
 import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../health/index.ts';
 import type { LineEdit } from '../language/index.ts';
+import { ask } from './ask.ts';
 import { repairMembers } from './break-members.ts';
 import { editorColumn } from './editor-column.ts';
 import { findManifest } from './find-manifest.ts';
+import { installKind } from './install-kind.ts';
 import { type LanguageService, toVsCodeRange } from './language-service.ts';
 import { keepLessonsInLab, type ManifestActions, type ManifestInFile } from './manifest-actions.ts';
 import type { ObjectActions } from './object-actions.ts';
@@ -32,7 +34,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
   const { language, objects } = tools;
   switch (fix.kind) {
     case 'change':
-      return session.asOneAction(actionOf(fix), (allowed) => change(allowed, tools, fix.object, fix.changes));
+      return changeUnlessManaged(session, tools, fix);
     case 'create':
       // The user fills in the values, and applies it with the line above it.
       return show(
@@ -63,7 +65,57 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
   }
 }
 
-function actionOf({ title, object, changes }: Fix & { readonly kind: 'change' }): Action {
+type Change = Extract<Fix, { kind: 'change' }>;
+
+/** Finalizers are not written by people, but added by programs. */
+const isWritten = (changes: readonly FieldChange[]) => changes.every(({ path }) => path[0] !== 'metadata');
+
+/** An object of a Helm release or of an Application is changed where it comes from, unless the user insists. */
+async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix: Change): Promise<void> {
+  const { object: ref, changes } = fix;
+  const live = await session.get(ref).catch((error: unknown) => {
+    if (!hasReason(error, 'NotFound')) throw error;
+  });
+  const manager = live && isWritten(changes) ? managerOf({ ...live, kind: ref.kind }) : undefined;
+  if (manager === undefined)
+    return session.asOneAction(actionOf(fix), (allowed) => change(allowed, tools, ref, changes));
+  const { language } = tools;
+  const file = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const inFile = t('Change only the file');
+  const anyway = t('Change the live object anyway');
+  const fields = changes.map(({ path, value }) => `${path.join('.')}: ${JSON.stringify(value ?? null)}`);
+  const choice = await ask({
+    message: manager.who,
+    detail: [manager.where, '', say(fix.title, t), ...fields].join('\n'),
+    choices: file === undefined ? [anyway] : [inFile, anyway],
+  });
+  if (choice === anyway) await session.asOneAction(actionOf(fix), (allowed) => changeLive(allowed, ref, changes));
+  else if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
+}
+
+/** Says who manages an object, and where a change of it belongs. */
+function managerOf(object: KubernetesObject) {
+  const { annotations, name } = object.metadata;
+  const title = `${object.kind} ${name}`;
+  const application = trackedBy(object);
+  if (application !== undefined)
+    return {
+      who: t('The Application {0} manages {1}.', application, title),
+      where: t('Make this change in its repository, and commit it. A sync undoes a change of the live object.'),
+      readsFiles: true,
+    };
+  const release = annotations?.['meta.helm.sh/release-name'];
+  if (release === undefined) return undefined;
+  return {
+    who: t('The Helm release {0} manages {1}.', release, title),
+    where: t(
+      'Make this change in values.yaml or the templates, and run helm upgrade. A change of the live object can make the next upgrade fail with a conflict.',
+    ),
+    readsFiles: false,
+  };
+}
+
+function actionOf({ title, object, changes }: Change): Action {
   const name = `${object.kind} ${object.name}`;
   const message = needsNewObject(object, changes) ? t('Delete {0}, and create it anew?', name) : t('Change {0}?', name);
   return { message, detail: [say(title, t), placeOf(object).detail].join('\n').trim(), yes: t('Change') };
@@ -74,7 +126,7 @@ async function forRefused(
   session: ClusterSession,
   { language, manifests, refused }: FixTools,
   ref: ObjectRef,
-  what: 'mend' | 'apply' | 'open' | 'dismiss',
+  what: Extract<Fix, { kind: 'refused' }>['what'],
 ): Promise<void> {
   const found = refused.find(ref);
   if (found === undefined || what === 'dismiss') return refused.remove(ref);
@@ -82,6 +134,7 @@ async function forRefused(
   const document = await vscode.workspace.openTextDocument(uri);
   if (what === 'open') return show(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
   if (what === 'mend' && problem?.fix !== undefined) await edit(document, problem.fix.edit);
+  if (what === 'install') await installKind(session, ref);
   const text = document.getText();
   const next = (await language.manifests(text))[manifest.index];
   if (next !== undefined) await manifests.apply(session, [{ uri, text, manifest: next }]);
@@ -94,9 +147,7 @@ async function change(
   ref: ObjectRef,
   changes: readonly FieldChange[],
 ): Promise<void> {
-  // Finalizers are not written by people, but added by programs.
-  const isWritten = changes.every(({ path }) => path[0] !== 'metadata');
-  const file = isWritten ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
   if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
   const changed = file && (await changeFile(language, file, changes));
   if (changed === undefined) return changeLive(session, ref, changes);

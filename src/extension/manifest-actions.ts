@@ -4,9 +4,11 @@ import { messageOf } from '../base/index.ts';
 import { hasReason, type KubernetesObject, type ObjectRef, type StatusError } from '../api/index.ts';
 import type { PlacedManifest } from '../language/index.ts';
 import { isOfLesson, namespaceOfFile } from './file-namespace.ts';
+import { type ApplyOutcome, tellOutcomes } from './apply-outcomes.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import { ask } from './ask.ts';
 import type { ServedResource } from './discovery.ts';
+import { installKind, missingAddOn } from './install-kind.ts';
 import { t } from './l10n.ts';
 import type { LanguageService } from './language-service.ts';
 import { forEditing } from './live-files.ts';
@@ -50,11 +52,6 @@ export interface ApplyOptions {
   readonly force?: boolean;
 }
 
-export type ApplyOutcome =
-  | { readonly name: string; readonly result: 'created' | 'configured' | 'unchanged' }
-  /** Without a message, the user has been told already. */
-  | { readonly name: string; readonly result: 'failed'; readonly message?: string };
-
 interface NamedTarget extends Target {
   /** As kubectl names it: deployment.apps/web. */
   readonly name: string;
@@ -71,20 +68,6 @@ export function createManifestActions(
   showText: (name: string, text: string) => vscode.Uri,
   warnOfOutage: () => boolean,
 ): ManifestActions {
-  const live = async (
-    session: ClusterSession,
-    { resource, namespace, body }: NamedTarget,
-  ): Promise<KubernetesObject | undefined> => {
-    if (body.metadata.name === undefined) return undefined;
-    try {
-      return await session.client
-        .resource(resource)
-        .get({ name: body.metadata.name, ...(namespace === undefined ? {} : { namespace }) });
-    } catch (error) {
-      if (hasReason(error, 'NotFound')) return undefined;
-      throw error;
-    }
-  };
   const applyOne = async (
     session: ClusterSession,
     file: ManifestInFile,
@@ -116,8 +99,11 @@ export function createManifestActions(
         return { name: fallback, result: 'failed', message: t('It may still be applied when the quorum is back.') };
       }
       const found = await problems.report(file.uri, file.text, file.manifest.index, error);
-      if (file.manifest.header.name !== undefined) refused.add(session, refOf(file, session), file, found);
-      return { name: fallback, result: 'failed', message: messageOf(error) };
+      const ref = refOf(file, session);
+      if (file.manifest.header.name !== undefined) refused.add(session, ref, file, found);
+      const addOn = missingAddOn(session, ref);
+      if (addOn === undefined) return { name: fallback, result: 'failed', message: messageOf(error) };
+      return { name: fallback, result: 'failed', missing: { addOn, kind: ref } };
     }
   };
   /** Asks the user what to do if another manager owns fields that the manifest sets. */
@@ -140,7 +126,7 @@ export function createManifestActions(
       return sendManifest(session, target, { force: true }, command);
     }
   };
-  return {
+  const actions: ManifestActions = {
     async apply(session, manifests, options = {}) {
       keepLessonsInLab(session, manifests);
       const message =
@@ -150,7 +136,11 @@ export function createManifestActions(
         for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
         for (const file of manifests) outcomes.push(await applyOne(allowed, file, options));
       });
-      tellOutcomes(outcomes);
+      tellOutcomes(outcomes, async (kind) => {
+        await installKind(session, kind);
+        const failed = manifests.filter((_, index) => outcomes[index]?.result === 'failed');
+        await actions.apply(session, failed, options);
+      });
       language.clusterChanged();
       return outcomes;
     },
@@ -208,6 +198,23 @@ export function createManifestActions(
       if (done.length > 0) tell(t('Deleted {0}', done.join(', ')));
     },
   };
+  return actions;
+}
+
+/** The object of a manifest as it is in the cluster. */
+async function live(
+  session: ClusterSession,
+  { resource, namespace, body }: NamedTarget,
+): Promise<KubernetesObject | undefined> {
+  if (body.metadata.name === undefined) return undefined;
+  try {
+    return await session.client
+      .resource(resource)
+      .get({ name: body.metadata.name, ...(namespace === undefined ? {} : { namespace }) });
+  } catch (error) {
+    if (hasReason(error, 'NotFound')) return undefined;
+    throw error;
+  }
 }
 
 /** The files of lessons and of the welcome page are written for the lab. */
@@ -282,16 +289,3 @@ async function isDefined(session: ClusterSession, kind: string): Promise<boolean
 const isOwnershipConflict = (error: unknown): error is StatusError =>
   hasReason(error, 'Conflict') &&
   (error.status.details?.causes ?? []).some((cause) => cause.reason === 'FieldManagerConflict');
-
-function tellOutcomes(outcomes: readonly ApplyOutcome[]): void {
-  const lines = outcomes.flatMap((outcome) =>
-    outcome.result === 'failed' ? [] : [`${outcome.name} ${resultText(outcome.result)}`],
-  );
-  const failed = outcomes.filter((outcome) => outcome.result === 'failed').filter(({ message }) => message);
-  if (lines.length > 0) tell(lines.length <= 5 ? lines.join(' · ') : t('{0} objects applied', lines.length));
-  for (const outcome of failed.slice(0, 3)) void vscode.window.showErrorMessage(`${outcome.name}: ${outcome.message}`);
-}
-
-function resultText(result: 'created' | 'configured' | 'unchanged'): string {
-  return result === 'created' ? t('created') : result === 'configured' ? t('configured') : t('unchanged');
-}

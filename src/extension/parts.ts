@@ -103,7 +103,12 @@ function createActions({ shell, keep, log, cluster, chosen, language, planes, wa
     createLiveFiles(cluster, chosen, language, problems, shell.filesChanged, (name, text) => texts.show(name, text)),
   );
   const forwards = keep(createForwards(log));
-  const refused = keep(createRefusedManifests());
+  const refused = keep(
+    createRefusedManifests((uri, index) => {
+      problems.clear(uri, index);
+      language.clusterChanged();
+    }),
+  );
   const manifests = createManifestActions(
     language,
     problems,

@@ -1,12 +1,14 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type KubernetesObject, type ObjectRef, refKey } from '../api/index.ts';
+import { type ObjectRef, refKey } from '../api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../base/index.ts';
 import type { Reason } from '../health/index.ts';
 import type { ExplainedProblem, PlacedManifest } from '../language/index.ts';
+import { missingAddOn } from './install-kind.ts';
 import type { ManifestInFile } from './manifest-actions.ts';
 import { refusedReason } from './refused-reason.ts';
 import type { ClusterSession } from './session.ts';
+import { whenApplied } from './when-applied.ts';
 
 /** The manifests that the API server has refused, until they are applied or the user dismisses them. */
 export interface RefusedManifests extends Disposable {
@@ -33,8 +35,8 @@ interface Refused {
 /** More are not kept: nobody mends so many at once. */
 const refusedMax = 50;
 
-/** Creates the empty list. */
-export function createRefusedManifests(): RefusedManifests {
+/** Creates the empty list. Calls `onApplied` with the file and document whose object somebody has created or changed. */
+export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: number) => void): RefusedManifests {
   const disposables = new DisposableStore();
   const changes = disposables.add(new Emitter<void>());
   const all = new Map<string, Refused>();
@@ -68,8 +70,12 @@ export function createRefusedManifests(): RefusedManifests {
       const key = refKey(ref);
       drop(key);
       if (all.size >= refusedMax) drop(all.keys().next().value ?? '');
-      const reason = refusedReason({ ref, fileName: path.basename(uri.path), text, problem });
-      const watch = whenApplied(session, ref, () => remove(ref));
+      const addOn = missingAddOn(session, ref);
+      const reason = refusedReason({ ref, fileName: path.basename(uri.path), text, problem, addOn });
+      const watch = whenApplied(session, ref, () => {
+        remove(ref);
+        onApplied(uri, manifest.index);
+      });
       all.set(key, { uri, manifest, problem, reason, watch });
       changes.fire();
     },
@@ -85,23 +91,4 @@ export function createRefusedManifests(): RefusedManifests {
       disposables.dispose();
     },
   };
-}
-
-/** Calls `run` when somebody creates or changes the object, e.g. with kubectl. */
-function whenApplied({ discovery, objects }: ClusterSession, ref: ObjectRef, run: () => void): Disposable {
-  const resource = discovery.ofKind(ref.apiVersion, ref.kind);
-  if (resource === undefined || !resource.verbs.has('watch')) return { dispose: () => undefined };
-  const informer = objects.informer(resource);
-  const versionOf = ({ metadata }: KubernetesObject) => `${metadata.uid}/${metadata.generation}`;
-  const now = informer.lister.get(ref.namespace, ref.name);
-  let before = now && versionOf(now);
-  let isKnown = informer.hasSynced;
-  const see = (object: KubernetesObject) => {
-    if (object.metadata.name !== ref.name || object.metadata.namespace !== ref.namespace) return;
-    const version = versionOf(object);
-    if (isKnown && version !== before) run();
-    before = version;
-  };
-  void informer.waitForSync().then(() => (isKnown = true));
-  return informer.addEventHandler({ onAdd: see, onUpdate: (_, object) => see(object) });
 }

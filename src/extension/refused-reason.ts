@@ -10,10 +10,12 @@ export interface RefusedManifest {
   readonly text: string;
   /** Why it was refused. Undefined: the file has changed since then. */
   readonly problem: ExplainedProblem | undefined;
+  /** What the lab has to install so that it has the kind. */
+  readonly addOn?: string | undefined;
 }
 
 /** Says why a manifest was refused, and what can be done. */
-export function refusedReason({ ref, fileName, text, problem }: RefusedManifest): Reason {
+export function refusedReason({ ref, fileName, text, problem, addOn }: RefusedManifest): Reason {
   const fix = (what: Extract<Fix, { kind: 'refused' }>['what'], title: Message): Fix => ({
     kind: 'refused',
     title,
@@ -36,11 +38,19 @@ export function refusedReason({ ref, fileName, text, problem }: RefusedManifest)
       more: message('{0} has changed since it was refused.', fileName),
       fixes: [fix('apply', message('Apply again')), open, dismiss],
     };
+  const proof = { label: lineLabel(fileName, problem.range.start.line), parts: lineParts(text, problem.range) };
+  if (addOn !== undefined)
+    return {
+      ...about,
+      more: message('The kind {0} comes with {1}, which this lab has not installed yet.', ref.kind, addOn),
+      proof,
+      fixes: [fix('install', message('Install {0} and apply', addOn)), open, dismiss],
+    };
   const [first = ''] = problem.message.split('\n'); // Kubernetes' own words follow in the editor
   return {
     ...about,
     more: { text: first },
-    proof: { label: lineLabel(fileName, problem.range.start.line), parts: lineParts(text, problem.range) },
+    proof,
     fixes: [
       problem.fix === undefined ? fix('apply', message('Apply again')) : fix('mend', { text: problem.fix.title }),
       open,

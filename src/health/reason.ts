@@ -57,12 +57,12 @@ export type Fix =
   | {
       /**
        * For a manifest that the API server has refused. mend: changes the file as the title says, and applies it.
-       * dismiss: forgets that it was refused.
+       * install: lets the lab install its kind, and applies it. dismiss: forgets that it was refused.
        */
       readonly kind: 'refused';
       readonly title: Message;
       readonly object: ObjectRef;
-      readonly what: 'mend' | 'apply' | 'open' | 'dismiss';
+      readonly what: 'mend' | 'install' | 'apply' | 'open' | 'dismiss';
     }
   | {
       /** Starts a member of etcd. Without one: ends all trouble of all members. */

@@ -5,12 +5,13 @@ import {
   type KubernetesObject,
   type ManagedResource,
   StatusError,
+  trackedBy,
 } from '../../api/index.ts';
 import { jsonEqual } from '../../base/index.ts';
 import { contentOf, differencesOf, ignoredPaths } from './differences.ts';
 import { healthOf } from './health.ts';
 import type { LiveObjects } from './live-objects.ts';
-import { instanceOf, keyText, type Target, trackedBy } from './targets.ts';
+import { instanceOf, keyText, type Target } from './targets.ts';
 
 /** More would make the Application too large to store. */
 const objectsWithDifferencesMax = 50;

@@ -1,10 +1,16 @@
-import type { Application, DeleteOptions, KubernetesObject, ResourceKey } from '../../api/index.ts';
+import {
+  type Application,
+  type DeleteOptions,
+  type KubernetesObject,
+  type ResourceKey,
+  trackedBy,
+} from '../../api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
 import { onEveryChange } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { unlessGone } from '../shared/retry.ts';
 import type { ServedResource, ServedResources } from '../shared/served-resources.ts';
-import { instanceOf, keyOfLive, keyText, type Target, trackedBy } from './targets.ts';
+import { instanceOf, keyOfLive, keyText, type Target } from './targets.ts';
 
 const byInstance = 'application';
 

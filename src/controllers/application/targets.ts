@@ -1,4 +1,10 @@
-import { type Application, type KubernetesObject, type ResourceKey, splitApiVersion } from '../../api/index.ts';
+import {
+  type Application,
+  type KubernetesObject,
+  type ResourceKey,
+  splitApiVersion,
+  trackingAnnotation,
+} from '../../api/index.ts';
 import { argoCdNamespace, deepFreeze } from '../../base/index.ts';
 import type { ServedResource } from '../shared/served-resources.ts';
 import { optionsProblem } from './refusals.ts';
@@ -12,7 +18,6 @@ export interface Target {
   readonly wave: number;
 }
 
-const trackingAnnotation = 'argocd.argoproj.io/tracking-id';
 /** Kinds that others need come first in their wave. */
 const firstKinds =
   'Namespace NetworkPolicy ResourceQuota LimitRange PriorityClass ServiceAccount Secret ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole ClusterRoleBinding Role RoleBinding Service'.split(
@@ -33,15 +38,6 @@ export function keyOfLive({ group, version, kind }: ServedResource, { metadata }
 /** The name by which the objects of an Application know it. */
 export function instanceOf({ metadata: { namespace, name } }: Application): string {
   return namespace === argoCdNamespace ? name : `${namespace}_${name}`;
-}
-
-/** The instance that has synced an object. A copy of the annotation, as on a ReplicaSet, does not count. */
-export function trackedBy({ kind, metadata }: KubernetesObject): string | undefined {
-  const id = metadata.annotations?.[trackingAnnotation];
-  const [, instance, ownKind, namespace, name] = (id && /^([^:]+):[^/]*\/([^:]+):([^/]*)\/(.+)$/.exec(id)) || [];
-  return ownKind === kind && name === metadata.name && namespace === (metadata.namespace ?? namespace)
-    ? instance
-    : undefined;
 }
 
 /** The sync options in the annotation of an object, e.g. Prune=false. */
