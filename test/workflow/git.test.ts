@@ -94,7 +94,7 @@ describe("a step's git", { timeout: 60_000 }, () => {
     const job = await startJob(user.folder, () => user.git('commit', '--amend', '--message', 'Other'));
     for (const spec of ['refs/stash', 'stash', '+refs/*:refs/all/*', stash]) await job.git('fetch', 'origin', spec);
     expect((await job.git('show', stash)).errors).toMatch(/bad object/);
-    expect((await job.git('fetch', 'origin', 'main')).exitCode).toBe(0);
+    expect(await job.git('fetch', '--quiet', 'origin', 'main')).toMatchObject({ exitCode: 0, errors: '' });
   });
 });
 

@@ -1,6 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { messageOf } from '../../base/index.ts';
 import type { TarEntry } from '../../kubectl/index.ts';
 import { folderEntry, type JobContainer } from '../container/job-container.ts';
 import { pathInside } from '../container/paths.ts';
@@ -69,7 +70,8 @@ export class Clone {
       return clone;
     } catch (error) {
       await clone.dispose();
-      throw error;
+      if (!messageOf(error).includes('promisor remote')) throw error;
+      throw new Error("The lab can't check out a partial clone. Clone your repository again, without --filter.");
     }
   }
 
@@ -140,7 +142,7 @@ export class Clone {
       GIT_ATTR_NOSYSTEM: '1',
       GIT_CONFIG_GLOBAL: undefined,
       HOME: this.temporary,
-      XDG_CONFIG_HOME: this.temporary,
+      XDG_CONFIG_HOME: undefined,
     });
   }
 }
