@@ -12,6 +12,7 @@ import {
 } from '../protocol/index.ts';
 import { realClock } from '../world/real/index.ts';
 import type { Choice } from './other-cluster/connection.ts';
+import { addUnseenSlices } from './other-cluster/graph-endpoints.ts';
 import { addUnseenNodes, withoutWrongLoad } from './other-cluster/graph-nodes.ts';
 import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 import type { ControlPlanes } from './control-planes.ts';
@@ -436,6 +437,7 @@ class GraphHost implements Disposable {
       );
     }
     this.feed.add(addUnseenNodes(session, (node) => objects.upsert(node, 'v1', 'Node')));
+    this.feed.add(addUnseenSlices(session, objects));
     const addApplication = (object: KubernetesObject) =>
       objects.upsert(object, apiVersionOf(applications), applications.kind);
     this.feed.add(

@@ -155,9 +155,12 @@ export async function clustersWalk(walk: Walk): Promise<void> {
       await page.locator('.view-line', { hasText: /kind:\sDeployment/ }).click();
       await runCommand(page, 'Drydock: Apply');
       await answer('Deployment shop · Namespace team', 'Apply');
+      await lens('ClusterIP').waitFor();
       await runCommand(page, 'Drydock: Open Graph');
-      await webviewWith(page, '.pod.ready');
+      const graph = await webviewWith(page, '.pod.ready');
+      await graph.getByText('no pod is ready').waitFor({ state: 'detached' }); // the guest sees no EndpointSlices
       await setTheme(page, 'Light Modern');
+      await graph.locator('.vscode-light').waitFor();
       await picture('73-one-namespace');
     });
     await step('a login that fails says why, and the ways out', async () => {

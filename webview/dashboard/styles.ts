@@ -97,7 +97,7 @@ th.value, td.value { text-align: right; }
 [aria-sort=descending] button::after { content: ' ↓'; }
 
 .query { display: flex; flex-wrap: wrap; gap: 8px; align-items: start; margin-bottom: 10px; }
-.query textarea { flex: 1 1 260px; min-width: 0; min-height: 48px; max-height: 40vh; font-size: 13px; field-sizing: content; resize: vertical; }
+.query textarea { flex: 1 1 260px; min-width: 0; min-height: 48px; max-height: 40vh; padding: 4px 8px; font-size: 13px; field-sizing: content; resize: vertical; }
 .advice p { margin: 0 0 8px; }
 .query .button { flex: none; }
 .result .panel { max-height: 420px; margin-bottom: 8px; }
