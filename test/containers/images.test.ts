@@ -1,5 +1,5 @@
 import { similarImage } from '../../src/health/similar-images.ts';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import {
   type ImageError,
   type ImageSpec,
@@ -8,6 +8,9 @@ import {
   parseImageReference,
 } from '../../src/containers/index.ts';
 import { createLab } from './lab.ts';
+
+// Images load their programs. An import that outlives this file fails, and stays failed for the thread's later files.
+afterAll(() => vi.dynamicImportSettled());
 
 describe('image names', () => {
   it('are normalised as Docker does', () => {
