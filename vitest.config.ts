@@ -7,9 +7,12 @@ const files = globSync('test/**/*.test.ts', { cwd: root })
   .map((file) => file.replaceAll(path.sep, '/'))
   .filter((file) => !file.startsWith('test/long/')); // npm run test:long
 
-/** A test file needs a thread of its own if it replaces modules, or measures the memory or the time of its thread. */
+/**
+ * A test file needs a thread of its own if it replaces modules, may end while one loads, or measures the memory or the
+ * time of its thread.
+ */
 const needsOwnThread = (file: string) =>
-  /\bvi\.mock\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+  /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
     readFileSync(path.join(root, file), 'utf8'),
   );
 
