@@ -1,8 +1,11 @@
+import { on } from 'node:events';
 import http2 from 'node:http2';
 import { createHttpClient, type HttpAnswer, type HttpClient } from '../kubectl/index.ts';
 import type { ClusterCredentials } from './kubeconfig.ts';
 
 const { NGHTTP2_CANCEL, NGHTTP2_NO_ERROR } = http2.constants;
+/** With more, the stream pauses, so that the server has to wait. */
+const unreadChunksMax = 4;
 const cut = () => new Error('the cluster closed the connection');
 
 /**
@@ -58,11 +61,17 @@ export function createHttp2Client({ server, token, ...certificates }: ClusterCre
   };
 }
 
-async function* read(stream: http2.ClientHttp2Stream): AsyncIterable<Uint8Array> {
-  try {
-    yield* stream;
-  } catch {
-    throw cut();
-  }
-  if (stream.aborted || stream.rstCode !== NGHTTP2_NO_ERROR) throw cut();
+/** Not the stream's own iterator: that reports a whole answer as cut if it had arrived before the reading began. */
+function read(stream: http2.ClientHttp2Stream): AsyncIterable<Uint8Array> {
+  const chunks = on(stream, 'data', { close: ['close'], highWaterMark: unreadChunksMax });
+  return (async function* () {
+    try {
+      for await (const [chunk] of chunks) yield chunk as Uint8Array;
+    } catch {
+      throw cut();
+    } finally {
+      if (!stream.closed) stream.close(NGHTTP2_CANCEL); // the reader has had enough
+    }
+    if (stream.aborted || !stream.readableEnded || stream.rstCode !== NGHTTP2_NO_ERROR) throw cut();
+  })();
 }
