@@ -39,7 +39,8 @@ describe.skipIf(!canPlay)('drydock workflow run', () => {
   });
 
   for (const name of readdirSync(path.join(here, 'testdata'))) {
-    it.skipIf(name.startsWith('slow-') && process.env['LONG'] !== '1')(name, { timeout: 180_000 }, async () => {
+    it(name, { timeout: 180_000 }, async ({ skip }) => {
+      skip(name.startsWith('slow-') && process.env['LONG'] !== '1', 'it is slow, so npm run test:long plays it');
       const file = path.join(here, 'testdata', name);
       const { comment, exchanges } = parseTranscript(readFileSync(file, 'utf8'));
       const own = path.join(home, path.basename(name, '.txt'));
