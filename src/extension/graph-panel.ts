@@ -21,6 +21,7 @@ import type { MissingTrust } from './folder-trust.ts';
 import type { Course } from '../lessons/index.ts';
 import { followApplications } from './follow-applications.ts';
 import { abilitiesOf, choose, findChoices } from './graph-choices.ts';
+import { sendCpu } from './graph-cpu.ts';
 import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
 import { askForPacket, toGraphPacket } from './graph-packet.ts';
@@ -170,6 +171,9 @@ class GraphHost implements Disposable {
   /** Sends entries and messages while the Raft view is open and in sight. */
   private raft: RaftFeed | undefined;
   private isRaftOpen = false;
+  /** Sends what the pods use while the page wants it and is in sight. */
+  private cpu: Disposable | undefined;
+  private wantsCpu = false;
   private isReady = false;
   private wanted: ObjectRef | undefined;
   /** A story to show when the panel is ready. */
@@ -200,6 +204,7 @@ class GraphHost implements Disposable {
     this.disposables.add(options.reasons.onDidChange(() => this.sendReasons()));
     this.disposables.add(options.planes.onDidChange(() => this.sendMembers()));
     this.disposables.add(panel.onDidChangeViewState(() => this.followRaft()));
+    this.disposables.add(panel.onDidChangeViewState(() => this.followCpu(this.wantsCpu)));
     this.disposables.add(options.places.onDidChange(() => this.sendReasons()));
     this.load();
   }
@@ -211,6 +216,7 @@ class GraphHost implements Disposable {
     this.isReady = false;
     this.isRaftOpen = false;
     this.followRaft();
+    this.followCpu(false);
     this.feed.dispose();
     panel.title = titleOf(options.cluster);
     panel.webview.html = panelHtml(
@@ -259,6 +265,7 @@ class GraphHost implements Disposable {
   }
 
   dispose(): void {
+    this.cpu?.dispose();
     this.raft?.dispose();
     this.feed.dispose();
     this.disposables.dispose();
@@ -274,6 +281,7 @@ class GraphHost implements Disposable {
       const message = parseGraphPanelMessage(raw);
       switch (message.type) {
         case 'ready':
+          this.followCpu(false);
           return this.begin();
         case 'problem':
           return this.options.log.error(`graph: ${message.message}`);
@@ -310,6 +318,8 @@ class GraphHost implements Disposable {
           return this.ask(async ({ client }) => {
             if (this.packet !== undefined) this.showPacket(await askForPacket(client, this.packet.trace.spec));
           });
+        case 'watchCpu':
+          return this.followCpu(message.isOn);
         case 'watchRaft':
           this.isRaftOpen = message.isOpen;
           return this.followRaft();
@@ -381,6 +391,13 @@ class GraphHost implements Disposable {
   private sendMembers(): void {
     const { members, wanted } = this.options.planes;
     this.post({ type: 'members', members, wanted });
+  }
+
+  private followCpu(isWanted: boolean): void {
+    this.wantsCpu = isWanted;
+    this.cpu?.dispose();
+    if (isWanted && this.panel.visible)
+      this.cpu = sendCpu(this.options.cluster, realClock, (message) => this.post(message));
   }
 
   private followRaft(): void {

@@ -340,7 +340,8 @@ class LessonHost implements Disposable {
     const { lesson, progress } = this.state();
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
-    this.options.point({ ...pointAt(step, lesson.namespace, this.pointed, refOf), hidesFaults, lesson: lesson.id });
+    const point = pointAt(step, lesson.namespace, this.pointed, refOf);
+    this.options.point({ ...point, hidesFaults, showsCpu: this.usesMetrics(), lesson: lesson.id });
   }
 
   private begin(): void {
@@ -440,8 +441,11 @@ class LessonHost implements Disposable {
 
   private uncover(): void {
     if (this.lesson.repository) return this.options.showGraph();
-    const usesMetrics = this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
-    this.options.uncover(this.panel.viewColumn, usesMetrics);
+    this.options.uncover(this.panel.viewColumn, this.usesMetrics());
+  }
+
+  private usesMetrics(): boolean {
+    return this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
   }
 
   /** Runs a command in a terminal. Accepts only commands that the shown step offers to run. */

@@ -4,6 +4,7 @@ export * from './census.ts';
 export * from './choose-level.ts';
 export * from './node-columns.ts';
 export * from './count-app.ts';
+export * from './cpu-use.ts';
 export type * from './graph-item.ts';
 export { limits } from './isolation.ts';
 export * from './place-packet.ts';

@@ -1,5 +1,5 @@
 import type { ObjectRef } from '../api/index.ts';
-import type { GraphItem } from '../graph/index.ts';
+import type { CpuUse, GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../health/index.ts';
 import type { GraphAskPacket, GraphAskPacketAgain, GraphPacket } from './packet.ts';
 import type {
@@ -132,10 +132,24 @@ export interface GraphPoint {
   readonly lit?: number;
   /** True while the learner has to find out which component is stopped. */
   readonly hidesFaults?: boolean;
+  /** The lesson is about metrics, so pods show their CPU use. */
+  readonly showsCpu?: boolean;
   /** The id of the lesson. */
   readonly lesson?: string;
   /** The lesson's own namespace. Apps in others are folded to a line. */
   readonly namespace?: string;
+}
+
+/** What the pods use now. Empty if nobody knows. */
+export interface GraphCpu {
+  readonly type: 'cpu';
+  readonly use: CpuUse;
+}
+
+/** The panel wants GraphCpu from now on, or no longer. */
+export interface GraphWatchCpu {
+  readonly type: 'watchCpu';
+  readonly isOn: boolean;
 }
 
 /** Extension → graph panel. */
@@ -149,6 +163,7 @@ export type GraphHostMessage =
   | GraphSelect
   | GraphGuided
   | GraphPoint
+  | GraphCpu
   | GraphMembers
   | GraphRaft
   | GraphMoments
@@ -235,6 +250,7 @@ export type GraphPanelMessage =
   | GraphHurry
   | GraphAskPacket
   | GraphAskPacketAgain
+  | GraphWatchCpu
   | GraphWatchRaft
   | GraphRaftDrawn
   | GraphTakeOffer
@@ -282,6 +298,8 @@ export function parseGraphPanelMessage(message: unknown): GraphPanelMessage {
       if (speed < 1 || speed > 20) throw new ProtocolError('speed must be from 1 to 20');
       return { type, speed };
     }
+    case 'watchCpu':
+      return { type, isOn: fields['isOn'] === true };
     case 'watchRaft':
       return { type, isOpen: fields['isOpen'] === true };
     case 'takeOffer':

@@ -60,6 +60,8 @@ export async function chartWalk(walk: Walk): Promise<void> {
       await page.locator('.tab.active', { hasText: 'values.yaml' }).waitFor();
       await setTheme(page, 'Dark High Contrast');
       await picture('77-chart-high-contrast');
+      await setTheme(page, 'Light Modern');
+      await picture('78-chart-light');
     });
     await step("a template can't read a file outside the chart through a link", async () => {
       await openFile(page, 'spy.yaml');

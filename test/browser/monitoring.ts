@@ -24,7 +24,7 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
     const page = await code.open(path.join(scratch, 'signals'));
     const { picture } = partsOf(page);
     await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
-    await webviewWith(page, '.summary');
+    const graph = await webviewWith(page, '.summary');
     const lesson = await openLesson(page, '무엇을 볼 것인가');
     const cluster = await connectSession(path.join(code.lab, 'kubeconfig'), waitMsMax, () => undefined);
     const press = (index: number) => lesson.locator('.command button').nth(index).click();
@@ -45,6 +45,10 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
       await setSpeed(cluster.client, 1);
       await press(0);
       await printed(/shop-\S+\s+\dm/);
+      await graph
+        .locator('.pod', { hasText: /CPU [3-9]\d%/ })
+        .first()
+        .waitFor();
       await picture('80-top');
       await press(2);
       await goOn(lesson);

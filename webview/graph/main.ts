@@ -106,6 +106,9 @@ function onMessage(message: GraphHostMessage): void {
     case 'reasons':
       stage.change(() => stage.reasons.set(message));
       break;
+    case 'cpu':
+      stage.showCpu(message.use);
+      break;
     case 'abilities':
       stage.change(() => (stage.abilities = message));
       break;

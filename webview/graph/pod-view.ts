@@ -1,4 +1,4 @@
-import type { Level, PlacedPod, PodItem, PodLook } from '../../src/graph/index.ts';
+import { cpuOf, type Level, type PlacedPod, type PodItem, type PodLook } from '../../src/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { isolationText } from './policy-text.ts';
 import { objectKey, type Scene } from './scene.ts';
@@ -30,7 +30,8 @@ export function createPodView(uid: string): PodView {
       const fault = scene.census.faultOf(item);
       const isThere = look !== 'ending' && look !== 'lost' && look !== 'deleted';
       const cause = !isThere ? undefined : fault !== undefined ? faultWord(fault) : reason?.short;
-      const word = cause ?? stateWord(look, item);
+      const cpu = look === 'ready' && cause === undefined ? cpuOf(item, scene.cpu) : undefined;
+      const word = cause ?? cpu?.text ?? stateWord(look, item);
       const mark = scene.marks.get(objectKey(item));
       const isLit = scene.lit.has(objectKey(item));
       const isolation = isolationText(scene.census.policiesOf(item));
@@ -41,12 +42,14 @@ export function createPodView(uid: string): PodView {
       root.style.transform = `translate(${x}px, ${y}px)`;
       root.style.width = `${width}px`;
       root.style.height = `${height}px`;
+      root.classList.toggle('measured', cpu !== undefined && level !== 'mark');
+      root.style.setProperty('--fill', `${cpu?.fillPercent ?? 0}%`);
       root.title = [item.name, word, isolation].filter((text) => text !== '').join(' · ');
       const hasShape = level !== 'mark' || (look === 'broken' && width >= shapeMin);
       const children: Node[] = hasShape ? [element('i', {})] : [];
       if (level !== 'mark') {
         const name = element('span', { class: 'name' }, shortName(item));
-        const claim = look === 'ready' && cause === undefined ? ownClaimOf(item) : undefined;
+        const claim = look === 'ready' && (cause ?? cpu) === undefined ? ownClaimOf(item) : undefined;
         const below = claim === undefined ? element('small', {}, word) : element('small', { class: 'claim' }, claim);
         children.push(
           level === 'card' ? element('span', { class: 't' }, name, below) : element('span', { class: 't' }, name),

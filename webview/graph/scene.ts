@@ -1,4 +1,4 @@
-import type { App, Census, Plan, PodItem } from '../../src/graph/index.ts';
+import type { App, Census, CpuUse, Plan, PodItem } from '../../src/graph/index.ts';
 import type { GraphPacket, GraphPanelMessage, ObjectRef } from '../../src/protocol/index.ts';
 import type { Reasons } from './reasons.ts';
 
@@ -18,6 +18,8 @@ export interface Scene {
   /** The pod whose box is open, by app; '' for the box of the app itself. */
   readonly open: ReadonlyMap<string, string>;
   readonly packet: ShownPacket | undefined;
+  /** Empty unless it is switched on, and in the past. */
+  readonly cpu: CpuUse;
   /** What the user may do now. Nothing can be changed in the past. */
   readonly can: Abilities;
   readonly post: (message: GraphPanelMessage) => void;

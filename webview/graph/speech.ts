@@ -1,4 +1,4 @@
-import { cellsOn, type Column, namesOf, type PlannedRow, type Pod } from '../../src/graph/index.ts';
+import { cellsOn, type Column, cpuOf, namesOf, type PlannedRow, type Pod } from '../../src/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Scene } from './scene.ts';
 import { podsText, shortName, stateWord } from './state-words.ts';
@@ -29,7 +29,7 @@ export function cellText(row: PlannedRow, column: Column, scene: Scene): string 
   const words = pods.slice(0, namedMax).map((pod) => {
     const reason = scene.reasons.ofPod(pod.item);
     const word = reason?.short ?? stateWord(scene.census.lookOf(pod), pod.item);
-    return `${shortName(pod.item)}, ${word.toLowerCase()}`;
+    return [shortName(pod.item), word.toLowerCase(), cpuOf(pod.item, scene.cpu)?.text ?? []].flat().join(', ');
   });
   const broken = pods.length > namedMax ? pods.filter((pod) => scene.census.lookOf(pod) === 'broken').length : 0;
   const text = pods.length <= namedMax ? words.join(', ') : broken === 0 ? '' : translate('{0} with problems', broken);

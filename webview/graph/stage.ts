@@ -1,6 +1,7 @@
 import {
   type App,
   type Census,
+  type CpuUse,
   countApp,
   isSystemNamespace,
   labelHelper,
@@ -76,7 +77,10 @@ export class Stage {
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
   private lessonNamespace: string | undefined;
+  private lessonShowsCpu = false;
   private packet: ShownPacket | undefined;
+  /** Undefined: switched off. */
+  private cpu: CpuUse | undefined;
   private plan: Plan | undefined;
   private scene: Scene | undefined;
   private version = 0;
@@ -98,6 +102,8 @@ export class Stage {
       census: () => this.census,
       filter: () => this.filter,
       setFilter: (next) => this.change(() => (this.filter = next)),
+      showsCpu: () => this.cpu !== undefined,
+      switchCpu: (isOn) => this.switchCpu(isOn),
       setLevel: (next) => this.change(() => (this.level = next)),
       nextProblem: () => {
         const next = this.boxes.next(this.reasons.troubles);
@@ -138,13 +144,20 @@ export class Stage {
     if (this.scene !== undefined) showChoices(choices, this.scene);
   }
 
+  /** Shows what the pods use, if that is switched on. */
+  showCpu(use: CpuUse): void {
+    if (this.cpu !== undefined && JSON.stringify(use) !== JSON.stringify(this.cpu)) this.change(() => (this.cpu = use));
+  }
+
   /** Shows what a lesson's text speaks of. */
-  point({ marks, apps, lit, namespace }: GraphPoint): void {
+  point({ marks, apps, lit, namespace, showsCpu = false }: GraphPoint): void {
     this.marks = new Map(marks.map(({ number, ref }) => [objectKey(ref), number]));
     const isLit = ({ number }: { readonly number: number }) => number === lit;
     this.lit = new Set([...apps, ...marks.filter(isLit).map(({ ref }) => ref)].map(objectKey));
     if (this.lessonNamespace !== namespace) this.grid.scrollTop = 0;
     this.lessonNamespace = namespace;
+    if (this.lessonShowsCpu !== showsCpu) this.switchCpu(showsCpu);
+    this.lessonShowsCpu = showsCpu;
     this.live.hold(new Set(marks.map(({ ref }) => `${ref.namespace ?? ''}/${ref.name}`)), Date.now());
     this.change(() => undefined);
   }
@@ -255,6 +268,7 @@ export class Stage {
       marks,
       lit,
       packet: this.packet,
+      cpu: (census === this.live && this.cpu) || {},
       open: this.packet === undefined ? this.boxes.abouts : new Map(),
       can: {
         change: canChange,
@@ -278,6 +292,11 @@ export class Stage {
     let colour = this.colourByApp.get(id);
     if (colour === undefined) this.colourByApp.set(id, (colour = this.colourByApp.size % colours));
     return colour;
+  }
+
+  private switchCpu(isOn: boolean): void {
+    this.change(() => (this.cpu = isOn ? {} : undefined));
+    this.post({ type: 'watchCpu', isOn });
   }
 
   private showList(isShown: boolean): void {

@@ -122,6 +122,9 @@ body:not(.narrow) .tab .short, .narrow .tab .long { display: none; }
 .count { position: absolute; right: 12px; top: 0; font-size: 11px; line-height: 15px; color: var(--muted); font-variant-numeric: tabular-nums; }
 
 .pod { position: absolute; left: 0; top: 0; z-index: 2; display: flex; align-items: center; gap: 6px; padding: 0 7px; border: 1px solid color-mix(in srgb, var(--app) 42%, var(--page)); border-radius: 3px; background: color-mix(in srgb, var(--app) 11%, var(--page)); font-size: 12px; white-space: nowrap; cursor: pointer; transition: transform .24s ease-out, opacity .2s, scale .2s, background .15s, border-color .2s; }
+.pod.measured::before { content: ''; position: absolute; z-index: -1; inset: 0 auto 0 0; width: var(--fill); background: color-mix(in srgb, var(--app) 24%, transparent); }
+.pod.measured small { color: inherit; }
+.vscode-high-contrast .pod.measured::before, .vscode-high-contrast-light .pod.measured::before { top: auto; height: 3px; background: var(--app); }
 .pod.gone { opacity: 0; scale: .8; pointer-events: none; }
 .pod .t { min-width: 0; overflow: hidden; text-overflow: ellipsis; line-height: 16px; }
 .pod .name { font-feature-settings: 'calt' 0; }

@@ -41,6 +41,8 @@ export interface ToolsActions {
   census(): Census;
   filter(): Filter;
   setFilter(filter: Filter): void;
+  showsCpu(): boolean;
+  switchCpu(isOn: boolean): void;
   setLevel(level: Level): void;
   nextProblem(): void;
   /** Shows the list of pods instead of the picture, or the picture again. */
@@ -123,6 +125,12 @@ export function createTools(actions: ToolsActions): Tools {
         more: 'kube-system',
         isChecked: showsSystem,
         run: () => actions.setFilter({ hidden, showsSystem: !showsSystem }),
+      },
+      undefined,
+      {
+        text: translate('CPU against request'),
+        isChecked: actions.showsCpu(),
+        run: () => actions.switchCpu(!actions.showsCpu()),
       },
     ];
   };
