@@ -74,9 +74,9 @@ export class Simulation {
     for (const name of nodeNames) {
       const row = this.table.rowOf(name);
       if (row === undefined) continue;
-      const refusal = check(row);
-      if (refusal === undefined) return void this.table.addPod(info, name);
-      reasons = refusal.rejection.reasons;
+      const [rejection] = check([row]);
+      if (rejection === undefined) return void this.table.addPod(info, name);
+      reasons = rejection.reasons;
     }
     return reasons.join(', ');
   }

@@ -55,7 +55,7 @@ export class Decisions {
 
   /** Remembers that a plugin keeps a pod out of the queue. */
   noteGated(table: NodeTable, info: PodInfo, plugin: SchedulerPlugin, remedy: string, atMs: number): void {
-    const diagnosis = { nodeCount: table.rows.length, rows: none, refusals: [] };
+    const diagnosis = { nodeCount: table.rows.length, rows: none, rejections: [] };
     const evidence = {
       profile: [{ plugin, weight: 0 }],
       filteredBy: [],
@@ -205,15 +205,15 @@ function remediesOf(table: NodeTable, info: PodInfo, { profile, diagnosis }: Evi
 
 /** The answers of each filter. A node that one has refused does not reach the next. */
 function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly SchedulingFilter[] {
-  const { rows, refusals } = evidence.diagnosis;
-  const refusalAt = new Map([...rows].map((row, index) => [row, refusals[index]]));
+  const { rows, rejections } = evidence.diagnosis;
+  const rejectionAt = new Map([...rows].map((row, index) => [row, rejections[index]]));
   let reached = [...evidence.feasible, ...rows];
   return evidence.profile.flatMap(({ plugin: { name: plugin, prepareFilter } }): SchedulingFilter | [] => {
     const remedy = remedies?.get(plugin);
     if (prepareFilter === undefined) return remedy === undefined ? [] : { plugin, remedy };
     if (!evidence.filteredBy.includes(plugin)) return { plugin, skipped: true };
     const reasonsAt = (at: number) =>
-      refusalAt.get(at)?.plugin === plugin ? refusalAt.get(at)?.rejection.reasons : undefined;
+      rejectionAt.get(at)?.plugin === plugin ? rejectionAt.get(at)?.reasons : undefined;
     const nodes = byName(reached.map((at) => [nodeNames[at] as string, reasonsAt(at)?.join(', ') ?? 'ok']));
     reached = reached.filter((at) => reasonsAt(at) === undefined);
     return { plugin, nodes, ...(remedy === undefined ? {} : { remedy }) };

@@ -3,8 +3,8 @@ import type { NodeTable } from './cache/node-table.ts';
 import { newNumbers, type Numbers, reuseNumbers } from './cache/number-pool.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import type { Diagnosis } from './framework/failed-scheduling-message.ts';
-import { type NominatedPod, prepareFilters, type Refusal } from './framework/filters.ts';
-import type { Profile, SchedulerPlugin } from './framework/interface.ts';
+import { type NominatedPod, prepareFilters } from './framework/filters.ts';
+import type { Profile, Rejection, SchedulerPlugin } from './framework/interface.ts';
 
 /** The scores of one plugin, for the rows that passed all filters. */
 interface PluginScores {
@@ -66,42 +66,47 @@ function findFeasible(
   state: DecisionState,
   nominated: readonly NominatedPod[],
 ): Omit<Evidence, 'scores'> {
-  const { plugins: filteredBy, refusal, check } = prepareFilters(table, info, profile, nominated);
+  const { plugins: filteredBy, rejection, check } = prepareFilters(table, info, profile, nominated);
   const nodeCount = table.rows.length;
-  const refusals: Refusal[] = [];
+  const rejections: Rejection[] = [];
   const found = (feasible: Numbers, refused = noRows, unseen?: Diagnosis['unseen']) => ({
     profile,
     filteredBy,
     feasible,
-    diagnosis: { nodeCount, rows: refused, refusals, unseen },
+    diagnosis: { nodeCount, rows: refused, rejections, unseen },
   });
-  if (refusal !== undefined)
-    return found(noRows, noRows, { plugin: refusal.plugin, reason: refusal.rejection.reasons.join(', ') });
+  if (rejection !== undefined)
+    return found(noRows, noRows, { plugin: rejection.plugin, reason: rejection.reasons.join(', ') });
   // A pod that has made room on a node goes there. Kubernetes: evaluateNominatedNode.
   const prepared = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
-  if (prepared !== undefined && check(prepared) === undefined) return found(Int32Array.of(prepared));
+  if (prepared !== undefined && check([prepared])[0] === undefined) return found(Int32Array.of(prepared));
 
   const only = namedRows(table, info, profile);
   const rows = only?.rows ?? table.rows;
-  const passed = newNumbers(feasibleNodesToFind(rows.length));
+  const wanted = feasibleNodesToFind(rows.length);
+  const passed = newNumbers(wanted);
   const refused = newNumbers(rows.length);
   let count = 0;
   let at = state.nextStart % rows.length;
-  for (let left = rows.length; left > 0 && count < passed.length; left--) {
-    const row = rows[at] as number;
-    const answer = check(row);
-    if (answer === undefined) passed[count++] = row;
-    else {
-      refused[refusals.length] = row;
-      refusals.push(answer);
+  for (let left = rows.length; left > 0 && count < wanted; ) {
+    const some = rows.slice(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
+    const answers = check(some);
+    let index = 0;
+    for (; index < some.length && count < wanted; index++) {
+      const answer = answers[index];
+      if (answer === undefined) passed[count++] = some[index] as number;
+      else refused[rejections.push(answer) - 1] = some[index] as number;
     }
-    if (++at === rows.length) at = 0;
+    left -= index;
+    at = (at + index) % rows.length;
   }
   if (nodeCount > 0 && only === undefined) state.nextStart = at;
-  return found(passed.subarray(0, count), refused.subarray(0, refusals.length), only && { plugin: only.plugin });
+  return found(passed.subarray(0, count), refused.subarray(0, rejections.length), only && { plugin: only.plugin });
 }
 
 const noRows: Numbers = new Int32Array(0);
+/** The filters get as many rows at once as are still wanted, but not fewer than this. */
+const rowsAtOnceMin = 64;
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {

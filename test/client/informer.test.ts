@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createClient, createInformerFactory } from '../../src/client/index.ts';
-import type { Pod, ResourceRef } from '../../src/api/index.ts';
-import { applications, newStatusError } from '../../src/api/index.ts';
+import { applications, newStatusError, type Pod, type ResourceRef } from '../../src/api/index.ts';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 import { FakeApi } from './fake-api.ts';
 
@@ -38,7 +37,7 @@ describe.each([{ watchList: false }, { watchList: true }])('an informer with $wa
     api.remove('pods', 'b', 'default');
     await clock.advance(0);
     expect(log).toEqual(['initial add a', 'add b', 'update a 101→103', 'delete b']);
-    expect([...informer.lister.list()].map((object) => object.metadata.name)).toEqual(['a']);
+    expect(informer.lister.list().map((object) => object.metadata.name)).toEqual(['a']);
   });
 
   it('resumes a watch that ended, and misses nothing', async () => {
@@ -149,7 +148,7 @@ describe('an informer', () => {
     api.put('pods', pod('b'));
     await clock.advance(0);
     const names = (index: string, value: string) =>
-      [...informer.lister.byIndex(index, value)].map((object) => object.metadata.name);
+      informer.lister.byIndex(index, value).map((object) => object.metadata.name);
     expect([names('node', ''), names('ownerUid', 'u1')]).toEqual([['a', 'b'], ['a']]);
     api.put('pods', { ...pod('a'), spec: { containers: [], nodeName: 'n1' } } as never);
     api.remove('pods', 'b', 'default');

@@ -88,7 +88,7 @@ describe.skipIf(kubernetes === undefined)(
       const startMs = performance.now();
       const informer = session.objects.informer(resourceRefs.ConfigMap);
       await informer.waitForSync();
-      const { length } = JSON.stringify([...informer.lister.list()]);
+      const { length } = JSON.stringify(informer.lister.list());
       console.log(`5,000 ConfigMaps: ${Math.round(performance.now() - startMs)} ms, ${length} characters kept`);
       expect([informer.lister.size, session.other?.gapOf(resourceRefs.ConfigMap), troubles]).toEqual([
         5000,

@@ -119,7 +119,8 @@ export class Observer {
       const there = list
         .map(({ metadata }) => `${metadata.namespace}/${metadata.name} at ${metadata.resourceVersion}`)
         .sort();
-      const cached = [...lister.list()]
+      const cached = lister
+        .list()
         .map(({ metadata }) => `${metadata.namespace}/${metadata.name} at ${metadata.resourceVersion}`)
         .sort();
       for (const missing of there.filter((text) => !cached.includes(text)))

@@ -4,6 +4,8 @@ export interface Domains {
   readonly ofRow: Int32Array;
   /** The label's values by number. */
   readonly values: readonly string[];
+  /** True if a node is in none of them. */
+  readonly hasOutsiders: boolean;
   /** Set when nodes have changed. The table then makes new domains. */
   isStale: boolean;
 }
@@ -22,7 +24,8 @@ export function divide(
     if (!numbers.has(value)) numbers.set(value, numbers.size);
     ofRow[row] = numbers.get(value) as number;
   }
-  return { ofRow, values: [...numbers.keys()], isStale: false };
+  const hasOutsiders = rows.some((row) => ofRow[row] === -1);
+  return { ofRow, values: [...numbers.keys()], hasOutsiders, isStale: false };
 }
 
 /** Counts some pods by node. A sum by domain that somebody has asked for is kept up to date from then on. */

@@ -1,5 +1,4 @@
 import type { Numbers } from '../cache/number-pool.ts';
-import type { Refusal } from './filters.ts';
 import type { Rejection } from './interface.ts';
 
 /** Why a pod fits on no node. */
@@ -7,20 +6,16 @@ export interface Diagnosis {
   readonly nodeCount: number;
   /** The rows that a filter has refused, and for each of them who and why. */
   readonly rows: Numbers;
-  readonly refusals: readonly Refusal[];
+  readonly rejections: readonly Rejection[];
   /** Who ruled out all other nodes without a look at them. With `reason`, it refused the pod itself. */
   readonly unseen?: { readonly plugin: string; readonly reason?: string } | undefined;
 }
 
 /** The message of a pod that fits on no node. Kubernetes: framework.FitError and ErrNoNodesAvailable. */
-export function failureMessage({ nodeCount, refusals, unseen }: Diagnosis): string {
+export function failureMessage({ nodeCount, rejections, unseen }: Diagnosis): string {
   if (nodeCount === 0) return 'no nodes available to schedule pods';
   if (unseen?.reason !== undefined) return `0/${nodeCount} nodes are available: ${unseen.reason}.`;
-  return countedMessage(
-    nodeCount,
-    refusals.map(({ rejection }) => rejection),
-    unseen && `node(s) didn't satisfy plugin(s) [${unseen.plugin}]`,
-  );
+  return countedMessage(nodeCount, rejections, unseen && `node(s) didn't satisfy plugin(s) [${unseen.plugin}]`);
 }
 
 /**
@@ -40,10 +35,10 @@ export function countedMessage(nodeCount: number, rejections: Iterable<Rejection
 }
 
 /** The rows that each plugin refused. */
-export function rowsByPlugin({ rows, refusals, unseen }: Diagnosis): ReadonlyMap<string, readonly number[]> {
+export function rowsByPlugin({ rows, rejections, unseen }: Diagnosis): ReadonlyMap<string, readonly number[]> {
   const found = new Map<string, number[]>(unseen === undefined ? [] : [[unseen.plugin, []]]);
   for (const [index, row] of rows.entries()) {
-    const { plugin } = refusals[index] as Refusal;
+    const { plugin } = rejections[index] as Rejection;
     if (found.get(plugin)?.push(row) === undefined) found.set(plugin, [row]);
   }
   return found;

@@ -5,13 +5,17 @@ import type { PodInfo } from '../cache/pod-info.ts';
 
 /** Why a pod does not fit on a node. */
 export interface Rejection {
+  readonly plugin: string;
   readonly reasons: readonly string[];
   /** False if deleting other pods would not help. Kubernetes: UnschedulableAndUnresolvable. */
   readonly resolvable: boolean;
 }
 
-/** Returns undefined if the pod fits on the node. */
-export type NodeFilter = (row: number) => Rejection | undefined;
+/** For each of some rows, in their order: why the pod does not fit there, or undefined. */
+export type Rejections = (Rejection | undefined)[];
+
+/** Adds its rejections for the rows that have none yet. Most filters are made with eachRow. */
+export type NodeFilter = (rows: readonly number[], rejections: Rejections) => void;
 
 /** Changes that can make a waiting pod fit. Each plugin lists those after which its rejected pods are tried again. */
 export type ClusterEvent =
@@ -53,7 +57,7 @@ export interface SchedulerPlugin {
   /** The names of the only nodes that are worth a look. Kubernetes: PreFilterResult. */
   onlyNodes?(info: PodInfo): ReadonlySet<string> | undefined;
   /**
-   * Looks at the pod once and returns a function of the node, or a rejection if no node can take the pod.
+   * Looks at the pod once and returns a function of the nodes, or a rejection if no node can take the pod.
    * Kubernetes: PreFilter and Filter.
    */
   prepareFilter?(info: PodInfo, table: NodeTable): NodeFilter | Rejection | undefined;
@@ -96,8 +100,18 @@ export function normalizeScores(raw: Numbers, reverse: boolean): Numbers {
 }
 
 /** Creates a rejection with a fixed reason. Create it once and reuse it. */
-export function rejection(reason: string, resolvable: boolean): Rejection {
-  return Object.freeze({ reasons: Object.freeze([reason]), resolvable });
+export function rejection(plugin: string, reason: string, resolvable: boolean): Rejection {
+  return Object.freeze({ plugin, reasons: Object.freeze([reason]), resolvable });
+}
+
+/**
+ * Makes a filter from a function of one node. A filter that most pods meet has this loop itself: V8 can then compile
+ * it together with its body, which is several times faster.
+ */
+export function eachRow(rejectionOn: (row: number) => Rejection | undefined): NodeFilter {
+  return (rows, rejections) => {
+    for (let at = 0; at < rows.length; at++) rejections[at] ??= rejectionOn(rows[at] as number);
+  };
 }
 
 /** The hint of a filter that looks only at the node itself: a changed node helps if it now passes the filter. */
@@ -110,5 +124,8 @@ export function passesChangedNode(
   if (node === undefined) return true;
   const row = table.rowOf(node.metadata.name);
   const filter = this.prepareFilter?.(info, table);
-  return row !== undefined && (filter === undefined || (typeof filter === 'function' && filter(row) === undefined));
+  if (row === undefined || typeof filter === 'object') return false;
+  const rejections: Rejections = [undefined];
+  filter?.([row], rejections);
+  return rejections[0] === undefined;
 }

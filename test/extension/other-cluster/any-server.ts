@@ -134,7 +134,11 @@ export function describeAnyServer(server: AnyServer): void {
       const bounds = { pageSize: 2, objectsMax: 5, lengthMax: 1e6, totalLengthMax: 1e6 };
       const { session } = await open(server, 'admin', { namespace: 'many', bounds });
       const informer = session.objects.informer(resourceRefs.ConfigMap);
-      const names = () => [...informer.lister.list()].map(({ metadata }) => metadata.name).join('');
+      const names = () =>
+        informer.lister
+          .list()
+          .map(({ metadata }) => metadata.name)
+          .join('');
       await informer.waitForSync();
       expect([names(), session.other?.gapOf(resourceRefs.ConfigMap)]).toEqual(['abcde', 'tooMany']);
       expect(isWhole(session, resourceRefs.ConfigMap, 'many')).toBe(false);
@@ -162,9 +166,9 @@ export function describeAnyServer(server: AnyServer): void {
       await informer.waitForSync();
       await apply(session, secret('watched'));
       await expect
-        .poll(() => [...informer.lister.list()].map(({ kind, metadata }) => `${kind} ${metadata.name}`))
+        .poll(() => informer.lister.list().map(({ kind, metadata }) => `${kind} ${metadata.name}`))
         .toEqual(['Secret listed', 'Secret watched']);
-      expect(JSON.stringify([...informer.lister.list()])).not.toContain('c2VjcmV0');
+      expect(JSON.stringify(informer.lister.list())).not.toContain('c2VjcmV0');
     });
   });
 

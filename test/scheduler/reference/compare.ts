@@ -62,7 +62,7 @@ export function compareOnCluster(seed: number): readonly string[] {
 function compare(cluster: NaiveCluster, pod: Pod, table: NodeTable, { row, evidence }: Decision, where: string) {
   const { diagnosis, scores } = evidence;
   const feasible = [...evidence.feasible];
-  const seen = diagnosis.refusals.map(({ plugin }) => `filter ${plugin}`);
+  const seen = diagnosis.rejections.map(({ plugin }) => `filter ${plugin}`);
   deepStrictEqual(diagnosis.nodeCount, cluster.nodes.length, where);
   for (const node of cluster.nodes) {
     const at = table.rowOf(node.metadata.name) as number;
@@ -70,7 +70,7 @@ function compare(cluster: NaiveCluster, pod: Pod, table: NodeTable, { row, evide
     // A node that the pod's affinity does not name is refused without a look, whatever else is wrong with it.
     const refusal = feasible.includes(at)
       ? undefined
-      : (diagnosis.refusals[diagnosis.rows.indexOf(at)]?.plugin ?? naive ?? 'unseen');
+      : (diagnosis.rejections[diagnosis.rows.indexOf(at)]?.plugin ?? naive ?? 'unseen');
     deepStrictEqual([where, node.metadata.name, refusal], [where, node.metadata.name, naive]);
   }
   if (feasible.length <= 1) {

@@ -2,7 +2,7 @@ import { parseOptionalTime, type Pod, podCondition, type PodDisruptionBudget, se
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
 import { countedMessage, type Diagnosis } from '../../framework/failed-scheduling-message.ts';
-import { type NominatedPod, prepareFilters, type Refusal } from '../../framework/filters.ts';
+import { type NominatedPod, prepareFilters } from '../../framework/filters.ts';
 import { type Profile, rejection, type Rejection } from '../../framework/interface.ts';
 
 /** The pods to evict from a node so that another pod fits there, or a message that says why this would not help. */
@@ -10,7 +10,7 @@ export type PreemptionVerdict =
   | { readonly nodeName: string; readonly victims: readonly Pod[] }
   | { readonly message: string; readonly keepsNomination: boolean };
 
-const noVictims = rejection('No preemption victims found for incoming pod', false);
+const noVictims = rejection('DefaultPreemption', 'No preemption victims found for incoming pod', false);
 /** The search stops after so many nodes with victims. Kubernetes: minCandidateNodesAbsolute and -Percentage. */
 const candidatesMin = 100;
 const candidatesShare = 0.1;
@@ -36,7 +36,7 @@ export function findPreemption(
 ): PreemptionVerdict {
   if (info.pod.spec.preemptionPolicy === 'Never')
     return { message: 'preemption: not eligible due to preemptionPolicy=Never.', keepsNomination: true };
-  const rows = [...diagnosis.rows].filter((_row, index) => diagnosis.refusals[index]?.rejection.resolvable);
+  const rows = [...diagnosis.rows].filter((_row, index) => diagnosis.rejections[index]?.resolvable);
   if (waitsForVictims(table, info, rows))
     return {
       message: 'preemption: not eligible due to a terminating pod on the nominated node.',
@@ -47,7 +47,7 @@ export function findPreemption(
   const wanted = Math.max(candidatesMin, rows.length * candidatesShare);
   let keepsBudgets = false;
   for (const row of rows) {
-    const fits = () => prepareFilters(table, info, profile, nominated).check(row);
+    const fits = () => prepareFilters(table, info, profile, nominated).check([row])[0];
     const found = selectVictims(table, info, row, fits, budgets);
     if ('reasons' in found) verdicts.push(found);
     else {
@@ -84,7 +84,7 @@ function selectVictims(
   table: NodeTable,
   info: PodInfo,
   row: number,
-  fits: () => Refusal | undefined,
+  fits: () => Rejection | undefined,
   budgets: (namespace: string) => Iterable<PodDisruptionBudget>,
 ): Candidate | Rejection {
   const nodeName = table.node(row).metadata.name;
@@ -104,7 +104,7 @@ function selectVictims(
       if (violating.includes(other)) budgetViolations++;
     }
   for (const other of lesser) if (table.placeOf(other.key) === undefined) table.addPod(other, nodeName);
-  return rejected === undefined ? { row, victims: victims.sort(byImportance), budgetViolations } : rejected.rejection;
+  return rejected === undefined ? { row, victims: victims.sort(byImportance), budgetViolations } : rejected;
 }
 
 /** Sorts by priority, highest first, then by start time, earliest first. Kubernetes: util.MoreImportantPod. */

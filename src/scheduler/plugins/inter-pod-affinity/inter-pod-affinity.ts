@@ -4,28 +4,35 @@ import type { NodeTable } from '../../cache/node-table.ts';
 import type { Numbers } from '../../cache/number-pool.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
 import type { Tally } from '../../cache/domain-counts.ts';
-import { maxNodeScore, rejection, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import {
+  maxNodeScore,
+  rejection,
+  type Rejection,
+  type Rejections,
+  type SchedulerPlugin,
+} from '../../framework/interface.ts';
 
-const existingAntiAffinity = rejection("node(s) didn't satisfy existing pods anti-affinity rules", true);
-const antiAffinity = rejection("node(s) didn't match pod anti-affinity rules", true);
-const affinity = rejection("node(s) didn't match pod affinity rules", false);
+const pluginName = 'InterPodAffinity';
+const existingAntiAffinity = rejection(pluginName, "node(s) didn't satisfy existing pods anti-affinity rules", true);
+const antiAffinity = rejection(pluginName, "node(s) didn't match pod anti-affinity rules", true);
+const affinity = rejection(pluginName, "node(s) didn't match pod affinity rules", false);
+/** More than a domain can have. */
+const manyPods = 2 ** 30 - 1;
 
 /** The pods that a term is about, by the domains of its topology key. */
 interface Presence {
   readonly term: AffinityTerm;
-  /** The answer for a node on which the term is broken. */
-  readonly rejection: Rejection;
   readonly domainOfRow: Readonly<Int32Array>;
   readonly counts: Readonly<Int32Array>;
 }
 
-/** The required terms that concern a pod: its own, and those of placed pods that keep it away. */
-interface Rules {
-  readonly near: readonly Presence[];
-  /** The first pod of a group may go anywhere, because no other pod of the group runs yet. */
-  readonly isFirst: boolean;
-  /** Its own terms come first. */
-  readonly far: readonly Presence[];
+/** A required term that concerns a pod: its own, or one of placed pods that keeps it away. */
+interface Rule extends Presence {
+  /** The answer for a node on which the term is broken. */
+  readonly rejection: Rejection;
+  /** How many such pods a node's domain may have. -1: the node may be in no domain. */
+  readonly countMin: number;
+  readonly countMax: number;
 }
 
 /**
@@ -43,23 +50,23 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
   const aimedAt = (pod: Pod, table: NodeTable, isFar: boolean) => {
     const found: Presence[] = [];
     for (const { term, owners } of table.terms.values())
-      if ((term.kind === 'far') === isFar && matches(term, pod)) found.push(presenceOf(table, term, owners, false));
+      if ((term.kind === 'far') === isFar && matches(term, pod)) found.push(presenceOf(table, term, owners));
     return found;
   };
-  const rulesOf = ({ pod, affinityTerms }: PodInfo, table: NodeTable): Rules => {
+  const rulesOf = ({ pod, affinityTerms }: PodInfo, table: NodeTable): readonly Rule[] => {
     const own = (kind: AffinityTerm['kind']) => affinityTerms.filter((term) => term.kind === kind);
     const near = own('near').map((term, _index, all) => presenceOf(table, term, matching(table, all)));
-    return {
-      near,
-      isFirst: near.every(({ term, counts }) => matches(term, pod) && counts.every((count) => count === 0)),
-      far: own('far')
-        .map((term) => presenceOf(table, term, matching(table, [term])))
-        .concat(aimedAt(pod, table, true)),
-    };
+    // The first pod of a group may go anywhere, because no other pod of the group runs yet.
+    const isFirst = near.every(({ term, counts }) => matches(term, pod) && counts.every((count) => count === 0));
+    const rules = near.map((presence) => ruleOf(presence, affinity, isFirst ? 0 : 1, manyPods));
+    for (const term of own('far'))
+      rules.push(ruleOf(presenceOf(table, term, matching(table, [term])), antiAffinity, -1, 0));
+    for (const presence of aimedAt(pod, table, true)) rules.push(ruleOf(presence, existingAntiAffinity, -1, 0));
+    return rules;
   };
 
   return {
-    name: 'InterPodAffinity',
+    name: pluginName,
     retryOn: ['NodeAdd', 'NodeLabel', 'AssignedPodAdd', 'AssignedPodUpdate', 'AssignedPodDelete'],
     mayHelp({ pod, affinityTerms }, _table, { event, pod: other }) {
       if (other === undefined) return true;
@@ -72,8 +79,10 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
     prepareFilter(info, table) {
       if (info.affinityTerms.length === 0 && table.terms.size === 0) return undefined;
       const rules = rulesOf(info, table);
-      if (rules.near.length + rules.far.length === 0) return undefined;
-      return (row) => brokenRule(rules, row)?.rejection;
+      if (rules.length === 0) return undefined;
+      return (rows, rejections) => {
+        for (const rule of rules) addRejections(rule, rows, rejections);
+      };
     },
     score({ pod, affinityTerms }, table, rows) {
       if (affinityTerms.length === 0 && table.terms.size === 0) return undefined;
@@ -84,15 +93,18 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       ];
       return all.length === 0 ? undefined : scoreRows(all, rows);
     },
-    remedy: (info, table, [row = 0]) => remedyFor(brokenRule(rulesOf(info, table), row)),
+    remedy: (info, table, [row = 0]) => remedyFor(rulesOf(info, table).find((rule) => isBroken(rule, row))),
   };
 }
 
-/** isOwn: a term of the new pod. For a term of placed pods, `pods` are those that have it. */
-function presenceOf(table: NodeTable, term: AffinityTerm, pods: Tally, isOwn = true): Presence {
+/** For a term of placed pods, `pods` are those that have it. */
+function presenceOf(table: NodeTable, term: AffinityTerm, pods: Tally): Presence {
   const domains = table.domains(term.topologyKey);
-  const rejection = term.kind === 'near' ? affinity : isOwn ? antiAffinity : existingAntiAffinity;
-  return { term, rejection, domainOfRow: domains.ofRow, counts: pods.in(domains) };
+  return { term, domainOfRow: domains.ofRow, counts: pods.in(domains) };
+}
+
+function ruleOf({ term, domainOfRow, counts }: Presence, rejection: Rejection, countMin: number, countMax: number) {
+  return { term, domainOfRow, counts, rejection, countMin, countMax };
 }
 
 /** The number of pods in a row's domain, or -1 if the row is in none. */
@@ -101,14 +113,16 @@ function countAt({ domainOfRow, counts }: Presence, row: number): number {
   return domain < 0 ? -1 : (counts[domain] as number);
 }
 
-/** Runs for thousands of nodes for each pod, so its loops use no iterators. */
-function brokenRule({ near, isFirst, far }: Rules, row: number): Presence | undefined {
-  for (let at = 0; at < near.length; at++) if (countAt(near[at] as Presence, row) < (isFirst ? 0 : 1)) return near[at];
-  for (let at = 0; at < far.length; at++) if (countAt(far[at] as Presence, row) > 0) return far[at];
-  return undefined;
+function isBroken(rule: Rule, row: number): boolean {
+  const count = countAt(rule, row);
+  return count < rule.countMin || count > rule.countMax;
 }
 
-function remedyFor(broken: Presence | undefined): string {
+function addRejections(rule: Rule, rows: readonly number[], rejections: Rejections): void {
+  for (let at = 0; at < rows.length; at++) if (isBroken(rule, rows[at] as number)) rejections[at] ??= rule.rejection;
+}
+
+function remedyFor(broken: Rule | undefined): string {
   if (broken === undefined) return 'A nominated pod is in the way. Wait until it has its node.';
   const { selector, topologyKey } = broken.term;
   const pods = `a pod with ${selectorKey(selector)}`;

@@ -1,13 +1,20 @@
 import { type NodeSelectorTerm, nodeSelectorTermMatcher, requiredNodeAffinity } from '../../../api/index.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
-import { normalizeScores, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import {
+  eachRow,
+  normalizeScores,
+  passesChangedNode,
+  rejection,
+  type SchedulerPlugin,
+} from '../../framework/interface.ts';
 
-const noMatch = rejection("node(s) didn't match Pod's node affinity/selector", false);
-const conflict = rejection('pod affinity terms conflict', false);
+const pluginName = 'NodeAffinity';
+const noMatch = rejection(pluginName, "node(s) didn't match Pod's node affinity/selector", false);
+const conflict = rejection(pluginName, 'pod affinity terms conflict', false);
 
 /** Applies spec.nodeSelector and node affinity. Kubernetes: plugins/nodeaffinity. */
 export const nodeAffinity: SchedulerPlugin = {
-  name: 'NodeAffinity',
+  name: pluginName,
   retryOn: ['NodeAdd', 'NodeLabel'],
   mayHelp: passesChangedNode,
   onlyNodes: namedNodes,
@@ -21,7 +28,7 @@ export const nodeAffinity: SchedulerPlugin = {
     if (namedNodes(info)?.size === 0) return conflict;
     const matches = requiredNodeAffinity(info.pod);
     if (matches === undefined) return undefined;
-    return (row) => (matches(table.node(row)) ? undefined : noMatch);
+    return eachRow((row) => (matches(table.node(row)) ? undefined : noMatch));
   },
   score(info, table, rows) {
     const preferred = info.pod.spec.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution;

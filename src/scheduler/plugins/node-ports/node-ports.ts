@@ -1,11 +1,12 @@
 import { type HostPort, podInfoOf } from '../../cache/pod-info.ts';
-import { passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-const noFreePorts = rejection("node(s) didn't have free ports for the requested pod ports", true);
+const pluginName = 'NodePorts';
+const noFreePorts = rejection(pluginName, "node(s) didn't have free ports for the requested pod ports", true);
 
 /** Rejects nodes on which another pod uses one of the pod's host ports. Kubernetes: plugins/nodeports. */
 export const nodePorts: SchedulerPlugin = {
-  name: 'NodePorts',
+  name: pluginName,
   retryOn: ['NodeAdd', 'AssignedPodDelete'],
   mayHelp(info, table, change) {
     if (change.pod !== undefined) return anyConflict(podInfoOf(change.pod).hostPorts, info.hostPorts);
@@ -20,7 +21,7 @@ export const nodePorts: SchedulerPlugin = {
   prepareFilter(info, table) {
     const wanted = info.hostPorts;
     if (wanted.length === 0) return undefined;
-    return (row) => (anyConflict(table.hostPorts[row] ?? [], wanted) ? noFreePorts : undefined);
+    return eachRow((row) => (anyConflict(table.hostPorts[row] ?? [], wanted) ? noFreePorts : undefined));
   },
 };
 

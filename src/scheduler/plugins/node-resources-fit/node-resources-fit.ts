@@ -10,11 +10,13 @@ import {
   type SchedulerPlugin,
 } from '../../framework/interface.ts';
 
+const pluginName = 'NodeResourcesFit';
+
 /** Rejects nodes that are too full, and prefers the emptiest or the fullest. Kubernetes: plugins/noderesources, Fit. */
 export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlugin {
   const packs = strategy === 'MostAllocated';
   return {
-    name: 'NodeResourcesFit',
+    name: pluginName,
     ...(packs ? { strategy } : {}),
     retryOn: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete', 'AssignedPodUpdate'],
     mayHelp: passesChangedNode,
@@ -25,17 +27,21 @@ export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlug
 }
 
 function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
-  const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
-  const { freePods, freeCpuMilli, freeMemoryBytes } = table;
-  const isPlain = ephemeralBytes === 0 && other === undefined;
-  // A quick check first, because most nodes fit.
-  return (row) =>
-    isPlain &&
-    (freePods[row] as number) > 0 &&
-    cpuMilli <= (freeCpuMilli[row] as number) &&
-    memoryBytes <= (freeMemoryBytes[row] as number)
-      ? undefined
-      : rejectionOf(shortagesOn(info, table, row));
+  return (rows, rejections) => {
+    const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
+    const { freePods, freeCpuMilli, freeMemoryBytes } = table;
+    const isPlain = ephemeralBytes === 0 && other === undefined;
+    for (let at = 0; at < rows.length; at++) {
+      const row = rows[at] as number;
+      // A quick check first, because most nodes fit.
+      const fits =
+        isPlain &&
+        (freePods[row] as number) > 0 &&
+        cpuMilli <= (freeCpuMilli[row] as number) &&
+        memoryBytes <= (freeMemoryBytes[row] as number);
+      if (!fits) rejections[at] ??= rejectionOf(shortagesOn(info, table, row));
+    }
+  };
 }
 
 /** A resource of which a node has less left than a pod requests. */
@@ -65,6 +71,7 @@ function shortagesOn({ requests }: PodInfo, table: NodeTable, row: number): read
 function rejectionOf(shortages: readonly Shortage[]): Rejection | undefined {
   if (shortages.length === 0) return undefined;
   return {
+    plugin: pluginName,
     reasons: shortages.map(({ name }) => (name === 'pods' ? 'Too many pods' : `Insufficient ${name}`)),
     // No eviction helps a pod that asks for more than the whole node has.
     resolvable: shortages.every(({ name, request, allocatable }) => name === 'pods' || request <= allocatable),

@@ -1,11 +1,12 @@
 import { taintUnschedulable, tolerates } from '../../../api/index.ts';
-import { passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-const unschedulable = rejection('node(s) were unschedulable', false);
+const pluginName = 'NodeUnschedulable';
+const unschedulable = rejection(pluginName, 'node(s) were unschedulable', false);
 
 /** Rejects cordoned nodes. Kubernetes: plugins/nodeunschedulable. */
 export const nodeUnschedulable: SchedulerPlugin = {
-  name: 'NodeUnschedulable',
+  name: pluginName,
   retryOn: ['NodeAdd', 'NodeTaint'],
   mayHelp: passesChangedNode,
   remedy(_info, table, [row = 0]) {
@@ -18,6 +19,6 @@ export const nodeUnschedulable: SchedulerPlugin = {
       tolerates(info.pod.spec.tolerations, { key: taintUnschedulable, effect: 'NoSchedule' })
     )
       return undefined;
-    return (row) => (table.node(row).spec.unschedulable === true ? unschedulable : undefined);
+    return eachRow((row) => (table.node(row).spec.unschedulable === true ? unschedulable : undefined));
   },
 };

@@ -1,8 +1,9 @@
 import type { Pod } from '../../../api/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-const tooMany = rejection('node(s) exceed max volume count', true);
+const pluginName = 'NodeVolumeLimits';
+const tooMany = rejection(pluginName, 'node(s) exceed max volume count', true);
 
 /** Keeps the volumes of a node below the count that its CSINode gives for each driver. Kubernetes: plugins/nodevolumelimits. */
 export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
@@ -14,13 +15,13 @@ export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
       return driver === undefined ? [] : [{ driver, id: volume?.spec.csi?.volumeHandle ?? claim.metadata.uid }];
     });
   return {
-    name: 'NodeVolumeLimits',
+    name: pluginName,
     retryOn: ['NodeAdd', 'AssignedPodDelete', 'Storage'],
     remedy: () => 'These nodes can attach no more disks. Delete pods that have claims, or add a node.',
     prepareFilter({ pod }, table) {
       const wanted = disksOf(pod);
       if (wanted.length === 0) return undefined;
-      return (row) => {
+      return eachRow((row) => {
         const others = table.pods[row] ?? new Map<string, never>();
         for (const { name, allocatable } of cache.csiNode(table.node(row).metadata.name)?.spec.drivers ?? []) {
           const countMax = allocatable?.count;
@@ -36,7 +37,7 @@ export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
           if (added.size > 0 && ids.size + added.size > countMax) return tooMany;
         }
         return undefined;
-      };
+      });
     },
   };
 }

@@ -1,7 +1,7 @@
 import type { Pod, Selector } from '../../../api/index.ts';
 import { selectorKey } from '../../cache/affinity-terms.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 import {
   constraintsOf,
   countedDomains,
@@ -11,8 +11,13 @@ import {
 } from './constraints.ts';
 import { spreadScores } from './score.ts';
 
-const tooSkewed = rejection("node(s) didn't match pod topology spread constraints", true);
-const labelMissing = rejection("node(s) didn't match pod topology spread constraints (missing required label)", false);
+const pluginName = 'PodTopologySpread';
+const tooSkewed = rejection(pluginName, "node(s) didn't match pod topology spread constraints", true);
+const labelMissing = rejection(
+  pluginName,
+  "node(s) didn't match pod topology spread constraints (missing required label)",
+  false,
+);
 
 /**
  * Spreads pods over hosts, zones and other domains. A pod without constraints of its own is spread together with the
@@ -20,7 +25,7 @@ const labelMissing = rejection("node(s) didn't match pod topology spread constra
  */
 export function createPodTopologySpread(defaultSelector: (pod: Pod) => Selector | undefined): SchedulerPlugin {
   return {
-    name: 'PodTopologySpread',
+    name: pluginName,
     retryOn: [
       'NodeAdd',
       'NodeDelete',
@@ -37,12 +42,12 @@ export function createPodTopologySpread(defaultSelector: (pod: Pod) => Selector 
     prepareFilter({ pod }, table) {
       const limits = limitsOf(pod, table);
       if (limits.length === 0) return undefined;
-      return (row) => {
+      return eachRow((row) => {
         const broken = brokenLimit(limits, table, row);
         if (broken === undefined) return undefined;
         const isCounted = (broken.domainOfRow[row] as number) >= 0;
         return isCounted || table.label(row, broken.constraint.topologyKey) !== undefined ? tooSkewed : labelMissing;
-      };
+      });
     },
     score({ pod }, table, rows) {
       if ((pod.spec.topologySpreadConstraints?.length ?? 0) > 0) {

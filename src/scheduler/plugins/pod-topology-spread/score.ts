@@ -46,10 +46,11 @@ const hostsOf = (table: NodeTable) =>
   table.domains('each node', (row) => (table.label(row, labelHostname) === undefined ? undefined : table.names[row]));
 
 /** The nodes without a domain count as one more. */
-function domainsAmong(rows: Numbers, { ofRow, values }: Domains): number {
-  const seen = new Uint8Array(values.length + 1);
+function domainsAmong(rows: Numbers, { ofRow, values, hasOutsiders }: Domains): number {
+  const seen = newNumbers(values.length + 1);
+  const countMax = values.length + Number(hasOutsiders);
   let count = 0;
-  for (let index = 0; index < rows.length && count < seen.length; index++) {
+  for (let index = 0; index < rows.length && count < countMax; index++) {
     const at = (ofRow[rows[index] as number] as number) + 1;
     count += 1 - (seen[at] as number);
     seen[at] = 1;

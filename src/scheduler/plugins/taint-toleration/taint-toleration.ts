@@ -1,14 +1,22 @@
 import { type Taint, tolerates } from '../../../api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
-import { normalizeScores, passesChangedNode, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import {
+  eachRow,
+  normalizeScores,
+  passesChangedNode,
+  rejection,
+  type SchedulerPlugin,
+} from '../../framework/interface.ts';
+
+const pluginName = 'TaintToleration';
 
 /** The message does not name the taint, because not everybody who may read pods may read nodes. */
-const untolerated = rejection('node(s) had untolerated taint(s)', false);
+const untolerated = rejection(pluginName, 'node(s) had untolerated taint(s)', false);
 
 /** Rejects nodes with untolerated taints; prefers few PreferNoSchedule taints. Kubernetes: plugins/tainttoleration. */
 export const taintToleration: SchedulerPlugin = {
-  name: 'TaintToleration',
+  name: pluginName,
   retryOn: ['NodeAdd', 'NodeTaint'],
   mayHelp: passesChangedNode,
   remedy(info, table, [row = 0]) {
@@ -21,10 +29,10 @@ export const taintToleration: SchedulerPlugin = {
     // Nodes with the same taints get the same answer.
     const { ofRow } = taintsOf(table, false);
     const isBarred: boolean[] = [];
-    return (row) => {
+    return eachRow((row) => {
       const kind = ofRow[row] as number;
       return kind >= 0 && (isBarred[kind] ??= barringTaint(info, table, row) !== undefined) ? untolerated : undefined;
-    };
+    });
   },
   score(info, table, rows) {
     if (table.taintedCount === 0) return undefined;

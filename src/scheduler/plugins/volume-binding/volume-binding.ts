@@ -8,14 +8,16 @@ import {
   waitsForConsumer,
 } from '../../../api/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 import { nodeConflict, planVolumes } from './plan.ts';
 import { reserveVolumes } from './reserve.ts';
+
+const pluginName = 'VolumeBinding';
 
 /** Lets a pod run only where it can have all its volumes. Kubernetes: plugins/volumebinding. */
 export function createVolumeBinding(cache: VolumeCache): SchedulerPlugin {
   return {
-    name: 'VolumeBinding',
+    name: pluginName,
     retryOn: ['NodeAdd', 'NodeLabel', 'Storage'],
     reserve: ({ pod }, table, row) => reserveVolumes(pod, table.node(row), cache),
     remedy({ pod }, table, [row]) {
@@ -30,12 +32,12 @@ export function createVolumeBinding(cache: VolumeCache): SchedulerPlugin {
     prepareFilter({ pod }, table) {
       if (claimNamesOf(pod).length === 0) return undefined;
       const problem = claimProblem(pod, cache);
-      if (problem !== undefined) return rejection(problem, false);
+      if (problem !== undefined) return rejection(pluginName, problem, false);
       const planOn = planVolumes(pod, cache);
-      return (row) => {
+      return eachRow((row) => {
         const { reasons } = planOn(table.node(row));
-        return reasons.length === 0 ? undefined : { reasons, resolvable: false };
-      };
+        return reasons.length === 0 ? undefined : { plugin: pluginName, reasons, resolvable: false };
+      });
     },
   };
 }

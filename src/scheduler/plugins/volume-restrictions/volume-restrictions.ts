@@ -1,10 +1,12 @@
 import type { Volume } from '../../../api/index.ts';
 import { objectKey } from '../../../client/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-const diskTaken = rejection('node(s) had no available disk', true);
+const pluginName = 'VolumeRestrictions';
+const diskTaken = rejection(pluginName, 'node(s) had no available disk', true);
 const claimTaken = rejection(
+  pluginName,
   'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
   true,
 );
@@ -12,7 +14,7 @@ const claimTaken = rejection(
 /** Keeps a second pod away from volumes that only one may use. Kubernetes: plugins/volumerestrictions. */
 export function createVolumeRestrictions(cache: VolumeCache): SchedulerPlugin {
   return {
-    name: 'VolumeRestrictions',
+    name: pluginName,
     retryOn: ['NodeAdd', 'AssignedPodDelete', 'Storage'],
     remedy: () =>
       'Another pod has a volume that only one pod may use. Delete that pod, or give this one its own claim.',
@@ -22,11 +24,11 @@ export function createVolumeRestrictions(cache: VolumeCache): SchedulerPlugin {
       if (single.length === 0 && !hasDisks) return undefined;
       const rivals = single.flatMap((claim) => [...cache.usersOf(claim)].map(objectKey)).filter((user) => user !== key);
       const isTaken = (theirs: Volume) => pod.spec.volumes?.some((mine) => conflict(mine, theirs));
-      return (row) => {
+      return eachRow((row) => {
         if (hasDisks && [...(table.pods[row]?.values() ?? [])].some((other) => other.pod.spec.volumes?.some(isTaken)))
           return diskTaken;
         return rivals.some((user) => table.placeOf(user) !== undefined) ? claimTaken : undefined;
-      };
+      });
     },
   };
 }

@@ -1,8 +1,9 @@
 import { labelRegion, labelZone } from '../../../api/index.ts';
 import type { VolumeCache } from '../../cache/volume-cache.ts';
-import { rejection, type SchedulerPlugin } from '../../framework/interface.ts';
+import { eachRow, rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
-const otherZone = rejection('node(s) had no available volume zone', false);
+const pluginName = 'VolumeZone';
+const otherZone = rejection(pluginName, 'node(s) had no available volume zone', false);
 
 /** The labels that say where a volume is, each with its newer name. */
 const placeLabels = new Map([
@@ -15,7 +16,7 @@ const placeLabels = new Map([
 /** Keeps a pod in the zone and region that the labels of its volumes name. Kubernetes: plugins/volumezone. */
 export function createVolumeZone(cache: VolumeCache): SchedulerPlugin {
   return {
-    name: 'VolumeZone',
+    name: pluginName,
     retryOn: ['NodeAdd', 'NodeLabel', 'Storage'],
     remedy: () => 'A volume of the pod is in another zone. Let the pod run on a node of that zone.',
     prepareFilter({ pod }, table) {
@@ -25,14 +26,14 @@ export function createVolumeZone(cache: VolumeCache): SchedulerPlugin {
         .filter(([key]) => placeLabels.has(key))
         .map(([key, value]) => ({ key, values: value.split('__') }));
       if (places.length === 0) return undefined;
-      return (row) => {
+      return eachRow((row) => {
         const labels = table.node(row).metadata.labels ?? {};
         if ([...placeLabels.keys()].every((key) => labels[key] === undefined)) return undefined; // a cluster without zones
         const fits = places.every(({ key, values }) =>
           values.includes(labels[key] ?? labels[placeLabels.get(key) ?? key] ?? ''),
         );
         return fits ? undefined : otherZone;
-      };
+      });
     },
   };
 }
