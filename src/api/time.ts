@@ -19,9 +19,13 @@ export function formatTime(ms: number): string {
 
 /** Formats a metav1.MicroTime, e.g. 2026-01-02T03:04:05.678000Z. Keeps fractions of a millisecond. */
 export function formatMicroTime(ms: number): string {
+  if (ms === lastMicroTime.ms) return lastMicroTime.text; // many Leases are renewed at once
   const micros = Math.floor((ms - Math.floor(ms / 1000) * 1000) * 1000);
-  return `${formatTime(ms).slice(0, 19)}.${String(micros).padStart(6, '0')}Z`;
+  lastMicroTime = { ms, text: `${formatTime(ms).slice(0, 19)}.${String(micros).padStart(6, '0')}Z` };
+  return lastMicroTime.text;
 }
+
+let lastMicroTime = { ms: Number.NaN, text: '' };
 
 /** Formats a time as in the header of a mail, e.g. Fri, 02 Jan 2026 03:04:05 +0000. Go: time.RFC1123Z. */
 export function formatMailTime(ms: number): string {

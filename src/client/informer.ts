@@ -140,7 +140,7 @@ class SharedInformer<T extends KubernetesObject> implements Informer<T>, Disposa
   addEventHandler(handler: EventHandler<T>): Disposable {
     this.handlers = [...this.handlers, handler];
     if (this.lister.size > 0) {
-      for (const object of [...this.lister.list()]) handler.onAdd?.(object, true);
+      for (const object of this.lister.list()) handler.onAdd?.(object, true);
       handler.onBatchEnd?.();
     }
     return toDisposable(() => {
@@ -155,9 +155,8 @@ class SharedInformer<T extends KubernetesObject> implements Informer<T>, Disposa
   replace(items: readonly T[]): void {
     const gone = new Set(this.lister.keys());
     for (const object of items) {
-      const key = objectKey(object);
-      gone.delete(key);
-      this.set(key, object, !this.hasSynced);
+      gone.delete(objectKey(object));
+      this.set(object, !this.hasSynced);
     }
     for (const key of gone) this.remove(key, undefined);
     this.hasSynced = true;
@@ -168,7 +167,7 @@ class SharedInformer<T extends KubernetesObject> implements Informer<T>, Disposa
   apply(events: readonly { readonly type: string; readonly object: T }[]): void {
     for (const { type, object } of events) {
       if (type === 'DELETED') this.remove(objectKey(object), object);
-      else this.set(objectKey(object), object, false);
+      else this.set(object, false);
     }
     for (const handler of this.handlers) handler.onBatchEnd?.();
   }
@@ -177,8 +176,8 @@ class SharedInformer<T extends KubernetesObject> implements Informer<T>, Disposa
     this.handlers = [];
   }
 
-  private set(key: string, object: T, inInitialList: boolean): void {
-    const old = this.lister.set(key, object);
+  private set(object: T, inInitialList: boolean): void {
+    const old = this.lister.set(object);
     if (old === undefined) {
       for (const handler of this.handlers) handler.onAdd?.(object, inInitialList);
     } else if (old.metadata.uid !== object.metadata.uid) {

@@ -92,7 +92,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   const { admitted } = allocation;
   let staticPods: StaticPods | undefined;
   let wantedStaticPods = options.staticPods ?? [];
-  const imageCollector = store.add(createImageCollector(options.images, clock, admitted));
+  const imageCollector = store.add(
+    createImageCollector(options.images, clock, admitted, () => nodeManager.noteChange()),
+  );
   const eviction = store.add(
     new EvictionManager({
       clock,
@@ -171,7 +173,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   });
   const compareStaticPods = () =>
     staticPods?.reconcile(
-      new Map([...podInformer.lister.list(isMirrorPod)].map((pod) => [pod.metadata.name, pod] as const)),
+      new Map(podInformer.lister.list(isMirrorPod).map((pod) => [pod.metadata.name, pod] as const)),
       wantedStaticPods,
     );
 

@@ -24,7 +24,7 @@ export function createServiceEnvironment(
     if (variables === undefined) {
       const master = services.lister.get('default', 'kubernetes');
       const own =
-        namespace === '' ? [] : [...services.lister.listNamespace(namespace)].filter((service) => service !== master);
+        namespace === '' ? [] : services.lister.listNamespace(namespace).filter((service) => service !== master);
       variables = serviceVariables([...(master === undefined ? [] : [master]), ...own]);
       known.set(namespace, variables);
     }

@@ -90,7 +90,7 @@ export function runFaults(options: FaultRunnerOptions): Disposable {
   const follow = (fieldSelector: string, namespace: string, onChange: (found: readonly Pod[]) => void): Disposable => {
     const own = createInformerFactory({ client, clock, onError: (_ref, error) => onError(error) });
     const informer = own.informer(pods, { fieldSelector, ...(namespace === '' ? {} : { namespace }) });
-    const tell = () => onChange([...informer.lister.list()]);
+    const tell = () => onChange(informer.lister.list());
     informer.addEventHandler({ onAdd: tell, onUpdate: tell, onDelete: tell });
     void informer.waitForSync().then(tell); // the pod may be gone already
     own.start();

@@ -22,10 +22,15 @@ export function overControlWire(
   const pass = async () => {
     if (!(await troubles.arrival(delayOf, dialMsMax))) throw timeout();
   };
-  const back = (answer: unknown) => (troubles.current === undefined ? answer : pass().then(() => answer));
-  const send: Transport['request'] = (request) => transport.request(request).then(back);
+  const send: Transport['request'] = async (request) => {
+    await pass();
+    const answer = await transport.request(request);
+    if (troubles.current !== undefined) await pass();
+    return answer;
+  };
   return {
-    request: (request) => (troubles.current === undefined ? send(request) : pass().then(() => send(request))),
+    // A request that began before any fault also gets its answer.
+    request: (request) => (troubles.current === undefined ? transport.request(request) : send(request)),
     watch(request, sink) {
       const way = new Way(troubles, delayOf);
       let isOpen = true;
@@ -43,7 +48,7 @@ export function overControlWire(
         });
       };
       const inner = transport.watch(request, {
-        onEvents: (events) => deliver(() => sink.onEvents(events)),
+        onEvents: (events) => (way.isFree ? sink.onEvents(events) : deliver(() => sink.onEvents(events))),
         onClose: (error) => deliver(() => sink.onClose(error)),
       });
       return toDisposable(end);

@@ -27,7 +27,7 @@ const startInstaller: StartController = (context) => {
   async function reconcile(): Promise<ReconcileResult> {
     const definitions = client.resource(customResourceDefinitions);
     const there = await unlessGone(definitions.get(applicationDefinition.metadata));
-    if ([...informer.lister.list(asksForApplications)].length > 0) {
+    if (informer.lister.list(asksForApplications).length > 0) {
       if (there?.metadata.deletionTimestamp !== undefined) return { requeueAfterMs: 200 };
       if (there === undefined)
         await createUnlessThere(definitions.create(applicationDefinition as Parameters<typeof definitions.create>[0]));

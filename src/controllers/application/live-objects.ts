@@ -58,9 +58,10 @@ export class LiveObjects implements Disposable {
     const seen = new Set(keys.map(keyText));
     return this.resourcesOf([...keys, ...(application.status?.resources ?? [])])
       .flatMap((resource) =>
-        [...this.context.informers.informer(resource).lister.byIndex(byInstance, instanceOf(application))].map(
-          (object) => ({ key: keyOfLive(resource, object), object }),
-        ),
+        this.context.informers
+          .informer(resource)
+          .lister.byIndex(byInstance, instanceOf(application))
+          .map((object) => ({ key: keyOfLive(resource, object), object })),
       )
       .filter(({ key }) => !seen.has(keyText(key)) && seen.add(keyText(key))); // once, also in several versions
   }

@@ -26,7 +26,8 @@ export const startNodeStatusUpdater: StartController = (context) => {
   async function reconcile(name: string): Promise<ReconcileResult> {
     await attachments.waitForSync();
     const node = nodeInformer.lister.getByKey(name);
-    const attached = [...attachments.lister.byIndex(byNode, name)]
+    const attached = attachments.lister
+      .byIndex(byNode, name)
       .filter(({ metadata, status }) => status?.attached && metadata.deletionTimestamp === undefined)
       .flatMap(({ spec }) => volumes.getByKey(spec.source.persistentVolumeName ?? '') ?? [])
       .flatMap((volume) => attachedName(volume) ?? [])

@@ -27,7 +27,7 @@ export const startCertificateCleaner: StartController = (context) => {
   return wiring;
 
   async function clean(): Promise<void> {
-    for (const request of [...informer.lister.list()]) {
+    for (const request of informer.lister.list()) {
       if (wiring.isDisposed) return;
       if (!isDone(request, clock.nowMs())) continue;
       await unlessGone(resource.delete(request.metadata)).catch((error: unknown) =>

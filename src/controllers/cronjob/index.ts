@@ -33,7 +33,7 @@ export const startCronJobController: StartController = (context) => {
     // Passes are rare, and one with an old status would report Jobs twice. So the CronJob is not taken from the cache.
     const cronJob = await unlessGone(client.resource(cronJobs).get(splitKey(key)));
     if (cronJob === undefined) return reconciled;
-    const children = [...jobInformer.lister.byIndex(byControllerUid, cronJob.metadata.uid)];
+    const children = jobInformer.lister.byIndex(byControllerUid, cronJob.metadata.uid);
     const nextMs = await new CronJobPass(context, cronJob).run(children);
     return nextMs === undefined ? reconciled : { requeueAfterMs: nextMs + marginMs - clock.nowMs() };
   }

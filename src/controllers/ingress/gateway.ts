@@ -54,7 +54,7 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
   const { client, clock, informers } = context;
   const loop = new ControlLoop(context);
   const references = new References(informers, tls);
-  const list = <T extends KubernetesObject>(ref: ResourceRef<T>) => [...informers.informer(ref).lister.list()];
+  const list = <T extends KubernetesObject>(ref: ResourceRef<T>) => informers.informer(ref).lister.list();
   void onRoutingChange(informers, [...needed, namespaces, ...(hasGrants ? [grants] : [])], loop).then(() =>
     loop.run(reconcile, { concurrency: 1 }),
   );

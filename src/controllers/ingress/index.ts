@@ -53,7 +53,7 @@ export function startIngressController(context: ControllerContext, tls: Tls): Di
   return loop;
 
   async function reconcile(): Promise<ReconcileResult> {
-    const all = [...ingressInformer.lister.list()].toSorted(oldestFirst);
+    const all = ingressInformer.lister.list().toSorted(oldestFirst);
     const { site, plans } = planSite(all.filter(isOurs), references);
     followsPods = plans.some(({ annotations }) => annotations.affinity !== undefined);
     const served = plans.map(({ ingress, problems }) => ({ ingress, problems: [...problems] }));

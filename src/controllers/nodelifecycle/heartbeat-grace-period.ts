@@ -6,33 +6,48 @@ export const graceMs = 50_000;
 const startupGraceMs = 60_000;
 
 /**
- * The last sign of life of a node and its time. The time is Clock.elapsedMs, because kubelets' clocks are not trusted
- * and the wall clock may jump.
+ * What is known of one node's life. The watches keep it up to date, so that the monitor need not read a healthy node.
+ * Kubernetes: nodeHealthData and tryUpdateNodeHealth.
  */
-export interface NodeHealth {
-  readonly probeMs: number;
-  readonly heartbeat: string | undefined;
-  readonly leaseRenewed: string | undefined;
-}
+export class NodeHealth {
+  node!: Node;
+  /** The status of its condition Ready. */
+  ready: string | undefined;
+  /** True if it is Ready and has no taint. */
+  isUntroubled = false;
+  /**
+   * When the monitor saw its last sign of life. Undefined before the first look. The time is Clock.elapsedMs, because
+   * kubelets' clocks are not trusted and the wall clock may jump.
+   */
+  probeMs: number | undefined;
+  /** True if its heartbeat or its Lease has changed since the monitor's last look. */
+  hasNews = false;
+  private heartbeat: string | undefined;
 
-/** Compares the node and its lease with before. Any change is a sign of life. Kubernetes: tryUpdateNodeHealth. */
-export function updatedHealth(
-  before: NodeHealth | undefined,
-  node: Node,
-  leaseRenewed: string | undefined,
-  clock: Clock,
-): NodeHealth {
-  const ready = readyCondition(node);
-  const heartbeat = ready?.lastHeartbeatTime;
-  const isNews =
-    before === undefined ||
-    before.heartbeat !== heartbeat ||
-    (leaseRenewed !== undefined && before.leaseRenewed !== leaseRenewed);
-  if (!isNews && before.leaseRenewed === leaseRenewed) return before;
-  const neverReported = before === undefined && ready === undefined;
-  const createdMs = neverReported ? parseOptionalTime(node.metadata.creationTimestamp) : undefined;
-  const sinceMs = clock.elapsedMs() - (createdMs === undefined ? 0 : clock.nowMs() - createdMs);
-  return { probeMs: isNews ? sinceMs : before.probeMs, heartbeat, leaseRenewed };
+  constructor(node: Node) {
+    this.see(node);
+  }
+
+  /** Takes the newest version of the node. */
+  see(node: Node): void {
+    const condition = readyCondition(node);
+    this.node = node;
+    this.ready = condition?.status;
+    this.isUntroubled = this.ready === 'True' && node.spec.taints === undefined;
+    this.hasNews ||= condition?.lastHeartbeatTime !== this.heartbeat;
+    this.heartbeat = condition?.lastHeartbeatTime;
+  }
+
+  /** The monitor's look. Returns true if the node has been silent for too long. */
+  probe(clock: Clock): boolean {
+    const elapsedMs = clock.elapsedMs();
+    if (this.probeMs === undefined) {
+      const createdMs = this.ready === undefined ? parseOptionalTime(this.node.metadata.creationTimestamp) : undefined;
+      this.probeMs = elapsedMs - (createdMs === undefined ? 0 : clock.nowMs() - createdMs);
+    } else if (this.hasNews) this.probeMs = elapsedMs;
+    this.hasNews = false;
+    return elapsedMs > this.probeMs + (this.ready === undefined ? startupGraceMs : graceMs);
+  }
 }
 
 /** The node's condition Ready. A plain loop, because `find` is slow on frozen arrays. It is usually the last one. */
@@ -40,11 +55,6 @@ export function readyCondition(node: Node): NodeCondition | undefined {
   const conditions = node.status?.conditions ?? [];
   for (let at = conditions.length - 1; at >= 0; at--) if (conditions[at]?.type === 'Ready') return conditions[at];
   return undefined;
-}
-
-/** True if the node has been silent for too long. */
-export function isSilent(health: NodeHealth, node: Node, elapsedMs: number): boolean {
-  return elapsedMs > health.probeMs + (readyCondition(node) === undefined ? startupGraceMs : graceMs);
 }
 
 const kubeletConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;

@@ -13,7 +13,7 @@ const unreachable: Taint = { key: taintUnreachable, effect: 'NoExecute' };
 export class NoExecuteTainter {
   private readonly context: ControllerContext;
   private readonly limiters = new Map<string, ZoneLimiter>();
-  private allZonesDown = false;
+  allZonesDown = false;
 
   constructor(context: ControllerContext) {
     this.context = context;
@@ -21,7 +21,6 @@ export class NoExecuteTainter {
 
   /** Takes all nodes. Calls onRecovery if every zone was down, and one is back now. */
   async taint(all: readonly Node[], onRecovery: () => void): Promise<void> {
-    if (!this.allZonesDown && all.every(needsNoTaint)) return;
     const zones = nodesByZone(all);
     const allDown = zones.size > 0 && [...zones.values()].every((members) => stateOf(members) === 'FullDisruption');
     if (this.allZonesDown && !allDown) onRecovery();

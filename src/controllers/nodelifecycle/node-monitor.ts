@@ -1,5 +1,5 @@
 import type { Disposable } from '../../base/index.ts';
-import { isPodReady, leases, type Node, nodes, pods } from '../../api/index.ts';
+import { isPodReady, type Lease, leases, type Node, nodes, pods } from '../../api/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
@@ -7,13 +7,7 @@ import { byNode, podsWithNodeIndex } from '../shared/pods.ts';
 import { swapTaints } from '../shared/taints.ts';
 import { NoExecuteTainter } from './no-execute-taints.ts';
 import { noScheduleTaints } from './no-schedule-taints.ts';
-import {
-  isSilent,
-  type NodeHealth,
-  readyCondition,
-  unknownConditions,
-  updatedHealth,
-} from './heartbeat-grace-period.ts';
+import { NodeHealth, readyCondition, unknownConditions } from './heartbeat-grace-period.ts';
 import { count, observe } from '../shared/metrics.ts';
 import { countZones } from './metrics.ts';
 import { zoneOf } from './zones.ts';
@@ -35,8 +29,12 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
   const markedNotReady = new Set<string>();
 
   loop.on(nodeInformer, {
-    onAdd: loop.enqueue,
+    onAdd(node) {
+      health.set(node.metadata.name, new NodeHealth(node));
+      loop.enqueue(node);
+    },
     onUpdate(old, node) {
+      health.get(node.metadata.name)?.see(node);
       if (old.status?.conditions !== node.status?.conditions || old.spec !== node.spec) loop.enqueue(node);
     },
     onDelete(node) {
@@ -44,6 +42,12 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       markedNotReady.delete(node.metadata.name);
     },
   });
+  const seeLease = (old: Lease | undefined, { metadata, spec }: Lease) => {
+    const known = health.get(metadata.name);
+    if (known !== undefined && spec.renewTime !== undefined && spec.renewTime !== old?.spec.renewTime)
+      known.hasNews = true;
+  };
+  loop.on(leaseInformer, { onAdd: (lease) => seeLease(undefined, lease), onUpdate: seeLease });
   for (const gauge of countZones(context.metrics, () => nodeInformer.lister.list())) loop.add(gauge);
   loop.run(taintByConditions, { concurrency: 8 });
   void Promise.all([nodeInformer.waitForSync(), leaseInformer.waitForSync(), podInformer.waitForSync()]).then(() =>
@@ -55,46 +59,44 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
   async function monitor(lateMs: number): Promise<void> {
     // The time when this process itself stood still (a laptop slept) does not count as silence of the nodes.
     if (lateMs > monitorMs)
-      for (const [name, old] of health) health.set(name, { ...old, probeMs: old.probeMs + lateMs });
+      for (const known of health.values()) if (known.probeMs !== undefined) known.probeMs += lateMs;
     const startedMs = clock.elapsedMs();
     const observed: Node[] = [];
-    for (const node of [...nodeInformer.lister.list()]) {
+    let isUntroubled = true;
+    for (const known of health.values()) {
+      const { node } = known;
+      if (known.probeMs === undefined) welcome(node);
+      const isSilent = known.probe(clock);
+      isUntroubled &&= known.isUntroubled && !isSilent;
       try {
-        const checked = noteHealth(node) ? node : await markNotReady(node);
+        const isAlive = known.ready === 'True' && !isSilent;
+        if (isAlive && markedNotReady.size > 0) markedNotReady.delete(node.metadata.name);
+        const checked = isAlive ? node : await markNotReady(node, isSilent);
         if (checked !== undefined) observed.push(checked);
       } catch (error) {
         context.onError(node.metadata.name, error);
       }
     }
     observe(context, 'node_collector_update_all_nodes_health_duration_seconds', clock.elapsedMs() - startedMs);
+    if (isUntroubled && !noExecute.allZonesDown) return;
     await noExecute.taint(observed, () => {
       // The cluster has recovered from a total failure: each node gets a full grace period again.
-      for (const [name, old] of health) health.set(name, { ...old, probeMs: clock.elapsedMs() });
+      for (const known of health.values()) if (known.probeMs !== undefined) known.probeMs = clock.elapsedMs();
     });
   }
 
-  /** Notes the node's signs of life. Returns true if it is Ready and has not been silent. */
-  function noteHealth(node: Node): boolean {
+  function welcome(node: Node): void {
     const { name } = node.metadata;
-    const renewed = leaseInformer.lister.get('kube-node-lease', name)?.spec.renewTime;
-    const before = health.get(name);
-    if (before === undefined) {
-      tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
-      count(context, 'node_collector_evictions_total', { zone: zoneOf(node) }, 0);
-    }
-    const now = updatedHealth(before, node, renewed, clock);
-    if (now !== before) health.set(name, now);
-    if (readyCondition(node)?.status !== 'True' || isSilent(now, node, clock.elapsedMs())) return false;
-    markedNotReady.delete(name);
-    return true;
+    tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
+    count(context, 'node_collector_evictions_total', { zone: zoneOf(node) }, 0);
   }
 
   /** Returns the node with its current conditions. If the node has been silent, they are Unknown. */
-  async function markNotReady(node: Node): Promise<Node | undefined> {
+  async function markNotReady(node: Node, isSilent: boolean): Promise<Node | undefined> {
     const { name } = node.metadata;
     let current = node;
     const wasReady = readyCondition(node)?.status === 'True';
-    if (isSilent(health.get(name) as NodeHealth, node, clock.elapsedMs())) {
+    if (isSilent) {
       const conditions = unknownConditions(node, clock.nowMs());
       if (conditions !== node.status?.conditions) {
         const written = await unlessGone(nodeClient.updateStatus({ ...node, status: { ...node.status, conditions } }));
@@ -113,7 +115,7 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
 
   /** Kubernetes: controllerutil.MarkPodsNotReady. */
   async function markPodsNotReady(nodeName: string): Promise<void> {
-    for (const pod of [...podInformer.lister.byIndex(byNode, nodeName)]) {
+    for (const pod of podInformer.lister.byIndex(byNode, nodeName)) {
       if (!isPodReady(pod)) continue;
       const conditions = (pod.status?.conditions ?? []).map((condition) =>
         condition.type === 'Ready' ? { ...condition, status: 'False' } : condition,

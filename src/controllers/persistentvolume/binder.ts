@@ -67,7 +67,7 @@ export const startClaimBinder: StartController = (context) => {
       named: volumes.lister.getByKey(claim.spec.volumeName ?? ''),
       offers: isClaimBound(claim)
         ? []
-        : volumeOfferKeysFor(claim).flatMap((offer) => [...volumes.lister.byIndex(byOffer, offer)]),
+        : volumeOfferKeysFor(claim).flatMap((offer) => volumes.lister.byIndex(byOffer, offer)),
       storageClass: classes.lister.getByKey(storageClassOf(claim)),
       defaultClass: defaultStorageClassOf(classes.lister.list())?.metadata.name,
       waitingPods: podsOf(key).flatMap((pod) => (pod.spec.nodeName || isPodTerminal(pod) ? [] : [pod.metadata.name])),

@@ -11,7 +11,8 @@ export function countByBinding(
   const gauges = new DisposableStore();
   for (const state of ['bound', 'unbound']) {
     const read = () =>
-      [...lister.list()]
+      lister
+        .list()
         .filter(({ status }) => (status?.phase === 'Bound') === (state === 'bound'))
         .map(
           ({ metadata: { namespace }, spec }) =>

@@ -45,7 +45,7 @@ export const startPodGarbageCollector: StartController = (context) => {
     await collectTerminated();
     await collectOutOfService();
     await collectOrphaned();
-    for (const pod of [...podInformer.lister.byIndex(byEnd, 'terminating')])
+    for (const pod of podInformer.lister.byIndex(byEnd, 'terminating'))
       if ((pod.spec.nodeName ?? '') === '') await forceDelete(pod);
   }
 
@@ -53,14 +53,15 @@ export const startPodGarbageCollector: StartController = (context) => {
     const surplus = podInformer.lister.countByIndex(byEnd, 'terminal') - terminatedPodsMax;
     if (surplus <= 0) return;
     const created = (pod: Pod) => pod.metadata.creationTimestamp;
-    const oldest = [...podInformer.lister.byIndex(byEnd, 'terminal')]
+    const oldest = podInformer.lister
+      .byIndex(byEnd, 'terminal')
       .sort((a, b) => (created(a) < created(b) ? -1 : 1))
       .slice(0, surplus);
     for (const pod of oldest) await forceDelete(pod);
   }
 
   async function collectOutOfService(): Promise<void> {
-    for (const pod of [...podInformer.lister.byIndex(byEnd, 'terminating')]) {
+    for (const pod of podInformer.lister.byIndex(byEnd, 'terminating')) {
       const node = nodeInformer.lister.getByKey(pod.spec.nodeName ?? '');
       const isOutOfService = node?.spec.taints?.some(({ key }) => key === taintOutOfService) && !isNodeReady(node);
       if (isOutOfService && !isPodReady(pod)) await forceDelete(pod);
@@ -78,7 +79,7 @@ export const startPodGarbageCollector: StartController = (context) => {
       const sinceMs = missingSinceMs.get(name) ?? nowMs;
       missingSinceMs.set(name, sinceMs);
       if (nowMs - sinceMs < quarantineMs || !(await isGone(name))) continue;
-      for (const pod of [...podInformer.lister.byIndex(byNode, name)])
+      for (const pod of podInformer.lister.byIndex(byNode, name))
         await forceDelete(pod, 'PodGC: node no longer exists');
     }
   }

@@ -59,7 +59,7 @@ export const startResourceClaimController: StartController = (context) => {
   }
 
   function claimsOf(pod: Pod): readonly ResourceClaim[] {
-    return [...claims.lister.byIndex(byControllerUid, pod.metadata.uid)];
+    return claims.lister.byIndex(byControllerUid, pod.metadata.uid);
   }
 
   async function create(pod: Pod, name: string, templateName: string): Promise<ResourceClaim | undefined> {

@@ -43,7 +43,7 @@ export const startLegacyTokenCleaner: StartController = (context) => {
     const account = accounts.get(namespace, annotations?.['kubernetes.io/service-account.name'] ?? '');
     const mounts = (pod: Pod) => pod.spec.volumes?.some(({ secret }) => secret?.secretName === name) === true;
     const isListed = account?.secrets?.some((each) => each.name === name) === true;
-    return isListed && [...podLister.listNamespace(namespace, mounts)].length === 0;
+    return isListed && podLister.listNamespace(namespace, mounts).length === 0;
   }
 
   function isLongAgo(time: string): boolean {

@@ -76,7 +76,7 @@ export function serviceAccountTokens({ sign, rootCertificatePem }: SecretTokens)
     async function deleteSecretsOf({ namespace, account, accountUid }: SecretKey): Promise<void> {
       const current = accountInformer.lister.get(namespace, account);
       if (current?.metadata.uid === accountUid) return;
-      for (const secret of [...secretInformer.lister.listNamespace(namespace)]) {
+      for (const secret of secretInformer.lister.listNamespace(namespace)) {
         const { account: name, accountUid: uid } = keyOf(secret);
         if (secret.type === type && name === account && (uid === '' || uid === accountUid)) await deleteSecret(secret);
       }

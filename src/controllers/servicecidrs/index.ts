@@ -64,8 +64,8 @@ export const startServiceCidrController: StartController = (context) => {
   /** True if it has the address of a Service, and no range that stays has it too. */
   function isNeeded(range: ServiceCIDR): boolean {
     const own = cidrsOf(range);
-    const staying = [...ranges.lister.list(({ metadata }) => !metadata.deletionTimestamp)].flatMap(cidrsOf);
-    return [...addresses.lister.list()].some(({ metadata }) => {
+    const staying = ranges.lister.list(({ metadata }) => !metadata.deletionTimestamp).flatMap(cidrsOf);
+    return addresses.lister.list().some(({ metadata }) => {
       const ip = parseIp(metadata.name);
       const has = (cidr: Cidr) => ip !== undefined && cidrContains(cidr, ip);
       const isOfService = metadata.labels?.['ipaddress.kubernetes.io/managed-by'] === 'ipallocator.k8s.io';

@@ -61,9 +61,9 @@ export class ManagedSlices {
 
   /** The slices that are not being deleted. */
   of(key: string): readonly EndpointSlice[] {
-    return [...this.informer.lister.byIndex(this.manager, key)].filter(
-      ({ metadata }) => metadata.deletionTimestamp === undefined,
-    );
+    return this.informer.lister
+      .byIndex(this.manager, key)
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   }
 
   /** True if the cache lacks a write. The watch will bring it, and that starts the next pass. */

@@ -25,12 +25,12 @@ export function claimKeyOf({ spec: { claimRef } }: PersistentVolume): string | u
 export function podsByClaim(informers: InformerFactory): (claimKey: string) => readonly Pod[] {
   const informer = informers.informer(pods);
   informer.addIndex(byClaim, claimKeysOf);
-  return (claimKey) => [...informer.lister.byIndex(byClaim, claimKey)];
+  return (claimKey) => informer.lister.byIndex(byClaim, claimKey);
 }
 
 /** Returns a function that finds the attachments of a volume, by its name. */
 export function attachmentsByVolume(informers: InformerFactory): (volume: string) => readonly VolumeAttachment[] {
   const informer = informers.informer(volumeAttachments);
   informer.addIndex('volume', ({ spec }) => spec.source.persistentVolumeName);
-  return (volume) => [...informer.lister.byIndex('volume', volume)];
+  return (volume) => informer.lister.byIndex('volume', volume);
 }

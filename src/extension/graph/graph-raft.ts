@@ -35,7 +35,10 @@ export function sendRaft(client: Client, clock: Clock, post: (message: GraphRaft
   };
   const flush = () => {
     const entries = isLogNew
-      ? [...log.lister.list()].map(toEntryItem).sort((a, b) => a.index - b.index || a.term - b.term)
+      ? log.lister
+          .list()
+          .map(toEntryItem)
+          .sort((a, b) => a.index - b.index || a.term - b.term)
       : undefined;
     const messages = sieve.take(entries, clock.elapsedMs());
     [timer, isLogNew] = [undefined, false];

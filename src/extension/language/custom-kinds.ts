@@ -22,7 +22,7 @@ function followDefinitions(session: ClusterSession, setKinds: SetKinds): Disposa
   const informer = session.objects.informer(resource);
   let known = 0;
   const look = () => {
-    const kinds = [...informer.lister.list()].flatMap(({ spec: { group, names, versions } }) =>
+    const kinds = informer.lister.list().flatMap(({ spec: { group, names, versions } }) =>
       versions
         .filter(({ served }) => served !== false)
         .map(({ name, schema }) => ({

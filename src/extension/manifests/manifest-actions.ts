@@ -242,7 +242,7 @@ async function isDefined(session: ClusterSession, kind: string): Promise<boolean
   const items =
     session.other === undefined
       ? (await session.client.resource(resource).list()).items
-      : [...session.objects.informer(resource).lister.list()];
+      : session.objects.informer(resource).lister.list();
   return items.some(({ spec }) => spec.names.kind === kind);
 }
 

@@ -16,7 +16,8 @@ export function addUnseenSlices({ other, objects }: ClusterSession, feed: GraphF
     for (const { metadata, spec } of objects.informer(resourceRefs.Service).lister.list()) {
       const wanted = Object.entries(spec.selector ?? {});
       if (wanted.length === 0) continue;
-      const endpoints = [...pods.listNamespace(metadata.namespace ?? '')]
+      const endpoints = pods
+        .listNamespace(metadata.namespace ?? '')
         .filter((pod) => wanted.every(([key, value]) => pod.metadata.labels?.[key] === value))
         .map((pod) => ({
           targetRef: { kind: 'Pod', name: pod.metadata.name },

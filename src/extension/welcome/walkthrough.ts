@@ -56,7 +56,7 @@ function watchForApp({ objects }: ClusterSession): Disposable {
   reach('hasCluster');
   const { lister } = objects.informer(resourceRefs.Pod);
   const changes = objects.onDidChange(() => {
-    if ([...lister.list()].every(({ metadata }) => isSystemNamespace(metadata.namespace))) return;
+    if (lister.list().every(({ metadata }) => isSystemNamespace(metadata.namespace))) return;
     reach('hasApp');
     changes.dispose();
   });

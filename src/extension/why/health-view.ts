@@ -52,15 +52,11 @@ export function createHealthView(sources: HealthSources): HealthView {
     get: (kind, namespace, name) => known(kind)?.get(namespace, name),
     *podGroups(namespace): Iterable<PodGroup> {
       for (const controller of pods.lister.indexValues(byControllerUid)) {
-        const count = pods.lister.countByIndex(byControllerUid, controller);
-        for (const pod of pods.lister.byIndex(byControllerUid, controller)) {
-          if (pod.metadata.namespace !== namespace) break; // all pods of a controller are in its namespace
-          if (!controller.startsWith('orphans/')) {
-            yield { first: pod, count };
-            break;
-          }
-          yield { first: pod, count: 1 };
-        }
+        const first = pods.lister.firstByIndex(byControllerUid, controller);
+        if (first === undefined || first.metadata.namespace !== namespace) continue; // all its pods are in one namespace
+        if (controller.startsWith('orphans/'))
+          for (const pod of pods.lister.byIndex(byControllerUid, controller)) yield { first: pod, count: 1 };
+        else yield { first, count: pods.lister.countByIndex(byControllerUid, controller) };
       }
     },
     slicesOf({ metadata }) {
@@ -73,7 +69,10 @@ export function createHealthView(sources: HealthSources): HealthView {
         warnings = sources.warnings();
         warnings.addIndex(bySubject, ({ involvedObject }) => involvedObject.uid);
       }
-      return [...warnings.lister.byIndex(bySubject, metadata.uid ?? '')].toSorted(newestFirst).map(asSaidFirst);
+      return warnings.lister
+        .byIndex(bySubject, metadata.uid ?? '')
+        .toSorted(newestFirst)
+        .map(asSaidFirst);
     },
     podsOf: (uid) => pods.lister.byIndex(byControllerUid, uid),
     podsOn: (node) => pods.lister.byIndex(byNode, node),

@@ -18,11 +18,15 @@ export interface ImageCollector extends Disposable {
   removeUnused(): void;
 }
 
-/** Creates the image collector of one node. `pods` are those that have a place on it. */
+/**
+ * Creates the image collector of one node. `pods` are those that have a place on it. onChange: an image may have
+ * come or gone.
+ */
 export function createImageCollector(
   images: ImageService,
   clock: Clock,
   pods: Iterable<{ readonly pod: Pod }>,
+  onChange: () => void,
 ): ImageCollector {
   const usedAtMs = new Map<string, number>();
   let timer: Disposable | undefined;
@@ -38,6 +42,7 @@ export function createImageCollector(
     for (const [id, bytes] of unused.sort(([a], [b]) => (usedAtMs.get(a) ?? 0) - (usedAtMs.get(b) ?? 0))) {
       if (leftBytes <= bytesMax) return;
       images.removeImage(id);
+      onChange();
       usedAtMs.delete(id);
       leftBytes -= bytes;
     }
@@ -54,6 +59,7 @@ export function createImageCollector(
     noteUse(imageId) {
       const isNew = !usedAtMs.has(imageId);
       usedAtMs.set(imageId, clock.nowMs());
+      onChange();
       if (isNew) watch();
     },
     removeUnused: () => shrinkTo(0),

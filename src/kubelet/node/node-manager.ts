@@ -3,7 +3,7 @@ import { hasReason, isNodeReady, type Node, type NodeCondition, nodes } from '..
 import type { Client, EventRecorder, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 import { leaseRenewer } from './node-lease.ts';
-import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference } from './node-status.ts';
+import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference, withHeartbeats } from './node-status.ts';
 
 /**
  * Registers a node, and updates its status and its Lease. Kubernetes: kubelet_node_status.go and
@@ -14,6 +14,8 @@ export interface NodeManager extends Disposable {
   readonly ready: Promise<void>;
   /** The newest version of the Node that the API server sent. */
   readonly node: Node | undefined;
+  /** Says that the facts may have changed. Without this or reportSoon, they are not read again. */
+  noteChange(): void;
   /** Writes the status now if it has changed, not only at the next period. */
   reportSoon(): void;
 }
@@ -44,8 +46,9 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   let node: Node | undefined;
   let reportedMs = 0;
   let isDeleted = false;
-  /** The last facts and status that were found to agree. They share their parts with the next, so comparing is cheap. */
-  let agreed: { readonly facts: NodeFacts; readonly status: Node['status'] } | undefined;
+  /** The last status that was found to agree with the facts. */
+  let agreed: Node['status'];
+  let hasNewFacts = false;
   let extraReport: Disposable | undefined;
   store.add({ dispose: () => extraReport?.dispose() });
   /** While it is open, it keeps `node` up to date. */
@@ -85,16 +88,24 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     if (jsonEqual(labels, existing.metadata.labels)) return existing;
     return nodeClient.update({ ...existing, metadata: { ...existing.metadata, labels } });
   };
+  const isAgreed = ({ status }: Node) => !hasNewFacts && status !== undefined && status === agreed;
+  const statusOf = (known: Node) => {
+    if (agreed !== undefined && isAgreed(known)) return withHeartbeats(agreed, clock.nowMs());
+    hasNewFacts = false;
+    agreed = undefined;
+    return buildNodeStatus(facts(), known.status, clock.nowMs());
+  };
   const writeStatus = async () => {
     if (node === undefined) return;
     try {
-      node = await nodeClient.updateStatus({ ...node, status: buildNodeStatus(facts(), node.status, clock.nowMs()) });
+      node = await nodeClient.updateStatus({ ...node, status: statusOf(node) });
     } catch (error) {
       endWatch(); // it may have missed something
       if (!hasReason(error, 'Conflict')) throw error;
       node = await nodeClient.get({ name });
-      node = await nodeClient.updateStatus({ ...node, status: buildNodeStatus(facts(), node.status, clock.nowMs()) });
+      node = await nodeClient.updateStatus({ ...node, status: statusOf(node) });
     }
+    agreed = node.status;
     reportedMs = clock.elapsedMs();
   };
   /** Reads the Node and follows it from then on. Returns false if it was deleted. */
@@ -128,11 +139,9 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   const writeIfDue = (): Promise<void> | undefined => {
     if (node === undefined) return undefined;
     if (clock.elapsedMs() - reportedMs >= reportPeriodMs) return writeStatus();
-    const now = { facts: facts(), status: node.status };
-    if (agreed !== undefined && agreed.status === now.status && hasSameNews(agreed.facts, now.facts)) return undefined;
-    const next = buildNodeStatus(now.facts, now.status, clock.nowMs());
-    if (!jsonEqual(withoutHeartbeats(next), withoutHeartbeats(now.status))) return writeStatus();
-    agreed = now;
+    if (isAgreed(node)) return undefined;
+    if (!jsonEqual(withoutHeartbeats(statusOf(node)), withoutHeartbeats(node.status))) return writeStatus();
+    agreed = node.status;
     return undefined;
   };
 
@@ -152,7 +161,11 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     get node() {
       return node;
     },
+    noteChange() {
+      hasNewFacts = true;
+    },
     reportSoon() {
+      hasNewFacts = true;
       if (node === undefined || store.isDisposed) return;
       extraReport ??= clock.schedule(0, async () => {
         extraReport = undefined;
@@ -192,13 +205,6 @@ function repeat(
   };
   let timer = clock.schedule(periodMs, tick);
   return toDisposable(() => timer.dispose());
-}
-
-/** Compares the facts that can change while the kubelet runs. */
-function hasSameNews(a: NodeFacts, b: NodeFacts): boolean {
-  return (
-    jsonEqual(a.images, b.images) && jsonEqual(a.pressures, b.pressures) && jsonEqual(a.volumesInUse, b.volumesInUse)
-  );
 }
 
 function withoutHeartbeats(status: Node['status']): unknown {

@@ -130,6 +130,15 @@ export function buildNodeStatus(facts: NodeFacts, before: NodeStatus | undefined
   };
 }
 
+/** The same status with a new sign of life. It shares all other parts, which makes it cheap to store. */
+export function withHeartbeats(status: NodeStatus, nowMs: number): NodeStatus {
+  const lastHeartbeatTime = formatTime(nowMs);
+  const conditions = (status.conditions ?? []).map((condition) =>
+    Object.hasOwn(healthy, condition.type) ? { ...condition, lastHeartbeatTime } : condition,
+  );
+  return { ...status, conditions };
+}
+
 /** The Node object that a kubelet registers. Kubernetes: kubelet_node_status.go, initialNode. */
 export function newNode(facts: NodeFacts, nowMs: number): NewObject<Node> {
   const { settings } = facts;

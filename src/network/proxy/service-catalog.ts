@@ -96,7 +96,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     const changes = new Map<string, readonly ProxiedPort[]>();
     for (const key of dirty) {
       const service = serviceInformer.lister.getByKey(key);
-      const slices = [...sliceInformer.lister.byIndex('service', key)];
+      const slices = sliceInformer.lister.byIndex('service', key);
       changes.set(key, service === undefined ? [] : compileService(service, slices, machineIp));
     }
     dirty.clear();
@@ -145,7 +145,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     waitForSync: () => ready,
     service: (namespace, name) => serviceInformer.lister.get(namespace, name),
     services: () => serviceInformer.lister.list(),
-    slices: (namespace, name) => [...sliceInformer.lister.byIndex('service', `${namespace}/${name}`)],
+    slices: (namespace, name) => sliceInformer.lister.byIndex('service', `${namespace}/${name}`),
     get table() {
       return table;
     },
@@ -177,7 +177,7 @@ function watchZones(factory: InformerFactory, onZones: (zones: ReadonlyMap<strin
     isScheduled = true;
     queueMicrotask(() => {
       isScheduled = false;
-      onZones(new Map([...informer.lister.list()].map((node) => [node.metadata.name, zoneOf(node)])));
+      onZones(new Map(informer.lister.list().map((node) => [node.metadata.name, zoneOf(node)])));
     });
   };
   return informer.addEventHandler({

@@ -37,19 +37,16 @@ interface NodeRequest {
 type Refusal = string | undefined;
 type Rule = (request: NodeRequest) => Refusal;
 
-/** Rules by resource.group. */
-const rules: ReadonlyMap<string, Rule> = new Map<string, Rule>([
-  ['pods.', checkPods],
-  ['nodes.', checkNode],
-  ['persistentvolumeclaims.', checkClaim],
-  ['serviceaccounts.', checkServiceAccount],
-  ['podcertificaterequests.certificates.k8s.io', () => 'PodCertificateRequest feature gate is disabled'],
-  ['leases.coordination.k8s.io', checkLease],
-  [
-    'csinodes.storage.k8s.io',
-    (request) => checkOwnName(request, 'can only access CSINode with the same name as the requesting node'),
-  ],
-  ['resourceslices.resource.k8s.io', checkResourceSlice],
+/** By resource, with its group. */
+const rules = new Map<string, readonly [group: string, Rule]>([
+  ['pods', ['', checkPods]],
+  ['nodes', ['', checkNode]],
+  ['persistentvolumeclaims', ['', checkClaim]],
+  ['serviceaccounts', ['', checkServiceAccount]],
+  ['podcertificaterequests', ['certificates.k8s.io', () => 'PodCertificateRequest feature gate is disabled']],
+  ['leases', ['coordination.k8s.io', checkLease]],
+  ['csinodes', ['storage.k8s.io', checkCsiNode]],
+  ['resourceslices', ['resource.k8s.io', checkResourceSlice]],
 ]);
 
 /** A kubelet may write only its own Node, its pods, and what belongs to them. Kubernetes: admission/noderestriction. */
@@ -57,13 +54,13 @@ export function nodeRestriction(sources: NodeRestrictionSources): AdmissionPlugi
   return {
     name: 'NodeRestriction',
     handles: (definition, operation) =>
-      operation !== 'CONNECT' && rules.has(`${definition.resource}.${definition.group}`),
+      operation !== 'CONNECT' && rules.get(definition.resource)?.[0] === definition.group,
     admit(call, object, old) {
       const { user, definition } = call;
       if (!user.name.startsWith(nodePrefix) || !user.groups.includes(nodesGroup)) return object;
       const node = user.name.slice(nodePrefix.length);
       if (node === '') throw forbidEarly(call, `could not determine node from user ${quote(user.name)}`);
-      const why = rules.get(`${definition.resource}.${definition.group}`)?.({ node, call, object, old, sources });
+      const why = rules.get(definition.resource)?.[1]({ node, call, object, old, sources });
       if (why !== undefined) throw forbidEarly(call, why);
       return object;
     },
@@ -243,6 +240,10 @@ function checkLease(request: NodeRequest): Refusal {
 function checkOwnName({ call, node, object }: NodeRequest, why: string): Refusal {
   const name = call.operation === 'CREATE' ? object?.metadata.name : call.objectName;
   return name === node ? undefined : why;
+}
+
+function checkCsiNode(request: NodeRequest): Refusal {
+  return checkOwnName(request, 'can only access CSINode with the same name as the requesting node');
 }
 
 function checkResourceSlice(request: NodeRequest): Refusal {

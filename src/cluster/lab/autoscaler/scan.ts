@@ -100,8 +100,8 @@ export class Scanner {
     for (const each of [nodes, pods, machines, daemonSets, podDisruptionBudgets])
       informers.informer(each as typeof nodes);
     await informers.waitForSync();
-    const allPods = [...informers.informer(pods).lister.list((pod) => !isPodTerminal(pod))];
-    const allMachines = [...informers.informer(machines).lister.list()];
+    const allPods = informers.informer(pods).lister.list((pod) => !isPodTerminal(pod));
+    const allMachines = informers.informer(machines).lister.list();
     const own = allMachines.filter(({ metadata }) => metadata.labels?.[groupLabel] === groupName);
     const { lister } = informers.informer(nodes);
     const podsByNode = new Map(own.map((machine) => [nameOf(machine), [] as Pod[]]));
@@ -111,7 +111,7 @@ export class Scanner {
       return node === undefined ? [] : { node, pods };
     });
     const owners = [{ apiVersion, kind, name: metadata.name, uid: metadata.uid }];
-    return { spec, owners, nodes: [...lister.list()], pods: allPods, machines: allMachines, own, ownNodes };
+    return { spec, owners, nodes: lister.list(), pods: allPods, machines: allMachines, own, ownNodes };
   }
 
   /** Nothing is decided while a node is coming: it may be all that the waiting pods need. */
@@ -130,7 +130,7 @@ export class Scanner {
     const nodeNames = view.nodes.map(nameOf);
     const room = Math.max(0, maxSize - size);
     const candidates = source.next(room + source.zoneCount, new Set([...nodeNames, ...view.machines.map(nameOf)]));
-    const supply = { nodeNames, room, candidates, daemonSets: [...informers.informer(daemonSets).lister.list()] };
+    const supply = { nodeNames, room, candidates, daemonSets: informers.informer(daemonSets).lister.list() };
     const plan = planScaleUp(await simulator.simulate(view.nodes, view.pods), pending, supply, source.zoneCount);
     for (const [pod, why] of plan.refused)
       if (this.told.get(pod.metadata.uid) !== why)
@@ -162,7 +162,7 @@ export class Scanner {
   private async scaleDown(view: View): Promise<void> {
     const { clock, informers, simulator } = this.context;
     const { minSize = 0, scaleDownUnneededTime = defaultDelay, scaleDownDelayAfterAdd = defaultDelay } = view.spec;
-    const budgets = [...informers.informer(podDisruptionBudgets).lister.list()];
+    const budgets = informers.informer(podDisruptionBudgets).lister.list();
     const spare = Math.max(0, view.own.length - minSize);
     const candidates = spare === 0 ? [] : view.ownNodes.filter((used) => mayBeDrained(used, budgets));
     const others = view.nodes.filter((node) => !candidates.some((used) => used.node === node)).map(nameOf);
