@@ -6,7 +6,7 @@ import { NodeTable } from './cache/node-table.ts';
 import { podInfoOf } from './cache/pod-info.ts';
 import { VolumeCache } from './cache/volume-cache.ts';
 import { prepareFilters } from './framework/filters.ts';
-import type { Profile } from './framework/interface.ts';
+import { type Profile, rejectionOn } from './framework/interface.ts';
 import { defaultProfile } from './framework/plugins-and-weights.ts';
 
 /** Makes simulations that use the scheduler's own filters. */
@@ -74,7 +74,7 @@ export class Simulation {
     for (const name of nodeNames) {
       const row = this.table.rowOf(name);
       if (row === undefined) continue;
-      const [rejection] = check([row]);
+      const rejection = rejectionOn(check, row);
       if (rejection === undefined) return void this.table.addPod(info, name);
       reasons = rejection.reasons;
     }

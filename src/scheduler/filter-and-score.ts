@@ -4,7 +4,13 @@ import { newNumbers, type Numbers, reuseNumbers } from './cache/number-pool.ts';
 import type { PodInfo } from './cache/pod-info.ts';
 import type { Diagnosis } from './framework/failed-scheduling-message.ts';
 import { type NominatedPod, prepareFilters } from './framework/filters.ts';
-import type { Profile, Rejection, SchedulerPlugin } from './framework/interface.ts';
+import {
+  type Profile,
+  type Rejection,
+  rejectionOn,
+  type Rejections,
+  type SchedulerPlugin,
+} from './framework/interface.ts';
 
 /** The scores of one plugin, for the rows that passed all filters. */
 interface PluginScores {
@@ -79,7 +85,7 @@ function findFeasible(
     return found(noRows, noRows, { plugin: rejection.plugin, reason: rejection.reasons.join(', ') });
   // A pod that has made room on a node goes there. Kubernetes: evaluateNominatedNode.
   const prepared = table.rowOf(info.pod.status?.nominatedNodeName ?? '');
-  if (prepared !== undefined && check([prepared])[0] === undefined) return found(Int32Array.of(prepared));
+  if (prepared !== undefined && rejectionOn(check, prepared) === undefined) return found(Int32Array.of(prepared));
 
   const only = namedRows(table, info, profile);
   const rows = only?.rows ?? table.rows;
@@ -89,8 +95,9 @@ function findFeasible(
   let count = 0;
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
-    const some = rows.slice(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
-    const answers = check(some);
+    const some = rowsFrom(rows, at, Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
+    while (answers.length < some.length) answers.push(undefined);
+    check(some, answers.fill(undefined, 0, some.length));
     let index = 0;
     for (; index < some.length && count < wanted; index++) {
       const answer = answers[index];
@@ -107,6 +114,18 @@ function findFeasible(
 const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
+/** One list serves all pods: the answers do not outlive a search. */
+const answers: Rejections = [];
+
+/** So many rows from an index on. After the last row comes the first. */
+function rowsFrom(rows: readonly number[], start: number, count: number): Numbers {
+  const some = newNumbers(count);
+  for (let index = 0, at = start; index < count; index++) {
+    some[index] = rows[at] as number;
+    if (++at === rows.length) at = 0;
+  }
+  return some;
+}
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
@@ -118,12 +137,13 @@ function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
   return undefined;
 }
 
+const nodesToFindMin = 100;
+
 /** After how many fitting nodes the search stops. Kubernetes: numFeasibleNodesToFind, percentageOfNodesToScore 0. */
 export function feasibleNodesToFind(nodeCount: number): number {
-  const least = 100;
-  if (nodeCount < least) return nodeCount;
+  if (nodeCount < nodesToFindMin) return nodeCount;
   const percentage = Math.max(5, 50 - Math.floor(nodeCount / 125));
-  return Math.max(least, Math.floor((nodeCount * percentage) / 100));
+  return Math.max(nodesToFindMin, Math.floor((nodeCount * percentage) / 100));
 }
 
 function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Numbers): readonly PluginScores[] {
@@ -144,14 +164,13 @@ export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numb
   return totals;
 }
 
-/** Chance decides among so many equal nodes. The search begins at another node each time, so all get their turn. */
-const equalsMax = 100;
-
 /** Returns the index of the highest total. Picks at random among equal ones. */
 function pickBest(totals: Numbers, random: Random): number {
   let best = 0;
   let highest = -1;
   let equals = 0;
+  // In a large cluster, chance decides only among the first few: the search begins at another node each time.
+  const equalsMax = totals.length > nodesToFindMin ? 8 : nodesToFindMin;
   for (let index = 0; index < totals.length; index++) {
     const total = totals[index] as number;
     if (total > highest) {

@@ -1,5 +1,6 @@
 import type { Disposable } from '../base/index.ts';
 import type { Clock } from './world.ts';
+import { sleepOn } from './sleep.ts';
 
 /** A clock that can run faster than the clock below it, and be put forward. It never goes back. */
 export interface AdjustableClock extends Clock {
@@ -94,17 +95,7 @@ export function createAdjustableClock(base: Clock): AdjustableClock {
       wait(timer, delayMs);
       return timer;
     },
-    sleep: (delayMs, signal) =>
-      new Promise((resolve) => {
-        if (signal?.aborted === true) return resolve();
-        const finish = () => {
-          timer.dispose();
-          signal?.removeEventListener('abort', finish);
-          resolve();
-        };
-        const timer = clock.schedule(delayMs, finish);
-        signal?.addEventListener('abort', finish);
-      }),
+    sleep: (delayMs, signal) => sleepOn(clock, delayMs, signal),
     setSpeed(next) {
       if (next === speed) return;
       step?.dispose();

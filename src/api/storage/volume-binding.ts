@@ -24,8 +24,13 @@ export function claimNameOf(pod: Pod, { name, persistentVolumeClaim, ephemeral }
 /** The claims that a pod uses, by name. */
 export function claimNamesOf(pod: Pod): readonly string[] {
   const { volumes = [] } = pod.spec;
-  if (!volumes.some((volume) => volume.persistentVolumeClaim ?? volume.ephemeral)) return noNames;
-  return [...new Set(volumes.flatMap((volume) => claimNameOf(pod, volume) ?? []))];
+  let names: Set<string> | undefined;
+  // A plain loop, because the methods of frozen arrays are slow.
+  for (let at = 0; at < volumes.length; at++) {
+    const name = claimNameOf(pod, volumes[at] as Volume);
+    if (name !== undefined) (names ??= new Set()).add(name);
+  }
+  return names === undefined ? noNames : [...names];
 }
 
 const noNames: readonly string[] = [];

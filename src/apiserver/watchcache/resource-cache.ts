@@ -201,7 +201,7 @@ export class ResourceCache {
   /** Ends every watch. */
   closeWatchers(): void {
     this.deliver();
-    for (const watcher of [...this.watchers.all()]) {
+    for (const watcher of this.watchers.all()) {
       this.watchers.remove(watcher);
       closeWatcher(watcher, undefined);
     }

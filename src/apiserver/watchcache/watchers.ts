@@ -54,12 +54,11 @@ export class Watchers {
     if (sets instanceof Set ? sets.delete(watcher) : removeFromSet(sets, value, watcher)) this.count--;
   }
 
-  *all(): Iterable<Watcher> {
-    yield* this.everything;
-    yield* this.filtered;
-    for (const set of this.byNamespace.values()) yield* set;
-    for (const set of this.byName.values()) yield* set;
-    for (const { watchers } of this.byIndex) for (const set of watchers.values()) yield* set;
+  all(): Watcher[] {
+    const all = [...this.everything, ...this.filtered];
+    for (const groups of [this.byNamespace, this.byName, ...this.byIndex.map(({ watchers }) => watchers)])
+      for (const group of groups.values()) for (const watcher of group) all.push(watcher);
+    return all;
   }
 
   /** Delivers several events; each watcher gets them in one call. Watchers without a selector share one array. */

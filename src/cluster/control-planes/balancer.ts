@@ -1,7 +1,7 @@
 import { createDeferred, type Deferred, type Disposable, Emitter, toDisposable } from '../../base/index.ts';
-import { newStatusError, type ResourceName } from '../../api/index.ts';
+import { newStatusError, type ResourceName, type StatusError } from '../../api/index.ts';
 import { type Aggregator, type ApiServer, isLabDoor, type UserInfo } from '../../apiserver/index.ts';
-import type { ApiRequest, Transport, WatchSink } from '../../client/index.ts';
+import type { Transport, WatchEvent, WatchSink } from '../../client/index.ts';
 
 type StartWatch = (server: ApiServer, sink: WatchSink) => Disposable;
 
@@ -9,8 +9,7 @@ type StartWatch = (server: ApiServer, sink: WatchSink) => Disposable;
 interface Target {
   readonly name: string | undefined;
   readonly server: ApiServer;
-  /** Each ends one watch. */
-  readonly watches: Set<() => void>;
+  readonly watches: Set<TargetWatch>;
   readonly subscriptions: readonly Disposable[];
   isOut: boolean;
 }
@@ -41,7 +40,7 @@ export class Balancer {
     for (const target of gone) target.isOut = true;
     for (const { watches, subscriptions } of gone) {
       for (const subscription of subscriptions) subscription.dispose();
-      for (const end of [...watches]) end();
+      for (const watch of [...watches]) watch.end();
     }
     notify();
   }
@@ -107,13 +106,15 @@ export class Balancer {
 
   private transportFor(user: UserInfo): Transport {
     const pick = this.newPicker();
-    let last: { readonly server: ApiServer; readonly transport: Transport } | undefined;
-    const through = (server: ApiServer, request: ApiRequest) => {
-      if (last?.server !== server) last = { server, transport: server.transportFor(user) };
-      return last.transport.request(request);
-    };
+    let target: Target | undefined;
+    let direct: Transport | undefined;
     return {
-      request: (request) => this.send(pick, request, through),
+      request: (request) => {
+        if (target === undefined || target.isOut) direct = (target = pick())?.server.transportFor(user);
+        return (
+          direct?.request(request) ?? this.send(pick, request, (server) => server.transportFor(user).request(request))
+        );
+      },
       watch: (request, sink) => this.watch(pick, request, sink, (server, own) => server.watch(user, request, own)),
     };
   }
@@ -127,21 +128,21 @@ export class Balancer {
     };
   }
 
-  private send<Request extends ResourceName, T>(
+  private send<T>(
     pick: () => Target | undefined,
-    request: Request,
-    through: (server: ApiServer, request: Request) => Promise<T>,
+    request: ResourceName,
+    through: (server: ApiServer) => Promise<T>,
   ): Promise<T> {
     const target = pick();
-    if (target !== undefined) return through(target.server, request);
-    if (this.isForDoor(request)) return through(this.door, request);
+    if (target !== undefined) return through(target.server);
+    if (this.isForDoor(request)) return through(this.door);
     return this.held?.promise.then(() => this.send(pick, request, through)) ?? Promise.reject(newNoServer());
   }
 
   private watch(pick: () => Target | undefined, request: ResourceName, sink: WatchSink, start: StartWatch): Disposable {
     const target = pick();
     if (this.isForDoor(request)) return start(target?.server ?? this.door, sink);
-    if (target !== undefined) return watchOn(target, sink, start);
+    if (target !== undefined) return new TargetWatch(target, sink, start);
     let later: Disposable | undefined;
     let isDisposed = false;
     const { held } = this;
@@ -161,26 +162,37 @@ export class Balancer {
   }
 }
 
-/** Starts a watch that ends when its server is taken out. */
-function watchOn({ server, watches }: Target, sink: WatchSink, start: StartWatch): Disposable {
-  const dispose = () => {
-    watches.delete(end);
-    watch.dispose();
-  };
-  const end = () => {
-    if (!watches.has(end)) return;
-    dispose();
-    sink.onClose(undefined);
-  };
-  watches.add(end);
-  const watch = start(server, {
-    onEvents: (events) => sink.onEvents(events),
-    onClose(error) {
-      watches.delete(end);
-      sink.onClose(error);
-    },
-  });
-  return { dispose };
+/** A watch that ends when its server is taken out. */
+class TargetWatch implements WatchSink, Disposable {
+  private readonly watches: Set<TargetWatch>;
+  private readonly sink: WatchSink;
+  private readonly watch: Disposable;
+
+  constructor({ server, watches }: Target, sink: WatchSink, start: StartWatch) {
+    this.watches = watches.add(this);
+    this.sink = sink;
+    this.watch = start(server, this);
+  }
+
+  onEvents(events: readonly WatchEvent[]): void {
+    this.sink.onEvents(events);
+  }
+
+  onClose(error: StatusError | undefined): void {
+    this.watches.delete(this);
+    this.sink.onClose(error);
+  }
+
+  end(): void {
+    if (!this.watches.has(this)) return;
+    this.dispose();
+    this.sink.onClose(undefined);
+  }
+
+  dispose(): void {
+    this.watches.delete(this);
+    this.watch.dispose();
+  }
 }
 
 function newNoServer() {

@@ -1,6 +1,6 @@
 import type { NodeTable } from '../cache/node-table.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
-import type { NodeFilter, Profile, Rejection, Rejections } from './interface.ts';
+import { eachRow, type NodeFilter, type Profile, type Rejection, rejectionOn } from './interface.ts';
 
 /** A pod that waits until its victims have left a node. It already counts on that node. */
 export interface NominatedPod {
@@ -14,8 +14,8 @@ export interface Filters {
   readonly plugins: readonly string[];
   /** Set if a plugin refuses the pod, whichever the node. */
   readonly rejection: Rejection | undefined;
-  /** Returns the first rejection for each row. */
-  check(rows: readonly number[]): Rejections;
+  /** Adds the first rejection for each row. */
+  readonly check: NodeFilter;
 }
 
 /**
@@ -34,17 +34,16 @@ export function prepareFilters(
   for (const { info: other, nodeName } of nominated)
     if (other.priority >= info.priority && other.key !== info.key && table.placeOf(other.key) === undefined)
       expected.set(nodeName, [...(expected.get(nodeName) ?? []), other]);
-  const check = (rows: readonly number[]) => {
-    const rejections = filters.check(rows);
+  const check: NodeFilter = (rows, rejections) => {
+    filters.check(rows, rejections);
     for (const [at, row] of rows.entries()) {
       const { name } = table.node(row).metadata;
       const others = expected.get(name);
       if (others === undefined) continue;
       for (const other of others) table.addPod(other, name);
-      rejections[at] = preparePlain(table, info, profile).check([row])[0] ?? rejections[at];
+      rejections[at] = rejectionOn(preparePlain(table, info, profile).check, row) ?? rejections[at];
       for (const other of others) table.removePod(other.key);
     }
-    return rejections;
   };
   return { ...filters, check };
 }
@@ -56,14 +55,12 @@ function preparePlain(table: NodeTable, info: PodInfo, profile: Profile): Filter
     const filter = plugin.prepareFilter?.(info, table);
     if (filter === undefined) continue;
     if (typeof filter !== 'function')
-      return { plugins: [plugin.name], rejection: filter, check: (rows) => rows.map(() => filter) };
+      return { plugins: [plugin.name], rejection: filter, check: eachRow(() => filter) };
     plugins.push(plugin.name);
     filters.push(filter);
   }
-  const check = (rows: readonly number[]) => {
-    const rejections: Rejections = new Array(rows.length);
+  const check: NodeFilter = (rows, rejections) => {
     for (const filter of filters) filter(rows, rejections);
-    return rejections;
   };
   return { plugins, rejection: undefined, check };
 }

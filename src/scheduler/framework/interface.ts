@@ -15,7 +15,7 @@ export interface Rejection {
 export type Rejections = (Rejection | undefined)[];
 
 /** Adds its rejections for the rows that have none yet. Most filters are made with eachRow. */
-export type NodeFilter = (rows: readonly number[], rejections: Rejections) => void;
+export type NodeFilter = (rows: Numbers, rejections: Rejections) => void;
 
 /** Changes that can make a waiting pod fit. Each plugin lists those after which its rejected pods are tried again. */
 export type ClusterEvent =
@@ -108,10 +108,17 @@ export function rejection(plugin: string, reason: string, resolvable: boolean): 
  * Makes a filter from a function of one node. A filter that most pods meet has this loop itself: V8 can then compile
  * it together with its body, which is several times faster.
  */
-export function eachRow(rejectionOn: (row: number) => Rejection | undefined): NodeFilter {
+export function eachRow(check: (row: number) => Rejection | undefined): NodeFilter {
   return (rows, rejections) => {
-    for (let at = 0; at < rows.length; at++) rejections[at] ??= rejectionOn(rows[at] as number);
+    for (let at = 0; at < rows.length; at++) rejections[at] ??= check(rows[at] as number);
   };
+}
+
+/** Asks a filter about one node. */
+export function rejectionOn(filter: NodeFilter, row: number): Rejection | undefined {
+  const rejections: Rejections = [undefined];
+  filter(Int32Array.of(row), rejections);
+  return rejections[0];
 }
 
 /** The hint of a filter that looks only at the node itself: a changed node helps if it now passes the filter. */
@@ -124,8 +131,5 @@ export function passesChangedNode(
   if (node === undefined) return true;
   const row = table.rowOf(node.metadata.name);
   const filter = this.prepareFilter?.(info, table);
-  if (row === undefined || typeof filter === 'object') return false;
-  const rejections: Rejections = [undefined];
-  filter?.([row], rejections);
-  return rejections[0] === undefined;
+  return row !== undefined && typeof filter !== 'object' && (filter && rejectionOn(filter, row)) === undefined;
 }

@@ -1,5 +1,6 @@
 import { toDisposable } from '../../base/index.ts';
 import type { Clock } from '../world.ts';
+import { sleepOn } from '../sleep.ts';
 
 /** The longest delay that setTimeout accepts. */
 const delayMsMax = 2 ** 31 - 1;
@@ -16,16 +17,5 @@ export const realClock: Clock = {
     const timer = setTimeout(run, Math.min(delayMs, delayMsMax));
     return toDisposable(() => clearTimeout(timer));
   },
-  sleep(delayMs, signal) {
-    return new Promise((resolve) => {
-      if (signal?.aborted === true) return resolve();
-      const finish = () => {
-        timer.dispose();
-        signal?.removeEventListener('abort', finish);
-        resolve();
-      };
-      const timer = realClock.schedule(delayMs, finish);
-      signal?.addEventListener('abort', finish);
-    });
-  },
+  sleep: (delayMs, signal) => sleepOn(realClock, delayMs, signal),
 };

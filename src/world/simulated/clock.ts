@@ -1,5 +1,6 @@
 import { Heap } from '../../base/index.ts';
 import type { Clock } from '../world.ts';
+import { sleepOn } from '../sleep.ts';
 
 interface Timer {
   /** Undefined after it has run or was cancelled. */
@@ -99,15 +100,7 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
       }
       return { dispose: () => void take(timer) };
     },
-    sleep: (delayMs, signal) =>
-      new Promise((resolve) => {
-        if (signal?.aborted === true) return resolve();
-        const timer = clock.schedule(delayMs, resolve);
-        signal?.addEventListener('abort', () => {
-          timer.dispose();
-          resolve();
-        });
-      }),
+    sleep: (delayMs, signal) => sleepOn(clock, delayMs, signal),
     holdFor: (work) => void held.push(work),
     async advance(durationMs) {
       const end = now + durationMs;

@@ -1,5 +1,8 @@
 import type { Random } from '../world.ts';
 
+const uuidForm = 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx';
+const hexDigits = '0123456789abcdef';
+
 /** Random numbers that depend only on the seed (sfc32). */
 export function createSeededRandom(seed: number): Random {
   let a = 0x9e3779b9;
@@ -15,14 +18,16 @@ export function createSeededRandom(seed: number): Random {
     return result;
   };
   for (let index = 0; index < 12; index++) word();
-  const hex = (length: number) => {
-    let text = '';
-    while (text.length < length) text += '0123456789abcdef'[word() & 15];
-    return text;
+  const codes = [...uuidForm].map((letter) => letter.charCodeAt(0));
+  const uuid = () => {
+    for (let at = 0; at < uuidForm.length; at++)
+      if (uuidForm[at] === 'x') codes[at] = hexDigits.charCodeAt(word() & 15);
+      else if (uuidForm[at] === 'y') codes[at] = hexDigits.charCodeAt((word() & 3) | 8);
+    return String.fromCharCode(...codes);
   };
   return {
     next: () => word() / 2 ** 32,
-    uuid: () => `${hex(8)}-${hex(4)}-4${hex(3)}-${((word() & 3) | 8).toString(16)}${hex(3)}-${hex(12)}`.toLowerCase(), // joins the pieces, see realRandom
+    uuid,
     bytes: (length) => Uint8Array.from({ length }, () => word() & 255),
   };
 }

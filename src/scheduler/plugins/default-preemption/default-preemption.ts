@@ -3,7 +3,7 @@ import type { NodeTable } from '../../cache/node-table.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
 import { countedMessage, type Diagnosis } from '../../framework/failed-scheduling-message.ts';
 import { type NominatedPod, prepareFilters } from '../../framework/filters.ts';
-import { type Profile, rejection, type Rejection } from '../../framework/interface.ts';
+import { type Profile, rejection, type Rejection, rejectionOn } from '../../framework/interface.ts';
 
 /** The pods to evict from a node so that another pod fits there, or a message that says why this would not help. */
 export type PreemptionVerdict =
@@ -47,7 +47,7 @@ export function findPreemption(
   const wanted = Math.max(candidatesMin, rows.length * candidatesShare);
   let keepsBudgets = false;
   for (const row of rows) {
-    const fits = () => prepareFilters(table, info, profile, nominated).check([row])[0];
+    const fits = () => rejectionOn(prepareFilters(table, info, profile, nominated).check, row);
     const found = selectVictims(table, info, row, fits, budgets);
     if ('reasons' in found) verdicts.push(found);
     else {

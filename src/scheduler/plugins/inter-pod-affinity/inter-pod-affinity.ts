@@ -118,7 +118,7 @@ function isBroken(rule: Rule, row: number): boolean {
   return count < rule.countMin || count > rule.countMax;
 }
 
-function addRejections(rule: Rule, rows: readonly number[], rejections: Rejections): void {
+function addRejections(rule: Rule, rows: Numbers, rejections: Rejections): void {
   for (let at = 0; at < rows.length; at++) if (isBroken(rule, rows[at] as number)) rejections[at] ??= rule.rejection;
 }
 
