@@ -12,6 +12,7 @@ import type { ControllerContext } from '../shared/context.ts';
 import { Wiring } from '../shared/control-loop.ts';
 import { deleteRevisions } from '../shared/controller-revisions.ts';
 import { type SetKind, type SetPass, startSetController } from '../shared/set-controller.ts';
+import { warnOfMissingServices } from './missing-service.ts';
 import { claimName, revisionOf } from './pod-and-claim-identity.ts';
 import { keepsCurrentRevision, planStatefulSet, statefulSetStatus } from './plan.ts';
 import { createStatefulPodControl } from './pod-control.ts';
@@ -34,6 +35,7 @@ export function startStatefulSetController(context: ControllerContext): Disposab
     // Somebody else's pod may have had the name that the set needs.
     onDelete: ({ metadata }) => controller.enqueue(keyOf(metadata.namespace, splitOrdinal(metadata.name)?.set ?? '')),
   });
+  wiring.add(warnOfMissingServices(context));
   return wiring;
 
   function claimChanged({ metadata }: PersistentVolumeClaim): void {
