@@ -99,9 +99,28 @@ it('says why docker cp fails behind a link of a mounted folder', async () => {
   const refused = { status: 409, text: expect.stringMatching(/can't write to the mounted folder: .* behind a link/) };
   expect((await from()).status).toBe(404);
   expect(await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ key: 'new' }))).toEqual(refused);
-  expect(await from()).toEqual(refused);
   expect(readFileSync(outside, 'utf8')).toBe('secret');
+  // The refused file is gone, and the next copy works.
+  expect((await from()).status).toBe(404);
+  expect((await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ next: 'new' }))).status).toBe(200);
+  expect(readFileSync(path.join(linked, 'next'), 'utf8')).toBe('new');
   await docker.send('DELETE /containers/linked?force=1');
+});
+
+it("copies while a container's own file can't be carried out, and loses no file", async () => {
+  const stuck = path.join(lab.home, 'stuck');
+  mkdirSync(stuck);
+  writeFileSync(path.join(stuck, 'old'), 'text');
+  symlinkSync(lab.home, path.join(stuck, 'key'));
+  await docker.send('POST /containers/create?name=stuck', shell('mv /s/old /s/key; sleep 999', `${stuck}:/s`));
+  await docker.send('POST /containers/stuck/start');
+  const from = async () => (await docker.send('GET /containers/stuck/archive?path=/s/key')).status;
+  const to = async (name: string) =>
+    (await docker.send('PUT /containers/stuck/archive?path=/s', await tarOf({ [name]: 'new' }))).status;
+  await expect.poll(from, patient).toBe(200);
+  expect([await to('next'), await from(), await to('key'), await to('last')]).toEqual([200, 200, 409, 200]);
+  await docker.send('DELETE /containers/stuck?force=1');
+  expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
 });
 
 it('keeps the rights of a moved file, and a folder that is moved into itself', async () => {

@@ -2,7 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import { type FolderNode, type Mount, resolvePath, Volume } from '../../../containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
-import { bindFolder } from '../files/bound-folder.ts';
+import { bindFolder, type BoundFolder } from '../files/bound-folder.ts';
 import { changesOf, copyOf, filesOf, putNode } from '../files/file-tree.ts';
 import type { KeptTree } from '../files/kept-tree.ts';
 import type { CreateRequest } from '../run-config.ts';
@@ -13,7 +13,7 @@ const mountsMax = 32;
 export type MountSpec = CreateRequest['HostConfig']['Mounts'][number];
 
 /** A mount of a running container. */
-export interface OpenMount extends Mount, KeptTree {
+export interface OpenMount extends Mount, KeptTree, Partial<Pick<BoundFolder, 'beginCopy'>> {
   readonly volume: Volume;
   readonly isBind: boolean;
   readonly source: string;

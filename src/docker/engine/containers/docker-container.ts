@@ -20,7 +20,7 @@ import {
   toMountPoint,
 } from '../../../containers/index.ts';
 import { shortId } from '../../api-values.ts';
-import { DockerError, refuse } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';
 import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
@@ -179,13 +179,11 @@ export class DockerContainer {
       const { layer, mounts } = this.open ?? (await this.openFiles());
       const points = mounts.map((mount) => [mount.containerPath, toMountPoint(mount, () => mount.volume, 0)] as const);
       void this.task?.system.files; // until these are made, programs read the image's own files
+      const saves = await Promise.all(mounts.map((mount) => mount.beginCopy?.() ?? mount.save));
       const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()));
       await layer.save();
-      for (const mount of mounts)
-        await mount.save().catch((error: unknown) => {
-          if (!mount.isBind || error instanceof DockerError) throw error;
-          refuse(409, `the lab can't write to the mounted folder: ${messageOf(error)}`);
-        });
+      for (const saved of await Promise.allSettled(saves.map((save) => save())))
+        if (saved.status === 'rejected') throw saved.reason;
       return result;
     });
   }

@@ -8,16 +8,27 @@ import {
   Volume,
 } from '../../../containers/index.ts';
 import type { MachineFolder } from '../../../world/index.ts';
-import { refuse } from '../docker-error.ts';
+import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
 import { changesOf, filesOf, putNode, removeAll, treeBytesMax } from './file-tree.ts';
 import type { KeptTree } from './kept-tree.ts';
+
+export interface BoundFolder extends KeptTree {
+  /**
+   * Call it before `docker cp`, and call its result afterwards instead of `save`. That rejects with 409 if files of this
+   * copy can't be written to the user's folder. They are then taken back, so that they don't fail every later save.
+   */
+  beginCopy(): Promise<() => Promise<void>>;
+}
+
+/** The paths that a save could not write, each with the version of its file. */
+type Failures = Map<string, { readonly inside: string; readonly error: unknown }>;
 
 /**
  * A folder of the user as a volume: `docker run -v ./site:/site`. `save` carries changes both ways. If both sides have
  * changed a file, the user's wins.
  */
-export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<KeptTree> {
+export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<BoundFolder> {
   const volume = new Volume(undefined, { bytesMax: treeBytesMax });
   const files = filesOf(volume);
   /** How each path looked on both sides when they were last the same. */
@@ -58,7 +69,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<K
     }
     if (failure !== undefined) throw failure;
   };
-  const carryOut = async () => {
+  const carryOut = async (failures: Failures) => {
     const present = new Map<string, FileSystemNode>();
     for (const { path, node } of changesOf(volume.root)) {
       if (node?.kind === 'file' || node?.kind === 'folder') present.set(path, node);
@@ -72,7 +83,6 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<K
     // First what is in the way. For Windows and macOS, dockerfile and Dockerfile are one file.
     const taken = new Set(Array.from(present.keys(), (path) => path.toLowerCase()));
     await remove((path) => taken.has(path.toLowerCase()));
-    let failure: unknown;
     for (const [path, node] of present) {
       const [known, inside] = [agreed.get(path), versionOf(node)];
       if (known?.inside === inside && (known.node === node || node.kind === 'folder')) continue;
@@ -80,15 +90,41 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<K
         .write(path, node.kind === 'file' ? fileBytes(node) : undefined, known?.outside, modes.get(node))
         .then(
           (outside) => agreed.set(path, { outside, inside, node }),
-          (error: unknown) => (failure ??= error),
+          (error: unknown) => failures.set(path, { inside, error }),
         );
     }
-    if (failure !== undefined) throw failure; // nothing is removed: it may be the only copy of a file that was moved
+    for (const { error } of failures.values()) throw error; // nothing is removed: it may be the only copy of a file that was moved
     await remove(() => true);
+  };
+  const carry = (failures: Failures) => carryIn().finally(() => carryOut(failures));
+  /** Saves, and returns what could not be written. The container's own saves report the other errors. */
+  const tryToCarry = async () => {
+    const failures: Failures = new Map();
+    await carry(failures).catch((error: unknown) => {
+      if (error instanceof DockerError) throw error;
+    });
+    return failures;
+  };
+  const endCopy = async (before: Failures) => {
+    const refused = [...(await tryToCarry())].filter(([path, { inside }]) => before.get(path)?.inside !== inside);
+    const [first] = refused;
+    if (first === undefined) return;
+    for (const [path] of refused) await removeAll(files, `/${path}`, pause);
+    // What is missing now comes back from the user's folder. Otherwise the next save would remove it there.
+    for (const path of agreed.keys()) if (files.find(`/${path}`, false) === undefined) agreed.delete(path);
+    await tryToCarry();
+    refuse(409, `the lab can't write to the mounted folder: ${messageOf(first[1].error)}`);
   };
   await carryIn();
   const inTurn = createTurns();
-  return { volume, save: () => inTurn(() => carryIn().finally(carryOut)) };
+  return {
+    volume,
+    save: () => inTurn(() => carry(new Map())),
+    async beginCopy() {
+      const before = await inTurn(tryToCarry);
+      return () => inTurn(() => endCopy(before));
+    },
+  };
 }
 
 const versionOf = (node: FileSystemNode) => (node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes}` : '');
