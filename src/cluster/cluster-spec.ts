@@ -10,8 +10,11 @@ import type { DockerLists } from './lab/shown-objects.ts';
 export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {
   /** The health of the members of an etcd in other processes. */
   readonly etcdHealth?: ApiServerOptions['components'] | undefined;
-  /** Called when etcd is open, before any API server starts. If it rejects, the start fails. */
-  readonly checkStore?: (store: Store) => Promise<void>;
+  /**
+   * Called when etcd is open, before any API server starts. If it rejects, the start fails. catchUp puts the cluster's
+   * time forward to at least timeMs.
+   */
+  readonly checkStore?: (store: Store, catchUp: (timeMs: number) => void) => Promise<void>;
   /** 1, 3 or 5. Default: as many as etcd has members, which is one at first. */
   readonly controlPlanes?: number | undefined;
   /** The certificate authority of the API server, as PEM, for pods. Default: none. */

@@ -1,6 +1,6 @@
 import { DisposableStore, toDisposable } from '../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../apiserver/index.ts';
-import { type Client, createClient, type KubeletConnector, type Transport } from '../client/index.ts';
+import { type Client, createClient, type KubeletConnector, type Transport, unlessGone } from '../client/index.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
 import {
@@ -14,10 +14,11 @@ import { installStorage } from './storage-addon.ts';
 import type { Store } from '../etcd/index.ts';
 import { createNetwork, LoadBalancers, type Network, Troubles } from '../network/index.ts';
 import { Decisions } from '../scheduler/index.ts';
-import { type AdjustableClock, createAdjustableClock, type World } from '../world/index.ts';
+import { type AdjustableClock, type Clock, createAdjustableClock, type World } from '../world/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { componentPorts } from './component-ports.ts';
 import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control-planes/index.ts';
+import { writeClockStatus } from './lab/clock.ts';
 import { connectionMetrics } from './lab/connection-metrics.ts';
 import { type Damage, noDamage } from './lab/fault-effects.ts';
 import { startLab } from './lab/index.ts';
@@ -75,13 +76,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const clock = createAdjustableClock(machineClock);
   const world = { ...machineWorld, clock };
   const components = new DisposableStore();
-  const keptTime =
-    spec.clockDisk &&
-    components.add(
-      await keepTime(spec.clockDisk, clock, machineClock, (error) =>
-        spec.log?.(`the time that was gained can't be kept: ${String(error)}`),
-      ),
-    );
+  const { keptTime, catchUp } = await continueTime(components, spec, clock, machineClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
@@ -92,10 +87,12 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
     machineClock,
+    catchUp,
     planes: () => planes,
     withoutNodes: (work) => machines.whileOff(work),
     async onRestored(revision) {
       moments.noteRestore(revision);
+      await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
       await installStorage(labClient); // the restored state may be older than the add-ons
       await finishSetup();
     },
@@ -118,7 +115,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     world: { clock, machineClock, random: world.random },
     store,
     count: spec.controlPlanes,
-    checkStore: spec.checkStore,
+    checkStore: async (opened) => spec.checkStore?.(opened, catchUp),
     apiServer: serverOptions,
     node: controlPlaneNode,
     logsOf: logs.ofPlane,
@@ -218,4 +215,25 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       await disks.close();
     },
   };
+}
+
+/** Goes on with the time that the lab has gained before. catchUp puts the time forward, also for the next start. */
+async function continueTime(
+  components: DisposableStore,
+  spec: ClusterSpec,
+  clock: AdjustableClock,
+  machineClock: Clock,
+) {
+  const keptTime =
+    spec.clockDisk &&
+    components.add(
+      await keepTime(spec.clockDisk, clock, machineClock, (error) =>
+        spec.log?.(`the time that was gained can't be kept: ${String(error)}`),
+      ),
+    );
+  const catchUp = (timeMs: number) => {
+    clock.putForwardTo(timeMs);
+    keptTime?.save();
+  };
+  return { keptTime, catchUp };
 }

@@ -154,11 +154,15 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
       encryption: options.encryption,
       etcdHealth: outerEtcd?.health,
       controlPlanes: options.controlPlanes,
-      async checkStore(opened) {
+      async checkStore(opened, catchUp) {
         if (options.snapshot !== undefined) {
           const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
           const { restoreAtStart } = await import('./restore/restorer.ts');
-          const { revision, items } = await restoreAtStart(opened, options.snapshot, lab);
+          const { revision, items } = await restoreAtStart(opened, options.snapshot, {
+            lab,
+            machineClock: world.clock,
+            catchUp,
+          });
           options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
         }
         await checkEncryption(opened, options);

@@ -2,10 +2,12 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { startHost } from '../../src/cluster/index.ts';
+import { type HostOptions, startHost } from '../../src/cluster/index.ts';
+import { allKeys } from '../../src/etcd/index.ts';
 import { createHttpsTransport } from '../../src/extension/connection/https-transport.ts';
 import { parseKubeconfig } from '../../src/extension/connection/kubeconfig.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
+import { fileOf } from '../etcd/backup-samples.ts';
 
 it('closes its store and unlocks its folder if the cluster cannot start', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
@@ -50,7 +52,12 @@ it('closes its store and unlocks its folder if the cluster cannot start', async 
   await rm(folder, { recursive: true, force: true });
 });
 
-const startIn = (folder: string, salvage = false, log: (line: string) => void = () => undefined) =>
+const startIn = (
+  folder: string,
+  salvage = false,
+  log: (line: string) => void = () => undefined,
+  more: Partial<HostOptions> = {},
+) =>
   startHost({
     world: createRealWorld(folder),
     persistent: true,
@@ -61,6 +68,7 @@ const startIn = (folder: string, salvage = false, log: (line: string) => void = 
     preloadPath: '',
     programsFolder: path.join(folder, 'programs'),
     log,
+    ...more,
   });
 
 it('refuses to start an empty cluster where the data of an older one is missing', async () => {
@@ -122,5 +130,26 @@ it('tells clients its time if it is ahead of the machine, so that they count age
   expect(Math.abs((await aheadMs()) - 3_600_000)).toBeLessThan(5_000);
   transport.dispose();
   await host.stop();
+  await rm(folder, { recursive: true, force: true });
+});
+
+it('starts at the time of a snapshot from a lab that was ahead, and keeps that time', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const laterMs = Date.now() + 3_600_000;
+  await mkdir(path.join(folder, 'other'));
+  await writeFile(path.join(folder, 'other', 'clock'), JSON.stringify({ aheadMs: 3_600_000, timeMs: laterMs }));
+  const other = await startIn(path.join(folder, 'other'));
+  const { store } = other.cluster.controlPlanes;
+  const hasClock = async () => (await store.range({ key: '/registry/clocks/cluster' })).items[0]?.value.object;
+  await vi.waitFor(async () => expect(await hasClock()).toHaveProperty('status.time'), 40_000);
+  const snapshot = await fileOf({ ...(await store.range(allKeys)), leases: [] });
+  await other.stop();
+  for (const more of [{ snapshot }, {}]) {
+    const host = await startIn(path.join(folder, 'own'), false, undefined, more);
+    await host.ready;
+    const nowMs = host.cluster.clock.nowMs();
+    await host.stop();
+    expect(nowMs).toBeGreaterThan(laterMs - 2000);
+  }
   await rm(folder, { recursive: true, force: true });
 });

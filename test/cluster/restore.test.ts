@@ -198,6 +198,50 @@ describe('a restore', () => {
     ]);
   });
 
+  it('of a lab that has gained time puts the time forward, so that no object is from the future', async () => {
+    const other = await startLab(1);
+    await other.advance(1000);
+    await other.resource(lab, 'clocks').patch('cluster', { spec: { speed: 20 } }, merge);
+    await other.advance(30_000);
+    await other.openShop(1);
+    const snapshot = await other.snapshot();
+    const [pod] = await other.pods();
+    const createdMs = Date.parse(pod?.metadata.creationTimestamp ?? '');
+
+    const own = await startLab(1);
+    await own.advance(60_000); // the machine's time is later than the snapshot
+    await own.restore({ snapshot }, admin, { dryRun: 'All' });
+    expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
+    await own.restore({ snapshot });
+    expect(own.cluster.clock.nowMs()).toBeGreaterThanOrEqual(createdMs);
+    await own.advance(15_000);
+    expect(running(await own.pods())).toEqual(running(await other.pods()));
+
+    // The next snapshot passes the time on.
+    const third = await startLab(1);
+    await third.advance(90_000);
+    await third.restore({ snapshot: await own.snapshot() });
+    expect(third.cluster.clock.nowMs()).toBeGreaterThanOrEqual(createdMs);
+  });
+
+  it('does not move the time for a wrong date, nor for a folder that is not trusted', async () => {
+    const own = await startLab(1);
+    await own.advance(1000);
+    const metadata = { name: 'late', namespace: 'default', uid: 'late', creationTimestamp: '2099-01-01T00:00:00Z' };
+    const late = stored('/registry/configmaps/default/late', { apiVersion: 'v1', kind: 'ConfigMap', metadata });
+    await own.restore({ snapshot: await own.snapshot([late]) });
+    expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
+
+    const status = { speed: 1, time: '2099-01-01T00:00:00Z', realTime: '2026-01-01T00:00:00Z' };
+    const clock = stored('/registry/clocks/cluster', { metadata: { name: 'cluster' }, status });
+    const items = (await own.keys()).map((item) => (item.key === clock.key ? clock : item));
+    const snapshot = encodeBase64(await fileOf({ revision: own.store().status().revision, items, leases: [] }));
+    await own.restore({ snapshot }, forFolder);
+    expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
+    await own.restore({ snapshot });
+    expect(own.cluster.clock.nowMs() - own.world.clock.nowMs()).toBe(366 * 24 * 3_600_000);
+  });
+
   it('never trusts a folder, and notes the folder on all that its file brings', async () => {
     const other = await startLab(1);
     await other.openShop(1);

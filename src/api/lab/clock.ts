@@ -14,7 +14,7 @@ const clockSpeedMax = 20;
 /** How fast time passes in the cluster. */
 export interface LabClock extends KubernetesObject {
   readonly spec: { readonly speed?: number };
-  /** When speed became the current one, time was the time in the cluster and realTime the machine's. */
+  /** At the last change of the speed, start or restore, time was the time in the cluster and realTime the machine's. */
   readonly status?: { readonly speed: number; readonly time: string; readonly realTime: string };
 }
 

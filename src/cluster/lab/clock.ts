@@ -43,8 +43,7 @@ export function runClock({ client, informers, clock, machineClock, onSpeed, onEr
     setSpeed(speed);
     // After a start, the cluster may be less far ahead than before.
     if (!wasFirst && object.status?.speed === speed) return;
-    const status = { speed, time: formatTime(clock.nowMs()), realTime: formatTime(machineClock.nowMs()) };
-    return resource.patch({ name: clockName }, { status }, { subresource: 'status' }).catch(onError);
+    return writeClockStatus(client, clock, machineClock).catch(onError);
   };
   const informer = informers.informer(clocks);
   void informer.waitForSync().then(() => {
@@ -62,4 +61,10 @@ export function runClock({ client, informers, clock, machineClock, onSpeed, onEr
     registration.dispose();
     clock.setSpeed(1);
   });
+}
+
+/** Writes the speed and both times into the Clock object. Its readers compute the cluster's time from them. */
+export function writeClockStatus(client: Client, clock: AdjustableClock, machineClock: Clock): Promise<LabClock> {
+  const status = { speed: clock.speed, time: formatTime(clock.nowMs()), realTime: formatTime(machineClock.nowMs()) };
+  return client.resource(clocks).patch({ name: clockName }, { status }, { subresource: 'status' });
 }

@@ -7,7 +7,7 @@ const fastPeriodMs = 1_000;
 /** The same while the cluster is ahead, but time runs as usual. */
 const slowPeriodMs = 60_000;
 /** No cluster continues further ahead, whatever the file says. With speed 20, this takes 18 days. */
-const aheadMsMax = 366 * 24 * 3_600_000;
+export const aheadMsMax = 366 * 24 * 3_600_000;
 
 interface Entry {
   /** How far the cluster is ahead of the machine at most, until the next entry. */
@@ -18,13 +18,13 @@ interface Entry {
 
 /** Remembers the time that the cluster has gained, so that its time does not go back after a restart. */
 export interface KeptTime extends Disposable {
-  /** Call this after each change of the speed. */
+  /** Call this after each change of the speed, and after the clock was put forward. */
   save(): void;
 }
 
 /**
  * Continues where time stopped, if the file in this folder says so. Call it before anything writes. Only time that was
- * gained by a higher speed counts. So a wrong date of the machine or of an object does not stay.
+ * gained by a higher speed or a restore counts. So a wrong date of the machine or of an object does not stay.
  */
 export async function keepTime(
   disk: Disk,

@@ -6,6 +6,7 @@ import type { StoredValue } from '../../etcd/index.ts';
 /** The key prefixes that a restore treats in its own way. */
 export const prefix = {
   registry: '/registry/',
+  clocks: '/registry/clocks/',
   events: '/registry/events/',
   leases: '/registry/leases/',
   namespaces: '/registry/namespaces/',

@@ -36,7 +36,7 @@ export interface KeyChange {
 }
 
 /** These describe the user's decisions and the present moment. A restore never brings back old ones. */
-const ofToday = ['/registry/folders/', '/registry/clocks/', prefix.events, prefix.leases];
+const ofToday = ['/registry/folders/', prefix.clocks, prefix.events, prefix.leases];
 /** Kubernetes: the taints that the node lifecycle controller derives from a node's conditions. */
 const conditionTaint = /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|\w+-pressure)$/;
 

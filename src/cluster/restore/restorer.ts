@@ -6,12 +6,15 @@ import type { Clock } from '../../world/index.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { LabFacts, Source } from './plan.ts';
 import { isFromAnotherLab, sourceAt, sourceIn } from './sources.ts';
+import { timeOf } from './source-time.ts';
 import { summaryOf } from './summary.ts';
 import { planRestore, writeChanges } from './write.ts';
 
 export interface RestorerOptions {
   readonly lab: LabFacts;
   readonly machineClock: Clock;
+  /** Puts the cluster's time forward to at least this, in milliseconds since 1970. */
+  readonly catchUp: (timeMs: number) => void;
   readonly planes: () => Pick<ControlPlanes, 'store' | 'refusal' | 'replace'>;
   /** Switches all nodes off for some work. */
   readonly withoutNodes: (work: () => Promise<void>) => Promise<void>;
@@ -25,7 +28,8 @@ export type Restorer = (spec: Restore['spec'], folders: readonly string[], isDry
 type Status = NonNullable<Restore['status']>;
 
 /** Creates the restorer of a running lab. The caller runs one restore at a time. */
-export function createRestorer({ lab, machineClock, planes, withoutNodes, onRestored }: RestorerOptions): Restorer {
+export function createRestorer(options: RestorerOptions): Restorer {
+  const { lab, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
   const pause = () => machineClock.sleep(0);
   /** The state before the last restore. The store forgets its Secrets after some minutes. */
   let wayBack: Source | undefined;
@@ -56,6 +60,8 @@ export function createRestorer({ lab, machineClock, planes, withoutNodes, onRest
       plan = await planRestore({ ...job, store });
       written = await writeChanges({ ...job, store }, plan.changes);
       wayBack = plan.before;
+      // The time never goes back, so a folder that is not trusted may not move it.
+      if (!spec.revision && folders.length === 0) catchUp(timeOf(source, machineClock.nowMs()));
     };
     await withoutNodes(() => planes().replace(write));
     await onRestored(written);
@@ -66,11 +72,16 @@ export function createRestorer({ lab, machineClock, planes, withoutNodes, onRest
 }
 
 /** Restores a snapshot into a store that no API server uses yet. Throws BackupError or StoreError. */
-export async function restoreAtStart(store: Store, snapshot: Uint8Array, lab: LabFacts): Promise<Source> {
+export async function restoreAtStart(
+  store: Store,
+  snapshot: Uint8Array,
+  { lab, machineClock, catchUp }: Pick<RestorerOptions, 'lab' | 'machineClock' | 'catchUp'>,
+): Promise<Source> {
   const pause = async () => undefined;
   const source = await sourceIn(snapshot, pause);
   const job = { store, source, lab, pause, folders: [] };
   await writeChanges(job, (await planRestore(job)).changes);
+  catchUp(timeOf(source, machineClock.nowMs()));
   return source;
 }
 
