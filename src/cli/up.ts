@@ -31,7 +31,7 @@ const stopMsMax = 1800;
 /** How often to try again if another process uses the folder. */
 const tryAgainMs = 200;
 
-/** Runs a cluster until a signal ends it (exit code 0). Rejects with one line for the user if it can't start. */
+/** Runs a cluster until a signal ends it (exit code 0). Rejects with one line for the user if it fails. */
 export async function runUp(options: UpOptions): Promise<void> {
   const scratchFolder = makeScratchFolder();
   process.once('exit', () => removeScratch(scratchFolder));
@@ -91,9 +91,21 @@ export async function runUp(options: UpOptions): Promise<void> {
   makeFolder(path.dirname(kubeconfig));
   await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
   await chmod(kubeconfig, 0o600); // writeFile sets the mode only for a new file
+  await Promise.all([sayReady(host, kubeconfig), rejectIfFailed(host)]);
+}
+
+async function sayReady(host: Pick<ClusterHost, 'ready' | 'server'>, kubeconfig: string): Promise<void> {
   await host.ready;
   process.stdout.write(`${JSON.stringify({ ready: true, server: host.server, kubeconfig, pid: process.pid })}\n`);
   await tellWindow({ type: 'ready', kubeconfig });
+}
+
+/** Gives a host that has failed the time to save its state. */
+async function rejectIfFailed(host: Pick<ClusterHost, 'failed' | 'stop'>): Promise<void> {
+  const failure = await host.failed;
+  if (failure === undefined) return;
+  await Promise.race([host.stop(), realClock.sleep(stopMsMax)]);
+  throw failure;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, sha256 } from '../base/index.ts';
+import { createDeferred, decodeText, encodeText, sha256 } from '../base/index.ts';
 import type { ComponentHealth } from '../api/index.ts';
 import { isProtobuf, registryPrefix, reviveStoredValue } from '../apiserver/index.ts';
 import type { KeyValue, Store } from '../etcd/index.ts';
@@ -27,6 +27,8 @@ export interface OuterEtcdOptions {
 export interface OuterEtcd extends Store {
   /** The health of each member, for componentstatuses. */
   health(): ReadonlyMap<string, ComponentHealth>;
+  /** Resolves with one line for the user if another process has taken over the nodes. The caller must then stop. */
+  readonly lost: Promise<Error>;
 }
 
 /** What the key of the lab says about its process. */
@@ -59,10 +61,13 @@ export async function openOuterEtcd(
   });
   try {
     const own: Holder = { folder: options.folder, authority: sha256(encodeText(authorityPem)) };
-    const claim = await (options.nodes === 0 ? checkAuthority(store, own) : claimLab(store, own, options));
+    const lost = createDeferred<Error>();
+    const onLost = (other: string) => lost.resolve(lostError(holderOf(other)));
+    const claim = await (options.nodes === 0 ? checkAuthority(store, own) : claimLab(store, own, options, onLost));
     await world.disk.writeAtomic(serversFile, encodeText(addresses.map(({ endpoint }) => endpoint).join(',')));
     return {
       ...store,
+      lost: lost.promise,
       health: () =>
         new Map(
           store
@@ -102,15 +107,26 @@ function checkKeys(items: readonly KeyValue[]): void {
 }
 
 /** Two processes would both run a node-1, each with its own pods. So only one may have nodes. */
-async function claimLab(store: RemoteStore, own: Holder, { world, log }: OuterEtcdOptions) {
+async function claimLab(
+  store: RemoteStore,
+  own: Holder,
+  { world, log }: OuterEtcdOptions,
+  onLost: (other: string) => void,
+) {
   for (let attempt = 1; ; attempt++) {
-    const claim = await store.claim(labKey, JSON.stringify(own));
+    const claim = await store.claim(labKey, JSON.stringify(own), onLost);
     if (typeof claim !== 'string') return claim;
     const other = `Another Drydock (${holderOf(claim).folder}) runs the nodes of the cluster in this etcd`;
     if (attempt === claimAttemptsMax) throw new Error(`${other}. For one more API server, add --nodes 0.`);
     if (attempt === 1) log(`${other}; waiting in case it has just ended`);
     await world.clock.sleep(1000);
   }
+}
+
+function lostError({ folder }: Partial<Holder>): Error {
+  return new Error(
+    `Another Drydock (${folder}) now runs the nodes of the cluster in this etcd, so this one has stopped. This can happen after the computer has slept or etcd was out of reach. Stop the other one, and start this one again.`,
+  );
 }
 
 /** All API servers of a cluster must accept the same certificates and tokens. */

@@ -1,4 +1,4 @@
-import { createDeferred, decodeText, encodeText } from '../base/index.ts';
+import { createDeferred, createTurns, decodeText, encodeText, messageOf } from '../base/index.ts';
 import type { ApiServerOptions, AuditPolicy } from '../apiserver/index.ts';
 import {
   createCertificateSigner,
@@ -83,6 +83,11 @@ export interface ClusterHost {
   readonly kubeconfig: string;
   /** Resolves when all nodes are Ready. */
   readonly ready: Promise<void>;
+  /**
+   * Only on an etcd of other processes. Resolves with one line for the user if the host can't go on. It has then begun
+   * to stop, and stop() waits for the end.
+   */
+  readonly failed?: Promise<Error> | undefined;
   stop(): Promise<void>;
 }
 
@@ -90,8 +95,10 @@ export interface ClusterHost {
  * Opens the lab's folder and serves its cluster over HTTPS. Rejects if the folder is in use or damaged, or if the port
  * is taken.
  */
-export function startHost(options: HostOptions): Promise<ClusterHost> {
-  return openInOrder((onOpen) => openHost(options, onOpen));
+export async function startHost(options: HostOptions): Promise<ClusterHost> {
+  const host = await openInOrder((onOpen) => openHost(options, onOpen));
+  host.failed?.then(host.stop).catch((error: unknown) => options.log(`the lab can't stop: ${messageOf(error)}`));
+  return host;
 }
 
 /** Opens the parts of a host. If one fails, those before it are closed. */
@@ -99,10 +106,12 @@ export async function openInOrder<T>(
   open: (onOpen: (close: Closer) => void) => Promise<T>,
 ): Promise<T & { stop(): Promise<void> }> {
   const closers: Closer[] = [];
-  /** Closes what was opened, the last first. */
-  const stop = async () => {
-    for (let close = closers.pop(); close !== undefined; close = closers.pop()) await close();
-  };
+  const inTurn = createTurns();
+  /** Closes what was opened, the last first. A second call waits for the first. */
+  const stop = () =>
+    inTurn(async () => {
+      for (let close = closers.pop(); close !== undefined; close = closers.pop()) await close();
+    });
   try {
     return { ...(await open((close) => closers.push(close))), stop };
   } catch (error) {
@@ -216,6 +225,7 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
     cluster,
     server,
     ready: cluster.ready,
+    failed: outerEtcd?.lost,
     kubeconfig: kubeconfigText({
       server,
       authorityPem: certificates.authority.certificatePem,

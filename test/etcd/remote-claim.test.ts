@@ -28,7 +28,7 @@ function fakeEtcd() {
 it('writes its key again after its lease has ended, also if the first try fails', async () => {
   const { clock } = createSimulatedWorld(1);
   const { etcd, endpoints } = fakeEtcd();
-  await claimKey(endpoints, clock, 'key', 'mine');
+  await claimKey(endpoints, clock, 'key', 'mine', () => expect.unreachable());
   etcd.leases.clear();
   etcd.leaseOfKey = undefined;
   etcd.refusesWrites = true;

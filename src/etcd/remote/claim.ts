@@ -14,13 +14,15 @@ export interface Claim {
 
 /**
  * Writes a key with a lease, and keeps the lease alive. Resolves with the value of another holder instead, if there is
- * one. A key with the same value is taken over: it is from an earlier start.
+ * one. A key with the same value is taken over: it is from an earlier start. If another holder gets the key later, onLost
+ * is called once with its value, and the claim is not renewed any more.
  */
 export async function claimKey(
   endpoints: Endpoints,
   clock: Clock,
   name: string,
   text: string,
+  onLost: (other: string) => void,
 ): Promise<Claim | string> {
   const [key, value] = [keyToBytes(name), encodeText(text)];
   /** The last lease with which the key was written. */
@@ -44,14 +46,23 @@ export async function claimKey(
       for await (const { ttl } of client.leaseKeepAlive(only({ id: lease }), options)) return ttl > 0n;
       return false;
     });
+  /** Somebody may delete or replace the key while its lease lives. */
+  const hasKey = async () => {
+    const [item] = (await endpoints.read((client, options) => client.range({ key }, options))).kvs;
+    return item !== undefined && decodeText(item.value) === text;
+  };
   const other = await take();
   if (other !== undefined) return other;
   let timer: Disposable | undefined;
   const keep = async () => {
-    // The lease ends if this machine sleeps. If a call fails or somebody else has the key, the next round tries again.
-    const isAlive = await renew().catch(() => true);
-    if (!isAlive && timer !== undefined) await take().catch(() => undefined);
-    if (timer !== undefined) timer = clock.schedule(renewMs, keep);
+    // The lease ends if this machine sleeps. If a call fails, the next round tries again.
+    const isHeld = await renew()
+      .then((isAlive) => isAlive && hasKey())
+      .catch(() => true);
+    const holder = isHeld || timer === undefined ? undefined : await take().catch(() => undefined);
+    if (timer === undefined) return;
+    if (holder === undefined) timer = clock.schedule(renewMs, keep);
+    else onLost(holder);
   };
   timer = clock.schedule(renewMs, keep);
   return {

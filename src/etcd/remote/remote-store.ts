@@ -30,7 +30,7 @@ export interface RemoteStore extends Store {
   /** For each member, why it does not work, or undefined. */
   failures(): readonly (string | undefined)[];
   /** See claimKey. */
-  claim(key: string, value: string): Promise<Claim | string>;
+  claim(key: string, value: string, onLost: (other: string) => void): Promise<Claim | string>;
 }
 
 /** A store on an etcd in other processes. Rejects with one line for the user if no member can be reached. */
@@ -74,7 +74,7 @@ export async function openRemoteStore(options: RemoteStoreOptions): Promise<Remo
     },
     status: () => copy.mvcc.status(),
     failures: () => endpoints.all.map(({ failure }) => failure),
-    claim: (key, value) => claimKey(endpoints, clock, key, value),
+    claim: (key, value, onLost) => claimKey(endpoints, clock, key, value, onLost),
     async close() {
       endpoints.close();
       copy.close();
