@@ -117,3 +117,20 @@ sleep 400s`);
     ]
   `);
 });
+
+it('a zone has a counter of evictions only while it has nodes', async () => {
+  const cluster = await startConformanceCluster(3);
+  const shell = await openScriptShell(cluster);
+  await shell.run(`sleep 10s
+kubectl label node node-2 --overwrite topology.kubernetes.io/zone=zone-x
+stop-node node-3
+kubectl delete node node-3
+sleep 10s`);
+  const metrics = [...(cluster.cluster.controlPlanes.planes[0]?.metrics.values() ?? [])].map((each) => each.text());
+  await shell.close();
+  await cluster.stop();
+  expect(metrics.join('').match(/^node_collector_evictions_total.*/gm)).toEqual([
+    'node_collector_evictions_total{zone=":\0:zone-a"} 0',
+    'node_collector_evictions_total{zone=":\0:zone-x"} 0',
+  ]);
+});

@@ -37,6 +37,12 @@ export class CounterFamily {
     return counter;
   }
 
+  /** Keeps exactly the counters with these labels. New ones begin at 0. */
+  keepOnly(wanted: readonly Readonly<Record<string, string>>[]): void {
+    const kept = new Set(wanted.map((labels) => this.with(labels)));
+    for (const [key, counter] of this.counters) if (!kept.has(counter)) this.counters.delete(key);
+  }
+
   write(writer: MetricsWriter): void {
     writer.family(
       this.name,

@@ -14,9 +14,9 @@ import {
   unknownConditions,
   updatedHealth,
 } from './heartbeat-grace-period.ts';
-import { count, observe } from '../shared/metrics.ts';
+import { keepSeries, observe } from '../shared/metrics.ts';
 import { countZones } from './metrics.ts';
-import { zoneOf } from './zones.ts';
+import { nodesByZone } from './zones.ts';
 
 /** Kubernetes: --node-monitor-period. */
 const monitorMs = 5000;
@@ -67,6 +67,8 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       }
     }
     observe(context, 'node_collector_update_all_nodes_health_duration_seconds', clock.elapsedMs() - startedMs);
+    const zones = Array.from(nodesByZone(nodeInformer.lister.list()).keys(), (zone) => ({ zone }));
+    keepSeries(context, 'node_collector_evictions_total', zones);
     await noExecute.taint(observed, () => {
       // The cluster has recovered from a total failure: each node gets a full grace period again.
       for (const [name, old] of health) health.set(name, { ...old, probeMs: clock.elapsedMs() });
@@ -78,10 +80,7 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     const { name } = node.metadata;
     const renewed = leaseInformer.lister.get('kube-node-lease', name)?.spec.renewTime;
     const before = health.get(name);
-    if (before === undefined) {
-      tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
-      count(context, 'node_collector_evictions_total', { zone: zoneOf(node) }, 0);
-    }
+    if (before === undefined) tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
     const now = updatedHealth(before, node, renewed, clock);
     if (now !== before) health.set(name, now);
     if (readyCondition(node)?.status !== 'True' || isSilent(now, node, clock.elapsedMs())) return false;

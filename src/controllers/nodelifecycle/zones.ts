@@ -11,7 +11,7 @@ const unhealthyFraction = 0.55;
 const largeZoneNodes = 50;
 
 /** Kubernetes: GetZoneKey. */
-export function zoneOf({ metadata }: Node): string {
+function zoneOf({ metadata }: Node): string {
   const { [labelRegion]: region = '', [labelZone]: zone = '' } = metadata.labels ?? {};
   return region === '' && zone === '' ? '' : `${region}:\u0000:${zone}`;
 }

@@ -52,6 +52,11 @@ export function count({ metrics }: ControllerContext, name: keyof typeof counter
   metrics.counter(name, counters[name]).with(labels).value += by;
 }
 
+/** Gives a counter exactly these series. New ones begin at 0. */
+export function keepSeries({ metrics }: ControllerContext, name: keyof typeof counters, all: readonly Labels[]): void {
+  metrics.counter(name, counters[name]).keepOnly(all);
+}
+
 /** Notes how long something took. */
 export function observe(
   { metrics }: ControllerContext,
