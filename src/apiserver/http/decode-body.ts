@@ -1,4 +1,14 @@
-import { type CollectionTag, type Document, isScalar, LineCounter, parseDocument, type Tags, visit } from 'yaml';
+import {
+  type CollectionTag,
+  type Document,
+  isCollection,
+  isNode,
+  isPair,
+  isScalar,
+  LineCounter,
+  parseDocument,
+  type Tags,
+} from 'yaml';
 import { describeJsonError, messageOf } from '../../base/index.ts';
 import {
   duplicateFields,
@@ -145,11 +155,13 @@ function parseYamlText(bytes: Buffer, text: string): Decoded {
       const { line, col } = lineCounter.linePos(mistake.pos[0]);
       throw new Error(`yaml: ${mistake.message} at line ${line}, column ${col}`.replace(/:?\n.*/s, ''));
     }
-    const duplicates = duplicateYamlKeys(document, lineCounter); // first, so that each map is seen once
     expandAliases(document);
     const body: unknown = document.toJS();
     checkKeys(body); // YAML has many ways to spell a key
-    return { body, duplicates: () => (looksLikeJson(text) ? duplicateJsonKeys(text) : duplicates) };
+    return {
+      body,
+      duplicates: () => (looksLikeJson(text) ? duplicateJsonKeys(text) : duplicateYamlKeys(document, lineCounter)),
+    };
   } catch (error) {
     throw error instanceof RangeError ? new Error('yaml: exceeded max depth') : error;
   }
@@ -159,19 +171,32 @@ function duplicateJsonKeys(text: string, prefix = ''): readonly string[] {
   return duplicateFields(text).map((path) => `${prefix}duplicate field ${JSON.stringify(path)}`);
 }
 
-/** The library's own check compares each key with all others, which takes minutes in a large map. */
+/**
+ * The library's own check compares each key with all others, which takes minutes in a large map. Aliases are expanded
+ * already, so a node with an anchor counts only at its first place.
+ */
 function duplicateYamlKeys(document: Document, lineCounter: LineCounter): readonly string[] {
-  const keysOfMap = new Map<unknown, Set<unknown>>();
+  const anchored = new Set<unknown>();
   const found: string[] = [];
-  visit(document, {
-    Pair(_, { key }, path) {
-      if (!isScalar(key)) return;
-      const keys = keysOfMap.get(path.at(-1)) ?? new Set();
-      const { line } = lineCounter.linePos(key.range?.[0] ?? 0);
-      if (keys.has(key.value)) found.push(`line ${line}: key ${JSON.stringify(key.source)} already set in map`);
-      keysOfMap.set(path.at(-1), keys.add(key.value));
-    },
-  });
+  const search = (node: unknown): void => {
+    if (!isNode(node) || anchored.has(node)) return;
+    if (node.anchor !== undefined) anchored.add(node);
+    if (!isCollection(node)) return;
+    const keys = new Set<unknown>();
+    for (const item of node.items) {
+      const { key, value } = isPair(item) ? item : { key: undefined, value: item };
+      if (isScalar(key) && !anchored.has(key)) {
+        if (keys.has(key.value)) {
+          const { line } = lineCounter.linePos(key.range?.[0] ?? 0);
+          found.push(`line ${line}: key ${JSON.stringify(key.source)} already set in map`);
+        }
+        keys.add(key.value);
+      }
+      search(key);
+      search(value);
+    }
+  };
+  search(document.contents);
   return found;
 }
 

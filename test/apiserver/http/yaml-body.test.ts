@@ -29,6 +29,27 @@ it('parses a YAML body once', async () => {
   expect(parseDocument).toHaveBeenCalledTimes(2);
 });
 
+it('looks for duplicate keys only if the client wants to know them', async () => {
+  const { parseDocument: parse } = await vi.importActual<typeof import('yaml')>('yaml');
+  const body = 'metadata: {generateName: twice-}\ndata:\n  a: b\n  a: c\n';
+  const looksForLine = async (validation: string) => {
+    const linePos = vi.fn(() => ({ line: 4, col: 3 }));
+    vi.mocked(parseDocument).mockImplementationOnce((text, options) => {
+      Object.assign(options?.lineCounter ?? {}, { linePos });
+      return parse(text, options);
+    });
+    const headers = { 'content-type': 'application/yaml' };
+    expect((await door.call('POST', `${configMaps}?fieldValidation=${validation}`, { body, headers })).code).toBe(201);
+    return linePos.mock.calls.length > 0;
+  };
+  expect([await looksForLine('Ignore'), await looksForLine('Warn')]).toEqual([false, true]);
+});
+
+it('reports a duplicate key once, however many aliases name its map', async () => {
+  const answer = await create('metadata:\n  name: aliased\n  labels: &l {a: b, a: c}\n  annotations: *l\ndata: *l\n');
+  expect(String(answer.headers['warning'])).toBe('299 - "line 3: key \\"a\\" already set in map"');
+});
+
 it('reports the first of many mistakes in a long line quickly', async () => {
   const beforeMs = computedMs();
   const answer = await create(`a: [${','.repeat(2000)}${'a'.repeat(1_000_000)}]`);
