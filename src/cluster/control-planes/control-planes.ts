@@ -96,7 +96,11 @@ export class ControlPlanes {
   observe(listener: () => void): Disposable {
     const subscriptions = new DisposableStore();
     subscriptions.add(this.onChange(listener));
-    if (this.ensemble !== undefined) subscriptions.add(this.ensemble.observe((message) => message ?? listener()));
+    const onNews = (message?: MessageView) => {
+      // A call without a message says that a status or a log has changed.
+      if (message === undefined) listener();
+    };
+    if (this.ensemble !== undefined) subscriptions.add(this.ensemble.observe(onNews));
     return subscriptions;
   }
 

@@ -20,7 +20,9 @@ export function logElections(members: Members, log: (member: string, line: strin
     }
   };
   look();
-  return members.observe((message) => message ?? look());
+  return members.observe((message) => {
+    if (message === undefined) look();
+  });
 }
 
 function electionLines(old: MemberStatus | undefined, { role, term, leader, votedFor }: MemberStatus): string[] {
