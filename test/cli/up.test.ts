@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startHost } from '../../src/cluster/index.ts';
 import { createRealWorld } from '../../src/world/real/index.ts';
+import { eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
 import { type Program, buildProgram, startCluster } from '../kubectl/cluster.ts';
 import { anyKubectl, kubectlEnvironment } from '../kubectl/kubectl.ts';
 import { runCommand } from '../kubectl/transcript.ts';
@@ -52,6 +53,22 @@ describe('drydock up', () => {
     return config.makeApiClient(CoreV1Api);
   };
   const configMap = (name: string) => ({ namespace, body: { metadata: { name } } });
+
+  it('ends with exit code 1 and says why if another process takes over its etcd', async () => {
+    const served = await serveEtcd();
+    const { ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = served.variables();
+    const flags = { servers: ETCDCTL_ENDPOINTS, cafile: ETCDCTL_CACERT, certfile: ETCDCTL_CERT, keyfile: ETCDCTL_KEY };
+    const args = Object.entries(flags).map(([name, value]) => `--etcd-${name}=${value}`);
+    const ended = run(['up', '--port=0', '--nodes=1', ...args], await newHome());
+    const [etcd, key] = [served.connect(), Buffer.from('/drydock/lab')];
+    await eventually(async () => expect((await etcd.range({ key })).kvs).toHaveLength(1));
+    await etcd.put({ key, value: Buffer.from('{"folder":"/other"}') });
+    const { code, stderr } = await ended;
+    expect([code, stderr.trimEnd().split('\n').at(-1)]).toEqual([
+      1,
+      expect.stringMatching(/^Another Drydock \(\/other\) now runs/),
+    ]);
+  });
 
   it('says in one JSON line where it is ready, and ends well within 2 s of SIGTERM', async () => {
     const cluster = await startCluster(program, await newHome());
