@@ -8,9 +8,9 @@ import { swapTaints } from '../shared/taints.ts';
 import { NoExecuteTainter } from './no-execute-taints.ts';
 import { noScheduleTaints } from './no-schedule-taints.ts';
 import { NodeHealth, readyCondition, unknownConditions } from './heartbeat-grace-period.ts';
-import { count, observe } from '../shared/metrics.ts';
+import { keepSeries, observe } from '../shared/metrics.ts';
 import { countZones } from './metrics.ts';
-import { zoneOf } from './zones.ts';
+import { nodesByZone } from './zones.ts';
 
 /** Kubernetes: --node-monitor-period. */
 const monitorMs = 5000;
@@ -27,18 +27,22 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
   const noExecute = new NoExecuteTainter(context);
   /** Nodes whose pods are already marked as not ready. */
   const markedNotReady = new Set<string>();
+  let haveZonesChanged = true;
 
   loop.on(nodeInformer, {
     onAdd(node) {
       health.set(node.metadata.name, new NodeHealth(node));
+      haveZonesChanged = true;
       loop.enqueue(node);
     },
     onUpdate(old, node) {
       health.get(node.metadata.name)?.see(node);
+      haveZonesChanged ||= old.metadata.labels !== node.metadata.labels;
       if (old.status?.conditions !== node.status?.conditions || old.spec !== node.spec) loop.enqueue(node);
     },
     onDelete(node) {
       health.delete(node.metadata.name);
+      haveZonesChanged = true;
       markedNotReady.delete(node.metadata.name);
     },
   });
@@ -65,7 +69,7 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
     let isUntroubled = true;
     for (const known of health.values()) {
       const { node } = known;
-      if (known.probeMs === undefined) welcome(node);
+      if (known.probeMs === undefined) tellOfRegistration(node);
       const isSilent = known.probe(clock);
       isUntroubled &&= known.isUntroubled && !isSilent;
       try {
@@ -78,17 +82,16 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       }
     }
     observe(context, 'node_collector_update_all_nodes_health_duration_seconds', clock.elapsedMs() - startedMs);
+    if (haveZonesChanged) {
+      const zones = Array.from(nodesByZone(nodeInformer.lister.list()).keys(), (zone) => ({ zone }));
+      keepSeries(context, 'node_collector_evictions_total', zones);
+      haveZonesChanged = false;
+    }
     if (isUntroubled && !noExecute.allZonesDown) return;
     await noExecute.taint(observed, () => {
       // The cluster has recovered from a total failure: each node gets a full grace period again.
       for (const known of health.values()) if (known.probeMs !== undefined) known.probeMs = clock.elapsedMs();
     });
-  }
-
-  function welcome(node: Node): void {
-    const { name } = node.metadata;
-    tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
-    count(context, 'node_collector_evictions_total', { zone: zoneOf(node) }, 0);
   }
 
   /** Returns the node with its current conditions. If the node has been silent, they are Unknown. */
@@ -125,6 +128,11 @@ export function startNodeLifecycleController(context: ControllerContext): Dispos
       );
       recorder.event(objectReference(pods, pod), 'Warning', 'NodeNotReady', 'Node is not ready');
     }
+  }
+
+  function tellOfRegistration(node: Node): void {
+    const { name } = node.metadata;
+    tell(node, 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
   }
 
   function tell(node: Node, reason: string, message: string): void {
