@@ -46,15 +46,11 @@ export function objectReference<T extends KubernetesObject>(
   fieldPath?: string,
 ): ObjectReference {
   const { namespace, name, uid, resourceVersion } = object.metadata;
-  return {
-    kind: ref.kind,
-    ...(namespace === undefined ? {} : { namespace }),
-    name,
-    uid,
-    apiVersion: apiVersionOf(ref),
-    resourceVersion,
-    ...(fieldPath === undefined ? {} : { fieldPath }),
-  };
+  const [{ kind }, apiVersion] = [ref, apiVersionOf(ref)];
+  // Literals are much faster here than spreads of optional parts.
+  if (namespace === undefined) return { kind, name, uid, apiVersion, resourceVersion, ...(fieldPath && { fieldPath }) };
+  if (fieldPath === undefined) return { kind, namespace, name, uid, apiVersion, resourceVersion };
+  return { kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath };
 }
 
 /** Creates a recorder for core v1 Events, with a correlator. Kubernetes: client-go tools/record. */

@@ -287,8 +287,9 @@ export class Runtime implements RuntimeService {
 
   /** Makes a container id with 64 hexadecimal digits, as in containerd. */
   private makeId(): string {
-    const part = () => Math.floor(this.host.random.next() * 0x1_0000_0000).toString(16);
-    return Array.from({ length: 8 }, () => part().padStart(8, '0')).join('');
+    const hex = (half: number) => half.toString(16).padStart(4, '0'); // much faster for small numbers
+    const words = Array.from({ length: 8 }, () => this.host.random.next() * 0x1_0000_0000);
+    return words.map((word) => hex(word >>> 16) + hex(word & 0xffff)).join('');
   }
 }
 

@@ -55,7 +55,7 @@ export class Decisions {
 
   /** Remembers that a plugin keeps a pod out of the queue. */
   noteGated(table: NodeTable, info: PodInfo, plugin: SchedulerPlugin, remedy: string, atMs: number): void {
-    const diagnosis = { nodeCount: table.rows.length, rows: none, rejections: [] };
+    const diagnosis = { nodeCount: table.nodeCount, rows: none, rejections: [] };
     const evidence = {
       profile: [{ plugin, weight: 0 }],
       filteredBy: [],
@@ -130,11 +130,11 @@ export class Decisions {
     return at + numbers.length;
   }
 
-  /** Forgets the oldest decisions, if newer ones have overwritten their numbers. */
+  /** Forgets the oldest decisions, if newer ones have overwritten their numbers or will soon. So it runs rarely. */
   private forgetReplaced(): void {
     for (const [key, { numbersAt }] of this.kept) {
       this.safeUntil = numbersAt + numbersMax;
-      if (this.ringEnd <= this.safeUntil) return;
+      if (this.ringEnd + numbersMax / 32 <= this.safeUntil) return;
       this.kept.delete(key);
     }
   }

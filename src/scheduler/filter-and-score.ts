@@ -73,7 +73,7 @@ function findFeasible(
   nominated: readonly NominatedPod[],
 ): Omit<Evidence, 'scores'> {
   const { plugins: filteredBy, rejection, check } = prepareFilters(table, info, profile, nominated);
-  const nodeCount = table.rows.length;
+  const nodeCount = table.nodeCount;
   const rejections: Rejection[] = [];
   const found = (feasible: Numbers, refused = noRows, unseen?: Diagnosis['unseen']) => ({
     profile,
@@ -95,9 +95,9 @@ function findFeasible(
   let count = 0;
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
-    const some = rowsFrom(rows, at, Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
-    while (answers.length < some.length) answers.push(undefined);
-    check(some, answers.fill(undefined, 0, some.length));
+    const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
+    for (let index = 0; index < some.length; index++) answers[index] = undefined;
+    check(some, answers);
     let index = 0;
     for (; index < some.length && count < wanted; index++) {
       const answer = answers[index];
@@ -117,22 +117,12 @@ const rowsAtOnceMin = 64;
 /** One list serves all pods: the answers do not outlive a search. */
 const answers: Rejections = [];
 
-/** So many rows from an index on. After the last row comes the first. */
-function rowsFrom(rows: readonly number[], start: number, count: number): Numbers {
-  const some = newNumbers(count);
-  for (let index = 0, at = start; index < count; index++) {
-    some[index] = rows[at] as number;
-    if (++at === rows.length) at = 0;
-  }
-  return some;
-}
-
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
   for (const { plugin } of profile) {
     const names = plugin.onlyNodes?.(info);
     if (names !== undefined)
-      return { plugin: plugin.name, rows: [...names].flatMap((name) => table.rowOf(name) ?? []) };
+      return { plugin: plugin.name, rows: Int32Array.from([...names].flatMap((name) => table.rowOf(name) ?? [])) };
   }
   return undefined;
 }

@@ -64,7 +64,7 @@ export function countScheduling(registry: MetricsRegistry, state: SchedulerState
   );
   disposables.add(
     registry.gauge('scheduler_cache_size', 'Nodes and pods that the scheduler knows.', () => [
-      [{ type: 'nodes' }, table.rows.length],
+      [{ type: 'nodes' }, table.nodeCount],
       [{ type: 'pods' }, table.placedCount],
       [{ type: 'assumed_pods' }, assumed.size],
     ]),

@@ -33,11 +33,12 @@ export function parseLabelSelector(text: string): Selector {
 
 /** Creates a selector that matches if all requirements are met. */
 export function compileSelector(requirements: readonly LabelRequirement[]): Selector {
+  let text: string | undefined;
   return {
     requirements,
     empty: requirements.length === 0,
     matches: compileMatch(requirements),
-    toString: () => requirements.map(formatRequirement).join(','),
+    toString: () => (text ??= requirements.map(formatRequirement).join(',')),
   };
 }
 

@@ -4,6 +4,7 @@ import type { AffinityTerm } from './affinity-terms.ts';
 import type { HostPort, PlacedPod, PodInfo } from './pod-info.ts';
 import { PodCounters } from './pod-counters.ts';
 import { divide, type Domains, Tally } from './domain-counts.ts';
+import type { Numbers } from './number-pool.ts';
 
 /**
  * The cluster as the scheduler sees it. Each node has a row, and each pod updates it. Each column is a plain array,
@@ -11,8 +12,8 @@ import { divide, type Domains, Tally } from './domain-counts.ts';
  * Kubernetes: scheduler/backend/cache and its snapshot.
  */
 export class NodeTable {
-  /** The rows in use, in the order in which their nodes were added. */
-  readonly rows: number[] = [];
+  private readonly usedRows: number[] = [];
+  private rowNumbers: Numbers | undefined;
   readonly nodes: Node[] = [];
   readonly allocatableCpuMilli: number[] = [];
   readonly allocatableMemoryBytes: number[] = [];
@@ -53,6 +54,15 @@ export class NodeTable {
     this.counters = new PodCounters(() => this.placed.values());
   }
 
+  /** The rows in use, in the order in which their nodes were added. */
+  get rows(): Numbers {
+    return (this.rowNumbers ??= Int32Array.from(this.usedRows));
+  }
+
+  get nodeCount(): number {
+    return this.usedRows.length;
+  }
+
   /** How many pods have a node. */
   get placedCount(): number {
     return this.placed.size;
@@ -78,7 +88,7 @@ export class NodeTable {
     let domains = this.knownDomains.get(key);
     if (domains === undefined) {
       if (this.knownDomains.size >= columnsMax) this.forgetDomains();
-      domains = divide(this.rows, this.nodes.length, valueAt);
+      domains = divide(this.usedRows, this.nodes.length, valueAt);
       this.knownDomains.set(key, domains);
     }
     return domains;
@@ -105,7 +115,8 @@ export class NodeTable {
       this.rowByName.set(node.metadata.name, row);
       if (row < this.names.length) this.names = [...this.names];
       this.names[row] = node.metadata.name;
-      this.rows.push(row);
+      this.usedRows.push(row);
+      this.rowNumbers = undefined;
       this.requestedCpuMilli[row] = this.requestedMemoryBytes[row] = this.requestedEphemeralBytes[row] = 0;
       this.nonZeroCpuMilli[row] = this.nonZeroMemoryBytes[row] = 0;
       this.requestedOther[row] = new Map();
@@ -143,7 +154,8 @@ export class NodeTable {
     const pods = [...(this.pods[row] as Map<string, PodInfo>).values()];
     for (const info of pods) this.removePod(info.key);
     this.rowByName.delete(name);
-    this.rows.splice(this.rows.indexOf(row), 1);
+    this.usedRows.splice(this.usedRows.indexOf(row), 1);
+    this.rowNumbers = undefined;
     this.freeRows.push(row);
     this.forgetDomains();
     for (const [image, column] of this.imageColumns) setImage(column, image, row, undefined);

@@ -18,6 +18,7 @@ const indexesMax = 8;
  */
 export class PodCounters {
   private readonly counters = new Map<string, Counter>();
+  private latest: Counter | undefined;
   /** The placed pods by key and value of a label, so that a new counter does not look at all of them. */
   private readonly indexes = new Map<string, Map<string, Set<PlacedPod>>>();
   private readonly placed: () => Iterable<PlacedPod>;
@@ -38,8 +39,10 @@ export class PodCounters {
       for (const { info, row } of this.candidates(selector)) if (matches(info)) counter.tally.add(row, 1);
       if (this.counters.size === countersMax) this.counters.delete(this.counters.keys().next().value as string);
     }
-    this.counters.delete(key); // moved to the end, so that the map stays in order of last use
-    this.counters.set(key, counter);
+    if (counter !== this.latest) {
+      this.counters.delete(key); // moved to the end, so that the map stays in order of last use
+      this.counters.set(key, (this.latest = counter));
+    }
     return counter.tally;
   }
 

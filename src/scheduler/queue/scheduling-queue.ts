@@ -15,6 +15,8 @@ export interface QueuedPod {
   /** The plugins that rejected nodes in the last attempt. */
   rejectedBy: readonly SchedulerPlugin[];
   state: 'active' | 'backoff' | 'unschedulable' | 'gated' | 'deciding';
+  /** The number of its place in the active or the back-off queue. Its other tickets are invalid. */
+  ticket: number | undefined;
 }
 
 /** What the queue asks and tells its scheduler. */
@@ -32,6 +34,7 @@ export interface QueueOwner {
 interface Ticket {
   readonly queued: QueuedPod;
   readonly sequence: number;
+  readonly priority: number;
   readonly atMs: number;
 }
 
@@ -56,7 +59,6 @@ export class SchedulingQueue implements Disposable {
   private readonly clock: Clock;
   private readonly owner: QueueOwner;
   private readonly pods = new Map<string, QueuedPod>();
-  private readonly tickets = new Map<QueuedPod, Ticket>();
   private readonly unschedulable = new Set<QueuedPod>();
   /** The unschedulable pods by the events that they wait for, so that other events cost nothing. */
   private readonly awaiting = new Map<ClusterEvent, Set<QueuedPod>>();
@@ -92,6 +94,7 @@ export class SchedulingQueue implements Disposable {
       sinceMs: nowMs,
       rejectedBy: noPlugins,
       state: 'gated',
+      ticket: undefined,
     };
     this.delete(info.key);
     this.pods.set(info.key, queued);
@@ -117,7 +120,7 @@ export class SchedulingQueue implements Disposable {
     const queued = this.pods.get(key);
     if (queued === undefined) return;
     this.pods.delete(key);
-    this.tickets.delete(queued);
+    queued.ticket = undefined;
     this.stopWaiting(queued);
   }
 
@@ -126,8 +129,8 @@ export class SchedulingQueue implements Disposable {
     this.carryOutMoves();
     for (let ticket = this.active.pop(); ticket !== undefined; ticket = this.active.pop()) {
       const { queued } = ticket;
-      if (this.tickets.get(queued) !== ticket) continue;
-      this.tickets.delete(queued);
+      if (queued.ticket !== ticket.sequence) continue;
+      queued.ticket = undefined;
       queued.state = 'deciding';
       queued.attempts++;
       return queued;
@@ -168,8 +171,8 @@ export class SchedulingQueue implements Disposable {
   dispose(): void {
     this.backoffTimer?.dispose();
     this.leftoverTimer?.dispose();
+    for (const queued of this.pods.values()) queued.ticket = undefined;
     this.pods.clear();
-    this.tickets.clear();
     this.unschedulable.clear();
     this.awaiting.clear();
   }
@@ -187,7 +190,8 @@ export class SchedulingQueue implements Disposable {
   }
 
   private stopWaiting(queued: QueuedPod): void {
-    if (this.unschedulable.delete(queued)) for (const pods of this.awaiting.values()) pods.delete(queued);
+    if (this.unschedulable.size > 0 && this.unschedulable.delete(queued))
+      for (const pods of this.awaiting.values()) pods.delete(queued);
   }
 
   /** Makes a pod active, now or after its back-off. */
@@ -211,9 +215,8 @@ export class SchedulingQueue implements Disposable {
   }
 
   private newTicket(queued: QueuedPod, atMs: number): Ticket {
-    const ticket = { queued, sequence: this.sequence++, atMs };
-    this.tickets.set(queued, ticket); // this makes older tickets of the pod invalid
-    return ticket;
+    queued.ticket = this.sequence++;
+    return { queued, sequence: queued.ticket, priority: queued.info.priority, atMs };
   }
 
   private planBackoff(): void {
@@ -226,7 +229,7 @@ export class SchedulingQueue implements Disposable {
     const nowMs = this.clock.elapsedMs();
     for (let next = this.backoff.peek(); next !== undefined && next.atMs <= nowMs; next = this.backoff.peek()) {
       this.backoff.pop();
-      if (this.tickets.get(next.queued) === next) this.activate(next.queued, 'BackoffComplete');
+      if (next.queued.ticket === next.sequence) this.activate(next.queued, 'BackoffComplete');
     }
     this.planBackoff();
   }
@@ -244,7 +247,7 @@ const noPlugins: readonly SchedulerPlugin[] = [];
 
 /** True if a comes before b: by priority, then by time. Kubernetes: plugins/queuesort, PrioritySort. */
 function comesFirst(a: Ticket, b: Ticket): boolean {
-  const difference = a.queued.info.priority - b.queued.info.priority;
+  const difference = a.priority - b.priority;
   if (difference !== 0) return difference > 0;
   return a.atMs < b.atMs || (a.atMs === b.atMs && a.sequence < b.sequence);
 }

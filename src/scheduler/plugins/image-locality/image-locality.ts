@@ -24,7 +24,7 @@ export const imageLocality: SchedulerPlugin = {
       let sum = 0;
       // An image counts less if few nodes have it. Otherwise all pods with a new image would go to the same node.
       for (const { bytes, holders } of columns)
-        sum += Math.floor((bytes[rows[index] as number] as number) * (holders / table.rows.length));
+        sum += Math.floor((bytes[rows[index] as number] as number) * (holders / table.nodeCount));
       if (sum <= thresholdBytesMin) continue;
       scores ??= newNumbers(rows.length);
       scores[index] =

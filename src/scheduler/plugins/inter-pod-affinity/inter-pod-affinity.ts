@@ -4,13 +4,7 @@ import type { NodeTable } from '../../cache/node-table.ts';
 import type { Numbers } from '../../cache/number-pool.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
 import type { Tally } from '../../cache/domain-counts.ts';
-import {
-  maxNodeScore,
-  rejection,
-  type Rejection,
-  type Rejections,
-  type SchedulerPlugin,
-} from '../../framework/interface.ts';
+import { maxNodeScore, rejection, type Rejection, type SchedulerPlugin } from '../../framework/interface.ts';
 
 const pluginName = 'InterPodAffinity';
 const existingAntiAffinity = rejection(pluginName, "node(s) didn't satisfy existing pods anti-affinity rules", true);
@@ -81,7 +75,7 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       const rules = rulesOf(info, table);
       if (rules.length === 0) return undefined;
       return (rows, rejections) => {
-        for (const rule of rules) addRejections(rule, rows, rejections);
+        for (let at = 0; at < rows.length; at++) rejections[at] ??= brokenRule(rules, rows[at] as number)?.rejection;
       };
     },
     score({ pod, affinityTerms }, table, rows) {
@@ -93,7 +87,7 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       ];
       return all.length === 0 ? undefined : scoreRows(all, rows);
     },
-    remedy: (info, table, [row = 0]) => remedyFor(rulesOf(info, table).find((rule) => isBroken(rule, row))),
+    remedy: (info, table, [row = 0]) => remedyFor(brokenRule(rulesOf(info, table), row)),
   };
 }
 
@@ -113,13 +107,14 @@ function countAt({ domainOfRow, counts }: Presence, row: number): number {
   return domain < 0 ? -1 : (counts[domain] as number);
 }
 
-function isBroken(rule: Rule, row: number): boolean {
-  const count = countAt(rule, row);
-  return count < rule.countMin || count > rule.countMax;
-}
-
-function addRejections(rule: Rule, rows: Numbers, rejections: Rejections): void {
-  for (let at = 0; at < rows.length; at++) if (isBroken(rule, rows[at] as number)) rejections[at] ??= rule.rejection;
+/** Runs for thousands of nodes for each pod, so its loop uses no iterator. */
+function brokenRule(rules: readonly Rule[], row: number): Rule | undefined {
+  for (let at = 0; at < rules.length; at++) {
+    const rule = rules[at] as Rule;
+    const count = countAt(rule, row);
+    if (count < rule.countMin || count > rule.countMax) return rule;
+  }
+  return undefined;
 }
 
 function remedyFor(broken: Rule | undefined): string {
