@@ -26,6 +26,8 @@ const nameLength = 10;
 export class RequestTraces implements ComputedResource {
   private readonly clock: Clock;
   private readonly notes: (RequestNote | undefined)[] = new Array<RequestNote | undefined>(notesMax).fill(undefined);
+  /** For each note: true if it can simply be dropped. To read an old note again would be slow. */
+  private readonly isPlain = new Array<boolean>(notesMax).fill(true);
   private sequence = 0;
   private readonly olderWrites: RequestNote[] = [];
   private olderCount = 0;
@@ -73,9 +75,11 @@ export class RequestTraces implements ComputedResource {
     note.error = error;
     if (note.isTimed) note.endedMs = this.clock.elapsedMs();
     note.sequence = ++this.sequence;
-    this.strip(note.sequence - notesMax);
-    this.keepIfWrite(this.notes[note.sequence % notesMax]);
-    this.notes[note.sequence % notesMax] = note;
+    const at = note.sequence % notesMax;
+    if (this.isPlain[at] === false) this.leave(this.notes[at] as RequestNote);
+    this.strippedSequence = Math.max(this.strippedSequence, note.sequence - notesMax);
+    this.notes[at] = note;
+    this.isPlain[at] = note.admissions === undefined && error === undefined && !isKeptLonger(note);
     this.detailBytes += detailBytesOf(note);
     while (this.detailBytes > detailBytesMax) this.strip(this.strippedSequence + 1);
     if (this.listeners.size === 0) return;
@@ -107,10 +111,10 @@ export class RequestTraces implements ComputedResource {
     });
   }
 
-  /** Leases and events are written all the time, also while nothing happens. */
-  private keepIfWrite(note: RequestNote | undefined): void {
-    if (note === undefined || note.revision === 0 || note.resource === 'leases' || note.resource === 'events') return;
-    this.olderWrites[this.olderCount++ % olderWritesMax] = note;
+  /** Called when a note leaves the latest ones. */
+  private leave(note: RequestNote): void {
+    this.strip(note.sequence);
+    if (isKeptLonger(note)) this.olderWrites[this.olderCount++ % olderWritesMax] = note;
   }
 
   /** Removes the details of the note with this number. Notes must be stripped in order. */
@@ -155,6 +159,11 @@ export class RequestTraces implements ComputedResource {
         counts.set(user, count + (counts.get(user) ?? 0));
     return counts;
   }
+}
+
+/** True for writes, but not of Leases and Events: these are written all the time, also while nothing happens. */
+function isKeptLonger({ revision, resource }: RequestNote): boolean {
+  return revision !== 0 && resource !== 'leases' && resource !== 'events';
 }
 
 function detailBytesOf({ admissions, objectBytes, error }: RequestNote): number {

@@ -1,8 +1,8 @@
-import { type Disposable, DisposableStore, jsonEqual, toDisposable } from '../../base/index.ts';
+import { type Disposable, DisposableStore, jsonEqual } from '../../base/index.ts';
 import { hasReason, isNodeReady, type Node, type NodeCondition, nodes } from '../../api/index.ts';
 import type { Client, EventRecorder, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
-import { leaseRenewer } from './node-lease.ts';
+import { NodeLease } from './node-lease.ts';
 import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference, withHeartbeats } from './node-status.ts';
 
 /**
@@ -144,6 +144,22 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     agreed = node.status;
     return undefined;
   };
+  const lease = new NodeLease(client, clock, name, onError);
+  let timer: Disposable | undefined;
+  store.add({ dispose: () => timer?.dispose() });
+  /** While it waits for the API server, the status misses its turn. */
+  let syncing: Promise<void> | undefined;
+  const tick = () => {
+    timer = clock.schedule(periodMs, tick);
+    void lease.renew();
+    try {
+      syncing ??= syncStatus()
+        ?.catch(onError)
+        .then(() => void (syncing = undefined));
+    } catch (error) {
+      onError(error);
+    }
+  };
 
   tell('Starting', 'Starting kubelet.');
   const ready = register().then(() => {
@@ -152,9 +168,8 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
       tell(reason, `Node ${name} status is now: ${reason}`);
     tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
     tell('NodeReady', `Node ${name} status is now: NodeReady`);
-    const renewLease = leaseRenewer(client, clock, name);
-    renewLease().catch(onError);
-    store.add(repeat(clock, [renewLease, syncStatus], onError));
+    void lease.renew();
+    timer = clock.schedule(periodMs, tick);
   });
   return {
     ready,
@@ -178,33 +193,6 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     },
     dispose: () => store.dispose(),
   };
-}
-
-/** Runs the jobs once a period, on one timer. A job that still waits for the API server misses its turn. */
-function repeat(
-  clock: Clock,
-  jobs: readonly (() => Promise<void> | undefined)[],
-  onError: (error: unknown) => void,
-): Disposable {
-  const turns = jobs.map((job) => {
-    let running: Promise<void> | undefined;
-    const ended = () => void (running = undefined);
-    const failed = (error: unknown) => {
-      ended();
-      onError(error);
-    };
-    return () => (running ??= job()?.then(ended, failed));
-  });
-  const tick = () => {
-    timer = clock.schedule(periodMs, tick);
-    try {
-      for (const turn of turns) void turn();
-    } catch (error) {
-      onError(error);
-    }
-  };
-  let timer = clock.schedule(periodMs, tick);
-  return toDisposable(() => timer.dispose());
 }
 
 function withoutHeartbeats(status: Node['status']): unknown {

@@ -1,10 +1,29 @@
-import { Heap } from '../../base/index.ts';
+import { type Disposable, Heap } from '../../base/index.ts';
 import type { Clock } from '../world.ts';
 import { sleepOn } from '../sleep.ts';
 
-interface Timer {
+class Timer implements Disposable {
   /** Undefined after it has run or was cancelled. */
-  run: (() => void) | undefined;
+  private run: (() => void) | undefined;
+  private readonly pending: { count: number };
+
+  constructor(run: () => void, pending: { count: number }) {
+    this.run = run;
+    this.pending = pending;
+    pending.count++;
+  }
+
+  /** Takes its function, so that it runs at most once. */
+  take(): (() => void) | undefined {
+    const { run } = this;
+    if (run !== undefined) this.pending.count--;
+    this.run = undefined;
+    return run;
+  }
+
+  dispose(): void {
+    this.take();
+  }
 }
 
 /** The timers that are due at the same time, in the order in which they were set. */
@@ -38,7 +57,7 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
   const byTime = new Map<number, Moment>();
   let now = startMs;
   let jumpedMs = 0;
-  let pendingCount = 0;
+  const pending = { count: 0 };
   let held: Promise<unknown>[] = [];
 
   /** Lets every promise settle that can: the microtask queue is empty when a macrotask runs. */
@@ -51,18 +70,11 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
       await nextTurn();
     }
   };
-  /** Takes a timer's function, so that it runs at most once. */
-  const take = (timer: Timer) => {
-    const { run } = timer;
-    if (run !== undefined) pendingCount--;
-    timer.run = undefined;
-    return run;
-  };
   /** Runs the next timer that is due until limitMs. Returns its moment, or undefined if there is none. */
   const runNext = (limitMs: number): Moment | undefined => {
     for (let moment = moments.peek(); moment !== undefined && moment.dueMs <= limitMs; moment = moments.peek()) {
       if (moment.taken >= moment.turnLength) moment.turnLength = moment.timers.length;
-      const run = take(moment.timers[moment.taken++] as Timer);
+      const run = (moment.timers[moment.taken++] as Timer).take();
       if (moment.taken === moment.timers.length) {
         moments.pop();
         byTime.delete(moment.dueMs);
@@ -91,14 +103,13 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
     elapsedMs: () => now,
     schedule(delayMs, run) {
       const dueMs = now + Math.max(0, delayMs);
-      const timer: Timer = { run };
-      pendingCount++;
+      const timer = new Timer(run, pending);
       if (byTime.get(dueMs)?.timers.push(timer) === undefined) {
         const moment = { dueMs, timers: [timer], taken: 0, turnLength: 0 };
         byTime.set(dueMs, moment);
         moments.push(moment);
       }
-      return { dispose: () => void take(timer) };
+      return timer;
     },
     sleep: (delayMs, signal) => sleepOn(clock, delayMs, signal),
     holdFor: (work) => void held.push(work),
@@ -116,7 +127,7 @@ export function createSimulatedClock(startMs: number): SimulatedClock {
       else now += durationMs;
     },
     get pendingCount() {
-      return pendingCount;
+      return pending.count;
     },
   };
   return clock;
