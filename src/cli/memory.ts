@@ -1,10 +1,13 @@
-import { setFlagsFromString } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 /**
  * Under load Node.js lets the space for young objects grow to 100 MB, and often keeps it. It also lets garbage grow to
  * several times the size of all living objects, and keeps the room for it. Less of both costs little time.
  */
 const busyFlags = '--semi-space-growth-factor=1 --heap-growing-percent=40 --no-optimize-for-size';
+/** Beside a large heap those 100 MB matter little, but without them garbage collection takes almost half of the time. */
+const largeFlags = '--semi-space-growth-factor=2 --heap-growing-percent=40 --no-optimize-for-size';
+const largeHeapBytes = 400 * 1024 * 1024;
 /**
  * Node.js gives free memory back only when a program makes almost no new objects, but a cluster always makes some. With
  * this flag it does so anyway, in small steps.
@@ -25,7 +28,8 @@ export function keepMemorySmall(): void {
   setInterval(() => {
     const { user, system } = process.cpuUsage(before);
     before = process.cpuUsage();
-    setFlagsFromString((user + system) / 1000 < periodMs * quietShareMax ? quietFlags : busyFlags);
+    if ((user + system) / 1000 < periodMs * quietShareMax) setFlagsFromString(quietFlags);
+    else setFlagsFromString(getHeapStatistics().used_heap_size > largeHeapBytes ? largeFlags : busyFlags);
   }, periodMs).unref();
 }
 

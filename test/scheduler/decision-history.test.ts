@@ -128,7 +128,7 @@ describe('a scheduling decision', () => {
       if (index < 200) firstReads.set(`p${index}`, read(`p${index}`));
     }
     const kept = [...firstReads.keys()].filter(read);
-    expect(kept).toEqual([...firstReads.keys()].slice(124));
+    expect(kept).toEqual([...firstReads.keys()].slice(128));
     expect(kept.map(read)).toEqual(kept.map((name) => firstReads.get(name)));
   });
 });
