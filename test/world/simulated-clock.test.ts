@@ -1,7 +1,15 @@
+import { getEventListeners } from 'node:events';
 import { describe, expect, it } from 'vitest';
 import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
 
 describe('A simulated clock', () => {
+  it('leaves no listener on the signal of a sleep that has ended', async () => {
+    const { clock } = createSimulatedWorld(1);
+    const { signal } = new AbortController();
+    await Promise.all([clock.sleep(10, signal), clock.advance(10)]);
+    expect(getEventListeners(signal, 'abort')).toEqual([]);
+  });
+
   it('runs timers of the same time in order, and lets promises and held work settle between them', async () => {
     const { clock } = createSimulatedWorld(1);
     const seen: string[] = [];
