@@ -123,6 +123,23 @@ it("copies while a container's own file can't be carried out, and loses no file"
   expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
 });
 
+it("never takes back a file that the container changes meanwhile and that can't be carried out", async () => {
+  const busy = path.join(lab.home, 'busy');
+  mkdirSync(busy);
+  symlinkSync(lab.home, path.join(busy, 'key'));
+  const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
+  await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
+  await docker.send('POST /containers/busy/start');
+  const from = async () => (await docker.send('GET /containers/busy/archive?path=/s/key')).status;
+  await expect.poll(from, patient).toBe(200);
+  const large = await tarOf({ large: 'x'.repeat(4_000_000) });
+  for (let round = 0; round < 5; round++)
+    expect([(await docker.send('PUT /containers/busy/archive?path=/s', large)).status, await from()]).toEqual([
+      200, 200,
+    ]);
+  await docker.send('DELETE /containers/busy?force=1');
+});
+
 it('keeps the rights of a moved file, and a folder that is moved into itself', async () => {
   const project = path.join(lab.home, 'project');
   mkdirSync(path.join(project, 'd'), { recursive: true });

@@ -13,7 +13,7 @@ const mountsMax = 32;
 export type MountSpec = CreateRequest['HostConfig']['Mounts'][number];
 
 /** A mount of a running container. */
-export interface OpenMount extends Mount, KeptTree, Partial<Pick<BoundFolder, 'beginCopy'>> {
+export interface OpenMount extends Mount, KeptTree, Partial<Pick<BoundFolder, 'saveCopy'>> {
   readonly volume: Volume;
   readonly isBind: boolean;
   readonly source: string;

@@ -17,6 +17,7 @@ import {
   parseSignal,
   RuntimeError,
   type SignalName,
+  type FileSystemNode,
   toMountPoint,
 } from '../../../containers/index.ts';
 import { shortId } from '../../api-values.ts';
@@ -173,16 +174,16 @@ export class DockerContainer {
   readonly exec = async (command: readonly string[], io: ExecStreams): Promise<number> =>
     this.engine.runtime.runtime.exec(this.runningTask.id, command, io);
 
-  /** Works on the container's files as root, also while it does not run. */
-  withFiles<T>(work: (files: FileSystem) => Promise<T>): Promise<T> {
+  /** Works on the container's files as root, also while it does not run. `work` adds what it writes to `copied`. */
+  withFiles<T>(work: (files: FileSystem, copied: Set<FileSystemNode>) => Promise<T>): Promise<T> {
     return this.inTurn(async () => {
       const { layer, mounts } = this.open ?? (await this.openFiles());
       const points = mounts.map((mount) => [mount.containerPath, toMountPoint(mount, () => mount.volume, 0)] as const);
       void this.task?.system.files; // until these are made, programs read the image's own files
-      const saves = await Promise.all(mounts.map((mount) => mount.beginCopy?.() ?? mount.save));
-      const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()));
+      const copied = new Set<FileSystemNode>();
+      const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()), copied);
       await layer.save();
-      for (const saved of await Promise.allSettled(saves.map((save) => save())))
+      for (const saved of await Promise.allSettled(mounts.map((mount) => mount.saveCopy?.(copied) ?? mount.save())))
         if (saved.status === 'rejected') throw saved.reason;
       return result;
     });

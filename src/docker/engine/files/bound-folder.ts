@@ -15,14 +15,14 @@ import type { KeptTree } from './kept-tree.ts';
 
 export interface BoundFolder extends KeptTree {
   /**
-   * Call it before `docker cp`, and call its result afterwards instead of `save`. That rejects with 409 if files of this
-   * copy can't be written to the user's folder. They are then taken back, so that they don't fail every later save.
+   * Like `save`, after `docker cp`. Rejects with 409 only if files of this copy can't be written to the user's folder.
+   * They are then taken back, so that they don't fail every later save.
    */
-  beginCopy(): Promise<() => Promise<void>>;
+  saveCopy(copied: ReadonlySet<FileSystemNode>): Promise<void>;
 }
 
-/** The paths that a save could not write, each with the version of its file. */
-type Failures = Map<string, { readonly inside: string; readonly error: unknown }>;
+/** The paths that a save could not write, each with its file. */
+type Failures = Map<string, { readonly node: FileSystemNode; readonly error: unknown }>;
 
 /**
  * A folder of the user as a volume: `docker run -v ./site:/site`. `save` carries changes both ways. If both sides have
@@ -90,10 +90,11 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         .write(path, node.kind === 'file' ? fileBytes(node) : undefined, known?.outside, modes.get(node))
         .then(
           (outside) => agreed.set(path, { outside, inside, node }),
-          (error: unknown) => failures.set(path, { inside, error }),
+          (error: unknown) => failures.set(path, { node, error }),
         );
     }
-    for (const { error } of failures.values()) throw error; // nothing is removed: it may be the only copy of a file that was moved
+    const [failure] = failures.values();
+    if (failure !== undefined) throw failure.error; // nothing is removed: it may be the only copy of a file that was moved
     await remove(() => true);
   };
   const carry = (failures: Failures) => carryIn().finally(() => carryOut(failures));
@@ -105,8 +106,8 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     });
     return failures;
   };
-  const endCopy = async (before: Failures) => {
-    const refused = [...(await tryToCarry())].filter(([path, { inside }]) => before.get(path)?.inside !== inside);
+  const saveCopy = async (copied: ReadonlySet<FileSystemNode>) => {
+    const refused = [...(await tryToCarry())].filter(([, { node }]) => copied.has(node));
     const [first] = refused;
     if (first === undefined) return;
     for (const [path] of refused) await removeAll(files, `/${path}`, pause);
@@ -120,10 +121,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   return {
     volume,
     save: () => inTurn(() => carry(new Map())),
-    async beginCopy() {
-      const before = await inTurn(tryToCarry);
-      return () => inTurn(() => endCopy(before));
-    },
+    saveCopy: (copied) => inTurn(() => saveCopy(copied)),
   };
 }
 

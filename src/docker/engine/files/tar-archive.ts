@@ -7,9 +7,10 @@ import {
   baseName,
   createFileNode,
   createFolderNode,
+  fileBytes,
   FileError,
   type FileSystem,
-  fileBytes,
+  type FileSystemNode,
   folderName,
   joinPath,
   resolvePath,
@@ -66,13 +67,22 @@ export async function* writeTar(entries: Iterable<TreeEntry>, pause: Pause): Asy
   yield concatBytes(parts);
 }
 
-/** Unpacks a tar archive, also a compressed one, into a folder. A layer can delete files too. Throws DockerError. */
+/**
+ * Unpacks a tar archive, also a compressed one, into a folder. A layer can delete files too. `copied` gets the files
+ * that it writes and the folders that it makes. Throws DockerError.
+ */
 export async function readTar(
   chunks: Chunks,
   files: FileSystem,
   pause: Pause,
-  { folder = '/', isLayer = false } = {},
+  { folder = '/', isLayer = false, copied }: { folder?: string; isLayer?: boolean; copied?: Set<FileSystemNode> } = {},
 ): Promise<void> {
+  const put = async (path: string, node: FileSystemNode, bytes?: AsyncIterable<Uint8Array>) => {
+    const before = copied && files.find(path, false)?.node;
+    await putNode(files, path, node, pause, bytes);
+    const after = copied && files.find(path, false)?.node;
+    if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
+  };
   const archive = extract();
   pipeline(unzipped(chunks, pause), archive as unknown as NodeJS.WritableStream).catch(() => undefined); // ends the loop
   try {
@@ -88,11 +98,10 @@ export async function readTar(
           await removeAll(files, joinPath(parent, gone), pause);
       } else if (type === 'file') {
         const node = { ...createFileNode(undefined), ...facts, lengthBytes: size };
-        await putNode(files, path, node, pause, entry as AsyncIterable<Uint8Array>);
-      } else if (type === 'directory') await putNode(files, path, { ...createFolderNode(undefined), ...facts }, pause);
-      else if (type === 'symlink')
-        await putNode(files, path, { kind: 'link', target: linkname ?? '', ...facts }, pause);
-      else if (type === 'link') await putNode(files, path, files.get(inside(linkname ?? ''), false).node, pause);
+        await put(path, node, entry as AsyncIterable<Uint8Array>);
+      } else if (type === 'directory') await put(path, { ...createFolderNode(undefined), ...facts });
+      else if (type === 'symlink') await put(path, { kind: 'link', target: linkname ?? '', ...facts });
+      else if (type === 'link') await put(path, files.get(inside(linkname ?? ''), false).node);
       entry.resume();
     }
   } catch (error) {

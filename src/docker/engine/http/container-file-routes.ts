@@ -47,11 +47,11 @@ export const containerFileRoutes: Routes = {
     const container = containers.get(name);
     container.touch(call.folders);
     await container.changed('extract-to-dir');
-    await container.withFiles((files) => {
+    await container.withFiles((files, copied) => {
       describePath(files, call, name);
       const { node, path: folder } = files.get(resolvePath('/', call.text('path')));
       if (node.kind !== 'folder') refuse(400, 'extraction point is not a directory');
-      return readTar(call.chunks, files, around.pause, { folder });
+      return readTar(call.chunks, files, around.pause, { folder, copied });
     });
     call.send(200);
   },
