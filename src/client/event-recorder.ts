@@ -46,7 +46,8 @@ export function objectReference<T extends KubernetesObject>(
   fieldPath?: string,
 ): ObjectReference {
   const { namespace, name, uid, resourceVersion } = object.metadata;
-  const [{ kind }, apiVersion] = [ref, apiVersionOf(ref)];
+  const { kind } = ref;
+  const apiVersion = apiVersionOf(ref);
   // Literals are much faster here than spreads of optional parts.
   if (namespace === undefined) return { kind, name, uid, apiVersion, resourceVersion, ...(fieldPath && { fieldPath }) };
   if (fieldPath === undefined) return { kind, namespace, name, uid, apiVersion, resourceVersion };

@@ -92,9 +92,9 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     withoutNodes: (work) => machines.whileOff(work),
     async onRestored(revision) {
       moments.noteRestore(revision);
-      await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
       await installStorage(labClient); // the restored state may be older than the add-ons
       await finishSetup();
+      await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
     },
   });
   const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {

@@ -57,8 +57,8 @@ export class WatchHub {
 
   publish(change: Change): void {
     if (this.watchers.isEmpty) return;
-    if (this.isDelivering) this.queue.push(change);
-    else this.inOrder(() => this.deliver(change));
+    this.queue.push(change);
+    this.inOrder();
   }
 
   close(error: StoreError): void {
@@ -66,11 +66,11 @@ export class WatchHub {
   }
 
   /** If a listener writes, its change is sent after all watchers have seen the one before. */
-  private inOrder(first: () => void): void {
-    if (this.isDelivering) return first();
+  private inOrder(first?: () => void): void {
+    if (this.isDelivering) return first?.();
     this.isDelivering = true;
     try {
-      first();
+      first?.();
       for (let next = this.queue.shift(); next !== undefined; next = this.queue.shift()) this.deliver(next);
     } finally {
       this.isDelivering = false;

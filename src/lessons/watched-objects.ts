@@ -29,7 +29,7 @@ export class WatchedObjects implements Disposable {
   /** Objects without a namespace count as objects of every namespace. */
   list(kind: LessonKind, namespace: string): readonly KubernetesObject[] {
     const all = this.informers.get(kindKey(kind))?.lister.list() ?? [];
-    return [...all].filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
+    return all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
   }
 
   dispose(): void {

@@ -127,13 +127,12 @@ function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
   return undefined;
 }
 
-const nodesToFindMin = 100;
-
 /** After how many fitting nodes the search stops. Kubernetes: numFeasibleNodesToFind, percentageOfNodesToScore 0. */
 export function feasibleNodesToFind(nodeCount: number): number {
-  if (nodeCount < nodesToFindMin) return nodeCount;
+  const least = 100;
+  if (nodeCount < least) return nodeCount;
   const percentage = Math.max(5, 50 - Math.floor(nodeCount / 125));
-  return Math.max(nodesToFindMin, Math.floor((nodeCount * percentage) / 100));
+  return Math.max(least, Math.floor((nodeCount * percentage) / 100));
 }
 
 function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Numbers): readonly PluginScores[] {
@@ -154,13 +153,14 @@ export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numb
   return totals;
 }
 
+/** Chance decides among so many equal nodes. The search begins at another node each time, so all get their turn. */
+const equalsMax = 100;
+
 /** Returns the index of the highest total. Picks at random among equal ones. */
 function pickBest(totals: Numbers, random: Random): number {
   let best = 0;
   let highest = -1;
   let equals = 0;
-  // In a large cluster, chance decides only among the first few: the search begins at another node each time.
-  const equalsMax = totals.length > nodesToFindMin ? 8 : nodesToFindMin;
   for (let index = 0; index < totals.length; index++) {
     const total = totals[index] as number;
     if (total > highest) {

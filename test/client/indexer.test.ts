@@ -19,7 +19,7 @@ it('an indexer answers like a plain map of its objects, after any changes', () =
       indexer.addIndex('first', ({ metadata }) => metadata.finalizers?.[0]);
       const model = new Map<string, KubernetesObject>();
       for (const [uid, metadata] of steps.entries()) {
-        const object = { metadata: { ...metadata, uid: String(uid) } } as KubernetesObject;
+        const object = { metadata: { ...metadata, uid: String(uid) } } as unknown as KubernetesObject;
         const key = keyOf(object);
         expect(metadata.finalizers ? indexer.set(object) : indexer.delete(key)).toBe(model.get(key));
         if (metadata.finalizers) model.set(key, object);

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createBytePipe, encodeText } from '../../src/base/index.ts';
 import type { Lease, Node, Pod } from '../../src/api/index.ts';
+import { createClient, createEventRecorder, type Transport } from '../../src/client/index.ts';
+import { startNodeManager } from '../../src/kubelet/node/node-manager.ts';
 import { Harness } from './harness.ts';
 
 const writes = (lab: Harness, resource: string) =>
@@ -100,6 +102,47 @@ describe('A node', () => {
     expect([writes(lab, 'nodes').length, lab.node()?.status?.conditions?.map((condition) => condition.status)]).toEqual(
       [3, ['False', 'False', 'False', 'True']],
     );
+  });
+
+  it('reports facts that change while a write of its status is on the way', async () => {
+    const lab = new Harness();
+    const transport: Transport = {
+      watch: (request, sink) => lab.api.watch(request, sink),
+      request: (request) => lab.world.clock.sleep(20).then(() => lab.api.request(request)),
+    };
+    const { clock } = lab.world;
+    const settings = {
+      name: 'node-1',
+      internalIp: '172.18.0.2',
+      podCidr: '10.244.1.0/24',
+      cpu: 4,
+      memoryBytes: 2 ** 33,
+    };
+    let volumesInUse: string[] = [];
+    const manager = startNodeManager({
+      client: createClient(transport),
+      clock,
+      recorder: createEventRecorder({ client: createClient(transport), clock, component: 'kubelet' }),
+      facts: () => ({
+        settings,
+        machineId: 'm',
+        bootId: 'b',
+        runtimeVersion: '1',
+        images: [],
+        pressures: [],
+        volumesInUse,
+      }),
+      onError: () => undefined,
+    });
+    await lab.advance(15_000);
+    for (const last of [[], ['a', 'b']]) {
+      for (volumesInUse of [['a'], last]) {
+        manager.reportSoon();
+        await lab.advance(5);
+      }
+      await lab.advance(20_000);
+      expect(lab.node()?.status?.volumesInUse ?? []).toEqual(last);
+    }
   });
 
   it('watches its Node instead of reading it every 10 s', async () => {

@@ -2,7 +2,7 @@ import { nodes, type Node, type Taint, taintNotReady, taintUnreachable } from '.
 import type { ControllerContext } from '../shared/context.ts';
 import { unlessGone } from '../../client/index.ts';
 import { isSameTaint, swapTaints } from '../shared/taints.ts';
-import { readyCondition } from './heartbeat-grace-period.ts';
+import { readyCondition } from './node-health.ts';
 import { evictionRate, ZoneLimiter, nodesByZone, type ZoneState, zoneState } from './zones.ts';
 import { count } from '../shared/metrics.ts';
 

@@ -10,7 +10,7 @@ import {
   taintUnschedulable,
 } from '../../api/index.ts';
 import { isSameTaint } from '../shared/taints.ts';
-import { readyCondition } from './heartbeat-grace-period.ts';
+import { readyCondition } from './node-health.ts';
 
 /** Condition, status, and the NoSchedule taint that they cause. Kubernetes: nodeConditionToTaintKeyStatusMap. */
 const conditionTaints: readonly (readonly [condition: string, status: string, taint: string])[] = [

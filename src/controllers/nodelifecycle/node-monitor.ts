@@ -7,7 +7,7 @@ import { byNode, podsWithNodeIndex } from '../shared/pods.ts';
 import { swapTaints } from '../shared/taints.ts';
 import { NoExecuteTainter } from './no-execute-taints.ts';
 import { noScheduleTaints } from './no-schedule-taints.ts';
-import { NodeHealth, readyCondition, unknownConditions } from './heartbeat-grace-period.ts';
+import { NodeHealth, readyCondition, unknownConditions } from './node-health.ts';
 import { keepSeries, observe } from '../shared/metrics.ts';
 import { countZones } from './metrics.ts';
 import { nodesByZone } from './zones.ts';

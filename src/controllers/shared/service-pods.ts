@@ -92,7 +92,7 @@ export function watchServicePods(
     }),
   );
   /** An index by one label of the selector saves a look at all other pods of the namespace. */
-  const candidatesOf = ({ metadata, spec }: Service): Iterable<Pod> => {
+  const candidatesOf = ({ metadata, spec }: Service): readonly Pod[] => {
     const [key, value = ''] = Object.entries(spec.selector ?? {})[0] ?? [];
     if (key === undefined || (indexedKeys.size === indexesMax && !indexedKeys.has(key)))
       return podInformer.lister.listNamespace(metadata.namespace ?? '');
@@ -108,7 +108,7 @@ export function watchServicePods(
       const names = !all && known?.service === service ? known.names : undefined;
       const candidates =
         names === undefined
-          ? [...candidatesOf(service)]
+          ? candidatesOf(service)
           : [...names].flatMap((name) => podInformer.lister.get(namespace, name) ?? []);
       const selector = selectorOfMap(service.spec.selector);
       return {

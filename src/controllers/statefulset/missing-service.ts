@@ -30,8 +30,13 @@ export function warnOfMissingServices(context: ControllerContext): Disposable {
 
   function look(set: StatefulSet): void {
     const { uid, namespace, deletionTimestamp } = set.metadata;
-    const { serviceName } = set.spec;
-    if (!serviceName || deletionTimestamp !== undefined || serviceInformer.lister.get(namespace, serviceName))
+    const { serviceName, replicas } = set.spec;
+    if (
+      !serviceName ||
+      replicas === 0 ||
+      deletionTimestamp !== undefined ||
+      serviceInformer.lister.get(namespace, serviceName)
+    )
       return forget(uid);
     if (warnings.has(uid)) return;
     const warn = () => recorder.event(objectReference(statefulSets, set), 'Warning', 'MissingService', messageFor(set));

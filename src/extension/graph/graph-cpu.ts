@@ -37,7 +37,7 @@ async function readCpu(session: ClusterSession | undefined): Promise<CpuUse> {
   const namespace = session.other?.namespace;
   const pods = session.objects.informer(resourceRefs.Pod);
   await pods.waitForSync();
-  if (!isWhole(session, resourceRefs.Pod, namespace) || pods.lister.list().length > podsMax) return {};
+  if (!isWhole(session, resourceRefs.Pod, namespace) || pods.lister.size > podsMax) return {};
   const { items } = await session.client.resource(served).list(namespace === undefined ? {} : { namespace });
   return toCpuUse(items.slice(0, podsMax) as PodMetrics[]);
 }

@@ -47,7 +47,12 @@ export function createHealthView(sources: HealthSources): HealthView {
     list: (kind, namespace) => {
       const lister = known(kind);
       if (!isWhole(kind, namespace)) return undefined;
-      return namespace === undefined ? lister?.list() : lister?.listNamespace(namespace);
+      // Many rules only ask whether a kind is known, so the list is made when it is read.
+      return (
+        lister && {
+          [Symbol.iterator]: () => (namespace === undefined ? lister.list() : lister.listNamespace(namespace)).values(),
+        }
+      );
     },
     get: (kind, namespace, name) => known(kind)?.get(namespace, name),
     *podGroups(namespace): Iterable<PodGroup> {

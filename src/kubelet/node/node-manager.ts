@@ -46,9 +46,10 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   let node: Node | undefined;
   let reportedMs = 0;
   let isDeleted = false;
-  /** The last status that was found to agree with the facts. */
-  let agreed: Node['status'];
-  let hasNewFacts = false;
+  /** Grows when the facts may have changed. */
+  let factsVersion = 0;
+  /** The last status that was found to agree with the facts, and with which version of them. */
+  let agreed: { readonly status: Node['status']; readonly factsVersion: number } | undefined;
   let extraReport: Disposable | undefined;
   store.add({ dispose: () => extraReport?.dispose() });
   /** While it is open, it keeps `node` up to date. */
@@ -88,24 +89,25 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     if (jsonEqual(labels, existing.metadata.labels)) return existing;
     return nodeClient.update({ ...existing, metadata: { ...existing.metadata, labels } });
   };
-  const isAgreed = ({ status }: Node) => !hasNewFacts && status !== undefined && status === agreed;
-  const statusOf = (known: Node) => {
-    if (agreed !== undefined && isAgreed(known)) return withHeartbeats(agreed, clock.nowMs());
-    hasNewFacts = false;
-    agreed = undefined;
-    return buildNodeStatus(facts(), known.status, clock.nowMs());
+  const isAgreed = ({ status }: Node) => agreed?.factsVersion === factsVersion && agreed.status === status;
+  const statusOf = (known: Node) =>
+    known.status !== undefined && isAgreed(known)
+      ? withHeartbeats(known.status, clock.nowMs())
+      : buildNodeStatus(facts(), known.status, clock.nowMs());
+  const update = async (known: Node) => {
+    const sent = { status: statusOf(known), factsVersion };
+    node = await nodeClient.updateStatus({ ...known, status: sent.status });
+    agreed = jsonEqual(node.status, sent.status) ? { ...sent, status: node.status } : undefined;
   };
   const writeStatus = async () => {
     if (node === undefined) return;
     try {
-      node = await nodeClient.updateStatus({ ...node, status: statusOf(node) });
+      await update(node);
     } catch (error) {
       endWatch(); // it may have missed something
       if (!hasReason(error, 'Conflict')) throw error;
-      node = await nodeClient.get({ name });
-      node = await nodeClient.updateStatus({ ...node, status: statusOf(node) });
+      await update((node = await nodeClient.get({ name })));
     }
-    agreed = node.status;
     reportedMs = clock.elapsedMs();
   };
   /** Reads the Node and follows it from then on. Returns false if it was deleted. */
@@ -141,7 +143,7 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     if (clock.elapsedMs() - reportedMs >= reportPeriodMs) return writeStatus();
     if (isAgreed(node)) return undefined;
     if (!jsonEqual(withoutHeartbeats(statusOf(node)), withoutHeartbeats(node.status))) return writeStatus();
-    agreed = node.status;
+    agreed = { status: node.status, factsVersion };
     return undefined;
   };
   const lease = new NodeLease(client, clock, name, onError);
@@ -177,10 +179,10 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
       return node;
     },
     noteChange() {
-      hasNewFacts = true;
+      factsVersion++;
     },
     reportSoon() {
-      hasNewFacts = true;
+      factsVersion++;
       if (node === undefined || store.isDisposed) return;
       extraReport ??= clock.schedule(0, async () => {
         extraReport = undefined;

@@ -86,7 +86,7 @@ export class VolumeCache {
 
   /** The volumes that name the claim, and the free ones of its class. */
   offersFor(claim: PersistentVolumeClaim): readonly PersistentVolume[] {
-    const offers = volumeOfferKeysFor(claim).flatMap((key) => [...(this.listers?.volumes.byIndex(byOffer, key) ?? [])]);
+    const offers = volumeOfferKeysFor(claim).flatMap((key) => this.listers?.volumes.byIndex(byOffer, key) ?? []);
     return offers.map((one) => this.newest(one));
   }
 
@@ -99,7 +99,7 @@ export class VolumeCache {
   }
 
   /** The pods that name a claim, with a node or without. */
-  usersOf({ metadata }: Pick<PersistentVolumeClaim, 'metadata'>): Iterable<Pod> {
+  usersOf({ metadata }: Pick<PersistentVolumeClaim, 'metadata'>): readonly Pod[] {
     return this.listers?.pods.byIndex(byClaim, keyOf(metadata.namespace, metadata.name)) ?? [];
   }
 

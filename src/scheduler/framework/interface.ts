@@ -131,5 +131,6 @@ export function passesChangedNode(
   if (node === undefined) return true;
   const row = table.rowOf(node.metadata.name);
   const filter = this.prepareFilter?.(info, table);
-  return row !== undefined && typeof filter !== 'object' && (filter && rejectionOn(filter, row)) === undefined;
+  if (row === undefined) return false;
+  return typeof filter === 'function' ? rejectionOn(filter, row) === undefined : filter === undefined;
 }

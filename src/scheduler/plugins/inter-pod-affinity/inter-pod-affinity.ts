@@ -24,7 +24,7 @@ interface Presence {
 interface Rule extends Presence {
   /** The answer for a node on which the term is broken. */
   readonly rejection: Rejection;
-  /** How many such pods a node's domain may have. -1: the node may be in no domain. */
+  /** How many such pods a node's domain may have. A node without a domain counts as -1. */
   readonly countMin: number;
   readonly countMax: number;
 }

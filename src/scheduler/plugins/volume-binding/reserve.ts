@@ -53,7 +53,7 @@ export function reserveVolumes(pod: Pod, node: Node, cache: VolumeCache): Reserv
 /** Throws if the plan can't come true any more. Kubernetes: checkBindings. */
 function areBound(pod: Pod, node: Node, bindings: VolumePlan['bindings'], cache: VolumeCache): boolean {
   return bindings.every(({ claim: { metadata }, volume: chosen }) => {
-    if (![...cache.usersOf({ metadata })].some((user) => user.metadata.uid === pod.metadata.uid))
+    if (!cache.usersOf({ metadata }).some((user) => user.metadata.uid === pod.metadata.uid))
       throw new Error(`pod does not exist any more: pod "${pod.metadata.name}" not found`);
     const claim = cache.claim(pod, metadata.name);
     if (claim === undefined)

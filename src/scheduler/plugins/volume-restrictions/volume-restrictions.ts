@@ -22,7 +22,7 @@ export function createVolumeRestrictions(cache: VolumeCache): SchedulerPlugin {
       const single = cache.claimsOf(pod).filter(({ spec }) => spec.accessModes?.includes('ReadWriteOncePod'));
       const hasDisks = pod.spec.volumes?.some((volume) => diskOf(volume) !== undefined) === true;
       if (single.length === 0 && !hasDisks) return undefined;
-      const rivals = single.flatMap((claim) => [...cache.usersOf(claim)].map(objectKey)).filter((user) => user !== key);
+      const rivals = single.flatMap((claim) => cache.usersOf(claim).map(objectKey)).filter((user) => user !== key);
       const isTaken = (theirs: Volume) => pod.spec.volumes?.some((mine) => conflict(mine, theirs));
       return eachRow((row) => {
         if (hasDisks && [...(table.pods[row]?.values() ?? [])].some((other) => other.pod.spec.volumes?.some(isTaken)))
