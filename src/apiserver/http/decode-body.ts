@@ -5,6 +5,7 @@ import {
   isNode,
   isPair,
   isScalar,
+  Lexer,
   LineCounter,
   parseDocument,
   type Tags,
@@ -149,7 +150,7 @@ function parseYamlText(bytes: Buffer, text: string): Decoded {
   checkDepth(bytes);
   try {
     const lineCounter = new LineCounter();
-    const document = parseDocument(text, { ...yamlOptions, lineCounter });
+    const document = parseLimited(text, lineCounter);
     const [mistake] = document.errors;
     if (mistake !== undefined) {
       const { line, col } = lineCounter.linePos(mistake.pos[0]);
@@ -164,6 +165,24 @@ function parseYamlText(bytes: Buffer, text: string): Decoded {
     };
   } catch (error) {
     throw error instanceof RangeError ? new Error('yaml: exceeded max depth') : error;
+  }
+}
+
+/** About 25,000 lines. The library needs up to a second for so many tokens, and nothing else runs meanwhile. */
+const yamlTokensMax = 200_000;
+
+function parseLimited(text: string, lineCounter: LineCounter): Document.Parsed {
+  let count = 0;
+  if (text.length * 2 > yamlTokensMax)
+    for (const _token of new Lexer().lex(text))
+      if (++count > yamlTokensMax) throw new Error(`yaml: more than ${yamlTokensMax} tokens; send it as JSON`);
+  // The library makes an Error for each mistake. Their stacks would take most of the time.
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  try {
+    return parseDocument(text, { ...yamlOptions, lineCounter });
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
   }
 }
 

@@ -5,6 +5,7 @@ import {
   newInvalidError,
   type ObjectMeta,
   type ResourceDefinition,
+  type StatusError,
 } from '../../api/index.ts';
 import type { Call } from '../call.ts';
 import { newConflict, newNotFound, newPreconditionFailed, optimisticLockText } from '../errors.ts';
@@ -50,6 +51,8 @@ export function updateObject(
   const existing = cache.objects.get(call.namespace, name);
   if (existing === undefined) {
     if (!definition.strategy.allowCreateOnUpdate || call.subresource !== undefined) throw newNotFound(definition, name);
+    const { uid } = body.metadata;
+    if (uid) throw newWrongUid(call, name, cache.keyOf(call.namespace, name), uid, '');
     return createNamed(deps, call, body, name);
   }
   return guaranteedUpdate(deps, call, name, existing, () => body, rules);
@@ -157,9 +160,7 @@ function checkPreconditions(call: Call, key: string, wanted: ObjectMeta, old: Ku
   const { definition } = call.endpoint;
   const { name, uid, resourceVersion } = old.metadata;
   const given = wanted as Partial<ObjectMeta>;
-  if (given.uid !== undefined && given.uid !== '' && given.uid !== uid) {
-    throw newPreconditionFailed(definition, name, key, `UID in precondition: ${given.uid}, UID in object meta: ${uid}`);
-  }
+  if (given.uid !== undefined && given.uid !== '' && given.uid !== uid) throw newWrongUid(call, name, key, given.uid, uid);
   if (given.resourceVersion === undefined || given.resourceVersion === '') {
     if (definition.strategy.allowUnconditionalUpdate) return;
     throw newInvalidError(definition.group, definition.resource, name, [
@@ -167,6 +168,10 @@ function checkPreconditions(call: Call, key: string, wanted: ObjectMeta, old: Ku
     ]);
   }
   if (given.resourceVersion !== resourceVersion) throw newConflict(definition, name, optimisticLockText);
+}
+
+function newWrongUid({ definition }: Call, name: string, key: string, given: string, stored: string): StatusError {
+  return newPreconditionFailed(definition, name, key, `UID in precondition: ${given}, UID in object meta: ${stored}`);
 }
 
 /** The writer's metadata. Fields that only the server sets keep their old values. Kubernetes: rest.BeforeUpdate. */

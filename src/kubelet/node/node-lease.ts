@@ -1,5 +1,5 @@
 import { formatMicroTime, hasReason, type Lease, leases, nodes } from '../../api/index.ts';
-import type { Client, ResourceClient } from '../../client/index.ts';
+import { type Client, type ResourceClient, unlessGone } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 
 /** Four times the period of its renewals. */
@@ -56,8 +56,8 @@ export class NodeLease {
   private async recover(error: unknown, renewTime: string): Promise<Lease | undefined> {
     if (hasReason(error, 'NotFound')) return undefined; // the Lease was deleted with its Node, or the next call creates it
     if (!hasReason(error, 'AlreadyExists', 'Conflict')) throw error;
-    const existing = await this.resource.get({ namespace, name: this.name });
-    return this.resource.update({ ...existing, spec: { ...existing.spec, ...this.specAt(renewTime) } });
+    const existing = await unlessGone(this.resource.get({ namespace, name: this.name }));
+    return existing && this.resource.update({ ...existing, spec: { ...existing.spec, ...this.specAt(renewTime) } });
   }
 
   private specAt(renewTime: string): Lease['spec'] {

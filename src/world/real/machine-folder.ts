@@ -45,7 +45,7 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
     read: (relative) => readFile(path.join(root, relative)),
     async write(relative, bytes, known, wanted) {
       const { file, mode = wanted } = await placeOf(relative, known);
-      const unfinished = `${file}.${process.pid}.drydock`;
+      const unfinished = path.join(path.dirname(file), `${path.basename(file).slice(0, 50)}.${process.pid}.drydock`);
       if (bytes === undefined) await mkdir(file, { mode });
       else
         await writeFile(unfinished, bytes, { mode, flag: 'wx' })

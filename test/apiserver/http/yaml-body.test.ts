@@ -57,6 +57,10 @@ it('reports the first of many mistakes in a long line quickly', async () => {
   expect(computedMs() - beforeMs).toBeLessThan(3000);
 });
 
+it.each([',', 'a,', '\n'])('refuses a body of too many tokens before it parses them: %j', async (part) => {
+  expect((await create(`x: [${part.repeat(1_000_000)}]`)).text).toContain('more than 200000 tokens; send it as JSON');
+});
+
 it('follows aliases and merges, and reports no key twice for them', async () => {
   const answer = await create('metadata: {name: &n merged, labels: &l {a: b, c: *n}}\ndata: {<<: *l, a: d}\n');
   expect([answer.json()['data'], answer.headers['warning']]).toEqual([{ a: 'd', c: 'merged' }, undefined]);

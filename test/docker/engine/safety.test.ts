@@ -140,6 +140,15 @@ it("never takes back a file that the container changes meanwhile and that can't 
   await docker.send('DELETE /containers/busy?force=1');
 });
 
+it('copies a file with a very long name into a mounted folder', async () => {
+  const [folder, name] = [path.join(lab.home, 'long'), 'n'.repeat(250)];
+  mkdirSync(folder);
+  await docker.send('POST /containers/create?name=long', shell('true', `${folder}:/s`));
+  await docker.send('PUT /containers/long/archive?path=/s', await tarOf({ [name]: 'text' }));
+  expect(readdirSync(folder)).toEqual([name]);
+  await docker.send('DELETE /containers/long?force=1');
+});
+
 it('keeps the rights of a moved file, and a folder that is moved into itself', async () => {
   const project = path.join(lab.home, 'project');
   mkdirSync(path.join(project, 'd'), { recursive: true });
