@@ -30,6 +30,7 @@ import { programs } from './programs/programs.ts';
 import { commandLine, execCommand, startMain, stopMain, waitsForTrust } from './run-command.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
 import { connectToPort, openSandbox, pauseProcesses, type Sandbox } from './sandbox.ts';
+import { resolvePath } from './files/path.ts';
 
 const sharedUser = createSharing<User>();
 
@@ -136,7 +137,7 @@ export class Runtime implements RuntimeService {
       mountPaths:
         config.layer !== undefined || image.image.isPushed === true
           ? ['']
-          : config.mounts.map((mount) => mount.containerPath),
+          : config.mounts.map((mount) => resolvePath('/', mount.containerPath)),
       makeFiles: (self) =>
         containerFiles(self, sandbox, config, {
           machine: this.spec.machine,

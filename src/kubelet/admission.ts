@@ -1,4 +1,4 @@
-import type { ContainerPort, Pod } from '../api/index.ts';
+import { type ContainerPort, type Node, type Pod, podCondition, requiredNodeAffinity } from '../api/index.ts';
 import { podRequests } from './pod/requests.ts';
 import { sysctlsOf } from './pod/security-context.ts';
 
@@ -43,6 +43,19 @@ export function admitHostPorts(pod: Pod, others: Iterable<{ readonly pod: Pod }>
   if (!wanted.some((one) => taken.some((other) => isSamePort(one, other)))) return undefined;
   const message = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports";
   return { reason: 'NodePorts', message };
+}
+
+/**
+ * Refuses a pod for another system, and one that names this node but not its labels. A scheduler has checked the labels
+ * already, and may know newer ones. Kubernetes: predicateAdmitHandler.
+ */
+export function admitOnNode(pod: Pod, node: Node | undefined): Rejection | undefined {
+  if ((pod.spec.os?.name ?? 'linux') !== 'linux')
+    return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
+  if (node === undefined || podCondition(pod, 'PodScheduled')?.status === 'True') return undefined;
+  if (requiredNodeAffinity(pod)?.(node) !== false) return undefined;
+  const message = "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector";
+  return { reason: 'NodeAffinity', message };
 }
 
 /** The settings of the kernel that can't disturb other pods. Kubernetes: kubelet/sysctl, SafeSysctlAllowlist. */

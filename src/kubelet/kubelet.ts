@@ -1,5 +1,5 @@
 import { type Disposable, DisposableStore } from '../base/index.ts';
-import { configMaps, nodes, pods, secrets, services } from '../api/index.ts';
+import { configMaps, type Node, nodes, pods, secrets, services } from '../api/index.ts';
 import {
   type ClusterDialer,
   createClient,
@@ -135,7 +135,8 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     serviceVariables: createServiceEnvironment(factory.informer(services)),
   };
   const current = (namespace: string | undefined, name: string) => podInformer.lister.get(namespace, name);
-  const manager = createPodManager({ node: context, allocation, eviction, statusManager, current, onError });
+  const ownNode = (): Node | undefined => nodeManager.node;
+  const manager = createPodManager({ node: context, allocation, eviction, statusManager, current, ownNode, onError });
   const { drivers } = manager;
   store.add(
     podInformer.addEventHandler({

@@ -1,8 +1,8 @@
 import type { Disposable } from '../base/index.ts';
-import type { Pod } from '../api/index.ts';
+import type { Node, Pod } from '../api/index.ts';
 import { objectKey, type PodName } from '../client/index.ts';
 import type { ContainerEvent } from '../containers/index.ts';
-import { admitSysctls } from './admission.ts';
+import { admitOnNode, admitSysctls } from './admission.ts';
 import type { Allocation } from './allocation.ts';
 import type { EvictionManager } from './eviction/eviction-manager.ts';
 import { refuseUnderPressure } from './eviction/thresholds-and-ranking.ts';
@@ -21,6 +21,8 @@ interface Sources {
   readonly statusManager: StatusManager;
   /** The pod that has this name now. */
   readonly current: (namespace: string | undefined, name: string) => Pod | undefined;
+  /** The Node object of this kubelet, once it is registered. */
+  readonly ownNode: () => Node | undefined;
   readonly onError: (error: unknown) => void;
 }
 
@@ -59,7 +61,10 @@ export function createPodManager(sources: Sources) {
     const isNew = pod.status?.startTime === undefined;
     const rejection =
       isNew && pod.metadata.deletionTimestamp === undefined
-        ? (refuseUnderPressure(pod, eviction.reported) ?? admitSysctls(pod) ?? allocation.rejectionOf(pod))
+        ? (refuseUnderPressure(pod, eviction.reported) ??
+          admitSysctls(pod) ??
+          admitOnNode(pod, sources.ownNode()) ??
+          allocation.rejectionOf(pod))
         : undefined;
     if (rejection !== undefined && !isSecondLook) return addAgainLater(pod);
     const driver = new PodDriver(pod, context);

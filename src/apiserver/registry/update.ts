@@ -160,7 +160,8 @@ function checkPreconditions(call: Call, key: string, wanted: ObjectMeta, old: Ku
   const { definition } = call.endpoint;
   const { name, uid, resourceVersion } = old.metadata;
   const given = wanted as Partial<ObjectMeta>;
-  if (given.uid !== undefined && given.uid !== '' && given.uid !== uid) throw newWrongUid(call, name, key, given.uid, uid);
+  if (given.uid !== undefined && given.uid !== '' && given.uid !== uid)
+    throw newWrongUid(call, name, key, given.uid, uid);
   if (given.resourceVersion === undefined || given.resourceVersion === '') {
     if (definition.strategy.allowUnconditionalUpdate) return;
     throw newInvalidError(definition.group, definition.resource, name, [
