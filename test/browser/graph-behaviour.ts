@@ -21,7 +21,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await page.keyboard.press('ArrowRight');
   assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, no contact$/);
   await page.keyboard.press('ArrowUp');
-  assert.match(await focused(), /^node-2: 5 pods, CPU 25%, Memory 0%, no sign of life for \d+ s$/);
+  assert.match(await focused(), /^node-2: 5 pods, CPU 25%, Memory 0%, \d+ s of silence$/);
 
   // A menu belongs to the thing that it breaks. The extension knows what is in it.
   await page.keyboard.press('b');

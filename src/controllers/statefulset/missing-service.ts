@@ -54,6 +54,6 @@ function messageFor(set: StatefulSet): string {
   const { serviceName } = set.spec;
   return (
     `Service "${serviceName}" of spec.serviceName does not exist, so the pods have no DNS names such as ${name}-${ordinalRange(set).start}.${serviceName}. ` +
-    `Create a headless Service (clusterIP: None) named "${serviceName}" in namespace "${namespace}" that selects these pods.`
+    `Create a headless Service (clusterIP: None) named "${serviceName}" in namespace "${namespace}" that selects these pods. Only Drydock gives this warning.`
   );
 }
