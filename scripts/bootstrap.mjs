@@ -1,6 +1,6 @@
 // Runs scripts/<name>.ts with the Node.js version from package.json. Installs missing packages first. This is plain
 // JavaScript without dependencies, because it must run with any Node.js ≥ 20 before anything is installed.
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -36,11 +36,12 @@ if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== lockHash) {
 
 const pinned = path.join(root, 'node_modules', 'node', 'bin', windows ? 'node.exe' : 'node');
 const node = existsSync(pinned) ? pinned : process.execPath;
-const child = spawn(
-  node,
-  ['--disable-warning=ExperimentalWarning', path.join(root, 'scripts', `${name}.ts`), ...args],
-  { cwd: root, stdio: 'inherit' },
-);
+const options = { cwd: root, stdio: 'inherit' };
+const argumentsOf = (script) => ['--disable-warning=ExperimentalWarning', path.join(root, 'scripts', `${script}.ts`)];
+// Some scripts import src/api/generated, which a new clone does not have.
+if (name !== 'generate-schema' && !existsSync(path.join(root, 'src', 'api', 'generated', 'structure.ts')))
+  spawnSync(node, argumentsOf('generate-schema'), options);
+const child = spawn(node, [...argumentsOf(name), ...args], options);
 // The child gets Ctrl-C by itself, from the same terminal. Signals that only this process gets are passed on.
 process.on('SIGINT', () => undefined);
 process.on('SIGTERM', () => child.kill('SIGTERM'));
