@@ -222,7 +222,7 @@ function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly Scheduling
 
 function noteFree(table: NodeTable, rows: Numbers, to: Int32Array, start: number): void {
   const { freeCpuMilli, freeMemoryBytes } = table;
-  for (let index = 0, at = start; index < rows.length; index++) {
+  for (let index = 0, at = start, end = rows.length; index < end; index++) {
     const row = rows[index] as number;
     to[at++] = freeCpuMilli[row] as number;
     to[at++] = mebibytesOf(freeMemoryBytes[row] as number);

@@ -91,15 +91,17 @@ function findFeasible(
   const rows = only?.rows ?? table.rows;
   const wanted = feasibleNodesToFind(rows.length);
   const passed = newNumbers(wanted);
-  const refused = newNumbers(rows.length);
+  if (refusedRows.length < rows.length) refusedRows = new Int32Array(2 * rows.length);
+  const refused = refusedRows;
   let count = 0;
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
     const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
-    for (let index = 0; index < some.length; index++) answers[index] = undefined;
+    const { length } = some;
+    for (let index = 0; index < length; index++) answers[index] = undefined;
     check(some, answers);
     let index = 0;
-    for (; index < some.length && count < wanted; index++) {
+    for (; index < length && count < wanted; index++) {
       const answer = answers[index];
       if (answer === undefined) passed[count++] = some[index] as number;
       else refused[rejections.push(answer) - 1] = some[index] as number;
@@ -114,8 +116,9 @@ function findFeasible(
 const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
-/** One list serves all pods: the answers do not outlive a search. */
+/** These serve all pods: the answers do not outlive a search, nor the rows a decision. */
 const answers: Rejections = [];
+let refusedRows = new Int32Array(0);
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
@@ -147,27 +150,31 @@ function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Num
 
 /** Adds up the weighted scores of each row that passed. The caller gives `totals`, with a zero for each row. */
 export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numbers {
+  const { length } = totals;
   for (const { weight, scores } of all)
-    for (let index = 0; index < totals.length; index++)
+    for (let index = 0; index < length; index++)
       totals[index] = (totals[index] as number) + weight * (scores[index] as number);
   return totals;
 }
 
-/** Chance decides among so many equal nodes. The search begins at another node each time, so all get their turn. */
-const equalsMax = 100;
+/** Up to so many nodes, each equal one gets a draw. Among more, that would take too long. */
+const drawsMax = 100;
 
-/** Returns the index of the highest total. Picks at random among equal ones. */
+/** Returns the index of the highest total. Picks at random among equal ones, or begins at a random index. */
 function pickBest(totals: Numbers, random: Random): number {
+  const { length } = totals;
+  const draws = length <= drawsMax;
   let best = 0;
   let highest = -1;
   let equals = 0;
-  for (let index = 0; index < totals.length; index++) {
+  for (let left = length, index = draws ? 0 : Math.floor(random.next() * length); left > 0; left--) {
     const total = totals[index] as number;
     if (total > highest) {
       best = index;
       highest = total;
       equals = 1;
-    } else if (total === highest && equals < equalsMax && random.next() * ++equals < 1) best = index;
+    } else if (draws && total === highest && random.next() * ++equals < 1) best = index;
+    if (++index === length) index = 0;
   }
   return best;
 }

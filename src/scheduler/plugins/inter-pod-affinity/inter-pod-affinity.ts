@@ -75,7 +75,8 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       const rules = rulesOf(info, table);
       if (rules.length === 0) return undefined;
       return (rows, rejections) => {
-        for (let at = 0; at < rows.length; at++) rejections[at] ??= brokenRule(rules, rows[at] as number)?.rejection;
+        for (let at = 0, end = rows.length; at < end; at++)
+          rejections[at] ??= brokenRule(rules, rows[at] as number)?.rejection;
       };
     },
     score({ pod, affinityTerms }, table, rows) {

@@ -10,7 +10,7 @@ export const nodeResourcesBalancedAllocation: SchedulerPlugin = {
     if (cpuMilli === 0 && memoryBytes === 0) return undefined; // a pod without requests does not change the balance
     const { requestedCpuMilli, allocatableCpuMilli, requestedMemoryBytes, allocatableMemoryBytes } = table;
     const scores = newNumbers(rows.length);
-    for (let index = 0; index < rows.length; index++) {
+    for (let index = 0, end = rows.length; index < end; index++) {
       const row = rows[index] as number;
       const cpuHad = allocatableCpuMilli[row] as number;
       const memoryHad = allocatableMemoryBytes[row] as number;

@@ -31,7 +31,7 @@ function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
     const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
     const { freePods, freeCpuMilli, freeMemoryBytes } = table;
     const isPlain = ephemeralBytes === 0 && other === undefined;
-    for (let at = 0; at < rows.length; at++) {
+    for (let at = 0, end = rows.length; at < end; at++) {
       const row = rows[at] as number;
       // A quick check first, because most nodes fit.
       const fits =
@@ -108,7 +108,7 @@ function amountText(name: string, amount: number): string {
 function scoreRows(info: PodInfo, table: NodeTable, rows: Numbers, packs: boolean): Numbers {
   const { nonZeroCpuMilli, nonZeroMemoryBytes, allocatableCpuMilli, allocatableMemoryBytes } = table;
   const scores = newNumbers(rows.length);
-  for (let index = 0; index < rows.length; index++) {
+  for (let index = 0, end = rows.length; index < end; index++) {
     const row = rows[index] as number;
     const cpu = allocatableCpuMilli[row] as number;
     const memory = allocatableMemoryBytes[row] as number;

@@ -35,7 +35,7 @@ export function spreadScores(
 }
 
 function addCounts(sums: Float64Array, rows: Numbers, ofRow: Numbers, counts: Numbers, weight: number, base: number) {
-  for (let index = 0; index < rows.length; index++) {
+  for (let index = 0, end = rows.length; index < end; index++) {
     const domain = ofRow[rows[index] as number] as number;
     if (domain >= 0) sums[index] = (sums[index] as number) + ((counts[domain] as number) * weight + base);
   }
