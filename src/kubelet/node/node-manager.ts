@@ -1,6 +1,6 @@
 import { type Disposable, DisposableStore, jsonEqual } from '../../base/index.ts';
 import { hasReason, isNodeReady, type Node, type NodeCondition, nodes } from '../../api/index.ts';
-import type { Client, EventRecorder, WatchSink } from '../../client/index.ts';
+import type { Client, EventRecorder, ResourceClient, WatchSink } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
 import { NodeLease } from './node-lease.ts';
 import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference, withHeartbeats } from './node-status.ts';
@@ -68,7 +68,7 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
           node = await nodeClient.create(newNode(facts(), clock.nowMs()));
         } catch (error) {
           if (!hasReason(error, 'AlreadyExists')) throw error;
-          node = await adopt(await nodeClient.get({ name }));
+          node = await adopt(nodeClient, await nodeClient.get({ name }), facts());
         }
         const bootId = node.status?.nodeInfo?.bootID;
         const isRebooted = bootId !== undefined && bootId !== '' && bootId !== facts().bootId;
@@ -82,12 +82,6 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
         await clock.sleep(delayMs, stopped.signal);
       }
     }
-  };
-  /** Adds this kubelet's labels to a Node that already exists. Its taints and pod CIDR stay: others set them. */
-  const adopt = async (existing: Node): Promise<Node> => {
-    const labels = { ...existing.metadata.labels, ...nodeLabels(facts().settings) };
-    if (jsonEqual(labels, existing.metadata.labels)) return existing;
-    return nodeClient.update({ ...existing, metadata: { ...existing.metadata, labels } });
   };
   const isAgreed = ({ status }: Node) => agreed?.factsVersion === factsVersion && agreed.status === status;
   const statusOf = (known: Node) =>
@@ -195,6 +189,13 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     },
     dispose: () => store.dispose(),
   };
+}
+
+/** Adds this kubelet's labels to a Node that already exists. Its taints and pod CIDR stay: others set them. */
+async function adopt(nodeClient: ResourceClient<Node>, existing: Node, { settings }: NodeFacts): Promise<Node> {
+  const labels = { ...existing.metadata.labels, ...nodeLabels(settings) };
+  if (jsonEqual(labels, existing.metadata.labels)) return existing;
+  return nodeClient.update({ ...existing, metadata: { ...existing.metadata, labels } });
 }
 
 function withoutHeartbeats(status: Node['status']): unknown {

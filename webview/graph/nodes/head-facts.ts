@@ -66,8 +66,7 @@ export function silentMs(node: string, census: Census): number | undefined {
 /** What is wrong with a node, the worst first. */
 function troubleOf({ name, state }: NodeItem, census: Census, isLost: boolean): string {
   const silent = silentMs(name, census);
-  if (isLost)
-    return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
+  if (isLost) return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
   return state === 'notReady' ? translate('not ready') : '';
