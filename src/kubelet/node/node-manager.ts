@@ -42,7 +42,6 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   const nodeClient = client.resource(nodes);
   const { name } = facts().settings;
   const stopped = new AbortController();
-  store.add({ dispose: () => stopped.abort() });
   let node: Node | undefined;
   let reportedMs = 0;
   let isDeleted = false;
@@ -51,14 +50,15 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   /** The last status that was found to agree with the facts, and with which version of them. */
   let agreed: { readonly status: Node['status']; readonly factsVersion: number } | undefined;
   let extraReport: Disposable | undefined;
-  store.add({ dispose: () => extraReport?.dispose() });
+  let timer: Disposable | undefined;
   /** While it is open, it keeps `node` up to date. */
   let watch: Disposable | undefined;
   const endWatch = () => {
     watch?.dispose();
     watch = undefined;
   };
-  store.add({ dispose: endWatch });
+  for (const dispose of [() => stopped.abort(), () => extraReport?.dispose(), () => timer?.dispose(), endWatch])
+    store.add({ dispose });
 
   const tell = (reason: string, message: string) => recorder.event(nodeReference(name), 'Normal', reason, message);
   const register = async () => {
@@ -141,8 +141,6 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     return undefined;
   };
   const lease = new NodeLease(client, clock, name, onError);
-  let timer: Disposable | undefined;
-  store.add({ dispose: () => timer?.dispose() });
   /** While it waits for the API server, the status misses its turn. */
   let syncing: Promise<void> | undefined;
   const tick = () => {
@@ -160,10 +158,7 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
   tell('Starting', 'Starting kubelet.');
   const ready = register().then(() => {
     if (store.isDisposed) return;
-    for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
-      tell(reason, `Node ${name} status is now: ${reason}`);
-    tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
-    tell('NodeReady', `Node ${name} status is now: NodeReady`);
+    tellOfReadiness(tell, name);
     void lease.renew();
     timer = clock.schedule(periodMs, tick);
   });
@@ -189,6 +184,13 @@ export function startNodeManager({ client, clock, recorder, facts, onError }: No
     },
     dispose: () => store.dispose(),
   };
+}
+
+function tellOfReadiness(tell: (reason: string, message: string) => void, name: string): void {
+  for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
+    tell(reason, `Node ${name} status is now: ${reason}`);
+  tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
+  tell('NodeReady', `Node ${name} status is now: NodeReady`);
 }
 
 /** Adds this kubelet's labels to a Node that already exists. Its taints and pod CIDR stay: others set them. */
