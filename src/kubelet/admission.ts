@@ -46,8 +46,8 @@ export function admitHostPorts(pod: Pod, others: Iterable<{ readonly pod: Pod }>
 }
 
 /**
- * Refuses a pod for another system, and one that names this node but not its labels. A scheduler has checked the labels
- * already, and may know newer ones. Kubernetes: predicateAdmitHandler.
+ * Refuses a pod that is not for Linux, or whose node selector or affinity does not match the node. Skips the second
+ * check if a scheduler has placed the pod: it may know newer labels. Kubernetes: predicateAdmitHandler.
  */
 export function admitOnNode(pod: Pod, node: Node | undefined): Rejection | undefined {
   if ((pod.spec.os?.name ?? 'linux') !== 'linux')

@@ -116,7 +116,7 @@ function findFeasible(
 const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
-/** These serve all pods: the answers do not outlive a search, nor the rows a decision. */
+/** All pods use these two lists. Each search overwrites them. */
 const answers: Rejections = [];
 let refusedRows = new Int32Array(0);
 
@@ -157,10 +157,13 @@ export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numb
   return totals;
 }
 
-/** Up to so many nodes, each equal one gets a draw. Among more, that would take too long. */
+/** With more nodes than this, a random number for each equal node takes too long. */
 const drawsMax = 100;
 
-/** Returns the index of the highest total. Picks at random among equal ones, or begins at a random index. */
+/**
+ * Returns the index of the highest total. Picks at random among equal ones. With many nodes, it begins at a
+ * random index and takes the first.
+ */
 function pickBest(totals: Numbers, random: Random): number {
   const { length } = totals;
   const draws = length <= drawsMax;

@@ -26,7 +26,7 @@ const nameLength = 10;
 export class RequestTraces implements ComputedResource {
   private readonly clock: Clock;
   private readonly notes: (RequestNote | undefined)[] = new Array<RequestNote | undefined>(notesMax).fill(undefined);
-  /** For each note: true if it can simply be dropped. To read an old note again would be slow. */
+  /** For each note: true if it has no details and is not kept longer. Reading the old note itself is slow. */
   private readonly isPlain = new Array<boolean>(notesMax).fill(true);
   private sequence = 0;
   private readonly olderWrites: RequestNote[] = [];
