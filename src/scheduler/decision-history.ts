@@ -76,10 +76,7 @@ export class Decisions {
   ): void {
     const { feasible, diagnosis, scores } = evidence;
     const numbersAt = this.take((3 + scores.length) * feasible.length + 3 * diagnosis.rows.length);
-    let at = this.write(diagnosis.rows, this.write(feasible, numbersAt % numbersMax));
-    for (const each of scores) at = this.write(each.scores, at);
-    noteFree(table, feasible, this.ring, at);
-    noteFree(table, diagnosis.rows, this.ring, at + 2 * feasible.length);
+    copyNumbers(table, evidence, this.ring, numbersAt % numbersMax);
     const { namespace = '', name, uid = '' } = info.pod.metadata;
     const { requests } = info;
     const nodeNames = table.names;
@@ -124,12 +121,6 @@ export class Decisions {
     return this.ringEnd - count;
   }
 
-  /** Copies numbers into the ring, and returns the index after them. */
-  private write(numbers: Numbers, at: number): number {
-    this.ring.set(numbers, at);
-    return at + numbers.length;
-  }
-
   /** Forgets the oldest decisions, if newer ones have overwritten their numbers or will soon. So it runs rarely. */
   private forgetReplaced(): void {
     for (const [key, { numbersAt }] of this.kept) {
@@ -172,7 +163,7 @@ export class Decisions {
         resourceVersion: String(attempts),
         creationTimestamp: formatTime(atMs),
       },
-      spec: { podUID: uid, requests: amounts(requests.cpuMilli, mebibytesOf(requests.memoryBytes)) },
+      spec: { podUID: uid, requests: amounts(requests.cpuMilli, Math.floor(requests.memoryBytes / 2 ** 20)) },
       status: {
         ...(row === undefined ? { message } : { nodeName: nameOf(row) }),
         attempts,
@@ -220,16 +211,20 @@ function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly Scheduling
   });
 }
 
-function noteFree(table: NodeTable, rows: Numbers, to: Int32Array, start: number): void {
+/** Writes the rows and their scores into the ring, and then the free room of each row. */
+function copyNumbers(table: NodeTable, { feasible, diagnosis, scores }: Evidence, ring: Int32Array, start: number) {
   const { freeCpuMilli, freeMemoryBytes } = table;
-  for (let index = 0, at = start, end = rows.length; index < end; index++) {
-    const row = rows[index] as number;
-    to[at++] = freeCpuMilli[row] as number;
-    to[at++] = mebibytesOf(freeMemoryBytes[row] as number);
+  let at = start;
+  for (const numbers of [feasible, diagnosis.rows, ...scores.map((each) => each.scores)]) {
+    ring.set(numbers, at);
+    at += numbers.length;
+  }
+  for (let index = start, end = start + feasible.length + diagnosis.rows.length; index < end; index++) {
+    const row = ring[index] as number;
+    ring[at++] = freeCpuMilli[row] as number;
+    ring[at++] = Math.floor((freeMemoryBytes[row] as number) / 2 ** 20);
   }
 }
-
-const mebibytesOf = (bytes: number): number => Math.floor(bytes * 2 ** -20);
 
 function amounts(cpuMilli: number, mebibytes: number): { readonly cpu: string; readonly memory: string } {
   return { cpu: canonicalQuantity(`${cpuMilli}m`), memory: canonicalQuantity(`${mebibytes}Mi`) };

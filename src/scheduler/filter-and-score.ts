@@ -91,34 +91,48 @@ function findFeasible(
   const rows = only?.rows ?? table.rows;
   const wanted = feasibleNodesToFind(rows.length);
   const passed = newNumbers(wanted);
-  if (refusedRows.length < rows.length) refusedRows = new Int32Array(2 * rows.length);
-  const refused = refusedRows;
+  if (refusedRows.length < rows.length) {
+    refusedRows = new Int32Array(2 * rows.length);
+    answers = Array.from(refusedRows, () => undefined);
+  }
   let count = 0;
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
     const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
-    const { length } = some;
-    for (let index = 0; index < length; index++) answers[index] = undefined;
     check(some, answers);
-    let index = 0;
-    for (; index < length && count < wanted; index++) {
-      const answer = answers[index];
-      if (answer === undefined) passed[count++] = some[index] as number;
-      else refused[rejections.push(answer) - 1] = some[index] as number;
-    }
+    const before = rejections.length;
+    const index = sortOut(some, passed.subarray(count), rejections);
+    count += index - (rejections.length - before);
     left -= index;
     at = (at + index) % rows.length;
   }
   if (nodeCount > 0 && only === undefined) state.nextStart = at;
-  return found(passed.subarray(0, count), refused.subarray(0, rejections.length), only && { plugin: only.plugin });
+  return found(passed.subarray(0, count), refusedRows.subarray(0, rejections.length), only && { plugin: only.plugin });
 }
 
 const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
 /** All pods use these two lists. Each search overwrites them. */
-const answers: Rejections = [];
+let answers: Rejections = [];
 let refusedRows = new Int32Array(0);
+
+/**
+ * Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many rows it has
+ * used. It clears the answers for the next call.
+ */
+function sortOut(rows: Numbers, passed: Int32Array, rejections: Rejection[]): number {
+  const wanted = passed.length;
+  let count = 0;
+  let index = 0;
+  for (const end = rows.length; index < end && count < wanted; index++) {
+    const answer = answers[index];
+    if (answer === undefined) passed[count++] = rows[index] as number;
+    else refusedRows[rejections.push(answer) - 1] = rows[index] as number;
+  }
+  if (count < rows.length) answers.fill(undefined, 0, rows.length);
+  return index;
+}
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
@@ -170,14 +184,14 @@ function pickBest(totals: Numbers, random: Random): number {
   let best = 0;
   let highest = -1;
   let equals = 0;
-  for (let left = length, index = draws ? 0 : Math.floor(random.next() * length); left > 0; left--) {
+  for (let index = 0; index < length; index++) {
     const total = totals[index] as number;
     if (total > highest) {
       best = index;
       highest = total;
       equals = 1;
     } else if (draws && total === highest && random.next() * ++equals < 1) best = index;
-    if (++index === length) index = 0;
   }
-  return best;
+  const next = draws ? -1 : totals.indexOf(highest, Math.floor(random.next() * length));
+  return next === -1 ? best : next;
 }

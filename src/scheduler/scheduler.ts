@@ -182,7 +182,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
   async function bind(queued: QueuedPod, row: number, startedMs: number): Promise<void> {
     const { info } = queued;
     const { namespace = '', name, uid } = info.pod.metadata;
-    const nodeName = table.node(row).metadata.name;
+    const nodeName = table.names[row] as string;
     const reserved: (readonly [plugin: string, Reservation])[] = [];
     for (const { plugin } of profileOf(info)) {
       const reservation = plugin.reserve?.(info, table, row);

@@ -4,6 +4,7 @@ import type { AffinityTerm } from './affinity-terms.ts';
 import type { HostPort, PlacedPod, PodInfo } from './pod-info.ts';
 import { PodCounters } from './pod-counters.ts';
 import { divide, type Domains, Tally } from './domain-counts.ts';
+import { LoadScores } from './load-scores.ts';
 import type { Numbers } from './number-pool.ts';
 
 /**
@@ -35,6 +36,7 @@ export class NodeTable {
   /** The different affinity terms of the placed pods, and where the pods with each term are. By the term's key. */
   readonly terms = new Map<string, { readonly term: AffinityTerm; readonly owners: Tally }>();
   readonly counters: PodCounters;
+  readonly loadScores = new LoadScores();
   /** How many nodes have taints, and how many are cordoned. At 0 the plugins can skip their checks. */
   taintedCount = 0;
   unschedulableCount = 0;
@@ -204,10 +206,10 @@ export class NodeTable {
 
   /** Replaces a pod by a newer version that needs the same room. */
   replacePod(placed: PlacedPod, pod: Pod, selectorsMayDiffer: boolean): void {
-    if (selectorsMayDiffer) this.counters.change(placed, -1);
-    placed.info = { ...placed.info, pod };
-    this.pods[placed.row]?.set(placed.info.key, placed.info);
-    if (selectorsMayDiffer) this.counters.change(placed, 1);
+    const old = placed.info;
+    placed.info = { ...old, pod };
+    this.pods[placed.row]?.set(old.key, placed.info);
+    if (selectorsMayDiffer) this.counters.recount(placed, old);
   }
 
   /** The row of a pod. Returns undefined if the pod is not on a known node. */
@@ -237,6 +239,7 @@ export class NodeTable {
   }
 
   private countFree(row: number): void {
+    this.loadScores.forget(row);
     this.freeCpuMilli[row] = (this.allocatableCpuMilli[row] as number) - (this.requestedCpuMilli[row] as number);
     this.freeMemoryBytes[row] =
       (this.allocatableMemoryBytes[row] as number) - (this.requestedMemoryBytes[row] as number);

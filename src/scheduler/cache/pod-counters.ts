@@ -1,3 +1,4 @@
+import { addToSet, removeFromSet } from '../../base/index.ts';
 import type { Selector } from '../../api/index.ts';
 import type { PlacedPod, PodInfo } from './pod-info.ts';
 import { Tally } from './domain-counts.ts';
@@ -49,7 +50,18 @@ export class PodCounters {
   /** Counts a pod that has come (1) or gone (-1). */
   change(placed: PlacedPod, by: 1 | -1): void {
     for (const { matches, tally } of this.counters.values()) if (matches(placed.info)) tally.add(placed.row, by);
-    for (const [key, index] of this.indexes) changeIndex(index, key, placed, by);
+    for (const [key, index] of this.indexes) changeIndex(index, labelOf(placed.info, key), placed, by);
+  }
+
+  /** Counts a placed pod anew, because its labels differ from those of `old`, or it has begun to terminate. */
+  recount(placed: PlacedPod, old: PodInfo): void {
+    for (const { matches, tally } of this.counters.values())
+      if (matches(old) !== matches(placed.info)) tally.add(placed.row, matches(old) ? -1 : 1);
+    for (const [key, index] of this.indexes) {
+      if (labelOf(old, key) === labelOf(placed.info, key)) continue;
+      changeIndex(index, labelOf(old, key), placed, -1);
+      changeIndex(index, labelOf(placed.info, key), placed, 1);
+    }
   }
 
   /** Forgets all counters, because the meaning of their conditions has changed. */
@@ -64,17 +76,14 @@ export class PodCounters {
     if (index === undefined) {
       if (this.indexes.size === indexesMax) return this.placed();
       this.indexes.set(needed.key, (index = new Map()));
-      for (const placed of this.placed()) changeIndex(index, needed.key, placed, 1);
+      for (const placed of this.placed()) changeIndex(index, labelOf(placed.info, needed.key), placed, 1);
     }
     return [...new Set(needed.values)].flatMap((value) => [...(index.get(value) ?? [])]);
   }
 }
 
-function changeIndex(index: Map<string, Set<PlacedPod>>, key: string, placed: PlacedPod, by: 1 | -1): void {
-  const value = placed.info.pod.metadata.labels?.[key];
-  if (value === undefined) return;
-  const pods = index.get(value);
-  if (pods === undefined) index.set(value, new Set([placed]));
-  else if (by === 1) pods.add(placed);
-  else if (pods.delete(placed) && pods.size === 0) index.delete(value);
+const labelOf = ({ pod }: PodInfo, key: string) => pod.metadata.labels?.[key];
+
+function changeIndex(index: Map<string, Set<PlacedPod>>, value: string | undefined, placed: PlacedPod, by: 1 | -1) {
+  if (value !== undefined) (by === 1 ? addToSet : removeFromSet)(index, value, placed);
 }

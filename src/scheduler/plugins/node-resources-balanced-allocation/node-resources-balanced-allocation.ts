@@ -1,4 +1,3 @@
-import { newNumbers } from '../../cache/number-pool.ts';
 import { maxNodeScore, type SchedulerPlugin } from '../../framework/interface.ts';
 
 /** Prefers nodes that use similar shares of CPU and memory. Kubernetes: plugins/noderesources, BalancedAllocation. */
@@ -8,19 +7,15 @@ export const nodeResourcesBalancedAllocation: SchedulerPlugin = {
   score(info, table, rows) {
     const { cpuMilli, memoryBytes } = info.requests;
     if (cpuMilli === 0 && memoryBytes === 0) return undefined; // a pod without requests does not change the balance
-    const { requestedCpuMilli, allocatableCpuMilli, requestedMemoryBytes, allocatableMemoryBytes } = table;
-    const scores = newNumbers(rows.length);
-    for (let index = 0, end = rows.length; index < end; index++) {
-      const row = rows[index] as number;
-      const cpuHad = allocatableCpuMilli[row] as number;
-      const memoryHad = allocatableMemoryBytes[row] as number;
-      const cpu = share((requestedCpuMilli[row] as number) + cpuMilli, cpuHad);
-      const memory = share((requestedMemoryBytes[row] as number) + memoryBytes, memoryHad);
+    return table.loadScores.get(`balance ${cpuMilli} ${memoryBytes}`, rows, (row) => {
+      const cpuHad = table.allocatableCpuMilli[row] as number;
+      const memoryHad = table.allocatableMemoryBytes[row] as number;
+      const cpu = share((table.requestedCpuMilli[row] as number) + cpuMilli, cpuHad);
+      const memory = share((table.requestedMemoryBytes[row] as number) + memoryBytes, memoryHad);
       // The standard deviation of two values is half their difference. A resource that the node lacks is left out.
       const deviation = cpuHad === 0 || memoryHad === 0 ? 0 : Math.abs(cpu - memory) / 2;
-      scores[index] = ((1 - deviation) * maxNodeScore) | 0;
-    }
-    return scores;
+      return ((1 - deviation) * maxNodeScore) | 0;
+    });
   },
 };
 

@@ -1,6 +1,6 @@
 import { canonicalQuantity, type ScoringStrategy } from '../../../api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
-import { newNumbers, type Numbers } from '../../cache/number-pool.ts';
+import type { Numbers } from '../../cache/number-pool.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
 import {
   maxNodeScore,
@@ -106,18 +106,14 @@ function amountText(name: string, amount: number): string {
 
 /** The mean of the scores for CPU and memory. A resource that the node does not have is left out. */
 function scoreRows(info: PodInfo, table: NodeTable, rows: Numbers, packs: boolean): Numbers {
-  const { nonZeroCpuMilli, nonZeroMemoryBytes, allocatableCpuMilli, allocatableMemoryBytes } = table;
-  const scores = newNumbers(rows.length);
-  for (let index = 0, end = rows.length; index < end; index++) {
-    const row = rows[index] as number;
-    const cpu = allocatableCpuMilli[row] as number;
-    const memory = allocatableMemoryBytes[row] as number;
+  return table.loadScores.get(`fit ${packs} ${info.nonZeroCpuMilli} ${info.nonZeroMemoryBytes}`, rows, (row) => {
+    const cpu = table.allocatableCpuMilli[row] as number;
+    const memory = table.allocatableMemoryBytes[row] as number;
     const sum =
-      share((nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli, cpu, packs) +
-      share((nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes, memory, packs);
-    scores[index] = cpu === 0 || memory === 0 ? sum : sum >> 1;
-  }
-  return scores;
+      share((table.nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli, cpu, packs) +
+      share((table.nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes, memory, packs);
+    return cpu === 0 || memory === 0 ? sum : sum >> 1;
+  });
 }
 
 /** The requested share of a resource in percent, or the free share. Kubernetes: most- and leastRequestedScore. */

@@ -19,26 +19,19 @@ export function spreadScores(
   const labelled = required.map(({ topologyKey }) => table.domains(topologyKey).ofRow);
   const considered =
     required.length === 0 ? rows : rows.filter((row) => labelled.every((ofRow) => (ofRow[row] as number) >= 0));
-  const sums = zeros(considered.length);
+  const terms: Term[] = [];
   for (const constraint of constraints) {
     const isByHost = constraint.topologyKey === labelHostname;
     const domains = isByHost ? hostsOf(table) : countedDomains(table, pod, constraint, required);
     if (domains.values.length === 0) continue;
     const counts = countMatching(table, pod, constraint.selector).in(domains);
     const weight = Math.log((isByHost ? considered.length : domainsAmong(considered, domains)) + 2);
-    addCounts(sums, considered, domains.ofRow, counts, weight, constraint.maxSkew - 1);
+    terms.push({ ofRow: domains.ofRow, counts, weight, base: constraint.maxSkew - 1 });
   }
-  const scores = normalized(sums, considered.length);
+  const scores = scoresOf(considered, terms);
   if (considered.length === rows.length) return scores;
   let next = 0;
   return rows.map((row) => (row === considered[next] ? (scores[next++] as number) : 0));
-}
-
-function addCounts(sums: Float64Array, rows: Numbers, ofRow: Numbers, counts: Numbers, weight: number, base: number) {
-  for (let index = 0, end = rows.length; index < end; index++) {
-    const domain = ofRow[rows[index] as number] as number;
-    if (domain >= 0) sums[index] = (sums[index] as number) + ((counts[domain] as number) * weight + base);
-  }
 }
 
 /** Each node counts its own pods, even if two have the same label. */
@@ -58,25 +51,38 @@ function domainsAmong(rows: Numbers, { ofRow, values, hasOutsiders }: Domains): 
   return count;
 }
 
+/** What one constraint adds to a node's sum: the pods in the node's domain times `weight`, plus `base`. */
+interface Term {
+  readonly ofRow: Numbers;
+  readonly counts: Numbers;
+  readonly weight: number;
+  readonly base: number;
+}
+
 /** One buffer serves all pods: the sums do not outlive a call. */
 let buffer = new Float64Array(0);
 
-function zeros(count: number): Float64Array {
-  if (buffer.length < count) buffer = new Float64Array(2 * count);
-  return buffer.fill(0, 0, count);
-}
-
-function normalized(sums: Float64Array, count: number): Numbers {
-  const scores = newNumbers(count);
+/** Adds up the terms for each row, and gives the lowest sum the highest score. */
+function scoresOf(rows: Numbers, terms: readonly Term[]): Numbers {
+  const { length } = rows;
+  if (buffer.length < length) buffer = new Float64Array(2 * length);
+  const sums = buffer.fill(0, 0, length);
+  for (const { ofRow, counts, weight, base } of terms)
+    for (let index = 0; index < length; index++) {
+      const domain = ofRow[rows[index] as number] as number;
+      if (domain >= 0) sums[index] = (sums[index] as number) + ((counts[domain] as number) * weight + base);
+    }
+  const scores = newNumbers(length);
   let min = 2 ** 30;
   let max = 0;
-  for (let index = 0; index < count; index++) {
+  for (let index = 0; index < length; index++) {
     const sum = ((sums[index] as number) + 0.5) | 0;
     scores[index] = sum;
     if (sum < min) min = sum;
     if (sum > max) max = sum;
   }
-  for (let index = 0; index < count; index++)
-    scores[index] = max === 0 ? maxNodeScore : ((maxNodeScore * (max + min - (scores[index] as number))) / max) | 0;
+  if (min === max) return scores.fill(maxNodeScore);
+  for (let index = 0; index < length; index++)
+    scores[index] = ((maxNodeScore * (max + min - (scores[index] as number))) / max) | 0;
   return scores;
 }
