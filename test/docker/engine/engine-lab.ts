@@ -79,9 +79,11 @@ export async function startEngineLab() {
 }
 
 /** An archive of these files. */
-export function tarOf(files: Readonly<Record<string, string>>): Promise<Buffer> {
+export function tarOf(files: Readonly<Record<string, string | { linkname: string }>>): Promise<Buffer> {
   const archive = pack();
-  for (const [name, content] of Object.entries(files)) archive.entry({ name }, content);
+  for (const [name, content] of Object.entries(files))
+    if (typeof content === 'string') archive.entry({ name }, content);
+    else archive.entry({ name, type: 'symlink', ...content });
   archive.finalize();
   return buffer(archive as AsyncIterable<Uint8Array>);
 }

@@ -107,6 +107,22 @@ it('says why docker cp fails behind a link of a mounted folder', async () => {
   await docker.send('DELETE /containers/linked?force=1');
 });
 
+it("never lets a link take the place of the user's file or folder", async () => {
+  const kept = path.join(lab.home, 'kept');
+  mkdirSync(path.join(kept, 'folder'), { recursive: true });
+  const names = ['file', 'folder/inner', 'own'];
+  for (const name of names) writeFileSync(path.join(kept, name), name);
+  await docker.send('POST /containers/create?name=kept', shell('ln -sf /etc /s/own; sleep 999', `${kept}:/s`));
+  await docker.send('POST /containers/kept/start');
+  const to = async (name: string) =>
+    docker.send('PUT /containers/kept/archive?path=/s', await tarOf({ [name]: { linkname: '/etc' } }));
+  const refused = { status: 409, text: expect.stringMatching(/a link can't replace file/) };
+  expect([await to('file'), (await to('folder')).status, (await to('new')).status]).toEqual([refused, 409, 200]);
+  expect((await docker.send('GET /containers/kept/archive?path=/s/folder/inner')).status).toBe(200);
+  await docker.send('DELETE /containers/kept?force=1');
+  expect(names.map((name) => readFileSync(path.join(kept, name), 'utf8'))).toEqual(names);
+});
+
 it("copies while a container's own file can't be carried out, and loses no file", async () => {
   const stuck = path.join(lab.home, 'stuck');
   mkdirSync(stuck);

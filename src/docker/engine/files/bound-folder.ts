@@ -71,13 +71,17 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   };
   const carryOut = async (failures: Failures) => {
     const present = new Map<string, FileSystemNode>();
+    // Links stay in the container. So what a link hides there stays in the user's folder.
+    const hiding = new Map<string, FileSystemNode>();
     for (const { path, node } of changesOf(volume.root)) {
       if (node?.kind === 'file' || node?.kind === 'folder') present.set(path, node);
+      else if (node?.kind === 'link' && agreed.has(path)) hiding.set(path, node);
       await pause();
     }
+    const isHidden = (path: string) => [...hiding.keys()].some((link) => `${path}/`.startsWith(`${link}/`));
     const remove = async (isMeant: (path: string) => boolean) => {
       for (const [path, { outside, node }] of [...agreed].reverse())
-        if (present.get(path)?.kind !== node.kind && isMeant(path) && agreed.delete(path))
+        if (present.get(path)?.kind !== node.kind && isMeant(path) && !isHidden(path) && agreed.delete(path))
           await folder.remove(path, outside);
     };
     // First what is in the way. For Windows and macOS, dockerfile and Dockerfile are one file.
@@ -94,6 +98,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         );
     }
     const [failure] = failures.values();
+    for (const [path, node] of hiding) failures.set(path, { node, error: new Error(`a link can't replace ${path}`) });
     if (failure !== undefined) throw failure.error; // nothing is removed: it may be the only copy of a file that was moved
     await remove(() => true);
   };
