@@ -175,7 +175,8 @@ function parseLimited(text: string, lineCounter: LineCounter): Document.Parsed {
   let count = 0;
   if (text.length * 2 > yamlTokensMax)
     for (const _token of new Lexer().lex(text))
-      if (++count > yamlTokensMax) throw new Error(`yaml: more than ${yamlTokensMax} tokens; send it as JSON`);
+      if (++count > yamlTokensMax)
+        throw new Error(`yaml: more than ${yamlTokensMax} tokens; use kubectl, which sends JSON`);
   // The library makes an Error for each mistake. Their stacks would take most of the time.
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;

@@ -58,7 +58,7 @@ it('reports the first of many mistakes in a long line quickly', async () => {
 });
 
 it.each([',', 'a,', '\n'])('refuses a body of too many tokens before it parses them: %j', async (part) => {
-  expect((await create(`x: [${part.repeat(1_000_000)}]`)).text).toContain('more than 200000 tokens; send it as JSON');
+  expect((await create(`x: [${part.repeat(1_000_000)}]`)).text).toContain('more than 200000 tokens; use kubectl');
 });
 
 it('follows aliases and merges, and reports no key twice for them', async () => {
