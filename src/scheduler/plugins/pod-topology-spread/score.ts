@@ -59,24 +59,21 @@ interface Term {
   readonly base: number;
 }
 
-/** One buffer serves all pods: the sums do not outlive a call. */
-let buffer = new Float64Array(0);
-
 /** Adds up the terms for each row, and gives the lowest sum the highest score. */
 function scoresOf(rows: Numbers, terms: readonly Term[]): Numbers {
   const { length } = rows;
-  if (buffer.length < length) buffer = new Float64Array(2 * length);
-  const sums = buffer.fill(0, 0, length);
-  for (const { ofRow, counts, weight, base } of terms)
-    for (let index = 0; index < length; index++) {
-      const domain = ofRow[rows[index] as number] as number;
-      if (domain >= 0) sums[index] = (sums[index] as number) + ((counts[domain] as number) * weight + base);
-    }
   const scores = newNumbers(length);
   let min = 2 ** 30;
   let max = 0;
   for (let index = 0; index < length; index++) {
-    const sum = ((sums[index] as number) + 0.5) | 0;
+    const row = rows[index] as number;
+    let exact = 0;
+    for (let at = 0; at < terms.length; at++) {
+      const term = terms[at] as Term;
+      const domain = term.ofRow[row] as number;
+      if (domain >= 0) exact += (term.counts[domain] as number) * term.weight + term.base;
+    }
+    const sum = (exact + 0.5) | 0;
     scores[index] = sum;
     if (sum < min) min = sum;
     if (sum > max) max = sum;
