@@ -43,7 +43,13 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     usesTls: annotations['backend-protocol']?.toUpperCase() === 'HTTPS',
     headers: [...(vhost ? [['Host', vhost] as const] : []), ...(cut ? [['X-Forwarded-Prefix', cut] as const] : [])],
   };
-  const backendsOf = ({ service }: IngressBackend): readonly Backend[] => {
+  const backendsOf = ({ service, resource }: IngressBackend): readonly Backend[] => {
+    if (resource !== undefined) {
+      needs.problems.add(
+        `The backend ${resource.kind} "${resource.name}" is not a Service. The lab serves only Services.`,
+      );
+      return [];
+    }
     const port = service?.port?.number ?? service?.port?.name;
     const found = references.backend(ingress.metadata.namespace ?? '', service?.name ?? '', port);
     if ('problem' in found) needs.problems.add(found.problem);
