@@ -150,6 +150,12 @@ describe('the images of courses', () => {
     await soon(() => sh('curl -s localhost?dp=4; dotnet Pi.Web.dll -m console -dp 10')).toBe('3.1416\n3.1415926536\n');
   });
 
+  it('succeed or fail by chance, for the example on the history of a CronJob', async () => {
+    const containers = await Promise.all(Array.from({ length: 30 }, () => start('amsy810/random-exit:v2.0')));
+    const exitCodes = await Promise.all(containers.map(({ id }) => lab.exit(id)));
+    expect(new Set(exitCodes)).toEqual(new Set([0, 1]));
+  });
+
   it('fail after the number of calls that a variable names', async () => {
     const { sh } = await start('kiamol/ch03-numbers-api', { environment: { FailAfterCallCount: '1' } });
     await soon(() => sh('curl -s localhost/healthz')).toBe('Healthy\n');

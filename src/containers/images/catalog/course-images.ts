@@ -154,6 +154,7 @@ export const courseImages: readonly ImageSpec[] = [
 
   // Kubernetes Perfect Guide
   image('amsy810/tools amsy810/tools:v2.0', { command: ['sleep', 'infinity'] }, networkTools),
+  loop('amsy810/random-exit:v2.0', `echo "The lab's own version: it fails half of the time."; exit $((RANDOM % 2))`),
   nginxAnswering(
     'amsy810/echo-nginx:v2.0',
     'Host=$host  Path=$request_uri  From=$hostname  ClientIP=$remote_addr  XFF=$http_x_forwarded_for',
