@@ -440,7 +440,7 @@ describe('a pod without a node', () => {
     expect(
       await told('pending-selector', pod('web', 'nodeSelector: {disk: sdd}\ncontainers: [{name: main, image: nginx}]')),
     ).toMatchInlineSnapshot(`
-      "warning Pod web (no such node)
+      "warning Pod web (no node matches)
       No node has the labels that this pod asks for.
       The pod asks for: disk=s[d]d but nodes have: disk=s[s]d
       (Change to disk=ssd) Pod web: spec.nodeSelector.disk = "ssd"
@@ -450,7 +450,7 @@ describe('a pod without a node', () => {
   it('that asks for a label with an old name', async () => {
     const spec = 'nodeSelector: {node-role.kubernetes.io/master: ""}\ncontainers: [{name: main, image: nginx}]';
     expect(await told('pending-selector', pod('web', spec))).toMatchInlineSnapshot(`
-      "warning Pod web (no such node)
+      "warning Pod web (no node matches)
       No node has the labels that this pod asks for. Kubernetes has replaced the label node-role.kubernetes.io/master by node-role.kubernetes.io/control-plane.
       The pod asks for: [node-role.kubernetes.io/master]=
       (Change to node-role.kubernetes.io/control-plane) Pod web: spec.nodeSelector.node-role.kubernetes.io/master = undefined, spec.nodeSelector.node-role.kubernetes.io/control-plane = ""

@@ -81,7 +81,7 @@ describe('a DaemonSet', () => {
   it('that asks for a label which no node has', async () => {
     await create(daemonSet('agent', {}, { spec: { nodeSelector: { disk: 'ssd' } } }));
     expect(await told('daemon-no-node')).toMatchInlineSnapshot(`
-      "warning DaemonSet agent (no such node)
+      "warning DaemonSet agent (no node matches)
       No node is one that this DaemonSet asks for. It has no pods until there is such a node.
       The pod asks for: disk=ssd
       (Open manifest) manifest of DaemonSet"

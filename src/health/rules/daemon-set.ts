@@ -30,7 +30,7 @@ function withoutNodes(set: DaemonSet, view: HealthView): Reason | undefined {
     object,
     sentence: message('No node is one that this DaemonSet asks for.'),
     more: message('It has no pods until there is such a node.'),
-    short: message('no such node'),
+    short: message('no node matches'),
     ...(labels.length === 0 ? {} : { proof: quote(message('The pod asks for'), labels.join(', ')) }),
     fixes: [openManifest(object)],
   };

@@ -87,7 +87,7 @@ function selectorReason(
   const base = {
     id: 'pending-selector',
     sentence: message('No node has the labels that this pod asks for.'),
-    short: message('no such node'),
+    short: message('no node matches'),
     fixes: [],
   };
   const label = message('The pod asks for');
