@@ -68,12 +68,34 @@ const allKindsWithPods = (podLabels?: Readonly<Record<string, string>>) =>
     ]),
   );
 
-it('a StatefulSet whose Service is nowhere', () =>
-  check(
-    deployment.replace('Deployment', 'StatefulSet').replace('\nspec:\n', '\nspec:\n  serviceName: peers\n'),
-    ['<peers> There is no Service "peers"'],
-    { live: { Service: [] } },
-  ));
+describe('a StatefulSet whose Service is nowhere', () => {
+  const set = deployment
+    .replace('Deployment', 'StatefulSet')
+    .replace('\nspec:\n', '\n  namespace: shop\nspec:\n  serviceName: peers\n')
+    .replace('      labels:\n', '      labels:\n        version: one\n');
+  const headless = `---
+apiVersion: v1
+kind: Service
+metadata:
+  name: peers
+  namespace: shop
+spec:
+  clusterIP: None
+  selector:
+    app: web
+`;
+  const around = { live: { Service: [] } };
+  const fixed = (text: string) => applyEdits(text, open(text, around).problems('k8s/a.yaml')[0]?.fix?.edits ?? []);
+
+  it('has a warning', () => check(set, ['<peers> There is no Service "peers"'], around));
+  it('gets a headless Service with its selector', () => {
+    expect(fixed(set)).toBe(set + headless);
+    expect(fixed(set.trimEnd())).toBe(set + headless);
+    expect(fixed(`${podWith('')}---\n${set}---\n`)).toBe(`${podWith('')}---\n${set}${headless}---\n`);
+  });
+  it('gets the name of a Service that is almost the same instead', () =>
+    expect(fixed(set + headless.replace('peers', 'peer'))).toBe((set + headless).replaceAll('peers', 'peer')));
+});
 
 describe('a Service', () => {
   it('that finds its pods is right', () => check(`${deployment}---\n${service('app: web')}`, []));

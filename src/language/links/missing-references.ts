@@ -2,6 +2,7 @@ import { splitApiVersion } from '../../api/index.ts';
 import { closestName } from '../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { insertField } from '../fixes/field-edits.ts';
+import { addHeadlessService } from '../fixes/headless-service.ts';
 import {
   changeTo,
   type Fix,
@@ -59,7 +60,7 @@ export function findLinkProblems(
     if (manifest.file !== file) continue;
     const { facts, document } = manifest;
     const found = [
-      ...facts.references.map((reference) => missingObject(check, facts, reference)),
+      ...facts.references.map((reference) => missingObject(check, manifest, reference)),
       ...facts.references.map((reference) => missingServicePort(check, facts, reference)),
       selectsNothing(check, manifest),
       ...missingTargetPorts(check, facts),
@@ -79,7 +80,8 @@ interface Check {
   readonly wantedKinds: Set<string>;
 }
 
-function missingObject({ around, live, translate, wantedKinds }: Check, facts: Facts, reference: Reference) {
+function missingObject({ around, live, translate, wantedKinds }: Check, manifest: KnownManifest, reference: Reference) {
+  const { facts } = manifest;
   const { kind, text } = reference;
   const namespace = reference.namespace ?? facts.namespace;
   if (!checkedKinds.has(kind) || alwaysThere.has(`${kind}/${text}`)) return undefined;
@@ -95,7 +97,10 @@ function missingObject({ around, live, translate, wantedKinds }: Check, facts: F
   ];
   const meant = closestName(text, names);
   if (meant === undefined && (inCluster === undefined || reference.isOptional)) return undefined;
-  return notThere(reference, translate('There is no {0} {1}', kind, quote(text)), meant, translate);
+  const message = translate('There is no {0} {1}', kind, quote(text));
+  if (meant === undefined && facts.kind === 'StatefulSet' && kind === 'Service')
+    return warning('not-there', reference.range, message, addHeadlessService(manifest, text, translate));
+  return notThere(reference, message, meant, translate);
 }
 
 function missingServicePort({ around, translate }: Check, facts: Facts, { kind, text, namespace, port }: Reference) {

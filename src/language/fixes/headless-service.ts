@@ -1,0 +1,27 @@
+import { isMap } from 'yaml';
+import { stringifyObject } from '../documents/stringify.ts';
+import type { KnownManifest } from '../links/neighbourhood.ts';
+import type { Fix, Translate } from '../problem.ts';
+
+/** Adds the Service that a StatefulSet names, as the next document. JSON has no next document, so it gets no fix. */
+export function addHeadlessService(
+  { document, facts }: KnownManifest,
+  name: string,
+  translate: Translate,
+): Fix | undefined {
+  const { text, yaml } = document;
+  // The labels of the selector come after those of the template.
+  const labels = facts.pods.findLast((pod) => pod.labels.size > 0)?.labels;
+  if (labels === undefined || (isMap(yaml.contents) && yaml.contents.flow)) return undefined;
+  const service = stringifyObject({
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace: facts.namespace },
+    spec: { clusterIP: 'None', selector: Object.fromEntries(labels) },
+  });
+  const newText = `${text.endsWith('\n') ? '' : '\n'}---\n${service}`;
+  return {
+    title: translate('Add the headless Service {0}', name),
+    edits: [{ range: { start: text.length, end: text.length }, newText }],
+  };
+}
