@@ -35,5 +35,5 @@ export async function readLessons(language: Language): Promise<readonly Lesson[]
   const folders = readdirSync(lessonsFolder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
-  return withRecall(inPathOrder(readCourse(language), await Promise.all(folders.map(read))));
+  return withRecall(inPathOrder(readCourse(language), await Promise.all(folders.map(read))), () => true);
 }

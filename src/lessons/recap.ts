@@ -9,12 +9,13 @@ const offeredMax = 3;
 
 /**
  * Gives each recap two quick questions: one of its own, and one from five lessons back. The first five lessons have both
- * from their own texts.
+ * from their own texts. If the learner has not done that earlier lesson, the recap keeps its own questions.
  */
-export function withRecall(lessons: readonly Lesson[]): readonly Lesson[] {
+export function withRecall(lessons: readonly Lesson[], isDone: (lesson: Lesson) => boolean): readonly Lesson[] {
   const withRecap = lessons.filter(({ steps }) => steps.at(-1)?.type === 'recap'); // broken clusters have none
   return lessons.map((lesson) => {
-    const recalled = withRecap[withRecap.indexOf(lesson) - recallDistance]?.steps.at(-1)?.questions[0];
+    const earlier = withRecap[withRecap.indexOf(lesson) - recallDistance];
+    const recalled = earlier !== undefined && isDone(earlier) ? earlier.steps.at(-1)?.questions[0] : undefined;
     return recalled === undefined
       ? lesson
       : changeRecap(lesson, (recap) => [...recap.questions.slice(0, 1), { ...recalled, id: 'recall' }]);

@@ -86,7 +86,9 @@ export async function takeLesson(page: Page, lab: string, id: string, language: 
           .fill(language === 'ko' ? '내 말로 쓴 문장입니다.' : 'In my own words.');
         await panel.locator('.field .button').click();
       }
-      for (const [at, { options }] of step.questions.entries())
+      // A recap has the question of an earlier lesson only if that lesson is done.
+      const asked = step.questions.slice(0, await panel.locator('fieldset').count());
+      for (const [at, { options }] of asked.entries())
         await panel
           .locator('fieldset')
           .nth(at)

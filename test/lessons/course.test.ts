@@ -3,6 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
 import { coverageOf } from '../../scripts/lesson/coverage.ts';
+import { withRecall } from '../../src/lessons/index.ts';
 
 const course = await readLessons('en');
 
@@ -88,5 +89,12 @@ describe('the course', () => {
       const old = lessons[index - 5]?.steps.at(-1)?.questions[0];
       if (old !== undefined) expect(questions[1]?.text).toBe(old.text);
     }
+  });
+
+  it('asks nothing in a recap about a lesson that the learner has not done', async () => {
+    const lessons = await Promise.all(course.slice(0, 7).map(({ id }) => readLessonAt(id, 'en')));
+    const recaps = withRecall(lessons, (lesson) => lesson === lessons[1]).map(({ steps }) => steps.at(-1)?.questions);
+    expect(recaps[5]).toEqual(lessons[5]?.steps.at(-1)?.questions);
+    expect(recaps[6]?.at(-1)?.id).toBe('recall');
   });
 });

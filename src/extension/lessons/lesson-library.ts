@@ -6,6 +6,7 @@ import {
   carryOver,
   type Course,
   inPathOrder,
+  isLessonDone,
   type Lesson,
   type LessonProgress,
   type LessonScene,
@@ -102,7 +103,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn], new Set());
     carryOverProgress(lessons);
-    return withRecall(inPathOrder(await course(), lessons));
+    return inPathOrder(await course(), lessons);
   };
   const workspace = () =>
     (read.workspace ??= course().then((known) =>
@@ -115,6 +116,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     }),
   );
   const progressOf = (lessonId: string) => parseProgress(context.globalState.get(keyPrefix + lessonId));
+  const isDone = (lesson: Lesson) => isLessonDone(lesson, progressOf(lesson.id));
   /** Several lessons were once one. Steps that were done there are done here. */
   const carryOverProgress = (lessons: readonly Lesson[]) => {
     const old = progressOf('first-app');
@@ -128,7 +130,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const copyOf = ({ id }: Lesson) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
   return {
     course: async () => withWorkspace(await course(), await workspace()),
-    lessons: async () => [...(await (read.lessons ??= readBuiltIn())), ...(await workspace()).lessons],
+    lessons: async () => [
+      ...withRecall(await (read.lessons ??= readBuiltIn()), isDone),
+      ...(await workspace()).lessons,
+    ],
     glossary,
     forget() {
       read = {};
