@@ -74,7 +74,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       writeFileSync(path.join(home, '.bashrc'), `${profile}PROMPT_COMMAND=\n`); // what keeps our kubectl first is gone
       await runCommand(page, 'Terminal: Kill All Terminals');
       const lesson = await webviewWith(page, '.bar');
-      await lesson.locator('.bar [data-focus=run]').click();
+      await lesson.locator('[data-focus="step run"]').click();
       await lesson.locator('button[aria-label^="Run kubectl get pods"]').click();
       const warning = page.locator('.notification-toast', { hasText: 'Not run: the settings of your shell' });
       await warning.waitFor();

@@ -75,6 +75,14 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await page.locator('.result').waitFor();
   assert.equal(await isInSight(), true, 'the answer to the learner comes into sight');
 
+  const question = { id: '', text: 'Which name?', options: [{ id: 'next', text: 'web-3' }] };
+  await show({ ...step, id: 'next', questions: [question] });
+  await page.getByRole('radio', { name: 'web-3' }).press('Space');
+  await show({ ...step, id: 'next', questions: [{ ...question, choice: 'next', reply: { isRight: true, text: '' } }] });
+  await page.locator('.reply').waitFor();
+  assert.equal(await page.locator('.option :focus').count(), 1, 'the chosen option keeps the focus');
+  assert.equal(await page.locator('[data-focus=next]').count(), 1, 'no id of a lesson is the focus key of a button');
+
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" onload="x"><script>x</script><image href="https://example.org"/><text lang="ko">파드</text><text lang="en" class="quiet" style="color:red">Pod</text></svg>`;
   await show({ ...step, id: 'picture', picture: { svg, description: 'A pod' } });
   const drawn = await page.getByRole('img', { name: 'A pod' }).innerHTML();

@@ -131,7 +131,7 @@ function renderQuestion(
           type: 'radio',
           name: `${step.id} ${question.id}`,
           checked: id === question.choice,
-          'data-focus': id,
+          'data-focus': `option ${id}`,
           onchange: () => post({ type: 'choose', question: question.id, option: id }),
         }),
         element('span', {}, ...inline(text)),
@@ -164,7 +164,7 @@ function textField(
     pattern,
     spellcheck: 'false',
     autocomplete: 'off',
-    'data-focus': caption.textContent,
+    'data-focus': 'field',
   });
   // A value of the learner counts at once, so that it shows in the commands while it is typed.
   input.addEventListener(pattern === undefined ? 'change' : 'input', () => write(input.value.trim()));

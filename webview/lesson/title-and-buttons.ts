@@ -15,7 +15,7 @@ export function renderHead({ title, steps, step }: LessonView, post: Post): HTML
       'aria-label': `${index + 1}. ${name}, ${isDone ? translate('done') : translate('not yet')}`,
       'aria-current': index === current && 'step',
       'aria-disabled': !isOpen && 'true',
-      'data-focus': id,
+      'data-focus': `step ${id}`,
       onclick: () => isOpen && post({ type: 'openStep', stepId: id }),
     }),
   );
