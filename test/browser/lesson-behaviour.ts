@@ -83,6 +83,16 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   assert.equal(await page.locator('.option :focus').count(), 1, 'the chosen option keeps the focus');
   assert.equal(await page.locator('[data-focus=next]').count(), 1, 'no id of a lesson is the focus key of a button');
 
+  await show({ ...step, id: 'ask', asks: [{ id: 'word', text: 'Your word', pattern: '^(?:[a-z]{5,20})$' }] });
+  const field = page.getByRole('textbox', { name: 'Your word', exact: true });
+  const refusal = async () => [await page.getByRole('alert').textContent(), await field.getAttribute('aria-invalid')];
+  await field.fill('Hello');
+  await page.locator('[aria-invalid=true]').waitFor();
+  assert.deepEqual(await refusal(), ['This value does not fit. See above what is asked for.', 'true']);
+  await field.fill('hello ');
+  await field.blur();
+  assert.deepEqual(await refusal(), ['', 'false'], 'spaces around a value do not count');
+
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" onload="x"><script>x</script><image href="https://example.org"/><text lang="ko">파드</text><text lang="en" class="quiet" style="color:red">Pod</text></svg>`;
   await show({ ...step, id: 'picture', picture: { svg, description: 'A pod' } });
   const drawn = await page.getByRole('img', { name: 'A pod' }).innerHTML();

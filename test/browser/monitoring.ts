@@ -62,14 +62,14 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
       await board.getByRole('textbox').press('Enter');
       await board.getByRole('cell', { name: '503', exact: true }).waitFor();
       await picture('81-query');
-      await lesson.locator('input[pattern]').fill('503');
+      await lesson.locator('.ask input').fill('503');
       await goOn(lesson);
       await tab(/대시보드/).click();
       const failing = board
         .getByRole('group', { name: '오류', exact: true })
         .locator('.legend button', { hasText: '100%' });
       sick = await failing.locator('span').innerText();
-      await lesson.locator('input[pattern]').fill(sick);
+      await lesson.locator('.ask input').fill(sick);
       await lesson.locator('[data-focus=next]:not([aria-disabled])').waitFor();
       await picture('82-golden-signals');
       await goOn(lesson);

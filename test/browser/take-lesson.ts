@@ -60,7 +60,7 @@ export async function takeLesson(page: Page, lab: string, id: string, language: 
     for (const [index, step] of steps.entries()) {
       const { values, first = [], more = [] } = scripts[index] ?? {};
       await panel.locator('h1', { hasText: step.title }).waitFor();
-      for (const value of values?.values() ?? []) await panel.locator('input[pattern]').fill(value);
+      for (const value of values?.values() ?? []) await panel.locator('.ask input').fill(value);
       if (step.type === 'repair') await panel.locator('main .row .button').first().click(); // opens the terminal
       await page.waitForTimeout(readMs);
       for (const action of [

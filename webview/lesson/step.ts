@@ -7,6 +7,7 @@ import type {
 import { button, element } from '../shared/dom.ts';
 import { type Links, renderInlineMarkdown, renderMarkdown } from '../shared/markdown.ts';
 import { translate } from '../shared/translate.ts';
+import { renderAsk } from './ask-field.ts';
 import { type Parts, setChildren } from './parts.ts';
 import { renderPicture } from './picture.ts';
 
@@ -52,10 +53,10 @@ export function renderStep(step: LessonStepView, parts: Parts, post: Post): read
   const { picture, today, advice } = step;
   const figure = picture === undefined ? [] : [part('picture', picture, () => renderPicture(picture))];
   if (step.type === 'predict') rendered.push(...figure);
-  for (const { id, text, pattern, value } of step.asks)
+  for (const ask of step.asks)
     rendered.push(
-      part(`ask ${id}`, [text, pattern], () =>
-        textField(inline(text), value ?? '', (written) => post({ type: 'write', part: id, text: written }), pattern),
+      part(`ask ${ask.id}`, [ask.text, ask.pattern], () =>
+        renderAsk(ask, inline(ask.text), (text) => post({ type: 'write', part: ask.id, text })),
       ),
     );
   if (step.files.length > 0) rendered.push(part('files', step.files, () => renderFiles(step.files, post)));
@@ -150,25 +151,17 @@ function renderQuestion(
   );
 }
 
-/** A field for a line of text. An answer is sent when the learner presses Enter or leaves the field. */
-function textField(
-  label: readonly (Node | string)[],
-  value: string,
-  write: (text: string) => void,
-  pattern?: string,
-): HTMLElement {
-  const caption = element('span', {}, ...label);
+/** An answer is sent when the learner presses Enter or leaves the field. */
+function answerField(value: string, write: (text: string) => void): HTMLElement {
   const input = element('input', {
     type: 'text',
     value,
-    pattern,
     spellcheck: 'false',
     autocomplete: 'off',
     'data-focus': 'field',
   });
-  // A value of the learner counts at once, so that it shows in the commands while it is typed.
-  input.addEventListener(pattern === undefined ? 'change' : 'input', () => write(input.value.trim()));
-  return element('label', { class: 'field' }, caption, input);
+  input.addEventListener('change', () => write(input.value.trim()));
+  return element('label', { class: 'field' }, element('span', {}, translate('Your answer')), input);
 }
 
 function renderFiles(files: readonly string[], post: Post): HTMLElement {
@@ -217,8 +210,7 @@ function renderCheck(
       {},
       element('span', { class: 'sr-only' }, `${isPassed ? translate('done') : translate('not yet')}: `),
       ...inline(text),
-      answer !== undefined &&
-        textField([translate('Your answer')], answer, (text) => post({ type: 'write', part: id, text })),
+      answer !== undefined && answerField(answer, (text) => post({ type: 'write', part: id, text })),
       missing !== undefined && element('span', { class: 'missing' }, missing),
     ),
   );

@@ -37,7 +37,9 @@ legend { padding: 0; margin: 0 0 8px; font-weight: 600; }
 .loading { display: flex; align-items: center; gap: 10px; }
 .ring { width: 20px; height: 20px; }
 input[type=text] { max-width: 320px; }
-input[type=text]:invalid { border-color: var(--vscode-errorForeground); }
+input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground); outline-color: var(--vscode-errorForeground); }
+.ask .error { margin: 0; font-size: 13px; }
+.ask .error:not(:empty) { margin: -10px 0 14px; }
 textarea { height: 76px; resize: vertical; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .command code { flex: 1; background: none; padding: 0; font-size: 13px; line-height: 1.5; }
