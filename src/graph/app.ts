@@ -37,6 +37,8 @@ export interface Workload {
   readonly partOf?: string;
   readonly task?: Task;
   readonly autoscaler?: AutoscalerItem;
+  /** For StatefulSets: the names of the claims that were made for its pods. */
+  readonly claims?: readonly string[];
 }
 
 /** Pods of one workload that were made from one template. */

@@ -100,6 +100,8 @@ export interface WorkloadItem extends ItemBase {
   readonly revision?: number;
   /** For StatefulSets: the revision of pods with the newest template. Behind a partition, new pods get an old one. */
   readonly updateRevision?: string;
+  /** For StatefulSets: the names of its volumeClaimTemplates. */
+  readonly claimTemplates?: readonly string[];
   /** The larger whole that it belongs to: the label `app.kubernetes.io/part-of`. */
   readonly partOf?: string;
   readonly task?: Task;

@@ -13,6 +13,7 @@ export * from './plan-rows.ts';
 export type { Cell, Pod, PodLook } from './pod-set.ts';
 export * from './row-shape.ts';
 export { kindsInGraph, labResourcesInGraph, toGraphItem } from './to-graph-item.ts';
+export * from './unused-claims.ts';
 export * from './raft-items.ts';
 export * from './raft-layout.ts';
 export * from './raft-replay.ts';

@@ -99,12 +99,19 @@ class Workloads {
   private readonly byUid = new Map<string, Workload>();
   /** By kind/namespace/name of their target. */
   private readonly autoscalers = new Map<string, AutoscalerItem>();
+  /** The names of claims, by namespace/name without the number at its end. */
+  private readonly claims = new Map<string, string[]>();
 
   constructor(items: ReadonlyMap<string, GraphItem>) {
     this.items = items;
-    for (const item of items.values())
+    for (const item of items.values()) {
       if (item.kind === 'HorizontalPodAutoscaler')
         this.autoscalers.set(`${item.target.kind}/${item.namespace}/${item.target.name}`, item);
+      if (item.kind !== 'PersistentVolumeClaim') continue;
+      const key = `${item.namespace}/${item.name.replace(/\d+$/, '')}`;
+      if (!this.claims.has(key)) this.claims.set(key, []);
+      this.claims.get(key)?.push(item.name);
+    }
   }
 
   get all(): readonly Workload[] {
@@ -120,6 +127,10 @@ class Workloads {
     }
     const { uid, apiVersion, kind, namespace = '', name, createdAt, labels, wanted, partOf, task } = top;
     const autoscaler = this.autoscalers.get(`${kind}/${namespace}/${name}`);
+    // Kubernetes names a claim after its template, its StatefulSet, and the number of its pod.
+    const claims = top.claimTemplates?.flatMap(
+      (template) => this.claims.get(`${namespace}/${template}-${name}-`) ?? [],
+    );
     return this.keep({
       uid,
       apiVersion,
@@ -132,6 +143,7 @@ class Workloads {
       ...(partOf === undefined ? {} : { partOf }),
       ...(task === undefined ? {} : { task }),
       ...(autoscaler === undefined ? {} : { autoscaler }),
+      ...(claims === undefined ? {} : { claims }),
     });
   }
 

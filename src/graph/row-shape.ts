@@ -1,6 +1,7 @@
 import type { App, AppSet } from './app.ts';
 import { type Column, type Grid, namesOf } from './node-columns.ts';
 import type { ServiceItem } from './graph-item.ts';
+import { unusedClaimsOf } from './unused-claims.ts';
 
 /** How much is shown of a pod: its name and state, its name, a square, or only how many there are. */
 export type Level = 'card' | 'chip' | 'mark' | 'cell';
@@ -33,6 +34,8 @@ export interface RowShape {
   readonly railY: number | undefined;
   /** Where its autoscaler and the settings and volumes of its pods stand, if there are any. */
   readonly usesY?: number;
+  /** Where the claims without a pod stand, if it has any. */
+  readonly claimsY?: number;
   /** Where its NetworkPolicies stand, if it has any. */
   readonly policiesY?: number;
 }
@@ -110,12 +113,15 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   const isScaled = app.workloads.some(({ autoscaler }) => autoscaler !== undefined);
   const hasUses = !isTight && (isScaled || app.sets.some(({ pods }) => pods.uses.size > 0));
   const hasPolicies = !isTight && app.policies.length > 0;
+  const hasClaims = !isTight && unusedClaimsOf(app).length > 0;
   const usesHeight = hasUses ? 20 : 0;
+  const claimsHeight = hasClaims ? 20 : 0;
   return {
     level,
-    height: y + (isTight ? 7 : 10) + usesHeight + (hasPolicies ? 20 : 0),
+    height: y + (isTight ? 7 : 10) + usesHeight + claimsHeight + (hasPolicies ? 20 : 0),
     ...(hasUses ? { usesY: y + 4 } : {}),
-    ...(hasPolicies ? { policiesY: y + 4 + usesHeight } : {}),
+    ...(hasClaims ? { claimsY: y + 4 + usesHeight } : {}),
+    ...(hasPolicies ? { policiesY: y + 4 + usesHeight + claimsHeight } : {}),
     lines,
     nameY,
     bands,

@@ -249,11 +249,19 @@ function taskOf(object: Job | CronJob): Task {
   };
 }
 
-/** What only the status of a DaemonSet or StatefulSet knows. */
-function setParts(object: KubernetesObject, kind: string): Pick<WorkloadItem, 'wanted' | 'updateRevision'> {
+/** What only a DaemonSet or StatefulSet has. */
+function setParts(
+  object: KubernetesObject,
+  kind: string,
+): Pick<WorkloadItem, 'wanted' | 'updateRevision' | 'claimTemplates'> {
   if (kind === 'DaemonSet') return { wanted: (object as DaemonSet).status?.desiredNumberScheduled ?? 0 };
-  const updateRevision = kind === 'StatefulSet' ? (object as StatefulSet).status?.updateRevision : undefined;
-  return updateRevision === undefined ? {} : { updateRevision };
+  if (kind !== 'StatefulSet') return {};
+  const { spec, status } = object as StatefulSet;
+  const claimTemplates = spec.volumeClaimTemplates?.slice(0, usesMax).map(({ metadata }) => metadata?.name ?? '');
+  return {
+    ...(status?.updateRevision === undefined ? {} : { updateRevision: status.updateRevision }),
+    ...(claimTemplates === undefined ? {} : { claimTemplates }),
+  };
 }
 
 function routesOf({ spec }: Ingress): IngressItem['routes'] {

@@ -124,7 +124,7 @@ class Draft {
   }
 }
 
-interface AppOptions extends Pick<WorkloadItem, 'task' | 'owner'> {
+interface AppOptions extends Pick<WorkloadItem, 'task' | 'owner' | 'claimTemplates'> {
   readonly port?: number;
   readonly image?: string;
   readonly wanted?: number;
@@ -531,10 +531,11 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
       'db',
       'StatefulSet',
       using((at) => [`PersistentVolumeClaim data-db-${at}`]),
-      { port: 5432 },
+      { port: 5432, claimTemplates: ['data'] },
     );
     const claim = { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace: 'default', createdAt: '' } as const;
     draft.items.push({ ...claim, uid: 'claim', name: 'data-db-0', volume: 'pvc-eb0b3008 1Gi' });
+    draft.items.push({ ...claim, uid: 'left', name: 'data-db-2', volume: 'pvc-5c1d77a2 1Gi' });
     const owner = { uid: 'report', kind: 'Job', name: 'report' };
     for (const [at, pod] of on(1, 2, 3).entries())
       draft.pod(`report-x7k${at}p`, { ...pod, owner, state: 'done', status: 'Completed' });

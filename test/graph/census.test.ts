@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Census, countApp, type GraphItem, wantedOf } from '../../src/graph/index.ts';
+import { Census, countApp, type GraphItem, unusedClaimsOf, wantedOf } from '../../src/graph/index.ts';
 import { node, ownedBy, pod, service, slice, workload } from './items.ts';
 
 const nobodyIsLost = () => false;
@@ -26,6 +26,19 @@ describe('an app', () => {
     const all = [web, webSet, ...webPods, service('front', { app: 'web' })];
     expect(rows(censusOf(...all))).toEqual(['Deployment web 2/2 <- front']);
     expect(rows(censusOf(...all.toReversed()))).toEqual(['Deployment web 2/2 <- front']);
+  });
+  it('keeps the claims of a StatefulSet whose pods are gone', () => {
+    const db = workload('StatefulSet', 'db', { claimTemplates: ['data'] });
+    const claim = (name: string, namespace = 'default'): GraphItem => ({
+      ...{ kind: 'PersistentVolumeClaim', apiVersion: 'v1', createdAt: '', volume: '' },
+      ...{ uid: `${namespace}/${name}`, namespace, name },
+    });
+    const claims = ['data-db-10', 'data-db-2', 'data-db-0', 'data-db', 'data-db-two-0'].map((name) => claim(name));
+    const first = pod('db-0', { ...ownedBy(db), uses: ['PersistentVolumeClaim data-db-0'] });
+    const census = censusOf(db, first, ...claims, claim('data-db-1', 'other'));
+    expect(census.apps.map(unusedClaimsOf)).toEqual([['data-db-2', 'data-db-10']]);
+    census.update([], [first.uid, 'default/data-db-2'], 0);
+    expect(census.apps.map(unusedClaimsOf)).toEqual([['data-db-0', 'data-db-10']]);
   });
   it('shows the pods of a StatefulSet’s update as new, even if one behind the partition is younger', () => {
     const db = workload('StatefulSet', 'db', { updateRevision: 'b' });

@@ -4,6 +4,7 @@ import {
   type PlannedRow,
   type ServiceItem,
   type ServiceLine,
+  unusedClaimsOf,
   wantedOf,
 } from '../../../src/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
@@ -51,16 +52,16 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       put(y + (index === 0 ? 20 : 3), 'gen', label);
     });
   }
+  const putBelow = (y: number, ...children: readonly Child[]) =>
+    setPixels(put(y, 'gen uses', ...children), { width: grid.width - grid.textX - 12 });
   if (shape.usesY !== undefined) {
     const words = usesText(app, scene);
     const uses = element('span', words.includes('→ Terminating') ? { class: 'k warn' } : {}, words);
-    put(shape.usesY, 'gen uses', ...autoscalerOf(app, scene), uses).style.width = `${grid.width - grid.textX - 12}px`;
+    putBelow(shape.usesY, ...autoscalerOf(app, scene), uses);
   }
-  if (shape.policiesY !== undefined) {
-    const words = element('span', {}, policyText(app, scene));
-    const line = put(shape.policiesY, 'gen uses', element('span', { class: 'shield' }), words);
-    line.style.width = `${grid.width - grid.textX - 12}px`;
-  }
+  if (shape.claimsY !== undefined) putBelow(shape.claimsY, element('span', {}, unusedClaimsText(app)));
+  if (shape.policiesY !== undefined)
+    putBelow(shape.policiesY, element('span', { class: 'shield' }), element('span', {}, policyText(app, scene)));
   return texts;
 }
 
@@ -91,6 +92,12 @@ export function usesText({ sets, namespace }: App, { census }: Scene): string {
     return uses[at - 1]?.startsWith(`${kind} `) === true ? `, ${name}${end}` : ` · ${used}${end}`;
   });
   return words.join('');
+}
+
+/** `Claims without a pod: data-db-1, data-db-2`, or '' if there are none. */
+export function unusedClaimsText(app: App): string {
+  const names = unusedClaimsOf(app);
+  return names.length === 0 ? '' : translate('Claims without a pod: {0}', names.join(', '));
 }
 
 function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reasons }: Scene): readonly Node[] {

@@ -15,7 +15,7 @@ import { progressText } from '../state-words.ts';
 import { createCells, drawCells } from './cells.ts';
 import { policyText } from './policy-text.ts';
 import { createRowPods } from './row-pods.ts';
-import { autoscalerText, nowhereText, rowText, usesText } from './row-text.ts';
+import { autoscalerText, nowhereText, rowText, unusedClaimsText, usesText } from './row-text.ts';
 
 /** With more columns, only the cell that has the focus is an element. */
 const spotsMax = 30;
@@ -129,7 +129,12 @@ const isLit = ({ app }: PlannedRow, { lit }: Scene): boolean =>
 
 /** What a screen reader says of the row's name. */
 function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
-  const more = [autoscalerText(app), shape.usesY === undefined ? '' : usesText(app, scene), policyText(app, scene)];
+  const more = [
+    autoscalerText(app),
+    shape.usesY === undefined ? '' : usesText(app, scene),
+    unusedClaimsText(app),
+    policyText(app, scene),
+  ];
   return [
     app.name,
     app.kind === '' ? 'Service' : app.kind,
