@@ -208,14 +208,15 @@ export class Census {
     return version;
   }
 
-  /** True if nobody hears from the node, or if the user has stopped it. */
+  /** True if the cluster has noticed that it no longer hears from the node. */
   readonly isLost = (node: string): boolean => {
-    this.derived.lostNodes ??= new Set([
-      ...this.all('Node').flatMap(({ name, state }) => (state === 'lost' ? [name] : [])),
-      ...this.faults.flatMap(({ type, node }) => (type === 'NodeStopped' && node !== undefined ? [node] : [])),
-    ]);
+    this.derived.lostNodes ??= new Set(this.nodes.flatMap(({ name, state }) => (state === 'lost' ? [name] : [])));
     return this.derived.lostNodes.has(node);
   };
+
+  /** True if the node is lost, or if the user has stopped it. The lab knows that at once, and the cluster later. */
+  readonly isSilent = (node: string): boolean =>
+    this.isLost(node) || this.faults.some((fault) => fault.type === 'NodeStopped' && fault.node === node);
 
   /** How a pod looks: on a node without contact nobody knows its state. */
   lookOf({ item, isDeleted }: Pod): PodLook {

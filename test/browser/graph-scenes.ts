@@ -437,6 +437,7 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
   faults() {
     const draft = fourteen();
     draft.fault('stop', { type: 'NodeStopped', node: 'node-2' });
+    draft.stop('node-2');
     draft.fault('cut', { type: 'NetworkCut', node: 'node-1', peer: 'node-3' });
     draft.fault('scheduler', { type: 'ComponentStopped', component: 'kube-scheduler' });
     const stuck = draft.items.findLast((item) => item.kind === 'Pod' && item.node === 'node-1');

@@ -112,6 +112,12 @@ describe('the counts', () => {
     const census = censusOf({ ...node('node-1'), state: 'lost' } as GraphItem, web, webSet, ...webPods);
     expect(rows(census)).toEqual(['Deployment web 0/2']);
   });
+  it('believe pods on a stopped node as long as the cluster does', () => {
+    const plug = { kind: 'Fault', type: 'NodeStopped', node: 'node-1', uid: 'plug' } as GraphItem;
+    const census = censusOf(node('node-1'), plug, web, webSet, ...webPods);
+    expect(rows(census)).toEqual(['Deployment web 2/2']);
+    expect(census.isSilent('node-1')).toBe(true);
+  });
   it('know which pods get requests', () => {
     const [a, b] = webPods as [(typeof webPods)[0], (typeof webPods)[0]];
     const front = service('front', { app: 'web' });

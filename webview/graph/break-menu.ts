@@ -22,7 +22,7 @@ export function showChoices({ ref, choices }: GraphChoices, { census, can, post 
   const button = document.querySelector<HTMLElement>(`[data-choices="${CSS.escape(objectKey(ref))}"]`);
   if (button === null) return;
   const items: (MenuItem | undefined)[] = [];
-  if (ref.kind === 'Node' && can.hurry && census.isLost(ref.name))
+  if (ref.kind === 'Node' && can.hurry && census.isSilent(ref.name))
     items.push({
       text: translate('Skip the wait'),
       more: translate('Time runs 20 times as fast.'),

@@ -188,7 +188,7 @@ export class Stage {
     if (this.wanted !== undefined) this.showObject(this.wanted);
     keepTabStop(grid);
     clearTimeout(this.timer);
-    if (isBusy || census.nodes.some(({ name }) => census.isLost(name)))
+    if (isBusy || census.nodes.some(({ name }) => census.isSilent(name)))
       this.timer = setTimeout(() => this.requestFrame(), restMs);
   }
 

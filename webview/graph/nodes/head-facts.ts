@@ -35,7 +35,7 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
       return there === 0 ? 0 : sumOf((name) => census.load(name)[resource]) / there;
     };
     const node = nodes.get(column.nodes[0] ?? '');
-    const isLost = column.nodes.some(census.isLost);
+    const isSilent = column.nodes.some(census.isSilent);
     return {
       column,
       index,
@@ -45,8 +45,8 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
       system: sumOf(systemOf),
       cpu: shareOf('cpuMilli'),
       memory: shareOf('memoryBytes'),
-      trouble: node === undefined ? '' : troubleOf(node, census, isLost),
-      canHurry: isLost && can.hurry && census.all('Clock')[0]?.speed === 1,
+      trouble: node === undefined ? '' : troubleOf(node, census, isSilent),
+      canHurry: isSilent && can.hurry && census.all('Clock')[0]?.speed === 1,
     };
   });
 }
@@ -56,17 +56,18 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
  * knows since when.
  */
 export function silentMs(node: string, census: Census): number | undefined {
-  if (!census.isLost(node)) return undefined;
+  if (!census.isSilent(node)) return undefined;
   const fault = census.faults.find(({ type, node: broken }) => type === 'NodeStopped' && broken === node);
-  const heardAt = census.nodes.find(({ name }) => name === node)?.heardAt ?? fault?.createdAt ?? '';
+  // The fault comes first: a node's status can be minutes older than its last sign of life, so the count would jump.
+  const heardAt = fault?.createdAt ?? census.nodes.find(({ name }) => name === node)?.heardAt ?? '';
   const ms = census.timeMs(Date.now()) - Date.parse(heardAt);
   return ms >= 0 ? ms : undefined;
 }
 
 /** What is wrong with a node, the worst first. */
-function troubleOf({ name, state }: NodeItem, census: Census, isLost: boolean): string {
+function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean): string {
   const silent = silentMs(name, census);
-  if (isLost) return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
+  if (isSilent) return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
   return state === 'notReady' ? translate('not ready') : '';

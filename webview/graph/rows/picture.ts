@@ -43,7 +43,7 @@ export function createPicture(): Picture {
 
   const drawLines = ({ plan, census }: Scene) => {
     const { columns } = plan.grid;
-    const lost = columns.map(({ nodes }) => nodes.some(census.isLost));
+    const lost = columns.map(({ nodes }) => nodes.some(census.isSilent));
     const now = JSON.stringify([columns.map(({ x }) => x), lost, columns[0]?.width]);
     if (now === linesSeen) return;
     linesSeen = now;
