@@ -60,8 +60,11 @@ export function renderStep(step: LessonStepView, parts: Parts, post: Post): read
       ),
     );
   if (step.files.length > 0) rendered.push(part('files', step.files, () => renderFiles(step.files, post)));
-  if (step.commands.length > 0 || step.needsTerminal)
+  if (step.commands.length > 0 || step.needsTerminal) {
+    const notice = step.terminalNotice;
+    if (notice !== undefined) rendered.push(part('trust', notice, () => element('p', { class: 'asks-trust' }, notice)));
     rendered.push(part('commands', step.commands, () => renderCommands(step, post)));
+  }
   if (step.sentence !== undefined) {
     const { text, other } = step.sentence;
     rendered.push(part('sentence', other === undefined, () => renderSentence(text, other === undefined, post)));

@@ -41,6 +41,7 @@ input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground
 .ask .error { margin: 0; font-size: 13px; }
 .ask .error:not(:empty) { margin: -10px 0 14px; }
 textarea { height: 76px; resize: vertical; }
+.asks-trust { margin: 0 0 8px; padding-left: 10px; border-left: 3px solid var(--vscode-editorInfo-foreground); font-size: 13px; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .command code { flex: 1; background: none; padding: 0; font-size: 13px; line-height: 1.5; }
 .command:has(.own) { border-style: dashed; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }

@@ -24,6 +24,7 @@ import type { MissingTrust } from '../lab/folder-trust.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import type { Dashboards } from '../monitoring/dashboard-panel.ts';
 import { readSettings } from '../settings.ts';
+import { trustQuestionNotice } from '../terminal/trust-question.ts';
 import type { UserTerminal } from '../terminal/user-terminal.ts';
 import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage } from '../ui/l10n.ts';
@@ -82,6 +83,9 @@ export class LessonHost {
         this.startSession();
       }),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
+      vscode.window.onDidOpenTerminal(() => this.show()),
+      vscode.window.onDidCloseTerminal(() => this.show()),
       toDisposable(() => {
         graph.point(pointNowhere);
         this.hide(undefined);
@@ -184,7 +188,8 @@ export class LessonHost {
   private show(): void {
     if (!this.page.isReady) return;
     const { lessons, glossary } = this;
-    const view = toLessonView(this.state(), { lessons, glossary, allButtons: readSettings().lessonButtons === 'all' });
+    const allButtons = readSettings().lessonButtons === 'all';
+    const view = toLessonView(this.state(), { lessons, glossary, allButtons, terminalNotice: trustQuestionNotice() });
     const shown = JSON.stringify([view, this.pointed, this.state().progress.found]);
     if (shown === this.shown) return;
     this.shown = shown;

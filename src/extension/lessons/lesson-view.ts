@@ -25,6 +25,7 @@ export interface LessonViewOptions {
   /** All lessons, in the recommended order. */
   readonly lessons: readonly Lesson[];
   readonly glossary: readonly Term[];
+  readonly terminalNotice: string | undefined;
 }
 
 /** Converts a lesson's state for its panel. Includes hints and answers only after the learner has opened them. */
@@ -77,7 +78,7 @@ function obstacleOf({ scene, step }: LessonState, lessons: readonly Lesson[]): L
       };
 }
 
-function toStepView(state: LessonState, { allButtons, glossary }: LessonViewOptions): LessonStepView {
+function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }: LessonViewOptions): LessonStepView {
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
   const checks = checkViews(state, isDone);
@@ -105,6 +106,7 @@ function toStepView(state: LessonState, { allButtons, glossary }: LessonViewOpti
     }),
     commands: commands.some(({ run }) => run !== '') ? commands : [],
     needsTerminal: step.commands.some(isTyped),
+    terminalNotice,
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
     files: step.files.filter((file) => !step.body.includes(`](${file}`)),
     checks,
