@@ -1,3 +1,4 @@
+import { addTo } from '../base/index.ts';
 import type { App, AppSet, Workload } from './app.ts';
 import {
   type AutoscalerItem,
@@ -107,10 +108,8 @@ class Workloads {
     for (const item of items.values()) {
       if (item.kind === 'HorizontalPodAutoscaler')
         this.autoscalers.set(`${item.target.kind}/${item.namespace}/${item.target.name}`, item);
-      if (item.kind !== 'PersistentVolumeClaim') continue;
-      const key = `${item.namespace}/${item.name.replace(/\d+$/, '')}`;
-      if (!this.claims.has(key)) this.claims.set(key, []);
-      this.claims.get(key)?.push(item.name);
+      if (item.kind === 'PersistentVolumeClaim')
+        addTo(this.claims, `${item.namespace}/${item.name.replace(/\d+$/, '')}`, item.name);
     }
   }
 

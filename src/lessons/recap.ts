@@ -7,6 +7,9 @@ const recallDistance = 5;
 const repeatsMax = 2;
 const offeredMax = 3;
 
+/** Each lesson with its recalled question. It must stay the same object, because an open lesson restarts for a new one. */
+const recalling = new WeakMap<Lesson, Lesson>();
+
 /**
  * Gives each recap two quick questions: one of its own, and one from five lessons back. The first five lessons have both
  * from their own texts. If the learner has not done that earlier lesson, the recap keeps its own questions.
@@ -16,9 +19,12 @@ export function withRecall(lessons: readonly Lesson[], isDone: (lesson: Lesson) 
   return lessons.map((lesson) => {
     const earlier = withRecap[withRecap.indexOf(lesson) - recallDistance];
     const recalled = earlier !== undefined && isDone(earlier) ? earlier.steps.at(-1)?.questions[0] : undefined;
-    return recalled === undefined
-      ? lesson
-      : changeRecap(lesson, (recap) => [...recap.questions.slice(0, 1), { ...recalled, id: 'recall' }]);
+    if (recalled === undefined) return lesson;
+    const changed =
+      recalling.get(lesson) ??
+      changeRecap(lesson, (recap) => [...recap.questions.slice(0, 1), { ...recalled, id: 'recall' }]);
+    recalling.set(lesson, changed);
+    return changed;
   });
 }
 

@@ -96,5 +96,6 @@ describe('the course', () => {
     const recaps = withRecall(lessons, (lesson) => lesson === lessons[1]).map(({ steps }) => steps.at(-1)?.questions);
     expect(recaps[5]).toEqual(lessons[5]?.steps.at(-1)?.questions);
     expect(recaps[6]?.at(-1)?.id).toBe('recall');
+    expect(withRecall(lessons, () => true)[6]).toBe(withRecall(lessons, () => true)[6]);
   });
 });

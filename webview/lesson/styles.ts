@@ -43,6 +43,7 @@ input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground
 textarea { height: 76px; resize: vertical; }
 .asks-trust { margin: 0 0 8px; padding-left: 10px; border-left: 3px solid var(--vscode-editorInfo-foreground); font-size: 13px; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
+.command:last-child { margin-bottom: 14px; }
 .command code { flex: 1; background: none; padding: 0; font-size: 13px; line-height: 1.5; }
 .command:has(.own) { border-style: dashed; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .command .button { min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
