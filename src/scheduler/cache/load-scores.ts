@@ -1,6 +1,15 @@
 import { newNumbers, type Numbers } from './number-pool.ts';
 
-/** How many kinds of scores are kept. Then all are dropped. Each pod that comes or goes changes each kind. */
+/** The scores that one way of scoring gives for one request. */
+interface Kind {
+  readonly way: string;
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  /** For each row the score plus 1, or 0 if it is not known. */
+  readonly known: Uint8Array;
+}
+
+/** How many kinds are kept. A new one replaces the oldest. Each pod that comes or goes changes all of them. */
 const kindsMax = 16;
 
 /**
@@ -8,21 +17,23 @@ const kindsMax = 16;
  * request the same, and each changes only one node. So nearly all scores of one pod hold for the next.
  */
 export class LoadScores {
-  /** For each row the score plus 1, or 0 if it is not known. */
-  private readonly kinds = new Map<string, Uint8Array>();
+  private kinds: readonly Kind[] = [];
   private rowCount = 0;
 
-  /** Returns the scores of some rows. `key` names the plugin and the requests: the same key means the same `scoreOf`. */
-  get(key: string, rows: Numbers, scoreOf: (row: number) => number): Numbers {
-    let known = this.kinds.get(key);
-    if (known === undefined) {
-      if (this.kinds.size === kindsMax) this.kinds.clear();
-      this.kinds.set(key, (known = new Uint8Array(this.rowCount)));
+  /** Returns the scores of some rows. For the same way and request, `scoreOf` must do the same. */
+  get(way: string, cpuMilli: number, memoryBytes: number, rows: Numbers, scoreOf: (row: number) => number): Numbers {
+    let kind = this.kinds.find(
+      (one) => one.way === way && one.cpuMilli === cpuMilli && one.memoryBytes === memoryBytes,
+    );
+    if (kind === undefined) {
+      kind = { way, cpuMilli, memoryBytes, known: new Uint8Array(this.rowCount) };
+      this.kinds = [kind, ...this.kinds.slice(0, kindsMax - 1)];
     }
+    const { known } = kind;
     const scores = newNumbers(rows.length);
     for (let index = 0, end = rows.length; index < end; index++) {
       const row = rows[index] as number;
-      scores[index] = (known[row] || (known[row] = scoreOf(row) + 1)) - 1;
+      scores[index] = (known[row] ||= scoreOf(row) + 1) - 1;
     }
     return scores;
   }
@@ -31,8 +42,8 @@ export class LoadScores {
   forget(row: number): void {
     if (row >= this.rowCount) {
       this.rowCount = row + 1;
-      this.kinds.clear();
+      this.kinds = [];
     }
-    for (const known of this.kinds.values()) known[row] = 0;
+    for (const { known } of this.kinds) known[row] = 0;
   }
 }

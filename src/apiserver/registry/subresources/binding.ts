@@ -64,6 +64,7 @@ function boundPod(pod: Pod, binding: Binding, nowText: string): KubernetesObject
     throw refuse(`pod ${name} is already assigned to node "${pod.spec.nodeName}"`);
   if ((pod.spec.schedulingGates ?? []).length > 0) throw refuse(`pod ${name} has non-empty .spec.schedulingGates`);
   const conditions = (pod.status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
+  conditions.push({ type: 'PodScheduled', status: 'True', lastTransitionTime: nowText });
   const { annotations, labels } = binding.metadata ?? {};
   const { nominatedNodeName: _nominatedNodeName, ...status } = pod.status ?? {};
   return {
@@ -77,9 +78,6 @@ function boundPod(pod: Pod, binding: Binding, nowText: string): KubernetesObject
             ...(labels === undefined ? {} : { labels: { ...pod.metadata.labels, ...labels } }),
           },
     spec: { ...pod.spec, nodeName: binding.target.name as string },
-    status: {
-      ...status,
-      conditions: conditions.concat({ type: 'PodScheduled', status: 'True', lastTransitionTime: nowText }),
-    },
+    status: { ...status, conditions },
   } as KubernetesObject;
 }

@@ -7,7 +7,7 @@ export const nodeResourcesBalancedAllocation: SchedulerPlugin = {
   score(info, table, rows) {
     const { cpuMilli, memoryBytes } = info.requests;
     if (cpuMilli === 0 && memoryBytes === 0) return undefined; // a pod without requests does not change the balance
-    return table.loadScores.get(`balance ${cpuMilli} ${memoryBytes}`, rows, (row) => {
+    return table.loadScores.get('Balanced', cpuMilli, memoryBytes, rows, (row) => {
       const cpuHad = table.allocatableCpuMilli[row] as number;
       const memoryHad = table.allocatableMemoryBytes[row] as number;
       const cpu = share((table.requestedCpuMilli[row] as number) + cpuMilli, cpuHad);

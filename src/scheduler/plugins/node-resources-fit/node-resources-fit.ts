@@ -14,14 +14,13 @@ const pluginName = 'NodeResourcesFit';
 
 /** Rejects nodes that are too full, and prefers the emptiest or the fullest. Kubernetes: plugins/noderesources, Fit. */
 export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlugin {
-  const packs = strategy === 'MostAllocated';
   return {
     name: pluginName,
-    ...(packs ? { strategy } : {}),
+    ...(strategy === 'MostAllocated' ? { strategy } : {}),
     retryOn: ['NodeAdd', 'NodeAllocatable', 'AssignedPodDelete', 'AssignedPodUpdate'],
     mayHelp: passesChangedNode,
     prepareFilter: fitFilter,
-    score: (info, table, rows) => scoreRows(info, table, rows, packs),
+    score: (info, table, rows) => scoreRows(info, table, rows, strategy),
     remedy,
   };
 }
@@ -105,8 +104,9 @@ function amountText(name: string, amount: number): string {
 }
 
 /** The mean of the scores for CPU and memory. A resource that the node does not have is left out. */
-function scoreRows(info: PodInfo, table: NodeTable, rows: Numbers, packs: boolean): Numbers {
-  return table.loadScores.get(`fit ${packs} ${info.nonZeroCpuMilli} ${info.nonZeroMemoryBytes}`, rows, (row) => {
+function scoreRows(info: PodInfo, table: NodeTable, rows: Numbers, strategy: ScoringStrategy): Numbers {
+  const packs = strategy === 'MostAllocated';
+  return table.loadScores.get(strategy, info.nonZeroCpuMilli, info.nonZeroMemoryBytes, rows, (row) => {
     const cpu = table.allocatableCpuMilli[row] as number;
     const memory = table.allocatableMemoryBytes[row] as number;
     const sum =
