@@ -91,20 +91,19 @@ function findFeasible(
   const rows = only?.rows ?? table.rows;
   const wanted = feasibleNodesToFind(rows.length);
   const passed = newNumbers(wanted);
-  if (refusedRows.length < rows.length) {
-    refusedRows = new Int32Array(2 * rows.length);
-    answers = Array.from(refusedRows, () => undefined);
-  }
+  if (refusedRows.length < rows.length) refusedRows = new Int32Array(2 * rows.length);
   let count = 0;
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
     const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
+    for (let index = 0, end = some.length; index < end; index++) answers[index] = undefined;
     check(some, answers);
-    const before = rejections.length;
-    const index = sortOut(some, passed.subarray(count), rejections);
-    count += index - (rejections.length - before);
-    left -= index;
-    at = (at + index) % rows.length;
+    const refusedBefore = rejections.length;
+    const added = sortOut(some, passed.subarray(count), rejections);
+    const looked = added + rejections.length - refusedBefore;
+    count += added;
+    left -= looked;
+    at = (at + looked) % rows.length;
   }
   if (nodeCount > 0 && only === undefined) state.nextStart = at;
   return found(passed.subarray(0, count), refusedRows.subarray(0, rejections.length), only && { plugin: only.plugin });
@@ -114,24 +113,18 @@ const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
 /** All pods use these two lists. Each search overwrites them. */
-let answers: Rejections = [];
+const answers: Rejections = [];
 let refusedRows = new Int32Array(0);
 
-/**
- * Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many rows it has
- * used. It clears the answers for the next call.
- */
+/** Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many passed. */
 function sortOut(rows: Numbers, passed: Int32Array, rejections: Rejection[]): number {
-  const wanted = passed.length;
   let count = 0;
-  let index = 0;
-  for (const end = rows.length; index < end && count < wanted; index++) {
+  for (let index = 0, end = rows.length, wanted = passed.length; index < end && count < wanted; index++) {
     const answer = answers[index];
     if (answer === undefined) passed[count++] = rows[index] as number;
     else refusedRows[rejections.push(answer) - 1] = rows[index] as number;
   }
-  if (count < rows.length) answers.fill(undefined, 0, rows.length);
-  return index;
+  return count;
 }
 
 /** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */

@@ -102,7 +102,7 @@ async function checkParts(browser: Browser): Promise<void> {
   assert.deepEqual(await page.locator('.uses').allTextContents(), [
     'Uses: ConfigMap settings · Secret password',
     'Uses: PersistentVolumeClaim data-db-0 → pvc-eb0b3008 1Gi, data-db-1',
-    'Claims without a pod: data-db-2',
+    'Claims left by earlier pods: data-db-2',
   ]);
   await page.context().close();
 }

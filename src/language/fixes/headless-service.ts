@@ -10,7 +10,7 @@ export function addHeadlessService(
   translate: Translate,
 ): Fix | undefined {
   const { text, yaml } = document;
-  // The labels of the selector come after those of the template.
+  // `pods` has the labels of the template, and then those of the selector. The Service takes the selector's.
   const labels = facts.pods.findLast((pod) => pod.labels.size > 0)?.labels;
   if (labels === undefined || (isMap(yaml.contents) && yaml.contents.flow)) return undefined;
   const service = stringifyObject({

@@ -5,11 +5,11 @@ interface Kind {
   readonly way: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** For each row the score plus 1, or 0 if it is not known. */
+  /** For each row the score (0 to 100) plus 1, or 0 if it is not known. */
   readonly known: Uint8Array;
 }
 
-/** How many kinds are kept. A new one replaces the oldest. Each pod that comes or goes changes all of them. */
+/** How many kinds are kept. A new one replaces the oldest. Each pod that comes or goes clears its row in all. */
 const kindsMax = 16;
 
 /**

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import path from 'node:path';
@@ -121,6 +121,20 @@ it("never lets a link take the place of the user's file or folder", async () => 
   expect((await docker.send('GET /containers/kept/archive?path=/s/folder/inner')).status).toBe(200);
   await docker.send('DELETE /containers/kept?force=1');
   expect(names.map((name) => readFileSync(path.join(kept, name), 'utf8'))).toEqual(names);
+});
+
+it('removes nothing behind a link when the user deletes the folder that it hides', async () => {
+  const moved = path.join(lab.home, 'moved');
+  mkdirSync(path.join(moved, 'old'), { recursive: true });
+  writeFileSync(path.join(moved, 'old', 'data'), 'text');
+  const script = 'cd /s; mv old new; ln -s new old; sleep 999';
+  await docker.send('POST /containers/create?name=moved', shell(script, `${moved}:/s`));
+  await docker.send('POST /containers/moved/start');
+  await expect.poll(() => readdirSync(moved, { recursive: true }), patient).toContain(path.join('new', 'data'));
+  rmSync(path.join(moved, 'old'), { recursive: true, force: true });
+  await docker.send('PUT /containers/moved/archive?path=/s', await tarOf({ other: 'saves the folder' }));
+  await docker.send('DELETE /containers/moved?force=1');
+  expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
 });
 
 it("copies while a container's own file can't be carried out, and loses no file", async () => {

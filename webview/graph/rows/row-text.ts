@@ -94,10 +94,10 @@ export function usesText({ sets, namespace }: App, { census }: Scene): string {
   return words.join('');
 }
 
-/** `Claims without a pod: data-db-1, data-db-2`, or '' if there are none. */
+/** `Claims left by earlier pods: data-db-1, data-db-2`, or '' if there are none. */
 export function unusedClaimsText(app: App): string {
   const names = unusedClaimsOf(app);
-  return names.length === 0 ? '' : translate('Claims without a pod: {0}', names.join(', '));
+  return names.length === 0 ? '' : translate('Claims left by earlier pods: {0}', names.join(', '));
 }
 
 function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reasons }: Scene): readonly Node[] {

@@ -39,13 +39,16 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   /** The rights of each file on the machine. It keeps them if the container moves it. */
   const modes = new WeakMap<FileSystemNode, number>();
 
+  /** True if the container has moved the folder of this path, or has put a link in its place. */
+  const isDisplaced = (path: string) => files.find(folderName(`/${path}`))?.path !== folderName(`/${path}`);
+
   const carryIn = async () => {
     const listed = await folder.list();
     let failure: Error | undefined;
     if ([...listed.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > treeBytesMax)
       refuse(413, `the folder is larger than ${treeBytesMax / 2 ** 20} MiB. Mount a smaller one`);
     for (const path of [...agreed.keys()].reverse())
-      if (!listed.has(path) && agreed.delete(path)) await removeAll(files, `/${path}`, pause);
+      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await removeAll(files, `/${path}`, pause);
     for (const [path, { isFolder, version, modifiedAtMs, mode }] of listed) {
       if (agreed.get(path)?.outside === version) continue;
       const bytes = isFolder ? undefined : await folder.read(path).catch(() => null);
@@ -55,7 +58,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         ? createFolderNode(undefined, 0o777, modifiedAtMs)
         : createFileNode(undefined, bytes, 0o777, modifiedAtMs);
       const place = `/${path}`;
-      if (files.find(folderName(place))?.path !== folderName(place)) continue; // the container has moved its folder
+      if (isDisplaced(path)) continue;
       agreed.delete(path);
       if (files.find(place, false)?.node.kind === 'link') files.remove(place);
       try {
@@ -78,7 +81,8 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
       else if (node?.kind === 'link' && agreed.has(path)) hiding.set(path, node);
       await pause();
     }
-    const isHidden = (path: string) => [...hiding.keys()].some((link) => `${path}/`.startsWith(`${link}/`));
+    const isHidden = (path: string): boolean =>
+      hiding.has(path) || (path.includes('/') && isHidden(path.slice(0, path.lastIndexOf('/'))));
     const remove = async (isMeant: (path: string) => boolean) => {
       for (const [path, { outside, node }] of [...agreed].reverse())
         if (present.get(path)?.kind !== node.kind && isMeant(path) && !isHidden(path) && agreed.delete(path))
@@ -98,6 +102,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         );
     }
     const [failure] = failures.values();
+    // Only `docker cp` fails for such a link. The container's own saves go on.
     for (const [path, node] of hiding) failures.set(path, { node, error: new Error(`a link can't replace ${path}`) });
     if (failure !== undefined) throw failure.error; // nothing is removed: it may be the only copy of a file that was moved
     await remove(() => true);
