@@ -25,6 +25,19 @@ describe('a scheduling decision', () => {
     expect([pod.deref(), decisions.list().length]).toEqual([undefined, 1]);
   });
 
+  it('knows the free room of a node after a pod with an absurd request has left it', async () => {
+    const { api, clock, scheduler } = setUpScheduler();
+    api.put('nodes', nodeOf('n1'));
+    api.put('pods', podOf('there', { nodeName: 'n1', containers: cpu('3') }));
+    const absurd = podOf('absurd', { nodeName: 'n1', containers: cpu('9e18') });
+    api.put('pods', absurd);
+    await clock.advance(10);
+    api.put('pods', { ...absurd, status: { phase: 'Failed' } } as typeof absurd);
+    api.put('pods', podOf('web', { containers: cpu('2') }));
+    await clock.advance(10);
+    expect(scheduler.decisions.get('web', 'default')?.status.nodes?.[0]?.free.cpu).toBe('1');
+  });
+
   it('says which filter ruled a node out, how the others were scored, and which node was chosen', async () => {
     const { api, clock, scheduler } = setUpScheduler();
     api.put('nodes', nodeOf('n1', { cpu: '1' }));

@@ -251,15 +251,16 @@ export class NodeTable {
     const peers = (this.priorities.get(priority) ?? 0) + sign;
     if (peers === 0) this.priorities.delete(priority);
     else this.priorities.set(priority, peers);
-    this.requestedCpuMilli[row] = (this.requestedCpuMilli[row] as number) + sign * requests.cpuMilli;
-    this.requestedMemoryBytes[row] = (this.requestedMemoryBytes[row] as number) + sign * requests.memoryBytes;
-    this.requestedEphemeralBytes[row] = (this.requestedEphemeralBytes[row] as number) + sign * requests.ephemeralBytes;
-    this.nonZeroCpuMilli[row] = (this.nonZeroCpuMilli[row] as number) + sign * info.nonZeroCpuMilli;
-    this.nonZeroMemoryBytes[row] = (this.nonZeroMemoryBytes[row] as number) + sign * info.nonZeroMemoryBytes;
+    const add = (column: number[], amount: number) => (column[row] = changed(column[row], sign, amount));
+    add(this.requestedCpuMilli, requests.cpuMilli);
+    add(this.requestedMemoryBytes, requests.memoryBytes);
+    add(this.requestedEphemeralBytes, requests.ephemeralBytes);
+    add(this.nonZeroCpuMilli, info.nonZeroCpuMilli);
+    add(this.nonZeroMemoryBytes, info.nonZeroMemoryBytes);
     this.countFree(row);
     if (requests.other === undefined) return;
     const other = this.requestedOther[row] as Map<string, number>;
-    for (const [name, value] of requests.other) other.set(name, (other.get(name) ?? 0) + sign * value);
+    for (const [name, value] of requests.other) other.set(name, changed(other.get(name), sign, value));
   }
 }
 
@@ -280,6 +281,11 @@ function setImage(column: ImageColumn, image: string, row: number, node: Node | 
 /** How many images, and how many ways to divide the nodes, are kept. */
 const columnsMax = 256;
 
+/** A larger request counts as this one, 64 TiB. Otherwise a sum would be rounded, and stay wrong after the pod has left. */
+const amountMax = 2 ** 46;
+
+const changed = (sum: number | undefined, sign: 1 | -1, amount: number) =>
+  (sum ?? 0) + sign * Math.min(amount, amountMax);
 const isTainted = (node: Node | undefined) => (node?.spec.taints?.length ?? 0) > 0;
 const milli = (text: string | undefined) => (text === undefined ? 0 : quantityMilliValue(text));
 const whole = (text: string | undefined) => (text === undefined ? 0 : quantityValue(text));

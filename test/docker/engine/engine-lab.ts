@@ -82,7 +82,7 @@ export async function startEngineLab() {
 export function tarOf(files: Readonly<Record<string, string | { linkname: string }>>): Promise<Buffer> {
   const archive = pack();
   for (const [name, content] of Object.entries(files))
-    if (typeof content === 'string') archive.entry({ name }, content);
+    if (typeof content === 'string') archive.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, content);
     else archive.entry({ name, type: 'symlink', ...content });
   archive.finalize();
   return buffer(archive as AsyncIterable<Uint8Array>);

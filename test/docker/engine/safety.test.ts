@@ -137,6 +137,31 @@ it('removes nothing behind a link when the user deletes the folder that it hides
   expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
 });
 
+it("keeps a file whose move can't be carried out, even if a new file takes its name", async () => {
+  const logs = path.join(lab.home, 'logs');
+  mkdirSync(logs);
+  writeFileSync(path.join(logs, 'log'), 'text');
+  symlinkSync(lab.home, path.join(logs, 'older'));
+  const script = 'cd /s; mkdir older; mv log older/; echo new > log';
+  expect(await docker.run(shell(script, `${logs}:/s`))).toMatch(/is behind a link$/);
+  expect(readFileSync(path.join(logs, 'log'), 'utf8')).toBe('text');
+});
+
+it('lets docker cp replace neither a file by a folder nor a folder by a file', async () => {
+  const mixed = path.join(lab.home, 'mixed');
+  mkdirSync(path.join(mixed, 'folder'), { recursive: true });
+  const names = ['file', 'folder/inner'];
+  for (const name of names) writeFileSync(path.join(mixed, name), name);
+  await docker.send('POST /containers/create?name=mixed', shell('true', `${mixed}:/s`));
+  const to = async (name: string) =>
+    (await docker.send('PUT /containers/mixed/archive?path=/s&noOverwriteDirNonDir=true', await tarOf({ [name]: '' })))
+      .text;
+  expect(await to('file/')).toMatch(/cannot overwrite non-directory .*file.* with directory/);
+  expect(await to('folder')).toMatch(/cannot overwrite directory .*folder.* with non-directory/);
+  await docker.send('DELETE /containers/mixed');
+  expect(names.map((name) => readFileSync(path.join(mixed, name), 'utf8'))).toEqual(names);
+});
+
 it("copies while a container's own file can't be carried out, and loses no file", async () => {
   const stuck = path.join(lab.home, 'stuck');
   mkdirSync(stuck);

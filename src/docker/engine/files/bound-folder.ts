@@ -91,15 +91,19 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     // First what is in the way. For Windows and macOS, dockerfile and Dockerfile are one file.
     const taken = new Set(Array.from(present.keys(), (path) => path.toLowerCase()));
     await remove((path) => taken.has(path.toLowerCase()));
-    for (const [path, node] of present) {
+    // New paths come first. If one fails, the file that was moved there is not overwritten at its old place.
+    const unwritten = new Set<FileSystemNode>();
+    for (const [path, node] of [...present].sort(([a], [b]) => Number(agreed.has(a)) - Number(agreed.has(b)))) {
       const [known, inside] = [agreed.get(path), versionOf(node)];
       if (known?.inside === inside && (known.node === node || node.kind === 'folder')) continue;
-      await folder
-        .write(path, node.kind === 'file' ? fileBytes(node) : undefined, known?.outside, modes.get(node))
-        .then(
-          (outside) => agreed.set(path, { outside, inside, node }),
-          (error: unknown) => failures.set(path, { node, error }),
-        );
+      if (known !== undefined && unwritten.has(known.node)) continue;
+      try {
+        const bytes = node.kind === 'file' ? fileBytes(node) : undefined;
+        agreed.set(path, { outside: await folder.write(path, bytes, known?.outside, modes.get(node)), inside, node });
+      } catch (error) {
+        failures.set(path, { node, error });
+        unwritten.add(node);
+      }
     }
     const [failure] = failures.values();
     // Only `docker cp` fails for such a link. The container's own saves go on.

@@ -67,18 +67,28 @@ export async function* writeTar(entries: Iterable<TreeEntry>, pause: Pause): Asy
   yield concatBytes(parts);
 }
 
-/**
- * Unpacks a tar archive, also a compressed one, into a folder. A layer can delete files too. `copied` gets the files
- * that it writes and the folders that it makes. Throws DockerError.
- */
+interface Unpacking {
+  readonly folder?: string;
+  /** A layer can delete files too. */
+  readonly isLayer?: boolean;
+  /** Refuses to replace a folder by something else, and something else by a folder. */
+  readonly keepsKinds?: boolean;
+  /** Gets the files that are written and the folders that are made. */
+  readonly copied?: Set<FileSystemNode>;
+}
+
+/** Unpacks a tar archive, also a compressed one, into a folder. Throws DockerError. */
 export async function readTar(
   chunks: Chunks,
   files: FileSystem,
   pause: Pause,
-  { folder = '/', isLayer = false, copied }: { folder?: string; isLayer?: boolean; copied?: Set<FileSystemNode> } = {},
+  { folder = '/', isLayer = false, keepsKinds = false, copied }: Unpacking = {},
 ): Promise<void> {
   const put = async (path: string, node: FileSystemNode, bytes?: AsyncIterable<Uint8Array>) => {
     const before = copied && files.find(path, false)?.node;
+    const there = keepsKinds ? files.find(path, node.kind === 'folder')?.node : undefined; // a link to a folder is as good as one
+    if (there !== undefined && (there.kind === 'folder') !== (node.kind === 'folder'))
+      refuse(400, `cannot overwrite ${kindText(there)} "${path}" with ${kindText(node)} "${folder}"`);
     await putNode(files, path, node, pause, bytes);
     const after = copied && files.find(path, false)?.node;
     if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
@@ -109,6 +119,8 @@ export async function readTar(
     throw error instanceof DockerError ? error : new DockerError(400, `can't unpack the archive: ${messageOf(error)}`);
   }
 }
+
+const kindText = ({ kind }: FileSystemNode) => (kind === 'folder' ? 'directory' : 'non-directory');
 
 const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
 

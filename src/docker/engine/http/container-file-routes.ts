@@ -51,7 +51,11 @@ export const containerFileRoutes: Routes = {
       describePath(files, call, name);
       const { node, path: folder } = files.get(resolvePath('/', call.text('path')));
       if (node.kind !== 'folder') refuse(400, 'extraction point is not a directory');
-      return readTar(call.chunks, files, around.pause, { folder, copied });
+      return readTar(call.chunks, files, around.pause, {
+        folder,
+        keepsKinds: call.flag('noOverwriteDirNonDir'),
+        copied,
+      });
     });
     call.send(200);
   },
