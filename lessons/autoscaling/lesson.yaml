@@ -26,7 +26,7 @@ steps:
     type: repair
     commands:
       - { run: kubectl describe hpa shop, shown: "" }
-      - { run: kubectl set resources deployment shop --requests=cpu=100m, shown: kubectl set resources deployment shop ___=cpu=100m }
+      - { run: kubectl set resources deployment shop --requests=cpu=100m, shown: kubectl set resources deployment shop --___=cpu=100m }
     checks:
       - { id: active, condition: ScalingActive, of: horizontalpodautoscalers.autoscaling/shop }
   - id: load

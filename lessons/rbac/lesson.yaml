@@ -30,7 +30,7 @@ steps:
     type: do
     commands:
       - kubectl create role reader --verb=get --verb=list --resource=pods
-      - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "kubectl get pods ___=system:serviceaccount:rbac:{{name}}" }
+      - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "kubectl get pods --___=system:serviceaccount:rbac:{{name}}" }
     options: [verb, who]
     right: who
     checks:

@@ -14,7 +14,7 @@ steps:
       - { id: word, pattern: "[a-z]{3,12}" }
     commands:
       - "kubectl exec deployment/notes -- sh -c \"echo {{word}} > /data/note\""
-      - { run: kubectl delete pod -l app=notes, hasButton: true }
+      - { run: kubectl delete pod -l app=notes, shown: "" }
       - { run: kubectl logs deployment/notes, shown: "" }
     options: [there, gone]
     right: gone

@@ -140,7 +140,7 @@ export class LessonHost {
     this.running = new DisposableStore();
     this.session = undefined;
     const { lesson } = this;
-    const { cluster, library } = this.tools;
+    const { cluster, library, terminal } = this.tools;
     if (cluster.session !== undefined && !this.page.disposables.isDisposed) {
       let kept = library.progressOf(lesson.id);
       const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(kept);
@@ -161,6 +161,8 @@ export class LessonHost {
       this.session.onChange(({ progress }) => {
         this.show();
         if (progress === kept || (!vscode.window.state.focused && isBehind())) return;
+        // Its terminal still points to the namespace that is now gone.
+        if (progress.isCleanedUp && !kept.isCleanedUp) terminal.closeOtherLessons(undefined);
         library.keepProgress(lesson.id, progress);
         kept = progress;
       });

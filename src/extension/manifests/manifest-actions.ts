@@ -112,7 +112,8 @@ export function createManifestActions(
     } catch (error) {
       if (!isOwnershipConflict(error)) throw error;
       const message = t('Other managers own fields that {0} sets.', target.name);
-      if (!(await agrees({ message, detail: error.message, yes: t('Force') }))) throw error;
+      const isOwn = session.other === undefined && isAfterKubectlApply(error);
+      if (!isOwn && !(await agrees({ message, detail: error.message, yes: t('Force') }))) throw error;
       return sendManifest(session, target, { force: true }, command);
     }
   };
@@ -249,3 +250,7 @@ async function isDefined(session: ClusterSession, kind: string): Promise<boolean
 const isOwnershipConflict = (error: unknown): error is StatusError =>
   hasReason(error, 'Conflict') &&
   (error.status.details?.causes ?? []).some((cause) => cause.reason === 'FieldManagerConflict');
+
+/** True if only `kubectl apply` owns the fields. In the lab, that was the same learner, in a terminal. */
+const isAfterKubectlApply = ({ status }: StatusError): boolean =>
+  (status.details?.causes ?? []).every(({ message }) => message?.includes('"kubectl-client-side-apply"'));

@@ -26,7 +26,7 @@ export interface UserTerminal extends Disposable {
    */
   type(text: string, run: boolean, place?: TerminalPlace): Promise<void>;
   /** Closes the terminals of all lessons but this one. A command typed there would go to the wrong namespace. */
-  closeOtherLessons(lessonId: string): void;
+  closeOtherLessons(lessonId: string | undefined): void;
   profile(): Promise<vscode.TerminalProfile>;
 }
 

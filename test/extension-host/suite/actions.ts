@@ -110,6 +110,24 @@ describe('what can be done with an object', () => {
     await vscode.commands.executeCommand('workbench.action.closeActiveEditor');
   });
 
+  it('applies over kubectl apply without a question, but asks before it takes a field from another manager', async () => {
+    const maps = (await client()).resource(configMaps);
+    let questions = 0;
+    api.answerQuestionsWith(() => void questions++);
+    const outcomes = [];
+    for (const name of ['kubectl-client-side-apply', 'helm']) {
+      const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace: 'default', name } };
+      await maps.create({ ...object, data: { size: 'small' } }, { fieldManager: name });
+      const document = await openText(JSON.stringify({ ...object, data: { size: 'large' } }));
+      await vscode.commands.executeCommand('drydock.apply', document.uri);
+      outcomes.push([questions, (await maps.get(object.metadata)).data?.['size']]);
+    }
+    assert.deepEqual(outcomes, [
+      [0, 'large'],
+      [1, 'small'],
+    ]);
+  });
+
   it('shows a file of a claim that no running pod has', async () => {
     const document = await openText(claimWithFile);
     await vscode.commands.executeCommand('drydock.apply', document.uri);
