@@ -22,6 +22,7 @@ import {
   type Pod,
   type ReplicaSet,
   type ReplicationController,
+  type ResourceQuota,
   type ResourceRef,
   resourceRefs,
   type Secret,
@@ -53,6 +54,7 @@ export interface ViewedKinds {
   readonly Pod: Pod;
   readonly ReplicaSet: ReplicaSet;
   readonly ReplicationController: ReplicationController;
+  readonly ResourceQuota: ResourceQuota;
   readonly Secret: Secret;
   readonly Service: Service;
   readonly StatefulSet: StatefulSet;

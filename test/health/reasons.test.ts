@@ -621,6 +621,13 @@ describe('a workload', () => {
     }, 30 * 60_000);
     await clinic.lab.advance(11 * 60_000); // by now, the Deployment also says that its update is stuck
     expect(clinic.keeper.current.map(tell)).toEqual([first]);
+    const quotas = clinic.client.resource(viewedResources.ResourceQuota);
+    await quotas.update({
+      ...(await quotas.get({ namespace: 'default', name: 'small' })),
+      spec: { hard: { pods: '3' } },
+    });
+    await clinic.lab.advance(1000);
+    expect(clinic.keeper.current.map(tell).join()).toMatch(/The quota is higher now.*\n.*pods 2 \/ 3$/);
   });
   it('whose pods a policy refuses', async () => {
     await clinic.apply(

@@ -1,4 +1,11 @@
-import { controllerOf, isJobFinished, type Job, type KubernetesObject, quantityValue } from '../../api/index.ts';
+import {
+  controllerOf,
+  isJobFinished,
+  type Job,
+  type KubernetesObject,
+  quantityMilliValue,
+  quantityValue,
+} from '../../api/index.ts';
 import { changeField, openManifest } from '../fixes.ts';
 import { type Message, message } from '../message.ts';
 import type { WorkloadKind } from '../pod-source.ts';
@@ -60,6 +67,15 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
   const [resource = '', limit = ''] = [...amounts(limited)][0] ?? [];
   const has = amounts(used).get(resource) ?? '0';
   const namespace = workload.metadata.namespace ?? '';
+  const limitNow = view.get('ResourceQuota', namespace, name)?.spec?.hard?.[resource];
+  if (limitNow !== undefined && quantityMilliValue(limitNow) > quantityMilliValue(limit))
+    return {
+      ...about,
+      id: 'refused-quota',
+      more: message('The quota is higher now. Kubernetes tries again by itself, which can take some minutes.'),
+      proof: quote(message('Quota “{0}”', name), `${resource} ${has} / ${limitNow}`),
+      fixes: [],
+    };
   const quotaRef = { apiVersion: 'v1', kind: 'ResourceQuota', namespace, name };
   const isCount = resource === 'pods' || resource === 'count/pods';
   const hasReplicas = (object as Workload).spec?.replicas !== undefined;
