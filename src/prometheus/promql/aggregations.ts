@@ -52,6 +52,7 @@ function* keepBest(scope: Scope, groups: Iterable<Group>, sizes: readonly number
       if (scope.query.meter.spend(20 * rows.length)) yield;
       const present = rows.filter((row) => row.values[index] !== undefined);
       for (const [rank, row] of (yield* bestFirst(present, index, sign)).entries()) {
+        if (scope.query.meter.spend(20)) yield;
         if (rank + 1 <= (sizes[index] as number)) ranked.add(row);
         else delete row.values[index];
       }
