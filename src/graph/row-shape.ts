@@ -34,7 +34,7 @@ export interface RowShape {
   readonly railY: number | undefined;
   /** Where its autoscaler and the settings and volumes of its pods stand, if there are any. */
   readonly usesY?: number;
-  /** Where the claims without a pod stand, if it has any. */
+  /** Where the claims that earlier pods have left stand, if it has any. */
   readonly claimsY?: number;
   /** Where its NetworkPolicies stand, if it has any. */
   readonly policiesY?: number;

@@ -25,7 +25,7 @@ export interface UserTerminal extends Disposable {
    * tells the user why.
    */
   type(text: string, run: boolean, place?: TerminalPlace): Promise<void>;
-  /** Closes the terminals of all lessons but this one. A command typed there would go to the wrong namespace. */
+  /** Closes the terminals of all lessons but this one, if any. A command there would go to the wrong namespace. */
   closeOtherLessons(lessonId: string | undefined): void;
   profile(): Promise<vscode.TerminalProfile>;
 }

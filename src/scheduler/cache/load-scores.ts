@@ -1,6 +1,6 @@
 import { newNumbers, type Numbers } from './number-pool.ts';
 
-/** The scores that one way of scoring gives for one request. */
+/** The scores that one plugin's strategy (`way`) gives to pods with one request. */
 interface Kind {
   readonly way: string;
   readonly cpuMilli: number;
