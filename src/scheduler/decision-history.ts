@@ -1,4 +1,5 @@
 import { canonicalQuantity, formatTime, type SchedulingDecision, type SchedulingFilter } from '../api/index.ts';
+import { valuesAt } from './cache/columns.ts';
 import type { NodeTable } from './cache/node-table.ts';
 import type { Numbers } from './cache/number-pool.ts';
 import type { PodInfo } from './cache/pod-info.ts';
@@ -149,7 +150,7 @@ export class Decisions {
     const totals = totalsOf(scores, new Int32Array(scores.length === 0 ? 0 : feasible.length));
     const nodes = [...feasible, ...rows].map((at, index) => ({
       name: nameOf(at),
-      free: amounts(free[2 * index] as number, free[2 * index + 1] as number),
+      free: amounts(free[index] as number, free[free.length / 2 + index] as number),
       ...(totals[index] === undefined ? {} : { total: totals[index] }),
     }));
     const message = attempts === 0 ? gatedMessage : failureMessage(diagnosis);
@@ -213,16 +214,17 @@ function filtersOf({ evidence, nodeNames, remedies }: Kept): readonly Scheduling
 
 /** Writes the rows and their scores into the ring, and then the free room of each row. */
 function copyNumbers(table: NodeTable, { feasible, diagnosis, scores }: Evidence, ring: Int32Array, start: number) {
-  const { freeCpuMilli, freeMemoryBytes } = table;
   let at = start;
-  for (const numbers of [feasible, diagnosis.rows, ...scores.map((each) => each.scores)]) {
-    ring.set(numbers, at);
+  const copy = (numbers: Numbers) => {
+    if (numbers.length > 0) ring.set(numbers, at);
     at += numbers.length;
-  }
-  for (let index = start, end = start + feasible.length + diagnosis.rows.length; index < end; index++) {
-    const row = ring[index] as number;
-    ring[at++] = freeCpuMilli[row] as number;
-    ring[at++] = Math.floor((freeMemoryBytes[row] as number) / 2 ** 20);
+  };
+  copy(feasible);
+  copy(diagnosis.rows);
+  for (const each of scores) copy(each.scores);
+  for (const column of [table.freeCpuMilli, table.freeMebibytes]) {
+    copy(valuesAt(column, feasible));
+    copy(valuesAt(column, diagnosis.rows));
   }
 }
 

@@ -96,10 +96,12 @@ function findFeasible(
   let at = state.nextStart % rows.length;
   for (let left = rows.length; left > 0 && count < wanted; ) {
     const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
-    for (let index = 0, end = some.length; index < end; index++) answers[index] = undefined;
-    check(some, answers);
+    while (answers.length < some.length) answers.push(undefined);
+    const hasRefused = check(some, answers);
     const refusedBefore = rejections.length;
-    const added = sortOut(some, passed.subarray(count), rejections);
+    let added = some.length;
+    if (hasRefused || added > wanted - count) added = sortOut(some, passed.subarray(count), rejections);
+    else passed.set(some, count);
     const looked = added + rejections.length - refusedBefore;
     count += added;
     left -= looked;
@@ -112,15 +114,17 @@ function findFeasible(
 const noRows: Numbers = new Int32Array(0);
 /** The filters get as many rows at once as are still wanted, but not fewer than this. */
 const rowsAtOnceMin = 64;
-/** All pods use these two lists. Each search overwrites them. */
+/** All pods use these two lists. Between two calls of the filters, all answers are undefined. */
 const answers: Rejections = [];
 let refusedRows = new Int32Array(0);
 
 /** Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many passed. */
 function sortOut(rows: Numbers, passed: Int32Array, rejections: Rejection[]): number {
   let count = 0;
-  for (let index = 0, end = rows.length, wanted = passed.length; index < end && count < wanted; index++) {
+  for (let index = 0, end = rows.length, wanted = passed.length; index < end; index++) {
     const answer = answers[index];
+    answers[index] = undefined;
+    if (count === wanted) continue;
     if (answer === undefined) passed[count++] = rows[index] as number;
     else refusedRows[rejections.push(answer) - 1] = rows[index] as number;
   }
@@ -132,7 +136,10 @@ function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
   for (const { plugin } of profile) {
     const names = plugin.onlyNodes?.(info);
     if (names !== undefined)
-      return { plugin: plugin.name, rows: Int32Array.from([...names].flatMap((name) => table.rowOf(name) ?? [])) };
+      return {
+        plugin: plugin.name,
+        rows: Int32Array.from([...names].flatMap((name) => table.rowOf(name) ?? [])).sort(),
+      };
   }
   return undefined;
 }
@@ -147,8 +154,8 @@ export function feasibleNodesToFind(nodeCount: number): number {
 
 function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Numbers): readonly PluginScores[] {
   const found: PluginScores[] = [];
-  for (const { plugin, weight } of profile) {
-    if (weight === 0) continue;
+  for (const { plugin, weight, isForStorage } of profile) {
+    if (weight === 0 || (isForStorage && !info.hasStorage)) continue;
     const scores = plugin.score?.(info, table, rows);
     if (scores !== undefined) found.push({ plugin, weight, scores });
   }
@@ -158,9 +165,16 @@ function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Num
 /** Adds up the weighted scores of each row that passed. The caller gives `totals`, with a zero for each row. */
 export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numbers {
   const { length } = totals;
-  for (const { weight, scores } of all)
-    for (let index = 0; index < length; index++)
-      totals[index] = (totals[index] as number) + weight * (scores[index] as number);
+  // Three plugins in one pass are twice as fast as a pass for each.
+  for (let at = 0; at < all.length; at += 3) {
+    const { weight: weightA, scores: a } = all[at] as PluginScores;
+    const { weight: weightB = 0, scores: b = a } = all[at + 1] ?? {};
+    const { weight: weightC = 0, scores: c = a } = all[at + 2] ?? {};
+    for (let index = 0; index < length; index++) {
+      const sum = weightA * (a[index] as number) + weightB * (b[index] as number) + weightC * (c[index] as number);
+      totals[index] = (totals[index] as number) + sum;
+    }
+  }
   return totals;
 }
 

@@ -53,7 +53,8 @@ export function countScheduling(registry: MetricsRegistry, state: SchedulerState
   // Most pods enter once and get their node at once. They should cost no look-up.
   const newPods = entries('active', 'PodAdd');
   const firstWaits = waits.with({ attempts: '1' });
-  const known = new Map<string, readonly [Counter, Histogram]>();
+  const byProfile = () => new Map<string, readonly [Counter, Histogram]>();
+  const known = { scheduled: byProfile(), unschedulable: byProfile(), error: byProfile() };
   disposables.add(
     registry.gauge('scheduler_pending_pods', 'Pods that wait for a node, by queue.', () =>
       ['active', 'backoff', 'gated', 'unschedulable'].map((name) => [
@@ -76,11 +77,11 @@ export function countScheduling(registry: MetricsRegistry, state: SchedulerState
     decided: (tookMs: number): void => decisions.observe(tookMs / 1000),
     attempted(pod: Pod, result: 'scheduled' | 'unschedulable' | 'error', tookMs: number): void {
       const profile = schedulerNameOf(pod);
-      const both = known.get(result + profile) ?? [
+      const both = known[result].get(profile) ?? [
         attempts.with({ profile, result }),
         durations.with({ profile, result }),
       ];
-      known.set(result + profile, both);
+      known[result].set(profile, both);
       both[0].value++;
       both[1].observe(tookMs / 1000);
     },

@@ -147,7 +147,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       queue.delete(info.key);
       return 0;
     }
-    const loading = volumes.loadFor(info.pod);
+    const loading = info.hasStorage ? volumes.loadFor(info.pod) : undefined;
     if (loading !== undefined) {
       void loading.then(() => queue.get(info.key) === queued && scheduleOne(queued));
       return 0;
@@ -184,7 +184,8 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     const { namespace = '', name, uid } = info.pod.metadata;
     const nodeName = table.names[row] as string;
     const reserved: (readonly [plugin: string, Reservation])[] = [];
-    for (const { plugin } of profileOf(info)) {
+    for (const { plugin, isForStorage } of profileOf(info)) {
+      if (isForStorage && !info.hasStorage) continue;
       const reservation = plugin.reserve?.(info, table, row);
       if (reservation !== undefined) reserved.push([plugin.name, reservation]);
     }

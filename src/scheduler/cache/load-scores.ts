@@ -1,13 +1,16 @@
-import { newNumbers, type Numbers } from './number-pool.ts';
+import { valuesAt } from './columns.ts';
+import type { Numbers } from './number-pool.ts';
 
 /** The scores that one plugin's strategy (`way`) gives to pods with one request. */
 interface Kind {
   readonly way: string;
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** For each row the score (0 to 100) plus 1, or 0 if it is not known. */
-  readonly known: Uint8Array;
+  /** For each row the score, or `unknown`. */
+  readonly known: Int32Array;
 }
+
+const unknown = -1;
 
 /** How many kinds are kept. A new one replaces the oldest. Each pod that comes or goes clears its row in all. */
 const kindsMax = 16;
@@ -20,21 +23,19 @@ export class LoadScores {
   private kinds: readonly Kind[] = [];
   private rowCount = 0;
 
-  /** Returns the scores of some rows. For the same way and request, `scoreOf` must do the same. */
+  /** Returns the scores of some rows, until a node changes. For the same way and request, `scoreOf` must do the same. */
   get(way: string, cpuMilli: number, memoryBytes: number, rows: Numbers, scoreOf: (row: number) => number): Numbers {
     let kind = this.kinds.find(
       (one) => one.way === way && one.cpuMilli === cpuMilli && one.memoryBytes === memoryBytes,
     );
     if (kind === undefined) {
-      kind = { way, cpuMilli, memoryBytes, known: new Uint8Array(this.rowCount) };
+      kind = { way, cpuMilli, memoryBytes, known: new Int32Array(this.rowCount).fill(unknown) };
       this.kinds = [kind, ...this.kinds.slice(0, kindsMax - 1)];
     }
     const { known } = kind;
-    const scores = newNumbers(rows.length);
-    for (let index = 0, end = rows.length; index < end; index++) {
-      const row = rows[index] as number;
-      scores[index] = (known[row] ||= scoreOf(row) + 1) - 1;
-    }
+    const scores: Int32Array = valuesAt(known, rows);
+    for (let at = scores.indexOf(unknown); at !== -1; at = scores.indexOf(unknown, at + 1))
+      scores[at] = known[rows[at] as number] = scoreOf(rows[at] as number);
     return scores;
   }
 
@@ -44,6 +45,6 @@ export class LoadScores {
       this.rowCount = row + 1;
       this.kinds = [];
     }
-    for (const { known } of this.kinds) known[row] = 0;
+    for (const { known } of this.kinds) known[row] = unknown;
   }
 }

@@ -4,6 +4,7 @@ import type { AffinityTerm } from './affinity-terms.ts';
 import type { HostPort, PlacedPod, PodInfo } from './pod-info.ts';
 import { PodCounters } from './pod-counters.ts';
 import { divide, type Domains, Tally } from './domain-counts.ts';
+import { withRoomFor } from './columns.ts';
 import { LoadScores } from './load-scores.ts';
 import type { Numbers } from './number-pool.ts';
 
@@ -25,10 +26,10 @@ export class NodeTable {
   readonly requestedEphemeralBytes: number[] = [];
   readonly nonZeroCpuMilli: number[] = [];
   readonly nonZeroMemoryBytes: number[] = [];
-  /** What is allocatable and not requested. */
-  readonly freeCpuMilli: number[] = [];
-  readonly freeMemoryBytes: number[] = [];
-  readonly freePods: number[] = [];
+  /** What is allocatable and not requested, rounded down to what fits into 32 bits. */
+  freeCpuMilli: Int32Array = new Int32Array(0);
+  freeMebibytes: Int32Array = new Int32Array(0);
+  freePods: Int32Array = new Int32Array(0);
   readonly allocatableOther: (ReadonlyMap<string, number> | undefined)[] = [];
   readonly requestedOther: Map<string, number>[] = [];
   readonly hostPorts: HostPort[][] = [];
@@ -56,9 +57,9 @@ export class NodeTable {
     this.counters = new PodCounters(() => this.placed.values());
   }
 
-  /** The rows in use, in the order in which their nodes were added. */
+  /** The rows in use, from the lowest to the highest. */
   get rows(): Numbers {
-    return (this.rowNumbers ??= Int32Array.from(this.usedRows));
+    return (this.rowNumbers ??= Int32Array.from(this.usedRows).sort());
   }
 
   get nodeCount(): number {
@@ -121,6 +122,8 @@ export class NodeTable {
       this.rowNumbers = undefined;
       this.requestedCpuMilli[row] = this.requestedMemoryBytes[row] = this.requestedEphemeralBytes[row] = 0;
       this.nonZeroCpuMilli[row] = this.nonZeroMemoryBytes[row] = 0;
+      for (const name of ['freeCpuMilli', 'freeMebibytes', 'freePods'] as const)
+        this[name] = withRoomFor(this[name], row);
       this.requestedOther[row] = new Map();
       this.hostPorts[row] = [];
       this.pods[row] = new Map();
@@ -240,10 +243,9 @@ export class NodeTable {
 
   private countFree(row: number): void {
     this.loadScores.forget(row);
-    this.freeCpuMilli[row] = (this.allocatableCpuMilli[row] as number) - (this.requestedCpuMilli[row] as number);
-    this.freeMemoryBytes[row] =
-      (this.allocatableMemoryBytes[row] as number) - (this.requestedMemoryBytes[row] as number);
-    this.freePods[row] = (this.allocatablePods[row] as number) - (this.pods[row]?.size ?? 0);
+    this.freeCpuMilli[row] = left(this.allocatableCpuMilli[row], this.requestedCpuMilli[row]);
+    this.freeMebibytes[row] = left(this.allocatableMemoryBytes[row], this.requestedMemoryBytes[row], 2 ** 20);
+    this.freePods[row] = left(this.allocatablePods[row], this.pods[row]?.size);
   }
 
   private account(row: number, info: PodInfo, sign: 1 | -1): void {
@@ -286,6 +288,8 @@ const amountMax = 2 ** 46;
 
 const changed = (sum: number | undefined, sign: 1 | -1, amount: number) =>
   (sum ?? 0) + sign * Math.min(amount, amountMax);
+const left = (had = 0, taken = 0, unit = 1) =>
+  Math.max(-(2 ** 31), Math.min(2 ** 31 - 1, Math.floor((had - taken) / unit)));
 const isTainted = (node: Node | undefined) => (node?.spec.taints?.length ?? 0) > 0;
 const milli = (text: string | undefined) => (text === undefined ? 0 : quantityMilliValue(text));
 const whole = (text: string | undefined) => (text === undefined ? 0 : quantityValue(text));

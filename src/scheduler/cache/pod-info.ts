@@ -1,4 +1,4 @@
-import { type Container, type Pod, quantityMilliValue, quantityValue } from '../../api/index.ts';
+import { type Container, type Pod, quantityMilliValue, quantityValue, type Volume } from '../../api/index.ts';
 import { objectKey } from '../../client/index.ts';
 import { type AffinityTerm, affinityTermsOf } from './affinity-terms.ts';
 
@@ -13,6 +13,8 @@ export interface PodInfo {
   readonly nonZeroMemoryBytes: number;
   readonly hostPorts: readonly HostPort[];
   readonly affinityTerms: readonly AffinityTerm[];
+  /** False if the kubelet makes all its volumes by itself, as for most pods. */
+  readonly hasStorage: boolean;
 }
 
 /** A pod on a row of the node table. */
@@ -54,8 +56,11 @@ export function podInfoOf(pod: Pod): PodInfo {
     nonZeroMemoryBytes: nonZero.memoryBytes,
     hostPorts: hostPortsOf(pod),
     affinityTerms: affinityTermsOf(pod),
+    hasStorage: pod.spec.volumes?.some(isStorage) === true,
   };
 }
+
+const isStorage = (volume: Volume) => !(volume.projected ?? volume.configMap ?? volume.secret ?? volume.emptyDir);
 
 interface Amounts {
   cpuMilli: number;

@@ -44,6 +44,7 @@ export function prepareFilters(
       rejections[at] = rejectionOn(preparePlain(table, info, profile).check, row) ?? rejections[at];
       for (const other of others) table.removePod(other.key);
     }
+    return true;
   };
   return { ...filters, check };
 }
@@ -51,7 +52,8 @@ export function prepareFilters(
 function preparePlain(table: NodeTable, info: PodInfo, profile: Profile): Filters {
   const plugins: string[] = [];
   const filters: NodeFilter[] = [];
-  for (const { plugin } of profile) {
+  for (const { plugin, isForStorage } of profile) {
+    if (isForStorage && !info.hasStorage) continue;
     const filter = plugin.prepareFilter?.(info, table);
     if (filter === undefined) continue;
     if (typeof filter !== 'function')
@@ -60,7 +62,9 @@ function preparePlain(table: NodeTable, info: PodInfo, profile: Profile): Filter
     filters.push(filter);
   }
   const check: NodeFilter = (rows, rejections) => {
-    for (const filter of filters) filter(rows, rejections);
+    let hasRefused = false;
+    for (const filter of filters) if (filter(rows, rejections)) hasRefused = true;
+    return hasRefused;
   };
   return { plugins, rejection: undefined, check };
 }

@@ -14,8 +14,8 @@ export interface Rejection {
 /** For each of some rows, in their order: why the pod does not fit there, or undefined. */
 export type Rejections = (Rejection | undefined)[];
 
-/** Adds its rejections for the rows that have none yet. Most filters are made with eachRow. */
-export type NodeFilter = (rows: Numbers, rejections: Rejections) => void;
+/** Adds its rejections for the rows that have none yet. False means that it has added none. Most come from eachRow. */
+export type NodeFilter = (rows: Numbers, rejections: Rejections) => boolean;
 
 /** Changes that can make a waiting pod fit. Each plugin lists those after which its rejected pods are tried again. */
 export type ClusterEvent =
@@ -83,6 +83,8 @@ export type Profile = readonly WeightedPlugin[];
 export interface WeightedPlugin {
   readonly plugin: SchedulerPlugin;
   readonly weight: number;
+  /** Only pods with storage meet it. */
+  readonly isForStorage?: boolean;
 }
 
 /** The highest score that a plugin can give. */
@@ -110,7 +112,12 @@ export function rejection(plugin: string, reason: string, resolvable: boolean): 
  */
 export function eachRow(check: (row: number) => Rejection | undefined): NodeFilter {
   return (rows, rejections) => {
-    for (let at = 0; at < rows.length; at++) rejections[at] ??= check(rows[at] as number);
+    let hasRefused = false;
+    for (let at = 0; at < rows.length; at++) {
+      rejections[at] ??= check(rows[at] as number);
+      hasRefused ||= rejections[at] !== undefined;
+    }
+    return hasRefused;
   };
 }
 

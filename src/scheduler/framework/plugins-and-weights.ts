@@ -51,7 +51,7 @@ function packing(profile: Profile): Profile {
   const changed = [createNodeResourcesFit('MostAllocated'), createPodTopologySpread(() => undefined)];
   return profile
     .filter(({ plugin }) => plugin !== nodeResourcesBalancedAllocation)
-    .map(({ plugin, weight }) => ({ plugin: changed.find(({ name }) => name === plugin.name) ?? plugin, weight }));
+    .map((each) => ({ ...each, plugin: changed.find(({ name }) => name === each.plugin.name) ?? each.plugin }));
 }
 
 /** The default scheduler's plugins with weights, in filter order. Kubernetes: apis/config/v1, getDefaultPlugins. */
@@ -76,7 +76,7 @@ function volumePlugins(volumes: VolumeCache | undefined): Profile {
   if (volumes === undefined) return [];
   const makers = [createVolumeRestrictions, createNodeVolumeLimits, createVolumeBinding, createVolumeZone];
   return [
-    ...makers.map((create) => ({ plugin: create(volumes), weight: 0 })),
-    { plugin: createVolumeLocality(volumes), weight: 13 }, // more than all other weights together
+    ...makers.map((create) => ({ plugin: create(volumes), weight: 0, isForStorage: true })),
+    { plugin: createVolumeLocality(volumes), weight: 13, isForStorage: true }, // more than all other weights together
   ];
 }

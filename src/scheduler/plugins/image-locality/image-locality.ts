@@ -1,4 +1,4 @@
-import type { Pod } from '../../../api/index.ts';
+import type { ImageColumn } from '../../cache/node-table.ts';
 import { newNumbers } from '../../cache/number-pool.ts';
 import { maxNodeScore, type SchedulerPlugin } from '../../framework/interface.ts';
 
@@ -15,10 +15,16 @@ export const imageLocality: SchedulerPlugin = {
   name: 'ImageLocality',
   retryOn: [],
   score(info, table, rows) {
-    const images = imagesOf(info.pod);
-    const columns = images.map((image) => table.imageColumn(image)).filter(({ holders }) => holders > 0);
+    const { initContainers, containers } = info.pod.spec;
+    const all = initContainers === undefined ? containers : [...initContainers, ...containers];
+    const columns: Readonly<ImageColumn>[] = [];
+    // A plain loop, because the methods of frozen arrays are slow.
+    for (let at = 0; at < all.length; at++) {
+      const column = table.imageColumn(normalizedName(all[at]?.image ?? ''));
+      if (column.holders > 0) columns.push(column);
+    }
     if (columns.length === 0) return undefined;
-    const thresholdBytesMax = thresholdBytesMaxOfContainer * images.length;
+    const thresholdBytesMax = thresholdBytesMaxOfContainer * all.length;
     let scores: Int32Array | undefined;
     for (let index = 0; index < rows.length; index++) {
       let sum = 0;
@@ -34,11 +40,6 @@ export const imageLocality: SchedulerPlugin = {
     return scores;
   },
 };
-
-const imagesOf = (pod: Pod) =>
-  [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) =>
-    normalizedName(container.image ?? ''),
-  );
 
 /** Adds :latest to an image name without a tag or digest. */
 function normalizedName(image: string): string {

@@ -75,8 +75,14 @@ export function createInterPodAffinity(namespaceLabels: (namespace: string) => L
       const rules = rulesOf(info, table);
       if (rules.length === 0) return undefined;
       return (rows, rejections) => {
-        for (let at = 0, end = rows.length; at < end; at++)
-          rejections[at] ??= brokenRule(rules, rows[at] as number)?.rejection;
+        let hasRefused = false;
+        for (let at = 0, end = rows.length; at < end; at++) {
+          const broken = brokenRule(rules, rows[at] as number);
+          if (broken === undefined) continue;
+          rejections[at] ??= broken.rejection;
+          hasRefused = true;
+        }
+        return hasRefused;
       };
     },
     score({ pod, affinityTerms }, table, rows) {

@@ -28,8 +28,10 @@ export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlug
 function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
   return (rows, rejections) => {
     const { cpuMilli, memoryBytes, ephemeralBytes, other } = info.requests;
-    const { freePods, freeCpuMilli, freeMemoryBytes } = table;
+    const { freePods, freeCpuMilli, freeMebibytes } = table;
+    const mebibytes = Math.ceil(memoryBytes / 2 ** 20);
     const isPlain = ephemeralBytes === 0 && other === undefined;
+    let hasRefused = false;
     for (let at = 0, end = rows.length; at < end; at++) {
       const row = rows[at] as number;
       // A quick check first, because most nodes fit.
@@ -37,9 +39,12 @@ function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
         isPlain &&
         (freePods[row] as number) > 0 &&
         cpuMilli <= (freeCpuMilli[row] as number) &&
-        memoryBytes <= (freeMemoryBytes[row] as number);
-      if (!fits) rejections[at] ??= rejectionOf(shortagesOn(info, table, row));
+        mebibytes <= (freeMebibytes[row] as number);
+      if (fits) continue;
+      rejections[at] ??= rejectionOf(shortagesOn(info, table, row));
+      hasRefused = true;
     }
+    return hasRefused;
   };
 }
 

@@ -48,11 +48,15 @@ function compile(pod: Pod, constraint: TopologySpreadConstraint): SpreadConstrai
 
 /** The constraints for pods without their own. Kubernetes: podtopologyspread, systemDefaultConstraints. */
 export function systemDefaultConstraints(selector: Selector): readonly SpreadConstraint[] {
-  const common = { minDomains: 1, selector, honorsAffinity: true, honorsTaints: false };
-  return [
-    { maxSkew: 3, topologyKey: labelHostname, ...common },
-    { maxSkew: 5, topologyKey: labelZone, ...common },
-  ];
+  const by = (topologyKey: string, maxSkew: number) => ({
+    maxSkew,
+    topologyKey,
+    minDomains: 1,
+    selector,
+    honorsAffinity: true,
+    honorsTaints: false,
+  });
+  return [by(labelHostname, 3), by(labelZone, 5)];
 }
 
 /** Counts the pods of a pod's group. Terminating pods don't count, and an empty selector counts none. */

@@ -1,7 +1,7 @@
-import { labelHostname, type Pod } from '../../../api/index.ts';
+import { labelHostname, type Pod, type Selector } from '../../../api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import { newNumbers, type Numbers } from '../../cache/number-pool.ts';
-import type { Domains } from '../../cache/domain-counts.ts';
+import type { Domains, Tally } from '../../cache/domain-counts.ts';
 import { maxNodeScore } from '../../framework/interface.ts';
 import { countedDomains, countMatching, type SpreadConstraint } from './constraints.ts';
 
@@ -20,11 +20,15 @@ export function spreadScores(
   const considered =
     required.length === 0 ? rows : rows.filter((row) => labelled.every((ofRow) => (ofRow[row] as number) >= 0));
   const terms: Term[] = [];
+  let tally: Tally | undefined;
+  let selector: Selector | undefined;
   for (const constraint of constraints) {
     const isByHost = constraint.topologyKey === labelHostname;
     const domains = isByHost ? hostsOf(table) : countedDomains(table, pod, constraint, required);
     if (domains.values.length === 0) continue;
-    const counts = countMatching(table, pod, constraint.selector).in(domains);
+    if (tally === undefined || selector !== constraint.selector)
+      tally = countMatching(table, pod, (selector = constraint.selector));
+    const counts = tally.in(domains);
     const weight = Math.log((isByHost ? considered.length : domainsAmong(considered, domains)) + 2);
     terms.push({ ofRow: domains.ofRow, counts, weight, base: constraint.maxSkew - 1 });
   }
