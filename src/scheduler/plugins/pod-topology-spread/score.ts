@@ -63,20 +63,25 @@ interface Term {
   readonly base: number;
 }
 
+function pointsOf({ ofRow, counts, weight, base }: Term, row: number): number {
+  const domain = ofRow[row] as number;
+  return domain < 0 ? 0 : (counts[domain] as number) * weight + base;
+}
+
+const sumOf = (terms: readonly Term[], row: number) => terms.reduce((sum, term) => sum + pointsOf(term, row), 0);
+
 /** Adds up the terms for each row, and gives the lowest sum the highest score. */
 function scoresOf(rows: Numbers, terms: readonly Term[]): Numbers {
   const { length } = rows;
   const scores = newNumbers(length);
+  // Nearly all pods have one or two terms. Without an inner loop they take a third less time.
+  const [first, second] = terms.length <= 2 ? terms : [];
   let min = 2 ** 30;
   let max = 0;
   for (let index = 0; index < length; index++) {
     const row = rows[index] as number;
-    let exact = 0;
-    for (let at = 0; at < terms.length; at++) {
-      const term = terms[at] as Term;
-      const domain = term.ofRow[row] as number;
-      if (domain >= 0) exact += (term.counts[domain] as number) * term.weight + term.base;
-    }
+    let exact = first === undefined ? sumOf(terms, row) : pointsOf(first, row);
+    if (second !== undefined) exact += pointsOf(second, row);
     const sum = (exact + 0.5) | 0;
     scores[index] = sum;
     if (sum < min) min = sum;
