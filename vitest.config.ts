@@ -18,7 +18,6 @@ const needsOwnProcess = (file: string) =>
 
 const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers
-  maxWorkers: 2, // many tests wait for a cluster; with one worker two cores are idle half of the time
   setupFiles: 'test/fixed-seed.ts',
   env: { DRYDOCK_DOWNLOADS: 'off' },
   testTimeout: 60_000, // only a test that hangs takes so long, also on a slow machine
@@ -26,13 +25,25 @@ const common = {
   hookTimeout: 60_000, // many build a program first
 } as const;
 
+const inGroup = (groupOrder: number, maxWorkers: number) => ({ sequence: { groupOrder }, maxWorkers });
+
 export default defineConfig({
   test: {
     globalSetup: ['test/generate-first.ts'],
     projects: [
-      { test: { ...common, name: 'alone', include: files.filter(needsOwnProcess) } },
+      // Tests that measure time run first, one for each core.
+      { test: { ...common, ...inGroup(0, 2), name: 'alone', include: files.filter(needsOwnProcess) } },
       // Loading src takes longer than most files' tests, so all other files share the modules that a worker has loaded.
-      { test: { ...common, name: 'shared', include: files.filter((file) => !needsOwnProcess(file)), isolate: false } },
+      // Many of them wait for a cluster, so two cores keep up with three workers.
+      {
+        test: {
+          ...common,
+          ...inGroup(1, 3),
+          name: 'shared',
+          include: files.filter((file) => !needsOwnProcess(file)),
+          isolate: false,
+        },
+      },
     ],
   },
 });

@@ -1,7 +1,7 @@
 // Writes src/api/generated/: structure.ts has the schema of every Kubernetes type in one compact text, descriptions.ts
 // has the documentation, types.ts the TypeScript types. The structure and the types come from src/api/schema/facts.json
 // (see scripts/facts.ts), the documentation from @kubernetes/client-node. Run: npm run generate
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Model, readModels } from './client-node-models.ts';
@@ -93,17 +93,22 @@ export async function generateSchema(): Promise<void> {
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
   const folder = path.join(root, 'src/api/generated');
   mkdirSync(folder, { recursive: true });
-  writeFileSync(path.join(folder, 'types.ts'), generateTypes(facts));
+  writeIfNew(path.join(folder, 'types.ts'), generateTypes(facts));
   const structure = writeStructure(definitions);
   const descriptions = writeDescriptions(definitions, models);
-  writeFileSync(
+  writeIfNew(
     path.join(folder, 'structure.ts'),
     `/** Made by scripts/generate-schema. */\nexport const structureText: string = ${JSON.stringify(structure)};\n`,
   );
-  writeFileSync(
+  writeIfNew(
     path.join(folder, 'descriptions.ts'),
     `/** Made by scripts/generate-schema. */\nexport const descriptionsText: string = ${JSON.stringify(descriptions)};\n`,
   );
+}
+
+/** Another check may be reading the file. */
+function writeIfNew(file: string, text: string): void {
+  if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
 }
 
 function fromFacts(facts: Facts): readonly Definition[] {

@@ -1,4 +1,4 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
@@ -25,16 +25,13 @@ const results = path.join(root, '.vscode-test', 'results');
 await rm(results, { recursive: true, force: true });
 
 await part('schema', generateSchema); // the types and the tests need it
-await part('format and lint', async () =>
-  run(process.execPath, [path.join(root, 'node_modules', '@biomejs', 'biome', 'bin', 'biome'), 'check', '.']),
-);
-await part('types', async () =>
-  run(process.execPath, [path.join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', '.']),
-);
-await part('types of the webviews', async () =>
-  run(process.execPath, [path.join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '--noEmit', '-p', 'webview']),
-);
-await part('build and package', async () => void (await packageVsix()));
+const tsc = ['typescript/bin/tsc', '--noEmit', '-p'] as const;
+await Promise.all([
+  part('format and lint', () => run('@biomejs/biome/bin/biome', 'check', '.')),
+  part('types', () => run(...tsc, '.')),
+  part('types of the webviews', () => run(...tsc, 'webview')),
+  part('build and package', async () => void (await packageVsix())),
+]);
 const chromium = findChromium();
 // VS Code is downloaded while the other tests run. If that fails, the first suite tries again and reports it.
 await Promise.all([vitest(), chromium && ensureCodeServer(() => undefined).catch(() => undefined)]);
@@ -133,9 +130,16 @@ function skip(reason: string): void {
   skips.push(reason);
 }
 
-function run(command: string, args: readonly string[]): void {
-  const result = spawnSync(command, args, { cwd: root, encoding: 'utf8' });
-  if (result.status !== 0) throw new Error(`${result.stdout}${result.stderr}`.trim());
+/** Runs a program of a package. If it fails, the error has what it printed. */
+function run(program: string, ...args: readonly string[]): Promise<void> {
+  return new Promise((resolve, reject) =>
+    execFile(
+      process.execPath,
+      [path.join(root, 'node_modules', program), ...args],
+      { cwd: root },
+      (error, stdout, stderr) => (error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim()))),
+    ),
+  );
 }
 
 function spawned(command: string, args: readonly string[]): Promise<number | null> {
