@@ -205,7 +205,7 @@ function duplicateYamlKeys(document: Document, lineCounter: LineCounter): readon
     const keys = new Set<unknown>();
     for (const item of node.items) {
       const { key, value } = isPair(item) ? item : { key: undefined, value: item };
-      if (isScalar(key) && !anchored.has(key)) {
+      if (isScalar(key)) {
         if (keys.has(key.value)) {
           const { line } = lineCounter.linePos(key.range?.[0] ?? 0);
           found.push(`line ${line}: key ${JSON.stringify(key.source)} already set in map`);

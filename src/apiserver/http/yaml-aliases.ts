@@ -26,10 +26,15 @@ export function expandAliases(document: Document): void {
     if (isNode(node) && node.anchor !== undefined) anchors.set(node.anchor, anchor);
     const sizeBefore = writtenSize + addedSize;
     writtenSize += 1 + (isScalar(node) ? (node.source?.length ?? 0) : 0);
-    if (isPair(node)) [node.key, node.value] = [checkKey(expand(node.key)), expand(node.value)];
+    if (isPair(node)) [node.key, node.value] = [expandKey(node.key), expand(node.value)];
     else if (isCollection(node)) node.items = node.items.map(expand);
     anchor.size = writtenSize + addedSize - sizeBefore;
     return node;
+  };
+  /** A key keeps its own place in the text, for the message about a duplicate. */
+  const expandKey = (written: unknown): unknown => {
+    const key = checkKey(expand(written));
+    return isAlias(written) && isScalar(key) ? Object.assign(key.clone(), { range: written.range }) : key;
   };
   expand(document.contents);
 }

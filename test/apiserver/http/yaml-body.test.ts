@@ -50,6 +50,11 @@ it('reports a duplicate key once, however many aliases name its map', async () =
   expect(String(answer.headers['warning'])).toBe('299 - "line 3: key \\"a\\" already set in map"');
 });
 
+it.each(['&k a: b\n  *k : c', 'a: &k a\n  *k : c'])('reports a duplicate key that is an alias: %j', async (data) => {
+  const answer = await create(`metadata: {generateName: alias-}\ndata:\n  ${data}\n`);
+  expect(String(answer.headers['warning'])).toBe('299 - "line 4: key \\"a\\" already set in map"');
+});
+
 it('reports the first of many mistakes in a long line quickly', async () => {
   const beforeMs = computedMs();
   const answer = await create(`a: [${','.repeat(2000)}${'a'.repeat(1_000_000)}]`);
