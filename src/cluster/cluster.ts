@@ -86,6 +86,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const restores = restoreObjects(world, {
     lab: labFactsOf(spec),
+    clock,
     machineClock,
     catchUp,
     planes: () => planes,

@@ -78,6 +78,10 @@ function reportOf({ status }: Restore): string {
   });
   if (status.keepsSecrets) lines.push("Secrets stay as they are now, because the cluster's older past has none.");
   if (status.fromAnotherLab) lines.push('The snapshot comes from another lab.');
+  if (status.clockMovedTo !== undefined)
+    lines.push(
+      `The cluster's clock was put forward to ${status.clockMovedTo}, the snapshot's time. It never goes back.`,
+    );
   if (status.undoRevision === undefined) return [...lines, 'Nothing was changed (dry run).'].join('\n');
   return [
     ...lines,

@@ -212,7 +212,7 @@ describe('a restore', () => {
     await own.advance(60_000); // the machine's time is later than the snapshot
     await own.restore({ snapshot }, admin, { dryRun: 'All' });
     expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
-    await own.restore({ snapshot });
+    expect(Date.parse((await own.restore({ snapshot })).clockMovedTo)).toBeGreaterThanOrEqual(createdMs);
     expect(own.cluster.clock.nowMs()).toBeGreaterThanOrEqual(createdMs);
     await own.advance(15_000);
     expect(running(await own.pods())).toEqual(running(await other.pods()));
@@ -229,7 +229,7 @@ describe('a restore', () => {
     await own.advance(1000);
     const metadata = { name: 'late', namespace: 'default', uid: 'late', creationTimestamp: '2099-01-01T00:00:00Z' };
     const late = stored('/registry/configmaps/default/late', { apiVersion: 'v1', kind: 'ConfigMap', metadata });
-    await own.restore({ snapshot: await own.snapshot([late]) });
+    expect((await own.restore({ snapshot: await own.snapshot([late]) })).clockMovedTo).toBeUndefined();
     expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
 
     const status = { speed: 1, time: '2099-01-01T00:00:00Z', realTime: '2026-01-01T00:00:00Z' };

@@ -25,6 +25,7 @@ export interface Restore extends KubernetesObject {
     readonly deleted: RestoredObjects;
     readonly keepsSecrets: boolean;
     readonly fromAnotherLab: boolean;
+    readonly clockMovedTo?: string;
   };
 }
 
@@ -49,6 +50,7 @@ const schema = objectOf(
       changed: objects('The objects that change in more than their status.'),
       deleted: objects('The objects that go away.'),
       keepsSecrets: flag("True if the Secrets stay as they are, because the cluster's older past has none."),
+      clockMovedTo: text("The cluster's new time, if it was put forward because the snapshot is ahead of it."),
       fromAnotherLab: flag('True if the snapshot was not made in this lab.'),
     }),
   },

@@ -1,5 +1,5 @@
 import { decodeBase64 } from '../../base/index.ts';
-import { newStatusError, type Restore } from '../../api/index.ts';
+import { formatTime, newStatusError, type Restore } from '../../api/index.ts';
 import { BackupError } from '../../etcd/backup/index.ts';
 import { type Store, StoreError } from '../../etcd/index.ts';
 import type { Clock } from '../../world/index.ts';
@@ -12,6 +12,8 @@ import { planRestore, writeChanges } from './write.ts';
 
 export interface RestorerOptions {
   readonly lab: LabFacts;
+  /** The cluster's. */
+  readonly clock: Clock;
   readonly machineClock: Clock;
   /** Puts the cluster's time forward to at least this, in milliseconds since 1970. */
   readonly catchUp: (timeMs: number) => void;
@@ -29,7 +31,7 @@ type Status = NonNullable<Restore['status']>;
 
 /** Creates the restorer of a running lab. The caller runs one restore at a time. */
 export function createRestorer(options: RestorerOptions): Restorer {
-  const { lab, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
+  const { lab, clock, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
   const pause = () => machineClock.sleep(0);
   /** The state before the last restore. The store forgets its Secrets after some minutes. */
   let wayBack: Source | undefined;
@@ -56,16 +58,20 @@ export function createRestorer(options: RestorerOptions): Restorer {
     let plan = await planRestore({ ...job, store: planes().store });
     if (isDryRun) return { ...facts, ...summaryOf(plan.changes) };
     let written = 0;
+    let moved = {};
     const write = async (store: Store) => {
       plan = await planRestore({ ...job, store });
       written = await writeChanges({ ...job, store }, plan.changes);
       wayBack = plan.before;
       // The time never goes back, so a folder that is not trusted may not move it.
-      if (!spec.revision && folders.length === 0) catchUp(timeOf(source, machineClock.nowMs()));
+      if (spec.revision || folders.length > 0) return;
+      const timeMs = timeOf(source, machineClock.nowMs());
+      if (timeMs > clock.nowMs()) moved = { clockMovedTo: formatTime(timeMs) };
+      catchUp(timeMs);
     };
     await withoutNodes(() => planes().replace(write));
     await onRestored(written);
-    return { ...facts, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
+    return { ...facts, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
   };
   return (spec, folders, isDryRun) =>
     restore(spec, folders, isDryRun).catch((error: unknown) => Promise.reject(refusalOf(error, spec)));
