@@ -17,6 +17,7 @@ const shell = (script: string, ...Binds: string[]) => ({
   Cmd: ['sh', '-c', script],
   HostConfig: { Binds },
 });
+const howToTrust = 'In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)';
 const patient = { timeout: 15_000 };
 
 it('lets in only the administrator, and no web page', async () => {
@@ -47,7 +48,7 @@ it('neither runs nor pushes an image from a folder until that is trusted, whoeve
   await docker.build('wrapped', { Dockerfile: 'FROM me/gift\nENV A=1' });
   for (const client of [stranger, docker]) {
     for (const Image of ['me/gift', 'wrapped']) expect(await client.run({ Image })).toBe(`node: ${untrustedText}`);
-    expect((await client.push('me/gift')).error).toBe(`denied: ${untrustedText}`);
+    expect((await client.push('me/gift')).error).toBe(`denied: ${untrustedText}. ${howToTrust}`);
   }
   await docker.send('POST /containers/create?name=mine', shell('true', 'mine:/v'));
   for (const request of [
@@ -59,10 +60,12 @@ it('neither runs nor pushes an image from a folder until that is trusted, whoeve
   ])
     expect((await stranger.send(request)).status, request).toBe(403);
   expect((await stranger.send('POST /containers/mine/exec', { Cmd: ['ls'] })).status).toBe(403);
-  expect(await stranger.run(shell('ls /v', 'mine:/v'))).toBe('You can use the volume mine once you trust this folder');
+  expect(await stranger.run(shell('ls /v', 'mine:/v'))).toBe(
+    `You can use the volume mine once you trust this folder. ${howToTrust}`,
+  );
   expect((await stranger.build('x', { Dockerfile: 'FROM node\nRUN node -e 1' })).error).toMatch(/non-zero code/);
   expect(await stranger.run(shell('ls /h', `${lab.home}:/h`))).toBe(
-    'Containers can use your files once you trust this folder',
+    `Containers can use your files once you trust this folder. ${howToTrust}`,
   );
   await lab
     .api()
