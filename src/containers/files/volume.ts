@@ -160,6 +160,15 @@ export class Volume {
     node.modifiedAtMs = nowMs;
   }
 
+  /** Gives a file new content in one step, without copying it. Throws ENOSPC, and has then changed nothing. */
+  replace(node: FileNode, data: Uint8Array): void {
+    const growth = (data.length - node.lengthBytes) * (node.names ?? 1);
+    if (growth > 0) this.take(growth);
+    else this.give(-growth);
+    [node.data, node.lengthBytes] = [data, data.length];
+    this.watcher?.bytesChanged(node, 0, data.length);
+  }
+
   truncate(node: FileNode, lengthBytes: number, nowMs: number): void {
     if (lengthBytes < node.lengthBytes) {
       this.give((node.lengthBytes - lengthBytes) * (node.names ?? 1));

@@ -165,6 +165,39 @@ it('lets docker cp replace neither a file by a folder nor a folder by a file', a
   expect(names.map((name) => readFileSync(path.join(mixed, name), 'utf8'))).toEqual(names);
 });
 
+it('changes no file if the archive of docker cp is cut off or refused', async () => {
+  const whole = path.join(lab.home, 'whole');
+  mkdirSync(path.join(whole, 'folder'), { recursive: true });
+  const names = ['first', 'second'];
+  for (const name of names) writeFileSync(path.join(whole, name), name);
+  const binds = [`${whole}:/s`, `${path.join(whole, 'folder')}:/s/fixed:ro`];
+  await docker.send('POST /containers/create?name=whole', shell('sleep 999', ...binds));
+  await docker.send('POST /containers/whole/start');
+  const to = async (archive: Uint8Array) =>
+    (await docker.send('PUT /containers/whole/archive?path=/s&noOverwriteDirNonDir=true', archive)).status;
+  const archive = await tarOf({ first: 'new', second: 'x'.repeat(1000) });
+  const refused = [
+    archive.subarray(0, 1600),
+    archive.subarray(0, 2100), // in the last block of the file
+    await tarOf({ first: 'new', folder: '' }),
+    await tarOf({ first: 'new', 'fixed/file': '' }),
+  ];
+  for (const each of refused) expect(await to(each)).toBe(400);
+  await docker.send('DELETE /containers/whole?force=1');
+  expect(names.map((name) => readFileSync(path.join(whole, name), 'utf8'))).toEqual(names);
+});
+
+it('copies onto a file that is mounted alone', async () => {
+  const file = path.join(lab.home, 'alone');
+  writeFileSync(file, 'old');
+  await docker.send('POST /containers/create?name=alone', shell('true', `${file}:/etc/alone`));
+  expect((await docker.send('PUT /containers/alone/archive?path=/etc', await tarOf({ alone: 'new' }))).status).toBe(
+    200,
+  );
+  expect(readFileSync(file, 'utf8')).toBe('new');
+  await docker.send('DELETE /containers/alone');
+});
+
 it("copies while a container's own file can't be carried out, and loses no file", async () => {
   const stuck = path.join(lab.home, 'stuck');
   mkdirSync(stuck);

@@ -3,8 +3,7 @@ import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
 import { refuse } from '../docker-error.ts';
 import type { Pause, Surroundings } from '../engine-options.ts';
-import { slicesOf } from './file-tree.ts';
-import type { Chunks } from './tar-archive.ts';
+import { type Chunks, slicesOf } from './file-tree.ts';
 
 /** The size of all images on disk. */
 const blobsBytesMax = 2 * 1024 ** 3;

@@ -3,14 +3,14 @@ import {
   createFileNode,
   createFolderNode,
   type FileSystemNode,
-  fileBytes,
   folderName,
   Volume,
 } from '../../../containers/index.ts';
 import type { MachineFolder } from '../../../world/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
-import { changesOf, filesOf, putNode, removeAll, treeBytesMax } from './file-tree.ts';
+import { type Agreement, carryOut, type Failures } from './carry-out.ts';
+import { changesOf, emptyTree, filesOf, putNode, removeAll, type TreeEntry, treeBytesMax } from './file-tree.ts';
 import type { KeptTree } from './kept-tree.ts';
 
 export interface BoundFolder extends KeptTree {
@@ -21,9 +21,6 @@ export interface BoundFolder extends KeptTree {
   saveCopy(copied: ReadonlySet<FileSystemNode>): Promise<void>;
 }
 
-/** The paths that a save could not write, each with its file. */
-type Failures = Map<string, { readonly node: FileSystemNode; readonly error: unknown }>;
-
 /**
  * A folder of the user as a volume: `docker run -v ./site:/site`. `save` carries changes both ways. If both sides have
  * changed a file, the user's wins.
@@ -31,16 +28,31 @@ type Failures = Map<string, { readonly node: FileSystemNode; readonly error: unk
 export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<BoundFolder> {
   const volume = new Volume(undefined, { bytesMax: treeBytesMax });
   const files = filesOf(volume);
-  /** How each path looked on both sides when they were last the same. */
-  const agreed = new Map<
-    string,
-    { readonly outside: string; readonly inside: string; readonly node: FileSystemNode }
-  >();
-  /** The rights of each file on the machine. It keeps them if the container moves it. */
+  const agreed = new Map<string, Agreement>();
   const modes = new WeakMap<FileSystemNode, number>();
+  // New content can have the old time and length, as after docker cp.
+  const writes = new WeakMap<FileSystemNode, number>();
+  let removedNames = 0;
+  volume.watcher = {
+    nodeChanged(node, name) {
+      if (node.kind === 'folder' && name !== undefined && node.entries.get(name) === undefined) removedNames++;
+    },
+    bytesChanged: (node) => writes.set(node, (writes.get(node) ?? 0) + 1),
+  };
+  const versionOf = (node: FileSystemNode) =>
+    node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes} ${writes.get(node)}` : '';
 
   /** True if the container has moved the folder of this path, or has put a link in its place. */
   const isDisplaced = (path: string) => files.find(folderName(`/${path}`))?.path !== folderName(`/${path}`);
+
+  /** The container's files that have had to make room for the user's changes. */
+  const dropped = new Set<FileSystemNode>();
+  const clear = async (place: string) => {
+    const there = files.find(`/${place}`, false)?.node;
+    const below = there?.kind === 'folder' ? changesOf(there, emptyTree, `${place}/`) : [];
+    for (const { node } of [{ node: there }, ...below]) if (node?.kind === 'file') dropped.add(node);
+    await removeAll(files, `/${place}`, pause);
+  };
 
   const carryIn = async () => {
     const listed = await folder.list();
@@ -48,7 +60,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     if ([...listed.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > treeBytesMax)
       refuse(413, `the folder is larger than ${treeBytesMax / 2 ** 20} MiB. Mount a smaller one`);
     for (const path of [...agreed.keys()].reverse())
-      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await removeAll(files, `/${path}`, pause);
+      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await clear(path);
     for (const [path, { isFolder, version, modifiedAtMs, mode }] of listed) {
       if (agreed.get(path)?.outside === version) continue;
       const bytes = isFolder ? undefined : await folder.read(path).catch(() => null);
@@ -59,59 +71,36 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         : createFileNode(undefined, bytes, 0o777, modifiedAtMs);
       const place = `/${path}`;
       if (isDisplaced(path)) continue;
+      const there = files.find(place, false)?.node;
+      if (there?.kind !== node.kind || (!isFolder && there !== agreed.get(path)?.node)) await clear(path);
       agreed.delete(path);
-      if (files.find(place, false)?.node.kind === 'link') files.remove(place);
       try {
         await putNode(files, place, node, pause);
-        agreed.set(path, { outside: version, inside: versionOf(node), node: files.get(place).node });
-        modes.set(files.get(place).node, mode);
+        const { node: own } = files.get(place);
+        agreed.set(path, { outside: version, inside: versionOf(own), node: own });
+        modes.set(own, mode);
       } catch (error) {
-        await removeAll(files, place, pause); // half a file must not be carried out
+        await removeAll(files, place, pause); // an older or empty file must not be carried out
         failure ??= new Error(`${path}: ${messageOf(error)}`);
       }
     }
+    // If the container had moved such a file, it stays at its old place, and comes back from there.
+    for (const [path, { node }] of agreed)
+      if (dropped.has(node) && files.find(`/${path}`, false)?.node !== node) agreed.delete(path);
+    dropped.clear();
     if (failure !== undefined) throw failure;
   };
-  const carryOut = async (failures: Failures) => {
-    const present = new Map<string, FileSystemNode>();
-    // Links stay in the container. So what a link hides there stays in the user's folder.
-    const hiding = new Map<string, FileSystemNode>();
-    for (const { path, node } of changesOf(volume.root)) {
-      if (node?.kind === 'file' || node?.kind === 'folder') present.set(path, node);
-      else if (node?.kind === 'link' && agreed.has(path)) hiding.set(path, node);
+  const listInside = async () => {
+    const [entries, before]: [TreeEntry[], number] = [[], removedNames];
+    for (const entry of changesOf(volume.root)) {
+      entries.push(entry);
       await pause();
     }
-    const isHidden = (path: string): boolean =>
-      hiding.has(path) || (path.includes('/') && isHidden(path.slice(0, path.lastIndexOf('/'))));
-    const remove = async (isMeant: (path: string) => boolean) => {
-      for (const [path, { outside, node }] of [...agreed].reverse())
-        if (present.get(path)?.kind !== node.kind && isMeant(path) && !isHidden(path) && agreed.delete(path))
-          await folder.remove(path, outside);
-    };
-    // First what is in the way. For Windows and macOS, dockerfile and Dockerfile are one file.
-    const taken = new Set(Array.from(present.keys(), (path) => path.toLowerCase()));
-    await remove((path) => taken.has(path.toLowerCase()));
-    // New paths come first. If one fails, the file that was moved there is not overwritten at its old place.
-    const unwritten = new Set<FileSystemNode>();
-    for (const [path, node] of [...present].sort(([a], [b]) => Number(agreed.has(a)) - Number(agreed.has(b)))) {
-      const [known, inside] = [agreed.get(path), versionOf(node)];
-      if (known?.inside === inside && (known.node === node || node.kind === 'folder')) continue;
-      if (known !== undefined && unwritten.has(known.node)) continue;
-      try {
-        const bytes = node.kind === 'file' ? fileBytes(node) : undefined;
-        agreed.set(path, { outside: await folder.write(path, bytes, known?.outside, modes.get(node)), inside, node });
-      } catch (error) {
-        failures.set(path, { node, error });
-        unwritten.add(node);
-      }
-    }
-    const [failure] = failures.values();
-    // Only `docker cp` fails for such a link. The container's own saves go on.
-    for (const [path, node] of hiding) failures.set(path, { node, error: new Error(`a link can't replace ${path}`) });
-    if (failure !== undefined) throw failure.error; // nothing is removed: it may be the only copy of a file that was moved
-    await remove(() => true);
+    // A file that was moved during a pause may be missing, and would be removed. Then look again without pauses.
+    return removedNames === before ? entries : [...changesOf(volume.root)];
   };
-  const carry = (failures: Failures) => carryIn().finally(() => carryOut(failures));
+  const carry = (failures: Failures) =>
+    carryIn().finally(async () => carryOut({ folder, agreed, modes, versionOf }, await listInside(), failures));
   /** Saves, and returns what could not be written. The container's own saves report the other errors. */
   const tryToCarry = async () => {
     const failures: Failures = new Map();
@@ -138,5 +127,3 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     saveCopy: (copied) => inTurn(() => saveCopy(copied)),
   };
 }
-
-const versionOf = (node: FileSystemNode) => (node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes}` : '');

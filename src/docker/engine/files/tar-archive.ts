@@ -17,9 +17,7 @@ import {
 } from '../../../containers/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
-import { putNode, removeAll, slicesOf, type TreeEntry, treeBytesMax } from './file-tree.ts';
-
-export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+import { type Chunks, putNode, removeAll, slicesOf, type TreeEntry, treeBytesMax, trialOf } from './file-tree.ts';
 
 /** In a layer, a file with this beginning stands for a deleted one. OCI: image-spec, layer. */
 const whiteout = '.wh.';
@@ -73,8 +71,10 @@ interface Unpacking {
   readonly isLayer?: boolean;
   /** Refuses to replace a folder by something else, and something else by a folder. */
   readonly keepsKinds?: boolean;
+  /** Refuses an archive whose last block is not full. */
+  readonly needsFullBlocks?: boolean;
   /** Gets the files that are written and the folders that are made. */
-  readonly copied?: Set<FileSystemNode>;
+  readonly copied?: Set<FileSystemNode> | undefined;
 }
 
 /** Unpacks a tar archive, also a compressed one, into a folder. Throws DockerError. */
@@ -82,7 +82,7 @@ export async function readTar(
   chunks: Chunks,
   files: FileSystem,
   pause: Pause,
-  { folder = '/', isLayer = false, keepsKinds = false, copied }: Unpacking = {},
+  { folder = '/', isLayer = false, keepsKinds = false, needsFullBlocks = false, copied }: Unpacking = {},
 ): Promise<void> {
   const put = async (path: string, node: FileSystemNode, bytes?: AsyncIterable<Uint8Array>) => {
     const before = copied && files.find(path, false)?.node;
@@ -94,7 +94,9 @@ export async function readTar(
     if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
   };
   const archive = extract();
-  pipeline(unzipped(chunks, pause), archive as unknown as NodeJS.WritableStream).catch(() => undefined); // ends the loop
+  pipeline(unzipped(chunks, !needsFullBlocks, pause), archive as unknown as NodeJS.WritableStream).catch(
+    () => undefined,
+  ); // ends the loop
   try {
     for await (const entry of archive) {
       const { name, type, size = 0, mode = 0o644, uid = 0, gid = 0, mtime, linkname } = entry.header;
@@ -120,6 +122,20 @@ export async function readTar(
   }
 }
 
+/** Like readTar, but tries the whole archive first. So one that is cut off or refused changes nothing. */
+export async function readWholeTar(chunks: Chunks, files: FileSystem, pause: Pause, how: Unpacking): Promise<void> {
+  const kept: Uint8Array[] = [];
+  const keep = async function* () {
+    for await (const chunk of chunks) {
+      kept.push(chunk);
+      await pause(); // checks the memory
+      yield chunk;
+    }
+  };
+  await readTar(keep(), trialOf(files), pause, { ...how, needsFullBlocks: true, copied: undefined });
+  await readTar(kept, files, pause, how);
+}
+
 const kindText = ({ kind }: FileSystemNode) => (kind === 'folder' ? 'directory' : 'non-directory');
 
 const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -130,7 +146,7 @@ const tooLarge = () =>
     `the lab takes at most ${treeBytesMax / 2 ** 20} MiB and 50,000 files at once. For a build, list large folders such as node_modules and .git in .dockerignore`,
   );
 
-async function* unzipped(chunks: Chunks, pause: Pause): AsyncGenerator<Uint8Array> {
+async function* unzipped(chunks: Chunks, fillsLastBlock: boolean, pause: Pause): AsyncGenerator<Uint8Array> {
   const rest = Readable.from(chunks)[Symbol.asyncIterator]();
   const first = await rest.next();
   if (first.done === true) return;
@@ -148,5 +164,5 @@ async function* unzipped(chunks: Chunks, pause: Pause): AsyncGenerator<Uint8Arra
     await pause();
   }
   // docker does not fill the last block when it adds a Dockerfile from outside the context.
-  if (length % blockBytes > 0) yield new Uint8Array(blockBytes - (length % blockBytes));
+  if (fillsLastBlock && length % blockBytes > 0) yield new Uint8Array(blockBytes - (length % blockBytes));
 }

@@ -2,7 +2,7 @@
 import { baseName, type FileSystem, resolvePath } from '../../../containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import { changesOf, copyOf, emptyTree } from '../files/file-tree.ts';
-import { readTar, writeTar } from '../files/tar-archive.ts';
+import { readWholeTar, writeTar } from '../files/tar-archive.ts';
 import { timeText } from '../identifiers.ts';
 import type { ApiCall, Routes } from './api-call.ts';
 
@@ -51,7 +51,7 @@ export const containerFileRoutes: Routes = {
       describePath(files, call, name);
       const { node, path: folder } = files.get(resolvePath('/', call.text('path')));
       if (node.kind !== 'folder') refuse(400, 'extraction point is not a directory');
-      return readTar(call.chunks, files, around.pause, {
+      return readWholeTar(call.chunks, files, around.pause, {
         folder,
         keepsKinds: call.flag('noOverwriteDirNonDir'),
         copied,
