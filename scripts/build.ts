@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { generateSchema } from './generate-schema.ts';
 import { noticeOf } from './notice.ts';
-import { copyPostgresFiles } from './postgres-files.ts';
+import { copyPostgresFiles, pgDumpModule } from './postgres-files.ts';
 import { root } from './root.ts';
 
 const common: BuildOptions = {
@@ -127,7 +127,11 @@ export const bundles: readonly BuildOptions[] = [
   },
   {
     ...node,
-    entryPoints: { 'postgres/postgres-engine': 'src/containers/postgres/postgres-engine.ts' },
+    entryPoints: {
+      'postgres/postgres-engine': 'src/containers/postgres/postgres-engine.ts',
+      'postgres/dump-engine': 'src/containers/postgres/dump-engine.ts',
+    },
+    plugins: [pgDumpModule],
     // PGlite finds its files beside its own. Without ws, it can't open connections.
     define: { 'import.meta.url': 'ownUrl' },
     banner: { js: '"use strict";const ownUrl = require("node:url").pathToFileURL(__filename).href;' },

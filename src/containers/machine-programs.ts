@@ -9,5 +9,11 @@ export function machinePrograms({ world, options }: RuntimeSpec, nodeProgram: Pr
   const postgres = lazyProgram(async () =>
     (await import('./postgres/postgres-program.ts')).createPostgresProgram(world, files),
   );
-  return new Map([...createNpmPrograms(files?.packages), ['node', nodeProgram], ['postgres', postgres]]);
+  const dump = lazyProgram(async () => (await import('./postgres/dump-program.ts')).createDumpProgram(world, files));
+  return new Map([
+    ...createNpmPrograms(files?.packages),
+    ['node', nodeProgram],
+    ['postgres', postgres],
+    ['pg_dump', dump],
+  ]);
 }

@@ -23,18 +23,34 @@ export type EngineEvent =
   | { readonly type: 'ready' | 'stop' }
   | { readonly type: 'log'; readonly text: string }
   | { readonly type: 'connect'; readonly id: number; readonly needsPassword: boolean }
-  | { readonly type: 'data' | 'close'; readonly id: number };
+  /** isPaced: the next event waits until the client has room for more. */
+  | { readonly type: 'data' | 'close'; readonly id: number; readonly isPaced?: boolean };
 
 /** `write` and `data` have bytes. */
 export type Emit = (event: EngineEvent, bytes?: Uint8Array) => void;
 
-export const packEvent = (event: EngineEvent, bytes: Uint8Array = new Uint8Array(0)): Uint8Array =>
+/** The first message to the child of `pg_dump`, as JSON. All others answer its `read` and `password`. */
+export interface DumpStart {
+  readonly args: readonly string[];
+  readonly workingFolder: string;
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+/** What the child of `pg_dump` tells. `send` has bytes for the server, and `output` has bytes of the dump. */
+export type DumpEvent =
+  | { readonly type: 'connect'; readonly host: string; readonly port: number }
+  | { readonly type: 'send' | 'read' | 'password' | 'output' }
+  /** The path `-` is standard output. */
+  | { readonly type: 'open'; readonly path: string }
+  | { readonly type: 'log'; readonly text: string };
+
+export const packEvent = (event: EngineEvent | DumpEvent, bytes: Uint8Array = new Uint8Array(0)): Uint8Array =>
   packMessage('e', JSON.stringify(event), bytes);
 
 /** The opposite of packEvent. */
-export function unpackEvent({ body }: PostgresMessage): [EngineEvent, Uint8Array] {
+export function unpackEvent<Event = EngineEvent>({ body }: PostgresMessage): [NoInfer<Event>, Uint8Array] {
   const end = body.indexOf(0);
-  return [JSON.parse(decodeText(body.subarray(0, end))) as EngineEvent, body.subarray(end + 1)];
+  return [JSON.parse(decodeText(body.subarray(0, end))) as Event, body.subarray(end + 1)];
 }
 
 /** The events that make a file, in parts that are quick to handle. */

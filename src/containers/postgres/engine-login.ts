@@ -7,7 +7,8 @@ export class EngineClient {
   readonly input = new MessageQueue();
   /** The Parse messages of its prepared statements, by their names. */
   readonly statements = new Map<string, Uint8Array>();
-  readonly send: (bytes: Uint8Array) => void;
+  /** isHeld: the client keeps the session, so others wait for it anyway. */
+  readonly send: (bytes: Uint8Array, isHeld?: boolean) => void;
   readonly needsPassword: boolean;
   state: 'new' | 'password' | 'ready' = 'new';
   hasLeft = false;
@@ -18,7 +19,7 @@ export class EngineClient {
   /** A COPY FROM STDIN with its data so far. */
   copy: Uint8Array[] | undefined;
 
-  constructor(send: (bytes: Uint8Array) => void, needsPassword: boolean) {
+  constructor(send: EngineClient['send'], needsPassword: boolean) {
     this.send = send;
     this.needsPassword = needsPassword;
   }

@@ -26,6 +26,8 @@ export class SharedSession {
   private isHeld = false;
   private mayHaveSettings = false;
   private readonly prepared = new Set<string>();
+  /** Who has made each statement of SQL's PREPARE. They are removed after their client has left. */
+  private readonly preparedBy = new Map<string, EngineClient>();
 
   constructor(backend: Backend, superuser: string, emit: Emit) {
     this.backend = backend;
@@ -130,8 +132,11 @@ export class SharedSession {
       if (type === 'E') this.emit({ type: 'log', text: `ERROR:  ${noticeFields(body).M?.slice(0, 1000)}` });
       if (type !== 'A') output.push(packMessage(type, body));
     }
-    client.send(Buffer.concat(output));
+    client.send(Buffer.concat(output), this.isHeld);
     for (const { type, body } of answers) {
+      if (type === 'C' && textsIn(body)[0] === 'PREPARE')
+        for (const [, name = ''] of sqlOf(client, messages).matchAll(/\bprepare\s+("[^"]+"|\w+)/gi))
+          this.preparedBy.set(name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase(), client);
       if (type === 'C' && /^(?:UN)?LISTEN/.test(textsIn(body)[0] ?? '')) noteChannels(client, messages);
       if (type !== 'A') continue;
       const [channel = ''] = textsIn(body.subarray(4));
@@ -166,6 +171,12 @@ export class SharedSession {
         throw new FatalError('3D000', `database "${client.database}" does not exist`);
       this.backend = await openBackend(await this.backend.close(), client.database, this.emit);
     }
+    const present = new Set(this.clients.values());
+    for (const [name, owner] of this.preparedBy) {
+      if (present.has(owner)) continue;
+      this.preparedBy.delete(name);
+      await this.backend.run(packMessage('C', `S${name}`));
+    }
     const channels = [...this.clients.values()].flatMap((other) => other.channels);
     await this.backend.rows(
       [
@@ -179,12 +190,17 @@ export class SharedSession {
 }
 
 /** The session listens for all clients, so only a client's own statements show which channels it wants. */
-function noteChannels(client: EngineClient, [message]: readonly Uint8Array[]): void {
-  const source = message?.[0] === 'Q'.charCodeAt(0) ? message : client.statements.get('');
-  const sql = Buffer.from(source ?? []).toString('utf8', 5);
+function noteChannels(client: EngineClient, messages: readonly Uint8Array[]): void {
+  const sql = sqlOf(client, messages);
   for (const [, leaves, quoted, plain = ''] of sql.matchAll(/\b(un)?listen\s+(?:"([^"]+)"|([^\s;\0]+))/gi)) {
     const channel = quoted ?? plain.toLowerCase();
     client.channels = client.channels.filter((other) => other !== channel && plain !== '*');
     if (leaves === undefined) client.channels.push(channel);
   }
+}
+
+/** The SQL that messages run: a simple query, or else the statement without a name. */
+function sqlOf(client: EngineClient, [message]: readonly Uint8Array[]): string {
+  const source = message?.[0] === 'Q'.charCodeAt(0) ? message : client.statements.get('');
+  return Buffer.from(source ?? []).toString('utf8', 5);
 }

@@ -1,11 +1,12 @@
-// The child process that runs PostgreSQL. It does one thing at a time, so its reads and writes simply wait.
-import { constants, readFileSync, readSync, writeSync } from 'node:fs';
+// The child process that runs PostgreSQL.
+import { constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { brotliDecompressSync } from 'node:zlib';
 import { messageOf } from '../../base/index.ts';
 import { sqlText } from '../programs/postgres/postgres-client.ts';
 import { MessageQueue } from '../programs/postgres/postgres-messages.ts';
+import { messagesOfParent, partBytes, writeToParent } from './child-pipes.ts';
 import { openBackend, sqlName } from './engine-backend.ts';
 import { type Emit, type FirstStart, packEvent, unpackEvent } from './engine-events.ts';
 import { type DataFiles, collectDataFile, emitDataFiles } from './engine-files.ts';
@@ -14,22 +15,15 @@ import { SharedSession } from './engine-session.ts';
 
 /** A checkpoint follows after so many new files of the write-ahead log. Each has 1 MiB. */
 const logFilesMax = 4;
-const partBytes = 64 * 1024;
+/** Inside a transaction, a longer answer goes only as fast as its client reads. So pg_dump gets a large table. */
+const pacedBytesMin = 1024 * 1024;
 
 const logFiles = new Set<string>();
 
 const emit: Emit = (event, bytes) => {
   if (event.type === 'write' && event.path.startsWith('/pg_wal/0')) logFiles.add(event.path);
-  const packed = packEvent(event, bytes);
-  for (let at = 0; at < packed.length; ) at += writeSync(1, packed, at);
+  writeToParent(packEvent(event, bytes));
 };
-
-function* events() {
-  const queue = new MessageQueue();
-  const buffer = new Uint8Array(partBytes);
-  for (let count = readSync(0, buffer); count > 0; count = readSync(0, buffer))
-    for (const message of queue.add(buffer.slice(0, count))) yield unpackEvent(message);
-}
 
 /** Makes a data folder from the one that initdb made during the build. */
 async function initialize({ user, password, database }: FirstStart): Promise<DataFiles> {
@@ -48,7 +42,8 @@ async function initialize({ user, password, database }: FirstStart): Promise<Dat
 async function main(): Promise<void> {
   const files: DataFiles = new Map();
   let session: SharedSession | undefined;
-  for (const [event, bytes] of events()) {
+  for (const message of messagesOfParent()) {
+    const [event, bytes] = unpackEvent(message);
     if (event.type === 'stop') break;
     if (event.type === 'start') {
       const { first } = event;
@@ -62,9 +57,10 @@ async function main(): Promise<void> {
       emit({ type: 'log', text: `LOG:  starting ${version?.split(',')[0]}` });
       emit({ type: 'ready' });
     } else if (event.type === 'connect') {
-      const send = (answer: Uint8Array) => {
+      const send = (answer: Uint8Array, isHeld = false) => {
+        const isPaced = isHeld && answer.length > pacedBytesMin;
         for (let at = 0; at < answer.length; at += partBytes)
-          emit({ type: 'data', id: event.id }, answer.subarray(at, at + partBytes));
+          emit({ type: 'data', id: event.id, isPaced }, answer.subarray(at, at + partBytes));
       };
       session?.clients.set(event.id, new EngineClient(send, event.needsPassword));
     } else if ('id' in event) {

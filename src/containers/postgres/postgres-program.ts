@@ -1,4 +1,3 @@
-import { dirname, join } from 'node:path';
 import { createDeferred, decodeText } from '../../base/index.ts';
 import type { ChildProcess, World } from '../../world/index.ts';
 import { formatCalendar } from '../strftime.ts';
@@ -9,6 +8,8 @@ import { giveWay } from '../programs/cpu-and-memory.ts';
 import type { ProcessFiles } from '../nodejs/node-program.ts';
 import type { Process, Program } from '../process/process.ts';
 import { type EngineEvent, type FirstStart, eventsOfFile, packEvent, unpackEvent } from './engine-events.ts';
+import { standbyRefusal, standbyWarning } from './standby.ts';
+import { startChild } from './start-child.ts';
 
 /** How many servers may run at once. Each needs about 250 MiB of the machine. */
 const postgresServersMax = 6;
@@ -31,6 +32,8 @@ export function createPostgresProgram(world: World, processFiles: ProcessFiles |
         .then(() => 0);
     const { files } = process.system;
     const data = process.path(process.variable('PGDATA') ?? '/var/lib/postgresql/data');
+    const refusal = standbyRefusal(process, data);
+    if (refusal !== undefined) return process.complain(refusal);
     const first = files.find(`${data}/PG_VERSION`) === undefined ? readFirstStart(process) : undefined;
     if (first?.password === '' && !trustsAll(process)) return process.complain(noPassword);
     // A superuser's SQL can load code.
@@ -45,20 +48,8 @@ export function createPostgresProgram(world: World, processFiles: ProcessFiles |
       return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
     locked.add(node);
     process.onExit(() => locked.delete(node));
-    const folder = await world.processes.makeFolder(processFiles.rootFolder);
-    const codeFolder = join(dirname(processFiles.preloadPath), 'postgres');
-    const child = world.processes.fork({
-      entryPath: join(codeFolder, 'postgres-engine.js'),
-      folder,
-      codeFolder,
-      heapMiBMax: 512,
-      memoryBytesMax: postgresMemoryBytesMax,
-    });
-    void child.exited.then(() => folder.remove());
-    process.onExit(() => {
-      child.kill('SIGKILL');
-      child.stdout.cancel();
-    });
+    const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
+    const child = await startChild(world, processFiles, process, spec);
     const run = new PostgresRun(process, child, data);
     return Promise.race([run.receive(), run.start(first)]);
   };
@@ -113,6 +104,8 @@ class PostgresRun {
     acceptConnections(process, { port }, (connection, ip) => this.serve(connection, ip));
     this.log(`LOG:  listening on IPv4 address "0.0.0.0", port ${port}`);
     this.log('LOG:  database system is ready to accept connections');
+    const warning = standbyWarning(process, this.data);
+    if (warning !== undefined) this.log(warning);
     return process.exited;
   }
 
@@ -122,10 +115,6 @@ class PostgresRun {
     const queue = new MessageQueue();
     const { files } = process.system;
     const { volume } = files.get(this.data);
-    void (async () => {
-      for (let chunk = await child.stderr.read(); chunk !== undefined; chunk = await child.stderr.read())
-        process.post(2, chunk);
-    })().catch(() => undefined);
     for (let chunk = await child.stdout.read(); chunk !== undefined; chunk = await child.stdout.read()) {
       if (process.exitCode !== undefined) break;
       for (const message of queue.add(chunk)) {
@@ -133,6 +122,7 @@ class PostgresRun {
         // On a claim, a commit is on the machine's disk before its client hears of it.
         if (event.type === 'data' && volume.sync !== undefined) await files.sync([volume]);
         if (process.exitCode === undefined) this.handle(event, bytes);
+        if (event.type === 'data' && event.isPaced === true) await this.connections.get(event.id)?.drained();
       }
       await giveWay(process);
     }

@@ -22,6 +22,16 @@ for file in /docker-entrypoint-initdb.d/*; do
 done
 echo 'PostgreSQL init process complete; ready for start up.'`;
 
+/** Programs of the real image that the lab does not have. Each fails, and says what to do instead. */
+const missingPostgresTools: Layer = Object.fromEntries(
+  Object.entries({
+    pg_basebackup: "the lab's PostgreSQL has no replication, so nothing was copied. To copy a database, use pg_dump",
+    pg_restore:
+      'the lab does not have this program. Make a plain dump (pg_dump without -F), and restore it with psql -f',
+    pg_dumpall: 'the lab does not have this program. Use pg_dump for each database',
+  }).map(([name, text]) => [`/usr/local/bin/${name}`, script(`echo "${name}: error: ${text}." >&2\nexit 1`)]),
+);
+
 export const redisFamily: ImageFamily = {
   repository: 'redis',
   published: publishedDatabases.redis,
@@ -59,7 +69,8 @@ const postgresFamily: ImageFamily = {
         baseLayer(variant),
         account('postgres', owner, owner),
         {
-          ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready']),
+          ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready', 'pg_dump']),
+          ...missingPostgresTools,
           '/bin/bash': { program: 'bash' },
           '/usr/local/bin/docker-init-scripts.sh': script(firstScripts),
           '/docker-entrypoint-initdb.d/': '',

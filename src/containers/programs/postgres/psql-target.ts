@@ -13,8 +13,7 @@ export function readTarget(process: Process, options: Options): PostgresTarget {
   const named = options.value('d') ?? operands.shift() ?? process.variable('PGDATABASE');
   const url = named?.includes('://') === true ? parseUrl(named) : undefined;
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
-  const ownName = process.system.spec.user.uid === 0 ? 'root' : 'postgres';
-  const user = urlUser ?? options.value('U') ?? operands[0] ?? process.variable('PGUSER') ?? ownName;
+  const user = urlUser ?? options.value('U') ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
   let password = urlPassword ?? process.variable('PGPASSWORD');
   return {
     host: (url?.host ?? options.value('h') ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost'),
@@ -24,7 +23,8 @@ export function readTarget(process: Process, options: Options): PostgresTarget {
         : Number(options.value('p') ?? process.variable('PGPORT') ?? 5432),
     user,
     database: (url === undefined ? named : url.target.slice(1).split('?')[0]) || user,
-    password: async () => (password ??= options.has('w') ? undefined : await askPassword(process, user)),
+    password: async () =>
+      (password ??= options.has('w') ? undefined : await askPassword(process, `Password for user ${user}: `)),
   };
 }
 
@@ -42,11 +42,15 @@ export const pgIsReady: Program = async (process) => {
   return isReady ? 0 : 2;
 };
 
-async function askPassword(process: Process, user: string): Promise<string | undefined> {
+/** The user that a client takes if none is named. */
+export const ownUserName = (process: Process): string => (process.system.spec.user.uid === 0 ? 'root' : 'postgres');
+
+/** Reads a password from the terminal. Undefined without a terminal. */
+export async function askPassword(process: Process, prompt: string): Promise<string | undefined> {
   const terminal = process.file(0)?.terminal;
   if (terminal === undefined) return undefined;
   terminal.mode = 'raw'; // shows nothing of what is typed
-  await process.write(2, `Password for user ${user}: `);
+  await process.write(2, prompt);
   let typed = '';
   while (typed.length < 1024) {
     for (const key of decodeText((await process.read()) ?? Uint8Array.of(10)))
