@@ -139,3 +139,30 @@ describe('express with postgres', () => {
     await type('kubectl delete -f k8s.yaml');
   });
 });
+
+describe('a nightly backup of postgres', () => {
+  beforeAll(() => enter('backup'));
+  const sql = (text: string) => type(`kubectl exec shop-db-0 -- psql -U postgres -tAc "${text}"`);
+  const startDatabase = async () => {
+    await type('kubectl apply -f database.yaml');
+    await type('kubectl rollout status statefulset/shop-db');
+  };
+  const complete = (job: string) =>
+    type(`kubectl wait --for=condition=Complete job/${job} --timeout=60s`).catch(() =>
+      failWith(`kubectl logs job/${job}`),
+    );
+
+  it('brings the rows back after the claim of the database is lost', async () => {
+    await startDatabase();
+    await sql("create table orders as select 1 id, '우유' item");
+    await type('kubectl apply -f backup.yaml');
+    await type('kubectl create job tonight --from=cronjob/backup');
+    await complete('tonight');
+    await type('kubectl delete statefulset/shop-db pvc/data-shop-db-0');
+    await startDatabase();
+    expect(await sql("select to_regclass('orders') is null")).toBe('t');
+    await type('kubectl apply -f restore.yaml');
+    await complete('restore');
+    expect(await sql('table orders')).toBe('1|우유');
+  });
+});
