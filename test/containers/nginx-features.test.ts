@@ -9,11 +9,11 @@ const file = (name: string) => path.join(import.meta.dirname, 'testdata/nginx', 
 const read = (name: string) => readFileSync(file(name), 'utf8');
 
 /** With RECORD=1, the machine's own nginx, curl and openssl write the answers. They need the ports 18080 to 18443. */
-function record(): void {
+function record(name: string): void {
   const site = mkdtempSync(path.join(tmpdir(), 'site-'));
   chmodSync(site, 0o755);
-  writeFileSync(`${site}/features.conf`, `pid ${site}/pid;\n${read('features.conf').replaceAll('/site', site)}`);
-  writeFileSync(file('features.txt'), execFileSync('sh', ['-c', read('features.sh').replaceAll('/site', site)]));
+  writeFileSync(`${site}/${name}.conf`, `pid ${site}/pid;\n${read(`${name}.conf`).replaceAll('/site', site)}`);
+  writeFileSync(file(`${name}.txt`), execFileSync('sh', ['-c', read(`${name}.sh`).replaceAll('/site', site)]));
   rmSync(site, { recursive: true });
 }
 
@@ -32,8 +32,13 @@ async function run(script: string, files: Readonly<Record<string, string>> = {})
 }
 
 it('answers as the real nginx does: TLS, gzip, upstreams, rewrites, conditions, passwords and logs', async () => {
-  if (process.env.RECORD === '1') record();
+  if (process.env.RECORD === '1') record('features');
   expect(await run(read('features.sh'), { 'features.conf': read('features.conf') })).toBe(read('features.txt'));
+});
+
+it('caches as the real nginx does, in files with the same names', async () => {
+  if (process.env.RECORD === '1') record('cache');
+  expect(await run(read('cache.sh'), { 'cache.conf': read('cache.conf') })).toBe(read('cache.txt'));
 });
 
 it('curl says what is wrong with a certificate, and openssl shows it', async () => {

@@ -68,3 +68,48 @@ it('refuses includes that double each other', async () => {
   const { sh } = await start(files);
   expect(await sh('nginx -t -c /conf/f7 2>&1')).toContain('[emerg] too many includes in /conf/f');
 });
+
+it('keeps its cache small, and gets over broken files and a folder that takes none', async () => {
+  const { sh, log } = await start({
+    'nginx.conf': `http {
+      access_log off;
+      proxy_cache_path /tmp/c keys_zone=c:1m max_size=25k inactive=10s;
+      proxy_cache_path /tmp/large keys_zone=large:1m;
+      proxy_cache_path /conf keys_zone=fixed:1m;
+      proxy_cache_valid 1d;
+      server {
+        add_header X-Cache $upstream_cache_status;
+        location / { proxy_pass http://127.0.0.1:81; proxy_cache $http_zone; }
+        location /gone { proxy_pass http://127.0.0.1:$http_port/small; proxy_cache c; proxy_cache_key gone;
+          proxy_cache_valid 1s; proxy_cache_use_stale error; }
+      }
+      server { listen 81; root /tmp; }
+    }`,
+  });
+  const script = `cd /tmp; head -c 10000 /dev/zero > small; head -c 4200000 /dev/zero > big
+    get() { curl -s -D head -H "Zone: $1" -H "Port: $3" "localhost/$2" -o body; echo $2 $(grep X-Cache head | tr -d '\r') $(wc -c < body); }
+    for n in 1 2 1 3 1 2; do get c "small?$n"; done; ls c | wc -l
+    for file in c/*; do head -c 5000 $file > half; cat half > $file; done; get c 'small?2'
+    sleep 11; get c gone 81; ls c | wc -l
+    sleep 2; get c gone 82
+    get large big; get large big; get fixed small; get fixed small`;
+  expect(await sh(script)).toMatchInlineSnapshot(`
+    "small?1 X-Cache: MISS 10000
+    small?2 X-Cache: MISS 10000
+    small?1 X-Cache: HIT 10000
+    small?3 X-Cache: MISS 10000
+    small?1 X-Cache: HIT 10000
+    small?2 X-Cache: MISS 10000
+    2
+    small?2 X-Cache: MISS 10000
+    gone X-Cache: MISS 10000
+    1
+    gone X-Cache: STALE 10000
+    big X-Cache: MISS 4200000
+    big X-Cache: MISS 4200000
+    small X-Cache: MISS 10000
+    small X-Cache: MISS 10000
+    "
+  `);
+  expect(await log()).toMatch(/\[crit\] .* open\(\) "\/conf\/\w{32}" failed \(30: Read-only file system\)/);
+});

@@ -15,7 +15,7 @@ const bytesPerLine = 50;
 
 export const grep: Program = async (process) => {
   const name = programName(process);
-  const options = optionsOf(process, 'EFGPivnclLqhHowxsrRe:f:m:A:B:C:', {
+  const options = optionsOf(process, 'EFGPaivnclLqhHowxsrRe:f:m:A:B:C:', {
     'ignore-case': 'i',
     'invert-match': 'v',
     count: 'c',

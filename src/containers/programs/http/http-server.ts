@@ -20,7 +20,7 @@ const requestBodyBytesMax = 1024 * 1024;
 /** How long an idle connection stays open. nginx: keepalive_timeout is 75s by default and 65s in its image's config. */
 const keepAliveMs = 65_000;
 /** The first byte of a TLS handshake. */
-const handshakeByte = 22;
+export const handshakeByte = 22;
 /** The processor time that one request is reckoned with. */
 const requestCpuMs = 0.5;
 /** nginx's status for a client that has left before the answer. It is only logged. */
@@ -61,6 +61,8 @@ export interface HttpResponse {
 export interface HttpServerOptions {
   /** While this returns a function that chooses a certificate, the port speaks TLS with all clients that begin with it. */
   readonly tls?: () => ((serverName: string) => TlsSide) | undefined;
+  /** May look at a new connection first. Its promise gives the connection back, or undefined if it has served it. */
+  readonly divert?: (connection: PodConnection) => Promise<PodConnection | undefined> | undefined;
   readonly loopbackOnly?: boolean;
   /** Default: 1 MiB. */
   readonly bodyBytesMax?: () => number;
@@ -101,7 +103,7 @@ export function serveHttp(process: Process, port: number, options: HttpServerOpt
 type Client = PodConnection & { readonly tls?: TlsConnection };
 
 /** Closes a connection if the client sends nothing for too long. */
-async function unlessIdle<T>(process: Process, connection: ByteDuplex, reading: Promise<T>): Promise<T> {
+export async function unlessIdle<T>(process: Process, connection: ByteDuplex, reading: Promise<T>): Promise<T> {
   const idle = process.system.clock.schedule(keepAliveMs, () => hangUp(connection));
   try {
     return await reading;
@@ -123,8 +125,11 @@ async function serveConnection(process: Process, plain: PodConnection, options: 
   let connection: Client = plain;
   let life: RequestLife | undefined;
   try {
+    const diverting = options.divert?.(plain);
+    const kept = diverting === undefined ? plain : await diverting;
+    if (kept === undefined) return;
     const choose = options.tls?.();
-    if (choose !== undefined) connection = await unlessIdle(process, plain, acceptTls(process, plain, choose));
+    connection = choose === undefined ? kept : await unlessIdle(process, kept, acceptTls(process, kept, choose));
     const reader = new HttpReader(connection.reader);
     for (let again = true; again; ) {
       let request: HttpRequest | undefined;

@@ -103,6 +103,9 @@ export function* readBlock(head: Directive, outer: Block, memory: PatternMemory)
 function checkValue(directive: Directive): void {
   const { name, args: [value = ''] = [] } = directive;
   if (name === 'proxy_pass' && !/^(?:https?:\/\/|\$)/i.test(value)) throw configError('invalid URL prefix', directive);
+  const time = directive.args.at(-1) ?? '';
+  if (name === 'proxy_cache_valid' && Number.isNaN(readMs(time)))
+    throw configError(`invalid time value "${time}"`, directive);
   const read = name === 'client_max_body_size' ? readBytes : /^proxy_(?:read|connect)_timeout$/.test(name) && readMs;
   if (read && Number.isNaN(read(value))) throw configError(`"${name}" directive invalid value`, directive);
 }

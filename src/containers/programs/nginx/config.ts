@@ -3,8 +3,9 @@ import { findInImage } from '../../process/system.ts';
 import { PatternMemory } from '../regex/expression.ts';
 import type { Work } from '../cpu-and-memory.ts';
 import { type Block, emptyBlock, readBlock } from './block.ts';
+import { CacheZone } from './cache-zone.ts';
 import { readBytes } from './directives.ts';
-import { configError, type Directive, type Pattern, parseFile, readPattern } from './parse.ts';
+import { configError, type Directive, NginxConfigError, type Pattern, parseFile, readPattern } from './parse.ts';
 import { readServers, type Server } from './servers.ts';
 import { Upstream } from './upstream.ts';
 
@@ -13,6 +14,8 @@ export interface Config {
   readonly http: Block;
   readonly servers: readonly Server[];
   readonly upstreams: ReadonlyMap<string, Upstream>;
+  /** By the name of their `keys_zone`. */
+  readonly caches: ReadonlyMap<string, CacheZone>;
   /** By the name of the variable that they make. */
   readonly maps: ReadonlyMap<string, VariableMap>;
   readonly logFormats: ReadonlyMap<string, LogFormat>;
@@ -64,6 +67,7 @@ export const defaultConfig: Config = {
     },
   ],
   upstreams: new Map(),
+  caches: new Map(),
   maps: new Map(),
   logFormats: new Map([['combined', { text: `${combined} "$http_x_forwarded_for"`, escape: 'default' }]]),
   errorLog: standardLogs.error,
@@ -104,6 +108,7 @@ export function* loadConfig(process: Process, path: string): Work<Config> {
     http,
     servers: yield* readServers(process, http, memory),
     upstreams: new Map(named('upstream').map((each) => [each.args[0]?.toLowerCase() ?? '', new Upstream(each)])),
+    caches: yield* openCaches(process, block),
     maps,
     logFormats,
     errorLog: top.find(({ name }) => name === 'error_log')?.args[0] ?? standardLogs.error,
@@ -114,6 +119,20 @@ export function* loadConfig(process: Process, path: string): Work<Config> {
     ),
     connectionsMax: readConnections(everywhere(top, 'worker_connections')[0]),
   };
+}
+
+function* openCaches(process: Process, http: readonly Directive[]): Work<ReadonlyMap<string, CacheZone>> {
+  const zones = http.filter(({ name }) => name === 'proxy_cache_path').map((each) => new CacheZone(process, each));
+  const [misplaced] = http.flatMap(({ block = [] }) => everywhere(block, 'proxy_cache_path'));
+  if (misplaced !== undefined) throw configError('"proxy_cache_path" directive is not allowed here', misplaced);
+  const caches = new Map(zones.map((zone) => [zone.name, zone]));
+  for (const use of everywhere(http, 'proxy_cache')) {
+    const [name = ''] = use.args;
+    if (name !== 'off' && !name.includes('$') && !caches.has(name))
+      throw new NginxConfigError(`zero size shared memory zone "${name}"`);
+  }
+  for (const zone of caches.values()) yield* zone.open();
+  return caches;
 }
 
 function readConnections(directive: Directive | undefined): number {

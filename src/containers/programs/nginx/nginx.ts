@@ -12,6 +12,7 @@ import { type Exchange, newExchange, version } from './exchange.ts';
 import { logAccess, logError, openLogs } from './logs.ts';
 import { errorPage } from './error-pages.ts';
 import { NginxConfigError } from './parse.ts';
+import { passThrough } from './passthrough.ts';
 import { respond } from './respond.ts';
 import { certificateChooser, pickServer } from './servers.ts';
 import { fillTemplates } from './envsubst-templates.ts';
@@ -59,6 +60,10 @@ function runMaster(process: Process, configured: Config): 'resident' {
   const notice = (message: string) => logError(process, config, 'notice', message);
   const serve = (port: number) => {
     serveHttp(process, port, {
+      divert: (connection) =>
+        config.servers.some(({ block }) => block.directives.has('lab_ssl_passthrough'))
+          ? passThrough(process, config, port, connection)
+          : undefined,
       tls: () => certificateChooser(config, port),
       bodyBytesMax: () => config.bodyBytesMax,
       commonHeaders: () => [

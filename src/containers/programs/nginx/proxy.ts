@@ -13,25 +13,17 @@ import { HttpProtocolError, rawHeaders } from '../http/http-message.ts';
 import { clientLeftStatus, type HttpResponse } from '../http/http-server.ts';
 import { giveWay } from '../cpu-and-memory.ts';
 import { inherited, setting } from './block.ts';
+import { throughCache } from './cache.ts';
 import { takeConnections } from './connections.ts';
 import { readMs } from './directives.ts';
 import { encodePath, type Exchange } from './exchange.ts';
 import { logRequestError } from './logs.ts';
 import { absoluteUrl, type Outcome, withHeaders } from './error-pages.ts';
-import type { Peer, Upstream } from './upstream.ts';
+import { type Peer, type Upstream, UpstreamError } from './upstream.ts';
 import { cookie, fill } from './variables.ts';
 
 const notForwarded = /^(?:connection|keep-alive|transfer-encoding|content-length|host|upgrade|te|expect)$/;
 const notReturned = /^(?:connection|keep-alive|transfer-encoding|content-length|server|date)$/;
-
-/** A server could not be asked. The message is nginx's. */
-class UpstreamError extends Error {
-  readonly status: number;
-  constructor(message: string, status = message.includes('timed out') ? 504 : 502) {
-    super(message);
-    this.status = status;
-  }
-}
 
 /** Passes a request on as `proxy_pass` says, and returns the answer. */
 export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> {
@@ -55,10 +47,13 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
     tls: url.scheme === 'https' ? {} : undefined,
   };
   const upstream = exchange.config.upstreams.get(url.host.toLowerCase());
+  const send = async (sent: ClientRequest) =>
+    upstream === undefined
+      ? ask(exchange, hasVariables ? { ...sent, host: await resolve(exchange, url.host) } : sent)
+      : askUpstream(exchange, upstream, sent);
   try {
-    const response = await (upstream === undefined
-      ? ask(exchange, hasVariables ? { ...request, host: await resolve(exchange, url.host) } : request)
-      : askUpstream(exchange, upstream, request));
+    const origin = /^\w+:\/\/[^/?]*/.exec(text)?.[0] ?? '';
+    const response = withoutHidden(exchange, await throughCache(exchange, origin, request, send));
     return {
       response: hasVariables ? response : withOwnLocation(exchange, response, hasPath ? pass : `${pass}/`, hasPath),
     };
@@ -168,7 +163,7 @@ async function ask(exchange: Exchange, request: ClientRequest, onClose?: () => v
   try {
     const answer = await Promise.race([sendRequest(process, { ...request, onConnected }), late.promise]);
     variables.set('upstream_status', String(answer.status));
-    return toResponse(exchange, answer, onClose);
+    return toResponse(answer, onClose);
   } catch (error) {
     hangUp();
     if (error instanceof NoEndpointsError && setting(block, 'lab_check_endpoints') === 'on')
@@ -194,16 +189,13 @@ function describe(error: unknown): string {
   return texts[error instanceof NetworkError ? error.code : ''] ?? 'upstream prematurely closed connection';
 }
 
-function toResponse({ block }: Exchange, answer: ClientResponse, onClose?: () => void): HttpResponse {
+function toResponse(answer: ClientResponse, onClose?: () => void): HttpResponse {
   const { status, head, body, tunnel } = answer;
-  const hidden = inherited(block, 'proxy_hide_header').map(({ args }) => args[0]?.toLowerCase());
   const length = head.headers.has('transfer-encoding') ? undefined : head.headers.get('content-length');
   return {
     status,
     statusText: head.startLine.replace(/^\S+ \d+ ?/, ''),
-    headers: rawHeaders(head).filter(
-      ([name]) => !notReturned.test(name.toLowerCase()) && !hidden.includes(name.toLowerCase()),
-    ),
+    headers: rawHeaders(head).filter(([name]) => !notReturned.test(name.toLowerCase())),
     stream: body,
     streamBytes: length === undefined ? undefined : Number(length),
     tunnel,
@@ -212,6 +204,15 @@ function toResponse({ block }: Exchange, answer: ClientResponse, onClose?: () =>
       onClose?.();
     },
   };
+}
+
+/** `proxy_hide_header` hides a header from the client, but not from the cache. */
+function withoutHidden({ block }: Exchange, response: HttpResponse): HttpResponse {
+  const hidden = [
+    'x-accel-expires',
+    ...inherited(block, 'proxy_hide_header').map(({ args }) => args[0]?.toLowerCase()),
+  ];
+  return { ...response, headers: (response.headers ?? []).filter(([name]) => !hidden.includes(name.toLowerCase())) };
 }
 
 /** `proxy_redirect`: a redirect to the server behind nginx leads to nginx instead. */

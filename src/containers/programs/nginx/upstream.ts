@@ -28,6 +28,15 @@ export interface Wish {
   readonly tried: ReadonlySet<Peer>;
 }
 
+/** A server could not be asked. The message is nginx's. */
+export class UpstreamError extends Error {
+  readonly status: number;
+  constructor(message: string, status = message.includes('timed out') ? 504 : 502) {
+    super(message);
+    this.status = status;
+  }
+}
+
 /** One `upstream NAME { }` block: it shares requests among its servers. */
 export class Upstream {
   /** The key of a request, with variables. Undefined: the servers take turns. */
