@@ -209,7 +209,7 @@ it('follows the annotations of ingress-nginx, and says which it does not', async
     "
   `);
   expect(await warnings()).toMatchInlineSnapshot(`
-    "evil: The annotation nginx.ingress.kubernetes.io/configuration-snippet has no effect in the lab.
+    "evil: The annotation nginx.ingress.kubernetes.io/configuration-snippet has no effect in the lab, unless it only sets up proxy_cache.
     evil: The annotation nginx.ingress.kubernetes.io/whitelist-source-range has a value that the lab does not accept. So nobody is let in.
     lonely: This canary needs another Ingress with the rule lonely.localhost/.
     nobody: There is no Secret "gone" in the namespace default.
@@ -252,6 +252,67 @@ it('keeps a client with one pod by a cookie, for as long as the pod is there', a
   await shell.run(`kubectl delete pod ${pod}`);
   const later = await podsOf(`-b ${cookie}`);
   expect([later.size, later.has(pod ?? '')]).toEqual([2, false]);
+});
+
+it('caches for a snippet that only sets up a cache, and passes TLS through by its name', async () => {
+  const snippet = 'proxy_cache any-name;\nproxy_cache_valid 10m;\nadd_header X-Cache $upstream_cache_status;\n';
+  const cached = { 'proxy-buffering': 'on', 'configuration-snippet': snippet };
+  const script = `openssl req -x509 -newkey ec -keyout /k -out /c -subj /CN=pod
+    echo 'server { listen 80 ssl; ssl_certificate /c; ssl_certificate_key /k; return 200 inside; }' > /etc/nginx/conf.d/default.conf
+    exec nginx`;
+  const metadata = { name: 'tls', labels: { app: 'tls' } };
+  const containers = [{ name: 'tls', image: 'nginx', command: ['sh', '-c', script] }];
+  const ownName = 'lab-ingress.kube-system.svc.cluster.local';
+  const passing = { 'ssl-passthrough': 'true' };
+  await import('../../src/containers/programs/commands/openssl.ts'); // simulated time would not wait for it
+  await apply(
+    { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: metadata.labels, ports: [{ port: 80 }] } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'loop' },
+      spec: { type: 'ExternalName', externalName: ownName },
+    },
+    ingress('one', cached),
+    ingress('two', cached),
+    ingress('unbuffered', { 'configuration-snippet': snippet }),
+    ingress('evil', { ...cached, 'configuration-snippet': `${snippet}root /etc/nginx/secrets;` }),
+    ingress('through', passing, { service: 'tls' }),
+    ingress('guarded', { ...passing, 'allowlist-source-range': '1.2.3.4' }, { service: 'tls' }),
+    JSON.parse(JSON.stringify(ingress('loop', passing, { service: 'loop' })).replace(':80', ':443')),
+  );
+  expect(
+    await askIngress(`
+      -i one.localhost | grep 'X-Cache\\|^a '
+      -i one.localhost | grep 'X-Cache\\|^a '
+      -i two.localhost | grep 'X-Cache\\|^a '
+      -i unbuffered.localhost | grep X-Cache
+      -i unbuffered.localhost | grep X-Cache
+      -i evil.localhost | grep 'X-Cache\\|^a '
+      https://loop.localhost
+      -v https://through.localhost | grep 'subject\\|inside'
+      https://guarded.localhost
+      https://one.localhost`),
+  ).toMatchInlineSnapshot(`
+    "-i one.localhost | grep 'X-Cache\\|^a ' → X-Cache: MISS a one.localhost/ http [] 200
+    -i one.localhost | grep 'X-Cache\\|^a ' → X-Cache: HIT a one.localhost/ http [] 200
+    -i two.localhost | grep 'X-Cache\\|^a ' → X-Cache: MISS a two.localhost/ http [] 200
+    -i unbuffered.localhost | grep X-Cache → X-Cache: MISS
+    -i unbuffered.localhost | grep X-Cache → X-Cache: MISS
+    -i evil.localhost | grep 'X-Cache\\|^a ' → a evil.localhost/ http [] 200
+    https://loop.localhost → 000
+    -v https://through.localhost | grep 'subject\\|inside' → * subject: CN=pod inside* Connection #0 to host through.localhost left intact
+    https://guarded.localhost → 403
+    https://one.localhost → a one.localhost/ https [] 200
+    "
+  `);
+  expect(await warnings()).toMatchInlineSnapshot(`
+    "evil: The annotation nginx.ingress.kubernetes.io/configuration-snippet has no effect in the lab, unless it only sets up proxy_cache.
+    guarded: The annotation nginx.ingress.kubernetes.io/ssl-passthrough has no effect beside a password or an address range.
+    unbuffered: Nothing is cached without the annotation nginx.ingress.kubernetes.io/proxy-buffering: "on".
+    "
+  `);
 });
 
 it('installs the Gateway API on request, and serves its matches, filters and grants', async () => {

@@ -1,9 +1,11 @@
 import type { Ingress } from '../../api/index.ts';
 import { encodeBase64, encodeText, ownValue } from '../../base/index.ts';
 import { fileName, type References, textOf } from './references.ts';
-import { filesFolder, literally, quoted } from './route.ts';
+import { filesFolder, literally, quoted, useCache } from './route.ts';
 
 const prefix = 'nginx.ingress.kubernetes.io/';
+/** The annotations that keep people out. */
+const guarding = /^auth-(?:type|url|tls-secret)$|-source-range$/;
 
 const yesOrNo = /^(?:true|false)$/;
 const number = /^\d{1,6}$/;
@@ -14,6 +16,16 @@ const url = /^https?:\/\/[!-~]{1,1024}$/;
 const byte = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const range = `(?:(?:${byte}\\.){3}${byte}(?:/(?:3[0-2]|[12]?\\d))?|[0-9a-f]*:[0-9a-f:]*(?:/\\d+)?)`;
 const ranges = new RegExp(`^${range}(?: ?, ?${range}){0,99}$`);
+/** A snippet could take over the nginx of all Ingresses. So it may have only these directives, which are for a cache. */
+const cacheDirectives = [
+  'proxy_cache +[\\w-]{1,64}',
+  'proxy_cache_valid(?: +(?:[1-5]\\d\\d|any)){0,16} +\\d{1,6}[smhd]?',
+  'proxy_cache_use_stale(?: +(?:error|timeout|invalid_header|updating|http_\\d{3})){1,16}',
+  'proxy_(?:cache_bypass|no_cache)(?: +\\$(?:http|cookie|arg)_\\w{1,64}){1,16}',
+  'proxy_ignore_headers(?: +[A-Za-z-]{1,64}){1,16}',
+  'add_header +[\\w-]{1,64} +\\$upstream_cache_status(?: +always)?',
+];
+const cacheSnippet = new RegExp(`^(?:[ \\n]*(?:${cacheDirectives.join('|')});){1,16}$`);
 
 /** The annotations of ingress-nginx that the lab follows, with the values that they may have. */
 const known = {
@@ -56,6 +68,9 @@ const known = {
   'proxy-connect-timeout': number,
   'proxy-read-timeout': number,
   'backend-protocol': /^HTTPS?$/i,
+  'ssl-passthrough': yesOrNo,
+  'proxy-buffering': /^(?:on|off)$/,
+  'configuration-snippet': cacheSnippet,
   'upstream-vhost': /^[\w.:$-]{1,260}$/,
   'x-forwarded-prefix': /^[!-~]{1,1024}$/,
 } as const;
@@ -85,9 +100,13 @@ export function readAnnotations(
       values[name] = value.trim();
       continue;
     }
-    const guards = /^auth-(?:type|url|tls-secret)$|-source-range$/.test(name);
+    const guards = guarding.test(name);
     isLocked ||= guards;
-    const why = valid === undefined ? 'has no effect in the lab' : 'has a value that the lab does not accept';
+    const refusal =
+      valid === cacheSnippet
+        ? 'has no effect in the lab, unless it only sets up proxy_cache'
+        : 'has a value that the lab does not accept';
+    const why = valid === undefined ? 'has no effect in the lab' : refusal;
     problems.add(`The annotation ${key} ${why}.${guards ? ' So nobody is let in.' : ''}`);
   }
   return { ...values, isLocked };
@@ -112,6 +131,7 @@ export function commonLines(
     ...each(given['proxy-body-size'], (size) => `client_max_body_size ${size};`),
     ...each(given['proxy-connect-timeout'], (seconds) => `proxy_connect_timeout ${seconds}s;`),
     ...each(given['proxy-read-timeout'], (seconds) => `proxy_read_timeout ${seconds}s;`),
+    ...cacheLines(given, needs),
     ...(given['enable-cors'] === 'true' ? corsLines(given) : []),
     ...(given['auth-type'] === undefined ? [] : passwordLines(ingress, given, references, needs)),
     ...(redirect === undefined ? [] : [redirect]),
@@ -124,6 +144,27 @@ export function stickyLine(given: Annotations): string | undefined {
   const { 'session-cookie-name': name = 'INGRESSCOOKIE', 'session-cookie-path': path = '/' } = given;
   const seconds = given['session-cookie-max-age'] ?? given['session-cookie-expires'];
   return `sticky cookie ${name} path=${path}${seconds === undefined ? '' : ` expires=${seconds}s`};`;
+}
+
+/** True if TLS for the Ingress's hosts goes to its pods unopened. Then nginx could keep nobody out. */
+export function passesTls(given: Annotations & { readonly isLocked: boolean }, { problems }: Needs): boolean {
+  if (given['ssl-passthrough'] !== 'true') return false;
+  const guards = given.isLocked || Object.keys(given).some((name) => guarding.test(name));
+  if (guards)
+    problems.add(`The annotation ${prefix}ssl-passthrough has no effect beside a password or an address range.`);
+  return !guards;
+}
+
+/** In ingress-nginx, an administrator makes the zones. In the lab, each name stands for its one zone. */
+function cacheLines(given: Annotations, { problems }: Needs): readonly string[] {
+  const lines = given['configuration-snippet']?.match(/\w[^;]*;/g) ?? [];
+  if (lines.length === 0) return [];
+  const buffering = given['proxy-buffering'] ?? 'off';
+  if (buffering === 'off') problems.add(`Nothing is cached without the annotation ${prefix}proxy-buffering: "on".`);
+  return [
+    `proxy_buffering ${buffering};`,
+    ...lines.map((line) => line.replace(/^proxy_cache +(?! |off;).*/, useCache)),
+  ];
 }
 
 /** The defaults are those of ingress-nginx. */

@@ -1,5 +1,5 @@
 import type { Ingress, IngressBackend } from '../../api/index.ts';
-import { type Annotations, commonLines, type Needs, readAnnotations, stickyLine } from './annotations.ts';
+import { type Annotations, commonLines, type Needs, passesTls, readAnnotations, stickyLine } from './annotations.ts';
 import type { References } from './references.ts';
 import { type Backend, covers, isPattern, pathsMax, quoted, type Route } from './route.ts';
 
@@ -57,6 +57,7 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     return (common.sticky === undefined ? [found.address] : found.pods()).map((address) => ({ address, weight: 1 }));
   };
   const hasPatterns = rewrite !== undefined || annotations['use-regex'] === 'true';
+  const passes = passesTls(annotations, needs);
   const routes = rules.flatMap(({ host = '', http }) =>
     (http?.paths ?? []).flatMap(({ path: given, pathType, backend }): Route[] => {
       const path = given || '/';
@@ -66,9 +67,13 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
       }
       const match = hasPatterns ? 'pattern' : (matches[pathType] ?? 'letters');
       const backends = backendsOf(backend);
+      if (passes && (path !== '/' || !/^\w/.test(host)))
+        needs.problems.add(
+          `ssl-passthrough needs a host without * and the path /. It has no effect on ${host}${path}.`,
+        );
       const rewrites =
         rewrite && backends.length > 0 ? [`rewrite ${quoted(`(?i)${path}`)} ${quoted(rewrite)} break;`] : [];
-      return [{ ...common, host, path, match, backends, lines: [...lines, ...rewrites] }];
+      return [{ ...common, host, path, match, backends, passesTls: passes, lines: [...lines, ...rewrites] }];
     }),
   );
   const hosts = [...new Set(rules.map(({ host = '' }) => host))];

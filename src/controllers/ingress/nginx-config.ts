@@ -1,4 +1,4 @@
-import { covers, filesFolder, type Listener, quoted, type Route } from './route.ts';
+import { covers, filesFolder, type Listener, quoted, type Route, useCache } from './route.ts';
 
 /** How the user's computer reaches a port of an nginx. */
 export interface OutsidePort {
@@ -45,17 +45,24 @@ const settings = [
   ...usualHeaders.map(([name, value]) => `proxy_set_header ${name} ${value};`),
 ];
 
+/** All routes share the cache, so its key has both the host and the backend. */
+const cacheSettings = [
+  'proxy_cache_path /tmp/nginx-cache levels=1:2 keys_zone=lab:2m max_size=32m inactive=7d;',
+  'proxy_cache_key "$scheme://$host$request_uri $proxy_host";',
+];
+
 /** Writes the nginx.conf that serves the listeners. Requests without a route get 404. */
 export function nginxConfig(listeners: readonly Listener[], outside: readonly OutsidePort[]): string {
   const shared: Shared = { upstreams: new Map(), maps: [] };
   const servers = listeners.flatMap((listener) =>
     [...byHost(listener)].flatMap(([host, routes]) =>
-      block('server', [...serverHead(listener, host), ...locations(routes, shared)]),
+      block('server', [...serverHead(listener, host), ...passthrough(host, routes), ...locations(routes, shared)]),
     ),
   );
   const redirectedTo = outside.filter(({ port }) => servers.some((line) => line.includes(portVariable(port))));
   const http = block('http', [
     ...settings,
+    ...(servers.some((line) => line.endsWith(useCache)) ? cacheSettings : []),
     ...redirectedTo.flatMap((port) => portMap(port, outside)),
     ...shared.maps,
     ...[...shared.upstreams].flatMap(([lines, name]) => block(`upstream ${name}`, lines.split('\n'))),
@@ -98,6 +105,13 @@ function serverHead({ ports, certificates }: Listener, host: string): readonly s
       ? []
       : [`ssl_certificate ${filesFolder}/${file}.crt;`, `ssl_certificate_key ${filesFolder}/${file}.key;`]),
   ];
+}
+
+/** The oldest route for `/` decides for the whole host. */
+function passthrough(host: string, routes: readonly Route[]): readonly string[] {
+  const root = routes.find(({ path }) => path === '/');
+  const address = root?.passesTls && /^\w/.test(host) ? root.backends[0]?.address : undefined;
+  return address === undefined ? [] : [`lab_ssl_passthrough ${address};`];
 }
 
 /** nginx takes the first pattern that matches, so long paths come first. Exact paths win anyway. */

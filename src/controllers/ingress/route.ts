@@ -36,6 +36,8 @@ export interface Route {
   /** They replace the usual headers of a request. An empty value removes a header. */
   readonly headers?: readonly (readonly [string, string])[];
   readonly usesTls?: boolean;
+  /** TLS connections for the host go to the first backend unopened. Only for the path `/`. */
+  readonly passesTls?: boolean;
 }
 
 /** Ports with the same routes. If two routes match the same requests, the first counts. */
@@ -55,6 +57,9 @@ export interface Site {
 
 /** Where an nginx has the files of its site. */
 export const filesFolder = '/etc/nginx/secrets';
+
+/** The line of a route that uses the cache. */
+export const useCache = 'proxy_cache lab;';
 
 /** About how many bytes a configuration needs for the routes, at most. */
 export function bytesOfRoutes(routes: readonly Route[]): number {
