@@ -131,6 +131,12 @@ describe('the images of courses', () => {
     );
   });
 
+  it('show the picture of the day in the gallery', async () => {
+    const api = await start('kiamol/ch14-image-of-the-day');
+    const { sh } = await start('kiamol/ch14-image-gallery', {}, { 'apod-api': api.ip });
+    await soon(() => sh('curl -s localhost | cut -d, -f1')).toBe('Picture of the day: {"url":""\nFrom pod-x\n');
+  });
+
   it('pass requests from the frontend to the Service hello', async () => {
     const backend = await start('gcr.io/google-samples/hello-go-gke:1.0');
     const { sh } = await start('gcr.io/google-samples/hello-frontend:1.0', {}, { hello: backend.ip });
@@ -170,6 +176,7 @@ describe('the images of courses', () => {
     expect(await sh('curl -sd "item=<row>" localhost; cat /tmp/list; curl -s localhost | grep row')).toBe(
       '<row>\n<p>&#60;row&#62;</p>\n',
     );
+    expect(await sh('curl -sid item=x localhost')).toMatch(/^Location: \.\/\?at=\d+\r$/m);
   });
 
   it('count in redis, and read the guestbook from a follower', async () => {

@@ -110,6 +110,19 @@ export const bookImages: readonly ImageSpec[] = [
     `${ownVersion}; size=10; while stress --vm 1 --vm-bytes \${size}M --timeout 5 > /dev/null; do echo "Has $size MiB"; size=$((size + 10)); done`,
     stress,
   ),
+  page(
+    'kiamol/ch14-image-of-the-day',
+    80,
+    '{"url":"","caption":"The lab has no picture of the day.","copyright":""}\n',
+  ),
+  placeholder('kiamol/ch14-access-log', 'the counter of visits', 'It counts nothing.', 80),
+  app(
+    'kiamol/ch14-image-gallery',
+    'page',
+    80,
+    { '/pages/index': 'Picture of the day: {@IMAGE_API_URL}\nFrom {hostname}\n' },
+    { IMAGE_API_URL: 'http://apod-api/image' },
+  ),
   loop('kiamol/ch19-stress', `${ownVersion}; exec stress --vm 1 --vm-bytes \${MEMORY_STRESS_MB:-100}M`, stress),
 
   // The Kubernetes Book

@@ -20,7 +20,8 @@ export const todoApp: App = (process) => async (request) => {
   const part = (name: string) => new RegExp(`(?:^|;) ?${name}=([^;]*)`, 'i').exec(connection)?.[1];
   try {
     const items = provider === 'Postgres' ? await inPostgres(process, part, item) : inFile(process, part, item);
-    if (item) return { status: 302, headers: [['Location', './']] };
+    // The course puts a cache in front of the list. A new address gets past it.
+    if (item) return { status: 302, headers: [['Location', `./?at=${Math.floor(process.system.nowMs())}`]] };
     return htmlPage(
       `<h1>Things to do: ${items.length}</h1>\n<form method="post"><input name="item"> <button>Add</button></form>\n${items.map((one) => `<p>${escapeHtml(one)}</p>\n`).join('')}<small>${escapeHtml(process.system.hostname)}</small>`,
     );
