@@ -31,7 +31,7 @@ export default defineConfig({
   test: {
     globalSetup: ['test/generate-first.ts'],
     projects: [
-      // Tests that measure time run first, one for each core.
+      // These run first, and only two at once, because some of them measure time.
       { test: { ...common, ...inGroup(0, 2), name: 'alone', include: files.filter(needsOwnProcess) } },
       // Loading src takes longer than most files' tests, so all other files share the modules that a worker has loaded.
       // Many of them wait for a cluster, so two cores keep up with three workers.

@@ -93,21 +93,21 @@ export async function generateSchema(): Promise<void> {
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
   const folder = path.join(root, 'src/api/generated');
   mkdirSync(folder, { recursive: true });
-  writeIfNew(path.join(folder, 'types.ts'), generateTypes(facts));
+  writeIfChanged(path.join(folder, 'types.ts'), generateTypes(facts));
   const structure = writeStructure(definitions);
   const descriptions = writeDescriptions(definitions, models);
-  writeIfNew(
+  writeIfChanged(
     path.join(folder, 'structure.ts'),
     `/** Made by scripts/generate-schema. */\nexport const structureText: string = ${JSON.stringify(structure)};\n`,
   );
-  writeIfNew(
+  writeIfChanged(
     path.join(folder, 'descriptions.ts'),
     `/** Made by scripts/generate-schema. */\nexport const descriptionsText: string = ${JSON.stringify(descriptions)};\n`,
   );
 }
 
-/** Another check may be reading the file. */
-function writeIfNew(file: string, text: string): void {
+/** Leaves an equal file alone: scripts/test.ts checks the types while the build runs this again. */
+function writeIfChanged(file: string, text: string): void {
   if (!existsSync(file) || readFileSync(file, 'utf8') !== text) writeFileSync(file, text);
 }
 

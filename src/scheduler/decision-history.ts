@@ -30,7 +30,7 @@ interface Kept {
   readonly row: number | undefined;
   /** Later decisions overwrite its arrays of numbers, so only their lengths are valid. read() gets the copies. */
   readonly evidence: Evidence;
-  /** Where the copies begin in the ring. After them come the free CPU in thousandths and memory in MiB of each row. */
+  /** Where the copies begin in the ring. After them come the rows' free CPU in thousandths, then their free MiB. */
   readonly numbersAt: number;
   /** What would have to change, by plugin. Only for a pod without a node. */
   readonly remedies: ReadonlyMap<string, string> | undefined;

@@ -19,7 +19,10 @@ interface PluginScores {
   readonly scores: Numbers;
 }
 
-/** What led to a decision. It only has what the decision needed anyway. Its numbers last until the next decision. */
+/**
+ * What led to a decision. It only has what the decision needed anyway. Its numbers last until the next decision, or
+ * until the table changes: some scores are the table's own arrays.
+ */
 export interface Evidence {
   readonly profile: Profile;
   /** The plugins whose filters were relevant for the pod, in the order in which they ran. */
@@ -99,6 +102,7 @@ function findFeasible(
     while (answers.length < some.length) answers.push(undefined);
     const hasRefused = check(some, answers);
     const refusedBefore = rejections.length;
+    // Mostly all rows pass. Then they are copied in one step, and `answers` needs no clearing.
     let added = some.length;
     if (hasRefused || added > wanted - count) added = sortOut(some, passed.subarray(count), rejections);
     else passed.set(some, count);
@@ -118,7 +122,10 @@ const rowsAtOnceMin = 64;
 const answers: Rejections = [];
 let refusedRows = new Int32Array(0);
 
-/** Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many passed. */
+/**
+ * Puts each row with those that passed or those that were refused, until `passed` is full. Returns how many passed.
+ * It clears the answers of all rows, so its loop must not stop early.
+ */
 function sortOut(rows: Numbers, passed: Int32Array, rejections: Rejection[]): number {
   let count = 0;
   for (let index = 0, end = rows.length, wanted = passed.length; index < end; index++) {
@@ -131,7 +138,10 @@ function sortOut(rows: Numbers, passed: Int32Array, rejections: Rejection[]): nu
   return count;
 }
 
-/** The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster. */
+/**
+ * The only rows that are worth a look, if a plugin can name them. So a DaemonSet's pod costs the same in any cluster.
+ * They are sorted, because `valuesAt` needs that.
+ */
 function namedRows(table: NodeTable, info: PodInfo, profile: Profile) {
   for (const { plugin } of profile) {
     const names = plugin.onlyNodes?.(info);
@@ -165,7 +175,7 @@ function scoreNodes(table: NodeTable, info: PodInfo, profile: Profile, rows: Num
 /** Adds up the weighted scores of each row that passed. The caller gives `totals`, with a zero for each row. */
 export function totalsOf(all: readonly PluginScores[], totals: Int32Array): Numbers {
   const { length } = totals;
-  // Three plugins in one pass are twice as fast as a pass for each.
+  // Three plugins in one pass are twice as fast as a pass for each. A missing one has the weight 0.
   for (let at = 0; at < all.length; at += 3) {
     const { weight: weightA, scores: a } = all[at] as PluginScores;
     const { weight: weightB = 0, scores: b = a } = all[at + 1] ?? {};

@@ -12,7 +12,7 @@ const dumpBytesMax = 128 * 1024 * 1024;
 const programPath = '/dev/pg_dump';
 const outputPath = '/dev/output';
 /** Emscripten's numbers of O_TRUNC and EAGAIN. */
-const [truncates, tryAgain] = [512, 6];
+const [truncateFlag, tryAgainErrno] = [512, 6];
 
 interface Stream {
   readonly position: number;
@@ -75,6 +75,7 @@ async function main(): Promise<number> {
     // The container shows the prompt for the password itself.
     printErr: (text: string) => emit({ type: 'log', text: text.replace(/^Password: /, '') }),
     stdin() {
+      // The password, a new line, and -1 for the end of the input.
       if (typed.length === 0) typed = [...ask({ type: 'password' }), 10, -1];
       const byte = typed.shift();
       return byte === -1 ? null : byte;
@@ -108,14 +109,16 @@ async function main(): Promise<number> {
   return 0;
 }
 
+/** Leads libpq's reads and writes to the container, which has the connection. */
 function connectSocket(dump: DumpModule, errnoIndex: number): void {
   let unread: Uint8Array = new Uint8Array(0);
   let mayWait = true;
   const read = (address: number, lengthMax: number) => {
-    // After a read, libpq may look for more, although the answer is complete. It asks twice only if it needs more.
+    // After a read, libpq may look for more, although the answer is complete. Waiting then would never end.
+    // So the first such read gets EAGAIN. libpq asks again only if it needs more.
     if (unread.length === 0 && !mayWait) {
       mayWait = true;
-      dump.HEAP32[errnoIndex] = tryAgain;
+      dump.HEAP32[errnoIndex] = tryAgainErrno;
       return -1;
     }
     if (unread.length === 0) unread = ask({ type: 'read' });
@@ -140,7 +143,7 @@ function catchOutput({ FS }: DumpModule): { readonly path: string } {
   open(outputPath, 'w');
   FS.unlink('/dev/tty'); // so the password comes from `stdin`
   FS.open = (path, flags, mode) => {
-    if (typeof flags === 'number' && (flags & truncates) !== 0 && path !== '/dev/tty') output.path = path;
+    if (typeof flags === 'number' && (flags & truncateFlag) !== 0 && path !== '/dev/tty') output.path = path;
     return open(path === output.path ? outputPath : path, flags, mode);
   };
   FS.write = (stream, heap, from, length, at) =>

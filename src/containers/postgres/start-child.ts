@@ -3,7 +3,10 @@ import type { ChildProcess, World } from '../../world/index.ts';
 import type { ProcessFiles } from '../nodejs/node-program.ts';
 import type { Process } from '../process/process.ts';
 
-/** Starts a program of `dist/postgres`. It may read only that folder, shares the process's standard error, and ends with it. */
+/**
+ * Starts a program of `dist/postgres`. It may read only that folder. It shares the process's standard error, and ends
+ * with the process.
+ */
 export async function startChild(
   world: World,
   processFiles: ProcessFiles,

@@ -146,7 +146,7 @@ export function stickyLine(given: Annotations): string | undefined {
   return `sticky cookie ${name} path=${path}${seconds === undefined ? '' : ` expires=${seconds}s`};`;
 }
 
-/** True if TLS for the Ingress's hosts goes to its pods unopened. Then nginx could keep nobody out. */
+/** True if TLS for the Ingress's hosts goes to its pods unopened. Never beside a guard, which nginx could not check. */
 export function passesTls(given: Annotations & { readonly isLocked: boolean }, { problems }: Needs): boolean {
   if (given['ssl-passthrough'] !== 'true') return false;
   const guards = given.isLocked || Object.keys(given).some((name) => guarding.test(name));

@@ -1,8 +1,9 @@
 import { newNumbers, type Numbers } from './number-pool.ts';
 
 /**
- * A column's values for some rows. They are valid until the column changes. The rows must go up, and may begin again
- * once at a lower row, as a search does. Mostly they follow each other without a gap; then nothing is copied.
+ * A column's values for some rows. They are valid until the column changes or the next decision begins.
+ * The rows must go up. They may begin again once, as a search does, but must then stay below the first row.
+ * Mostly they follow each other without a gap. Then the result is a part of the column, not a copy.
  */
 export function valuesAt(column: Numbers, rows: Numbers): Numbers {
   const { length } = rows;

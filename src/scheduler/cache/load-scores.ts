@@ -23,7 +23,10 @@ export class LoadScores {
   private kinds: readonly Kind[] = [];
   private rowCount = 0;
 
-  /** Returns the scores of some rows, until a node changes. For the same way and request, `scoreOf` must do the same. */
+  /**
+   * Returns the scores of some rows. The caller must not change them, and they are valid as those of `valuesAt` are.
+   * For the same way and request, `scoreOf` must do the same.
+   */
   get(way: string, cpuMilli: number, memoryBytes: number, rows: Numbers, scoreOf: (row: number) => number): Numbers {
     let kind = this.kinds.find(
       (one) => one.way === way && one.cpuMilli === cpuMilli && one.memoryBytes === memoryBytes,

@@ -26,7 +26,7 @@ export class NodeTable {
   readonly requestedEphemeralBytes: number[] = [];
   readonly nonZeroCpuMilli: number[] = [];
   readonly nonZeroMemoryBytes: number[] = [];
-  /** What is allocatable and not requested, rounded down to what fits into 32 bits. */
+  /** What is allocatable and not requested, rounded down and cut to 32 bits. A new node may replace these arrays. */
   freeCpuMilli: Int32Array = new Int32Array(0);
   freeMebibytes: Int32Array = new Int32Array(0);
   freePods: Int32Array = new Int32Array(0);
@@ -57,7 +57,7 @@ export class NodeTable {
     this.counters = new PodCounters(() => this.placed.values());
   }
 
-  /** The rows in use, from the lowest to the highest. */
+  /** The rows in use, from the lowest to the highest, as `valuesAt` needs them. */
   get rows(): Numbers {
     return (this.rowNumbers ??= Int32Array.from(this.usedRows).sort());
   }
@@ -243,9 +243,9 @@ export class NodeTable {
 
   private countFree(row: number): void {
     this.loadScores.forget(row);
-    this.freeCpuMilli[row] = left(this.allocatableCpuMilli[row], this.requestedCpuMilli[row]);
-    this.freeMebibytes[row] = left(this.allocatableMemoryBytes[row], this.requestedMemoryBytes[row], 2 ** 20);
-    this.freePods[row] = left(this.allocatablePods[row], this.pods[row]?.size);
+    this.freeCpuMilli[row] = freeOf(this.allocatableCpuMilli[row], this.requestedCpuMilli[row]);
+    this.freeMebibytes[row] = freeOf(this.allocatableMemoryBytes[row], this.requestedMemoryBytes[row], 2 ** 20);
+    this.freePods[row] = freeOf(this.allocatablePods[row], this.pods[row]?.size);
   }
 
   private account(row: number, info: PodInfo, sign: 1 | -1): void {
@@ -288,8 +288,8 @@ const amountMax = 2 ** 46;
 
 const changed = (sum: number | undefined, sign: 1 | -1, amount: number) =>
   (sum ?? 0) + sign * Math.min(amount, amountMax);
-const left = (had = 0, taken = 0, unit = 1) =>
-  Math.max(-(2 ** 31), Math.min(2 ** 31 - 1, Math.floor((had - taken) / unit)));
+const freeOf = (allocatable = 0, requested = 0, unit = 1) =>
+  Math.max(-(2 ** 31), Math.min(2 ** 31 - 1, Math.floor((allocatable - requested) / unit)));
 const isTainted = (node: Node | undefined) => (node?.spec.taints?.length ?? 0) > 0;
 const milli = (text: string | undefined) => (text === undefined ? 0 : quantityMilliValue(text));
 const whole = (text: string | undefined) => (text === undefined ? 0 : quantityValue(text));

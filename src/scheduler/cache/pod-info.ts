@@ -13,7 +13,7 @@ export interface PodInfo {
   readonly nonZeroMemoryBytes: number;
   readonly hostPorts: readonly HostPort[];
   readonly affinityTerms: readonly AffinityTerm[];
-  /** False if the kubelet makes all its volumes by itself, as for most pods. */
+  /** False if each volume is projected, a ConfigMap, a Secret or an emptyDir. Then the volume plugins are skipped. */
   readonly hasStorage: boolean;
 }
 

@@ -14,7 +14,10 @@ export interface Rejection {
 /** For each of some rows, in their order: why the pod does not fit there, or undefined. */
 export type Rejections = (Rejection | undefined)[];
 
-/** Adds its rejections for the rows that have none yet. False means that it has added none. Most come from eachRow. */
+/**
+ * Adds its rejections for the rows that have none yet. Most filters are made with eachRow.
+ * It must return true if it has added one. True is always safe; false only saves time.
+ */
 export type NodeFilter = (rows: Numbers, rejections: Rejections) => boolean;
 
 /** Changes that can make a waiting pod fit. Each plugin lists those after which its rejected pods are tried again. */
@@ -83,7 +86,7 @@ export type Profile = readonly WeightedPlugin[];
 export interface WeightedPlugin {
   readonly plugin: SchedulerPlugin;
   readonly weight: number;
-  /** Only pods with storage meet it. */
+  /** The plugin is skipped for pods without storage: see `PodInfo.hasStorage`. */
   readonly isForStorage?: boolean;
 }
 

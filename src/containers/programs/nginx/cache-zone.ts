@@ -101,7 +101,7 @@ export class CacheZone {
     return entry;
   }
 
-  /** Deletes the files that were not used for longest, if it needs their room. Throws FileError. */
+  /** Deletes the least recently used files if it needs their room. Throws FileError. */
   write(hash: string, entry: Entry): void {
     const path = this.pathOf(hash);
     const bytes = encodeEntry(entry);
@@ -131,6 +131,7 @@ export class CacheZone {
     }
   }
 
+  /** Deletes the inactive files, and then the least recently used ones until a new file of this size fits. */
   private makeRoom(bytes: number): void {
     for (const [path, { usedAtMs }] of this.known) {
       const isFull = this.bytes + bytes > this.bytesMax || (bytes > 0 && this.known.size >= entriesMax);

@@ -15,7 +15,7 @@ import { fill } from './variables.ts';
 /** A larger answer is passed on, but not kept: it waits in memory until it is complete. */
 const bodyBytesMax = 4 * 1024 * 1024;
 /** With these, a server might send only a part of its answer, or none. */
-const conditions = /^(?:if-(?:modified-since|unmodified-since|none-match|match|range)|range)$/i;
+const conditionalHeaders = /^(?:if-(?:modified-since|unmodified-since|none-match|match|range)|range)$/i;
 
 /**
  * Answers from the location's cache, or else asks `send`, and keeps its answer. `origin` is the start of the default
@@ -36,24 +36,24 @@ export async function throughCache(
   const key = pattern === undefined ? origin + request.target : await fill(exchange, pattern);
   const isBypassed = await isAnyTrue(exchange, 'proxy_cache_bypass');
   const { hash, entry } = isBypassed ? { hash: md5(encodeText(key)), entry: undefined } : find(exchange, zone, key);
-  const say = (status: string) => variables.set('upstream_cache_status', status);
+  const setCacheStatus = (status: string) => variables.set('upstream_cache_status', status);
   const answer = (status: string, found: Entry): HttpResponse => {
-    say(status);
+    setCacheStatus(status);
     return { ...found, body: '', stream: once(found.body), streamBytes: found.body.length };
   };
   if (entry !== undefined && process.system.nowMs() < entry.validUntilMs) return answer('HIT', entry);
-  say(isBypassed ? 'BYPASS' : entry === undefined ? 'MISS' : 'EXPIRED');
-  const isStaleGood = (trouble: string) => wordsOf(block, 'proxy_cache_use_stale').includes(trouble);
-  const headers = [...request.headers].filter(([header]) => !conditions.test(header));
+  setCacheStatus(isBypassed ? 'BYPASS' : entry === undefined ? 'MISS' : 'EXPIRED');
+  const mayUseStale = (trouble: string) => wordsOf(block, 'proxy_cache_use_stale').includes(trouble);
+  const headers = [...request.headers].filter(([header]) => !conditionalHeaders.test(header));
   let response: HttpResponse;
   try {
     response = await send({ ...request, headers, method: request.method.replace(/^HEAD$/, 'GET') });
   } catch (error) {
     if (entry === undefined || !(error instanceof UpstreamError)) throw error;
-    if (!isStaleGood(error.status === 504 ? 'timeout' : 'error')) throw error;
+    if (!mayUseStale(error.status === 504 ? 'timeout' : 'error')) throw error;
     return answer('STALE', entry);
   }
-  if (entry !== undefined && isStaleGood(`http_${response.status}`)) {
+  if (entry !== undefined && mayUseStale(`http_${response.status}`)) {
     response.close?.();
     return answer('STALE', entry);
   }
@@ -62,7 +62,7 @@ export async function throughCache(
   if (!(validMs > 0) || (await isAnyTrue(exchange, 'proxy_no_cache'))) return response;
   const { status, statusText = '', headers: kept = [] } = response;
   const variant = variantOf(exchange, key, response);
-  return keeping(exchange, response, (body) => {
+  return passOnAndKeep(exchange, response, (body) => {
     const file = variant === '' || hash !== variant ? md5(encodeText(key)) : hash;
     try {
       zone.write(file, { key, validUntilMs: nowMs + validMs, variant, status, statusText, headers: kept, body });
@@ -73,7 +73,7 @@ export async function throughCache(
   });
 }
 
-/** The first answer for a key has the key's file. If it was for other headers, the request has a file of its own. */
+/** The first answer for a key is in the key's file. If its variant is not the request's, the variant names the file. */
 function find(exchange: Exchange, zone: CacheZone, key: string): { hash: string; entry: Entry | undefined } {
   const hash = md5(encodeText(key));
   const entry = zone.read(hash);
@@ -82,18 +82,19 @@ function find(exchange: Exchange, zone: CacheZone, key: string): { hash: string;
   return variant === entry.variant ? { hash, entry } : { hash: variant || hash, entry: zone.read(variant) };
 }
 
+/** A hash of the key and of the request's headers that the answer's `Vary` names. Empty if it names none. */
 function variantOf({ block, request }: Exchange, key: string, response: HttpResponse): string {
   const names =
-    ruling(block, response, 'vary')
+    headerUnlessIgnored(block, response, 'vary')
       ?.toLowerCase()
       .match(/[^ ,]+/g) ?? [];
   const lines = names.slice(0, 64).map((name) => encodeText(`${name}:${request.header(name) ?? ''}\r\n`));
   return names.length === 0 ? '' : md5(decodeHex(md5(encodeText(key))) ?? new Uint8Array(0), ...lines);
 }
 
-/** How long an answer may be used. The server's headers come before `proxy_cache_valid`. Not above 0: never. */
+/** How long an answer may be used. The server's headers come before `proxy_cache_valid`. 0, less or NaN: not at all. */
 function validMsOf(block: Block, response: HttpResponse, nowMs: number): number {
-  const header = (name: string) => ruling(block, response, name);
+  const header = (name: string) => headerUnlessIgnored(block, response, name);
   const vary = header('vary') ?? '';
   if (response.tunnel !== undefined || setting(block, 'proxy_buffering') === 'off') return 0;
   if (header('set-cookie') !== undefined || vary === '*' || vary.length > 128) return 0;
@@ -113,14 +114,14 @@ function validMsOf(block: Block, response: HttpResponse, nowMs: number): number 
 }
 
 /** All values of a header of the answer, unless `proxy_ignore_headers` names it. */
-function ruling(block: Block, { headers = [] }: HttpResponse, name: string): string | undefined {
+function headerUnlessIgnored(block: Block, { headers = [] }: HttpResponse, name: string): string | undefined {
   if (wordsOf(block, 'proxy_ignore_headers').some((word) => word.toLowerCase() === name)) return undefined;
   const values = headers.filter(([each]) => each.toLowerCase() === name).map(([, value]) => value);
   return values.length === 0 ? undefined : values.join(', ');
 }
 
 /** Passes an answer on, and gives its body to `keep` if it has come whole. */
-async function keeping(
+async function passOnAndKeep(
   { request }: Exchange,
   response: HttpResponse,
   keep: (body: Uint8Array) => void,
@@ -145,7 +146,7 @@ async function keeping(
     if (chunks !== undefined && isWhole) keep(concatBytes(chunks));
   }
   const stream = copy();
-  // No client reads the body of these.
+  // No client reads the body of these, so it is read here.
   if (request.method === 'HEAD' || response.status === 204)
     while (chunks !== undefined && !(await stream.next().catch(() => ({ done: true }))).done);
   return { ...response, stream };

@@ -42,13 +42,13 @@ export function directiveProblem(name: string, args: readonly string[]): string 
 const bytesPerUnit: Readonly<Record<string, number>> = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 const daysPerUnit: Readonly<Record<string, number>> = { w: 7, M: 30, y: 365 };
 
-/** Reads a size such as `8m`. NaN if it is none. */
+/** Reads a size such as `8m`. NaN for any other text. */
 export function readBytes(text: string): number {
   const [, number, unit = ''] = /^(\d{1,12})([kmg]?)$/.exec(text.toLowerCase()) ?? [];
   return Number(number) * (bytesPerUnit[unit] ?? 1);
 }
 
-/** Reads a duration such as `30s` or `1h30m`. NaN if it is none. */
+/** Reads a duration such as `30s` or `1h30m`. NaN for any other text. */
 export function readMs(text: string): number {
   if (!/^(?:\d{1,9}(?:ms|[smhdwMy])){0,8}\d{0,9}$/.test(text) || text === '') return Number.NaN;
   return [...text.matchAll(/(\d+)(ms|\D?)/g)].reduce((sum, [, number, unit = '']) => {

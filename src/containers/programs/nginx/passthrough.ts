@@ -7,7 +7,7 @@ import { handshakeByte, unlessIdle } from '../http/http-server.ts';
 import type { Config } from './config.ts';
 import { logError } from './logs.ts';
 
-/** The connections that each nginx is passing on. */
+/** How many TLS connections each nginx is passing on. Requests have their own count, in connections.ts. */
 const counts = new WeakMap<Process, number>();
 
 /**
@@ -31,7 +31,7 @@ export async function passThrough(
   if (address === undefined) return client;
   const count = (change: number) => counts.set(process, (counts.get(process) ?? 0) + change).get(process) ?? 0;
   try {
-    // This ends a Service that leads back to this nginx.
+    // The limit also ends the loop if the Service leads back to this nginx.
     if (2 * count(1) > config.connectionsMax)
       throw new Error(`${config.connectionsMax} worker_connections are not enough`);
     const backend = await process.block(process.system.network.connect(address.host, address.port));
@@ -60,10 +60,11 @@ async function readRecord({ reader }: PodConnection): Promise<Uint8Array> {
 /** The name that a ClientHello asks for. RFC 8446, 4.1.2, and RFC 6066, 3. */
 function serverNameOf(record: Uint8Array): string | undefined {
   if (record[0] !== handshakeByte) return undefined;
-  let at = 43; // after two heads, the version and the random bytes
+  let at = 43; // after the heads of the record and the handshake, the version and the random bytes
   at += 1 + (record[at] ?? 0); // the session
   at += 2 + numberAt(record, at); // the ciphers
   at += 1 + (record[at] ?? 0); // the ways to compress
+  // Each extension has a type and a length. Type 0 is server_name.
   for (at += 2; at + 9 < record.length; at += 4 + numberAt(record, at + 2))
     if (numberAt(record, at) === 0)
       return decodeText(record.subarray(at + 9, at + 9 + numberAt(record, at + 7))).toLowerCase();

@@ -84,7 +84,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         failure ??= new Error(`${path}: ${messageOf(error)}`);
       }
     }
-    // If the container had moved such a file, it stays at its old place, and comes back from there.
+    // The container may have moved a dropped file. Forget its old path, so that the next save carries it in again.
     for (const [path, { node }] of agreed)
       if (dropped.has(node) && files.find(`/${path}`, false)?.node !== node) agreed.delete(path);
     dropped.clear();

@@ -35,7 +35,7 @@ export async function carryOut(binding: Binding, tree: readonly TreeEntry[], fai
   }
   const isGone = ([path, { node }]: [string, Agreement]) =>
     present.get(path)?.kind !== node.kind && !stepsTo(path).some((step) => hiding.has(step));
-  const gone = () => new Map([...agreed].filter(isGone).sort(([a], [b]) => (a < b ? 1 : -1))); // a folder comes last
+  const gone = () => new Map([...agreed].filter(isGone).sort(([a], [b]) => (a < b ? 1 : -1))); // children first
   const changed = [...present].filter(([path, node]) => {
     const known = agreed.get(path);
     return known?.inside !== versionOf(node) || (known.node !== node && node.kind === 'file');
@@ -56,21 +56,22 @@ async function writeAll(
   failures: Failures,
 ): Promise<void> {
   const { folder, agreed } = binding;
-  const goals = new Map(Array.from(due, ([path, node]) => [node, path]));
+  const newPaths = new Map(Array.from(due, ([path, node]) => [node, path]));
   // In lower case, because dockerfile and Dockerfile are one file for Windows and macOS.
   const goneAt = new Map<string, string[]>();
   for (const path of gone.keys())
     for (const step of stepsTo(path.toLowerCase())) (goneAt.get(step) ?? goneAt.set(step, []).get(step))?.push(path);
+  /** The paths whose `put` has begun and not ended. A move to one of them is a circle. */
   const waiting = new Set<string>();
 
-  /** Rejects unless this file of the machine may be replaced. */
-  const release = async (path: string) => {
+  /** If the container has moved this file, writes it at its new place or as a spare. Rejects if that fails. */
+  const saveMoved = async (path: string) => {
     const node = agreed.get(path)?.node;
-    const goal = node?.kind === 'file' ? goals.get(node) : undefined;
-    if (node === undefined || goal === undefined || goal === path) return;
-    if (stepsTo(goal).some((step) => waiting.has(step))) return writeSpare(binding, path, node); // as in a swap
-    await put(goal);
-    if (failures.has(goal)) throw failures.get(goal)?.error;
+    const newPath = node?.kind === 'file' ? newPaths.get(node) : undefined;
+    if (node === undefined || newPath === undefined || newPath === path) return;
+    if (stepsTo(newPath).some((step) => waiting.has(step))) return writeSpare(binding, path, node); // as in a swap
+    await put(newPath);
+    if (failures.has(newPath)) throw failures.get(newPath)?.error;
   };
   const put = async (path: string): Promise<void> => {
     const node = due.get(path);
@@ -80,7 +81,7 @@ async function writeAll(
     try {
       for (const step of stepsTo(path)) await put(step);
       const inTheWay = (goneAt.get(path.toLowerCase()) ?? []).filter((old) => agreed.get(old) === gone.get(old));
-      for (const old of new Set([path, ...inTheWay])) await release(old);
+      for (const old of new Set([path, ...inTheWay])) await saveMoved(old);
       const [failure] = failures.values();
       if (failure !== undefined && inTheWay.length > 0) throw failure.error;
       for (const old of inTheWay) if (agreed.delete(old)) await folder.remove(old, gone.get(old)?.outside ?? '');
@@ -95,7 +96,7 @@ async function writeAll(
   for (const rank of [0, 1, 2]) for (const path of [...due.keys()]) if (rankOf(path) <= rank) await put(path);
 }
 
-/** Writes a copy under a free name. The container has no such file, so the next save without a failure removes it. */
+/** Writes a copy under a free name. The container has no such file, so a save without a failure removes it. */
 async function writeSpare(binding: Binding, path: string, node: FileSystemNode): Promise<void> {
   for (let count = 1; ; count++) {
     const name = `${baseName(path).slice(0, 50)}.${count}.drydock`;

@@ -94,9 +94,10 @@ export async function readTar(
     if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
   };
   const archive = extract();
+  // An error of the pipeline also ends the loop below, which reports it.
   pipeline(unzipped(chunks, !needsFullBlocks, pause), archive as unknown as NodeJS.WritableStream).catch(
     () => undefined,
-  ); // ends the loop
+  );
   try {
     for await (const entry of archive) {
       const { name, type, size = 0, mode = 0o644, uid = 0, gid = 0, mtime, linkname } = entry.header;

@@ -34,7 +34,7 @@ function fitFilter(info: PodInfo, table: NodeTable): NodeFilter {
     let hasRefused = false;
     for (let at = 0, end = rows.length; at < end; at++) {
       const row = rows[at] as number;
-      // A quick check first, because most nodes fit.
+      // A quick check first, because most nodes fit. It rounds against the pod; `shortagesOn` is exact.
       const fits =
         isPlain &&
         (freePods[row] as number) > 0 &&

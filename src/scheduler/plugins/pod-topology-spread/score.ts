@@ -26,6 +26,7 @@ export function spreadScores(
     const isByHost = constraint.topologyKey === labelHostname;
     const domains = isByHost ? hostsOf(table) : countedDomains(table, pod, constraint, required);
     if (domains.values.length === 0) continue;
+    // The default constraints share one selector, so one look-up is enough.
     if (tally === undefined || selector !== constraint.selector)
       tally = countMatching(table, pod, (selector = constraint.selector));
     const counts = tally.in(domains);
