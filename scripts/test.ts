@@ -137,7 +137,8 @@ function run(program: string, ...args: readonly string[]): Promise<void> {
       process.execPath,
       [path.join(root, 'node_modules', program), ...args],
       { cwd: root },
-      (error, stdout, stderr) => (error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim()))),
+      (error, stdout, stderr) =>
+        error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim() || error.message)),
     ),
   );
 }

@@ -84,7 +84,7 @@ describe('pg_dump', { timeout: 120_000 }, () => {
       failed('could not write to output file: No space left on device'),
     );
     expect(await failure(`${good} -Fd -f /tmp/d`)).toBe(
-      failed("the lab's pg_dump has no directory format. Use the plain, tar or custom format"),
+      failed("the lab's pg_dump has no directory format. Leave out -F for a plain dump"),
     );
   });
 

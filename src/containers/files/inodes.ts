@@ -175,3 +175,13 @@ export function fileBytes(node: FileNode): Uint8Array {
   if (node.generate !== undefined) return node.generate();
   return node.lengthBytes === node.data.length ? node.data : node.data.subarray(0, node.lengthBytes);
 }
+
+/** Returns undefined if the work throws FileError. */
+export function unlessFileError<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return undefined;
+  }
+}

@@ -150,7 +150,7 @@ function catchOutput({ FS }: DumpModule): { readonly path: string } {
     stream.position + length > dumpBytesMax
       ? fail(`in this lab, a dump may have at most ${dumpBytesMax / 1024 ** 2} MiB`)
       : write(stream, heap, from, length, at);
-  FS.mkdir = () => fail("the lab's pg_dump has no directory format. Use the plain, tar or custom format");
+  FS.mkdir = () => fail("the lab's pg_dump has no directory format. Leave out -F for a plain dump");
   return output;
 }
 

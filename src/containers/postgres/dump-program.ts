@@ -18,7 +18,7 @@ import { startChild } from './start-child.ts';
 /** How many may run at once. Each is a process of the machine. */
 const dumpsMax = 4;
 const dumpMemoryBytesMax = 512 * 1024 ** 2;
-/** In the machine's time, because a faster lab does not make a dump faster. */
+/** It grows with the speed that the lab has at the dump's start, because a faster lab does not make a dump faster. */
 const dumpMsMax = 5 * 60_000;
 
 let dumpCount = 0;
@@ -30,7 +30,7 @@ export function createDumpProgram(world: World, processFiles: ProcessFiles | und
     if (processFiles === undefined) return process.complain("pg_dump: this lab can't start child processes", 126);
     if (dumpCount >= dumpsMax) return fail(process, `this lab runs at most ${dumpsMax} dumps at once`);
     dumpCount++;
-    const timer = world.clock.schedule(dumpMsMax, () => {
+    const timer = world.clock.schedule(dumpMsMax * Math.max(1, world.clock.speed ?? 1), () => {
       const text = `in this lab, a dump may take at most ${dumpMsMax / 60_000} minutes. Is a transaction still open?`;
       process.post(2, `pg_dump: error: ${text}\n`);
       process.finish(1);

@@ -1,5 +1,6 @@
 // A server that should be a standby would be an empty database here. These checks tell the learner so.
 import { decodeText } from '../../base/index.ts';
+import { unlessFileError } from '../files/inodes.ts';
 import type { Process } from '../process/process.ts';
 
 const noReplication = "the lab's PostgreSQL has no replication";
@@ -17,9 +18,9 @@ export function standbyRefusal({ system }: Process, data: string): string | unde
 export function standbyWarning(process: Process, data: string): string | undefined {
   const { files } = process.system;
   const named = process.args.map((arg) => /^(?:--|-c)?config[_-]file=(.+)/.exec(arg)?.[1]).findLast(Boolean);
-  const texts = [process.path(named ?? `${data}/postgresql.conf`), `${data}/postgresql.auto.conf`]
-    .filter((path) => files.find(path)?.node.kind === 'file')
-    .map((path) => decodeText(files.readFile(path).subarray(0, settingsBytesMax)));
+  const texts = [process.path(named ?? `${data}/postgresql.conf`), `${data}/postgresql.auto.conf`].map(
+    (path) => unlessFileError(() => decodeText(files.readFile(path).subarray(0, settingsBytesMax))) ?? '',
+  );
   const setting = standbySetting.exec([...process.args, ...texts].join('\n'))?.[1];
   return (
     setting &&

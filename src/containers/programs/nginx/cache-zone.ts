@@ -1,6 +1,6 @@
 import { concatBytes, decodeText, encodeText } from '../../../base/index.ts';
 import type { FileSystem } from '../../files/file-system.ts';
-import { FileError } from '../../files/inodes.ts';
+import { FileError, unlessFileError } from '../../files/inodes.ts';
 import type { Process } from '../../process/process.ts';
 import type { Work } from '../cpu-and-memory.ts';
 import { encodeHead, splitHeader } from '../http/http-message.ts';
@@ -174,11 +174,3 @@ function decodeEntry(bytes: Uint8Array): Entry | undefined {
 }
 
 /** Other programs may change the folder at any time. */
-function unlessFileError<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    return undefined;
-  }
-}
