@@ -41,6 +41,11 @@ it('caches as the real nginx does, in files with the same names', async () => {
   expect(await run(read('cache.sh'), { 'cache.conf': read('cache.conf') })).toBe(read('cache.txt'));
 });
 
+it('tells browsers and caches with `expires` how long to keep an answer, as the real nginx does', async () => {
+  if (process.env.RECORD === '1') record('expires');
+  expect(await run(read('expires.sh'), { 'expires.conf': read('expires.conf') })).toBe(read('expires.txt'));
+});
+
 it('curl says what is wrong with a certificate, and openssl shows it', async () => {
   const conf =
     'http { access_log off; server { listen 443 ssl; ssl_certificate /site/c; ssl_certificate_key /site/k; return 200; } }';

@@ -13,7 +13,7 @@ const argumentCounts: ReadonlyMap<string, readonly [number, number]> = new Map(
       [1, 1, 'proxy_pass proxy_hide_header proxy_connect_timeout proxy_read_timeout proxy_intercept_errors'],
       [1, 1, 'ssl_certificate ssl_certificate_key ssl_client_certificate ssl_verify_client'],
       [1, 1, 'lab_check_endpoints lab_ssl_passthrough worker_connections proxy_cache proxy_cache_key proxy_buffering'],
-      [1, 2, 'location return hash error_log proxy_redirect'],
+      [1, 2, 'location return hash error_log proxy_redirect expires'],
       [1, 999, 'listen server_name index if access_log gzip_types resolver proxy_next_upstream'],
       [1, 99, 'proxy_cache_valid proxy_cache_methods proxy_cache_use_stale proxy_cache_bypass proxy_no_cache'],
       [1, 99, 'proxy_ignore_headers'],
@@ -26,7 +26,7 @@ const argumentCounts: ReadonlyMap<string, readonly [number, number]> = new Map(
 
 /** Accepted, but without effect in the lab: they tune processes, buffers, caches and limits. */
 const withoutEffect =
-  /^(?:(?:user|pid|events|use|types|daemon|sendfile|charset|expires|etag|zone|http2|multi_accept|log_not_found|send_timeout|port_in_redirect|resolver_timeout|set_real_ip_from|underscores_in_headers|chunked_transfer_encoding|reset_timedout_connection)$|worker_|tcp_|keepalive|ssl_|limit_|fastcgi_|gzip_|client_|large_client_|types_hash|server_names_hash|open_file_cache|real_ip|proxy_(?:ssl_|buffer|cache_|busy_buffers|temp|http_version$|send_timeout$|next_upstream_|request_buffering$))/;
+  /^(?:(?:user|pid|events|use|types|daemon|sendfile|charset|etag|zone|http2|multi_accept|log_not_found|send_timeout|port_in_redirect|resolver_timeout|set_real_ip_from|underscores_in_headers|chunked_transfer_encoding|reset_timedout_connection)$|worker_|tcp_|keepalive|ssl_|limit_|fastcgi_|gzip_|client_|large_client_|types_hash|server_names_hash|open_file_cache|real_ip|proxy_(?:ssl_|buffer|cache_|busy_buffers|temp|http_version$|send_timeout$|next_upstream_|request_buffering$))/;
 
 /** Says why a directive can't be used. Returns undefined if it can. */
 export function directiveProblem(name: string, args: readonly string[]): string | undefined {
@@ -34,9 +34,22 @@ export function directiveProblem(name: string, args: readonly string[]): string 
     return `"${name}" is not available in the lab's nginx: it speaks only HTTP, use "proxy_pass"`;
   const counts = argumentCounts.get(name);
   if (counts === undefined) return withoutEffect.test(name) ? undefined : `unknown directive "${name}"`;
-  return args.length < counts[0] || args.length > counts[1]
-    ? `invalid number of arguments in "${name}" directive`
-    : undefined;
+  if (args.length < counts[0] || args.length > counts[1]) return `invalid number of arguments in "${name}" directive`;
+  return name === 'expires' && !isExpires(args) ? '"expires" directive invalid value' : undefined;
+}
+
+function isExpires(args: readonly string[]): boolean {
+  const value = args.at(-1) ?? '';
+  return (args.length === 1 || args[0] === 'modified') && (value.includes('$') || readExpires(value) !== undefined);
+}
+
+/** Reads the value of `expires`: a word, a duration such as `-1`, or a time of day such as `@15h30m`. */
+export function readExpires(text: string): 'off' | 'epoch' | 'max' | { ms: number; isDaily: boolean } | undefined {
+  if (text === 'off' || text === 'epoch' || text === 'max') return text;
+  const ms = text.includes('ms') ? Number.NaN : readMs(text.replace(/^[@+-]/, ''));
+  // The limit keeps the year at four digits.
+  if (!(ms <= readMs(text.startsWith('@') ? '1d' : '1000y'))) return undefined;
+  return { ms: text.startsWith('-') ? -ms : ms, isDaily: text.startsWith('@') };
 }
 
 const bytesPerUnit: Readonly<Record<string, number>> = { '': 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 };

@@ -4,6 +4,7 @@ import { type Block, inherited, own, setting } from './block.ts';
 import { compress } from './compress.ts';
 import { readBytes } from './directives.ts';
 import { type Exchange, matches } from './exchange.ts';
+import { withExpires } from './expires.ts';
 import { serveFile, tryFiles } from './static-files.ts';
 import { logRequestError } from './logs.ts';
 import { errorPage, type Outcome, redirect, withHeaders } from './error-pages.ts';
@@ -16,7 +17,7 @@ type Answer = Exclude<Outcome, { goTo: string }>;
 
 /** How often a request may change its location. nginx: NGX_HTTP_MAX_URI_CHANGES. */
 const changesMax = 10;
-/** Without `always`, `add_header` counts only for these. */
+/** `expires` counts only for these. So does `add_header` without `always`. */
 const goodStatuses = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
 
 /** Takes a request through nginx's phases: rewrite, location, access, content, error page, headers, gzip. */
@@ -29,7 +30,8 @@ export async function respond(exchange: Exchange): Promise<HttpResponse> {
     const value = always !== undefined || goodStatuses.includes(response.status) ? await fill(exchange, text) : '';
     if (value !== '') added.push([name, value]);
   }
-  return compress(exchange, withHeaders(response, added));
+  const dated = goodStatuses.includes(response.status) ? await withExpires(exchange, response) : response;
+  return compress(exchange, withHeaders(dated, added));
 }
 
 /** What is refused before any location is searched. */
