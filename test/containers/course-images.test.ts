@@ -35,6 +35,20 @@ describe('the images of courses', () => {
     ['ahmet/app-on-two-ports', 'curl -s localhost:8000 localhost:5000/metrics', 'Hello from pod-x\nlab_up 1\n'],
     ['registry.k8s.io/goproxy:0.1', 'nc -z localhost 8080; echo $?', '0\n'],
     ['wbitt/network-multitool', 'curl -s localhost; which dig', 'Network MultiTool - pod-x - HTTP: 80\n/usr/bin/dig\n'],
+    ['bmuschko/nodejs-hello-world:1.0.0', 'curl -s localhost:3000', 'Hello World\n'],
+    [
+      'debian',
+      `export A=a; mkdir /var/www; su nobody -s /bin/sh -c 'whoami; echo $A; su'; su nobody -c id; echo $?
+      su - www-data -s /bin/sh -c 'echo $PWD $USER $A'; su x 2>&1 | cut -c -25`,
+      'nobody\na\nsu: Authentication failure\n1\n/var/www www-data\nsu: user x does not exist\n',
+    ],
+    [
+      'debian',
+      `for text in '7 days ago' yesterday '+2 hours' '-1 week'; do
+        echo $(( ($(date -d "$text" +%s) - $(date +%s) + 720060) / 3600 - 200 )); done; date -d '1 moon ago'`,
+      "-168\n-24\n2\n-168\ndate: invalid date '1 moon ago'\n",
+    ],
+    ['busybox', 'date -d yesterday', "date: invalid date 'yesterday'\n"],
     ['subicura/echo:v2', 'curl -s localhost:3000', '{"version":"v2","hostname":"pod-x"}\n'],
     ['mendhak/http-https-echo:31', 'curl -sd x localhost:8080/a | cut -d, -f1,2', '{"path":"/a","method":"POST"\n'],
     ['ealen/echo-server', 'curl -s localhost/a?b | cut -d, -f4', '"originalUrl":"/a?b"}\n'],

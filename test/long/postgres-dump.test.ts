@@ -62,6 +62,41 @@ describe('pg_dump', { timeout: 120_000 }, () => {
     expect(await sh(script)).toBe('20000\n');
   });
 
+  it('restores into a database of createdb, all or nothing with --single-transaction', async () => {
+    const script = `createdb -O app 'My copy'; createdb 'My copy'; echo $?
+      restore() { psql -q --single-transaction -v ON_ERROR_STOP=1 'My copy' > /dev/null; echo $?; }
+      tables() { psql 'My copy' -tAc "select count(*) from pg_tables where schemaname = 'public'"; }
+      pg_dump -s > /tmp/schema.sql
+      (cat /tmp/schema.sql; echo 'select 1/0;') | restore; tables
+      restore < /tmp/schema.sql; tables
+      dropdb 'My copy'; dropdb --if-exists 'My copy'; dropdb 'My copy'; echo $?
+      su postgres -c 'unset PGUSER; psql -tAc "select current_user"'`;
+    expect(await sh(script)).toBe(`createdb: error: database creation failed: ERROR:  database "My copy" already exists
+1
+ERROR:  division by zero
+3
+0
+0
+2
+NOTICE:  database "My copy" does not exist, skipping
+dropdb: error: database removal failed: ERROR:  database "My copy" does not exist
+1
+postgres
+`);
+  });
+
+  it('takes the password from .pgpass, as psql does, if only its owner can read it', async () => {
+    const { run } = await otherPod();
+    const script = `export PGHOST=$DB PGUSER=app PGDATABASE=shop
+      printf '%s\\n' '*:*:other:app:wrong' "$DB:5432:*:app:sec\\\\ret" > ~/.pgpass
+      psql -c 'select 1'; chmod 600 ~/.pgpass
+      psql -tAc 'select 1'; pg_dump -w -s | grep -c '^CREATE TABLE'`;
+    expect(await run(script)).toBe(
+      'WARNING: password file "/root/.pgpass" has group or world access; permissions should be u=rw (0600) or less\n' +
+        'psql: error: connection to server at "DB", port 5432 failed: fe_sendauth: no password supplied\n1\n2\n',
+    );
+  });
+
   it('says why it fails', async () => {
     const { run } = await otherPod();
     const failure = (command: string) => run(`${command}; echo $?`);

@@ -8,8 +8,9 @@ import { type DumpEvent, type DumpStart, packEvent } from './engine-events.ts';
 
 /** The dump stays in memory until it is complete. So a slow reader, or psql in a pipe, never blocks the server. */
 const dumpBytesMax = 128 * 1024 * 1024;
-/** Both are in /dev, because any other path may be the working folder. */
+/** They are in /dev, because any other path may be the working folder. */
 const programPath = '/dev/pg_dump';
+const passwordsPath = '/dev/pgpass';
 const outputPath = '/dev/output';
 /** Emscripten's numbers of O_TRUNC and EAGAIN. */
 const [truncateFlag, tryAgainErrno] = [512, 6];
@@ -32,6 +33,7 @@ interface DumpModule {
     getStream(descriptor: number): Stream;
     close(stream: Stream): void;
     unlink(path: string): void;
+    writeFile(path: string, text: string): void;
     readFile(path: string): Uint8Array;
   };
   UTF8ToString(address: number): string;
@@ -65,13 +67,13 @@ function fail(text: string): never {
 }
 
 async function main(): Promise<number> {
-  const { args, variables, workingFolder } = JSON.parse(decodeText(nextAnswer())) as DumpStart;
+  const { args, variables, passwords, workingFolder } = JSON.parse(decodeText(nextAnswer())) as DumpStart;
   let exports: Calls = {};
   let typed: number[] = [];
   const dump: DumpModule = await createModule({
     thisProgram: 'pg_dump',
     noExitRuntime: false,
-    preRun: [({ ENV }: DumpModule) => Object.assign(ENV, variables, { PATH: '/dev' })],
+    preRun: [({ ENV }: DumpModule) => Object.assign(ENV, variables, { PATH: '/dev', PGPASSFILE: passwordsPath })],
     // The container shows the prompt for the password itself.
     printErr: (text: string) => emit({ type: 'log', text: text.replace(/^Password: /, '') }),
     stdin() {
@@ -97,6 +99,8 @@ async function main(): Promise<number> {
     },
   });
   dump.FS.close(dump.FS.open(programPath, 'w', 0o755)); // it looks for its own file
+  dump.FS.close(dump.FS.open(passwordsPath, 'w', 0o600));
+  dump.FS.writeFile(passwordsPath, passwords);
   dump.FS.mkdirTree(workingFolder);
   dump.FS.chdir(workingFolder);
   connectSocket(dump, (exports['__errno_location']?.() ?? 0) / 4);

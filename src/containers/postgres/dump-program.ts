@@ -11,6 +11,7 @@ import { giveWay } from '../programs/cpu-and-memory.ts';
 import { errorText } from '../programs/error-messages.ts';
 import { openOutput, writeTo } from '../programs/output.ts';
 import { MessageQueue, packMessage } from '../programs/postgres/postgres-messages.ts';
+import { readPasswordFile } from '../programs/postgres/password-file.ts';
 import { askPassword, ownUserName } from '../programs/postgres/psql-target.ts';
 import { type DumpEvent, type DumpStart, unpackEvent } from './engine-events.ts';
 import { startChild } from './start-child.ts';
@@ -64,7 +65,13 @@ class DumpRun {
     // The local socket is the loopback address here.
     const host = (given['PGHOST'] || '/').replace(/^\/.*/, 'localhost');
     const variables = { PGUSER: ownUserName(process), ...given, PGHOST: host };
-    const start: DumpStart = { args: process.args.slice(1), variables, workingFolder: process.workingFolder };
+    const passwords = given['PGPASSWORD'] ? '' : await readPasswordFile(process);
+    const start: DumpStart = {
+      args: process.args.slice(1),
+      variables,
+      passwords,
+      workingFolder: process.workingFolder,
+    };
     await this.answer(encodeText(JSON.stringify(start)));
     const queue = new MessageQueue();
     for (let chunk = await child.stdout.read(); chunk !== undefined; chunk = await child.stdout.read()) {

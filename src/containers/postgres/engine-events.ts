@@ -34,6 +34,8 @@ export interface DumpStart {
   readonly args: readonly string[];
   readonly workingFolder: string;
   readonly variables: Readonly<Record<string, string>>;
+  /** The text of the container's `.pgpass`. */
+  readonly passwords: string;
 }
 
 /** What the child of `pg_dump` tells. `send` has bytes for the server, and `output` has bytes of the dump. */

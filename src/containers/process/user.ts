@@ -65,6 +65,7 @@ export interface Accounts {
     readonly id: number;
     readonly gid: number;
     readonly home: string;
+    readonly shell: string;
   }[];
   readonly groups: readonly { readonly name: string; readonly id: number; readonly members: readonly string[] }[];
 }
@@ -77,11 +78,12 @@ export function readAccounts(read: (path: string) => string): Accounts {
       .map((line) => line.split(':'))
       .filter((fields) => fields.length > 3);
   return {
-    users: rows('/etc/passwd').map(([name = '', , id, gid, , home = '/']) => ({
+    users: rows('/etc/passwd').map(([name = '', , id, gid, , home = '/', shell]) => ({
       name,
       id: Number(id),
       gid: Number(gid),
       home,
+      shell: shell || '/bin/sh',
     })),
     groups: rows('/etc/group').map(([name = '', , id, members = '']) => ({
       name,

@@ -11,6 +11,8 @@ export interface AccountNames {
   /** The number for a name or for a number as text. */
   uid(text: string): number | undefined;
   gid(text: string): number | undefined;
+  /** The login shell of a user. Undefined: the file does not list this name. */
+  shell(name: string): string | undefined;
 }
 
 /** Reads the names once. */
@@ -30,5 +32,6 @@ export function accountNames(process: Process): AccountNames {
     group: (gid) => groups.find(({ id }) => id === gid)?.name,
     uid: (text) => numberOf(users, text),
     gid: (text) => numberOf(groups, text),
+    shell: (wanted) => users.find(({ name }) => name === wanted)?.shell,
   };
 }

@@ -7,7 +7,7 @@ const coreCommands = words(`
   printenv hostname id whoami uname sysctl ps kill pgrep pkill killall true false test [ printf yes xargs find tee
   basename dirname stat du df free top watch chroot md5sum sha256sum base64 dd od hexdump chmod chown ln readlink
   realpath which tar gzip gunzip zcat mktemp uptime tty stty clear rev tac shuf nl expr timeout mount nproc sync
-  truncate pwd more less cmp`);
+  truncate pwd more less cmp su`);
 
 /** Network commands that busybox has but Debian's images don't. */
 const networkCommands = words('nslookup wget nc ping ip ifconfig route arp netstat telnet pidof');

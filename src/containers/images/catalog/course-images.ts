@@ -111,6 +111,7 @@ export const courseImages: readonly ImageSpec[] = [
   placeholder(
     `quay.io/fluentd_elasticsearch/fluentd:v2.5.2 quay.io/fluentd_elasticsearch/fluentd:v2.6.0
     quay.io/fluentd_elasticsearch/fluentd:v5.0.1 fluent/fluentd registry.k8s.io/fluentd-elasticsearch:1.20
+    registry.k8s.io/fluentd-gcp:1.30
     fluent/fluentd-kubernetes-daemonset:elasticsearch
     fluent/fluentd-kubernetes-daemonset:v1-debian-elasticsearch`,
     'Fluentd',
@@ -162,6 +163,14 @@ export const courseImages: readonly ImageSpec[] = [
 
   // KodeKloud
   app('kodekloud/webapp-color kodekloud/simple-webapp mmumshad/simple-webapp-color', 'webapp-color', 8080),
+
+  // The crash courses for CKA and CKAD
+  page('bmuschko/nodejs-hello-world:1.0.0', 3000, 'Hello World\n'),
+  {
+    names: ['alpine/curl', 'alpine/curl:3.14', 'alpine/curl:8.5.0'],
+    config: { entrypoint: ['/entrypoint.sh'], command: ['curl'] },
+    layers: [alpineLayer, { '/usr/bin/curl': { program: 'curl' }, '/entrypoint.sh': { program: 'curl-entrypoint' } }],
+  },
 
   // Korean courses
   ...['v1', 'v2'].flatMap((tag) => [

@@ -69,7 +69,7 @@ const postgresFamily: ImageFamily = {
         baseLayer(variant),
         account('postgres', owner, owner),
         {
-          ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready', 'pg_dump']),
+          ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready', 'pg_dump', 'createdb', 'dropdb']),
           ...missingPostgresTools,
           '/bin/bash': { program: 'bash' },
           '/usr/local/bin/docker-init-scripts.sh': script(firstScripts),

@@ -74,7 +74,7 @@ export const demoImages: readonly ImageSpec[] = [
     layers: [commandsIn('/usr/local/bin', ['etcd'])],
   },
   {
-    names: ['polinux/stress'],
+    names: ['polinux/stress', 'polinux/stress:1.0.4'],
     config: { command: ['stress'] },
     layers: [alpineLayer, { '/usr/local/bin/stress': { program: 'stress' } }],
   },

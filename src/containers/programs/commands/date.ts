@@ -1,8 +1,8 @@
-import { daysOfDate } from '../../../base/index.ts';
+import { daysOfDate, ownValue } from '../../../base/index.ts';
 import { formatCalendar } from '../../strftime.ts';
 import type { Program } from '../../process/process.ts';
 import { may } from '../../process/user.ts';
-import { cannot } from '../error-messages.ts';
+import { cannot, hasBusybox } from '../error-messages.ts';
 import { printText } from '../output.ts';
 import { parseOptions } from '../parse-options.ts';
 
@@ -33,7 +33,7 @@ export const date: Program = async (process) => {
   let status = 0;
   const given = options.value('s') ?? options.value('d');
   if (given !== undefined) {
-    const parsed = parseDate(given, timeMs);
+    const parsed = parseDate(given, timeMs) ?? (hasBusybox(process) ? undefined : parseRelative(given, timeMs));
     if (parsed === undefined) return process.complain(`date: invalid date '${given}'`);
     timeMs = parsed;
   }
@@ -49,6 +49,25 @@ export const date: Program = async (process) => {
   await printText(process, `${formatCalendar(own?.slice(1) ?? format, timeMs)}\n`);
   return status;
 };
+
+const unitSeconds: Readonly<Record<string, number>> = {
+  sec: 1,
+  second: 1,
+  min: 60,
+  minute: 60,
+  hour: 3600,
+  day: 86_400,
+  week: 604_800,
+};
+
+/** GNU's `7 days ago`, `+1 hour` and `yesterday`. busybox does not have them. */
+function parseRelative(text: string, nowMs: number): number | undefined {
+  const days = ['yesterday', 'today', 'tomorrow'].indexOf(text);
+  if (days >= 0) return nowMs + (days - 1) * 86_400_000;
+  const [, count, unit = '', ago] = /^(?:now )?([+-]?\d{1,5}) ?([a-z]{3,6}?)s?( ago)?$/.exec(text) ?? [];
+  const seconds = ownValue(unitSeconds, unit);
+  return seconds === undefined ? undefined : nowMs + Number(count) * seconds * (ago === undefined ? 1000 : -1000);
+}
 
 function parseDate(text: string, nowMs: number): number | undefined {
   if (/^@-?\d+$/.test(text)) return Number(text.slice(1)) * 1000;

@@ -3,28 +3,33 @@ import type { Process, Program } from '../../process/process.ts';
 import { parseUrl } from '../http/http-client.ts';
 import { type Options, optionsOf } from '../parse-options.ts';
 import { withTimeout } from '../with-timeout.ts';
+import { passwordIn, readPasswordFile } from './password-file.ts';
 import { PostgresError, type PostgresTarget, connectToPostgres } from './postgres-client.ts';
 
 export const targetOptions = { host: 'h', port: 'p', username: 'U', user: 'U', dbname: 'd', quiet: 'q' };
 
 /** Where to connect: from options, a URL and the PG… variables. The local socket is the loopback address here. */
-export function readTarget(process: Process, options: Options): PostgresTarget {
-  const operands = [...options.operands];
+export function readTarget(process: Process, options: Options, fixedDatabase?: string): PostgresTarget {
+  const operands = fixedDatabase === undefined ? [...options.operands] : [];
   const named = options.value('d') ?? operands.shift() ?? process.variable('PGDATABASE');
   const url = named?.includes('://') === true ? parseUrl(named) : undefined;
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
   const user = urlUser ?? options.value('U') ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
   let password = urlPassword ?? process.variable('PGPASSWORD');
+  const host = (url?.host ?? options.value('h') ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost');
+  const port =
+    url !== undefined && url.port !== 80 ? url.port : Number(options.value('p') ?? process.variable('PGPORT') ?? 5432);
+  const database = fixedDatabase ?? ((url === undefined ? named : url.target.slice(1).split('?')[0]) || user);
   return {
-    host: (url?.host ?? options.value('h') ?? process.variable('PGHOST') ?? '/').replace(/^\/.*/, 'localhost'),
-    port:
-      url !== undefined && url.port !== 80
-        ? url.port
-        : Number(options.value('p') ?? process.variable('PGPORT') ?? 5432),
+    host,
+    port,
     user,
-    database: (url === undefined ? named : url.target.slice(1).split('?')[0]) || user,
-    password: async () =>
-      (password ??= options.has('w') ? undefined : await askPassword(process, `Password for user ${user}: `)),
+    database,
+    async password() {
+      password ??= passwordIn(await readPasswordFile(process), [host, `${port}`, database, user]);
+      password ??= options.has('w') ? undefined : await askPassword(process, `Password for user ${user}: `);
+      return password;
+    },
   };
 }
 

@@ -5,7 +5,7 @@ import type { Process, Program } from '../../process/process.ts';
 import { linesOf } from '../input.ts';
 import { errorText } from '../error-messages.ts';
 import { printResult, printText } from '../output.ts';
-import { type Options, optionsOf } from '../parse-options.ts';
+import { type Options, optionsOf, programName } from '../parse-options.ts';
 import { promptedLines } from '../prompted-lines.ts';
 import { doWork, giveWay } from '../cpu-and-memory.ts';
 import {
@@ -32,6 +32,7 @@ const longOptions = {
   'no-password': 'w',
   password: 'W',
   'no-psqlrc': 'X',
+  'single-transaction': '1',
 };
 const help =
   "This is the lab's own psql. It runs SQL, and has \\c \\d \\di \\ds \\dt \\du \\dv \\echo \\i \\l \\q \\x.";
@@ -41,13 +42,15 @@ type Lines = AsyncGenerator<string | undefined>;
 
 /** psql: runs commands, files, or what is typed. */
 export const psql: Program = async (process) => {
-  const options = optionsOf(process, 'h:p:U:d:c:f:v:qtAxlwWXV', longOptions);
+  const options = optionsOf(process, 'h:p:U:d:c:f:v:qtAxlwWXV1', longOptions);
   if (options.has('V')) return printResult(process, help);
-  const target = { ...readTarget(process, options), ...(options.has('l') ? { database: 'postgres' } : {}) };
+  const target = readTarget(process, options, options.has('l') ? 'postgres' : undefined);
   const client = await connect(process, target);
   if (client === undefined) return 2;
   const session = new Psql(process, options, target, client);
   const commands = options.has('l') ? ['\\l'] : options.values('c');
+  // If psql stops at an error, the connection ends, and the server rolls back.
+  if (options.has('1')) await client.select('BEGIN');
   let isGood = true;
   for (const text of commands) {
     isGood = await (text.startsWith('\\') ? session.backslash(text) : session.statement(text, linesOf(process, '-')));
@@ -55,17 +58,19 @@ export const psql: Program = async (process) => {
   }
   for (const path of options.values('f')) isGood = await session.file(path);
   if (commands.length === 0 && !options.has('f')) await session.input();
+  if (options.has('1') && !(await session.commit()) && session.stopsAtError) return 3;
   return isGood ? 0 : 1;
 };
 
-async function connect(process: Process, target: PostgresTarget): Promise<PostgresClient | undefined> {
+/** Undefined if the login fails. Then it has said why. */
+export async function connect(process: Process, target: PostgresTarget): Promise<PostgresClient | undefined> {
   try {
     return await connectToPostgres(process, target);
   } catch (error) {
     if (!(error instanceof NetworkError || error instanceof PostgresError)) throw error;
     const reason = error instanceof NetworkError ? errorText(error) : error.message;
     await process.complain(
-      `psql: error: connection to server at "${target.host}", port ${target.port} failed: ${reason}`,
+      `${programName(process)}: error: connection to server at "${target.host}", port ${target.port} failed: ${reason}`,
     );
     return undefined;
   }
@@ -134,6 +139,17 @@ class Psql {
       }
     }
     return isGood;
+  }
+
+  /** Returns false if it fails, as with a deferred constraint. */
+  commit(): Promise<boolean> {
+    return this.client.select('COMMIT').then(
+      () => true,
+      (error) => {
+        if (!(error instanceof PostgresError)) throw error;
+        return this.fail(`ERROR:  ${error.message}`);
+      },
+    );
   }
 
   async backslash(line: string): Promise<boolean> {
@@ -225,7 +241,8 @@ class Psql {
   }
 }
 
-function noticeText(fields: Partial<Record<string, string>>, sql: string): string {
+/** An error or a notice of the server, as libpq shows it. */
+export function noticeText(fields: Partial<Record<string, string>>, sql: string): string {
   const lines = [`${fields.S}:  ${fields.M}`];
   if (fields.P !== undefined) {
     const before = sql.slice(0, Number(fields.P) - 1).split('\n');

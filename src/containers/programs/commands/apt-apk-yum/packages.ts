@@ -31,7 +31,7 @@ const working = {
   'vim vim-tiny vim-minimal': ['vi', 'vim'],
   'redis-tools': ['redis-cli'],
   'redis redis-server': ['redis-server', 'redis-cli'],
-  'postgresql-client': ['psql', 'pg_isready', 'pg_dump'],
+  'postgresql-client': ['psql', 'pg_isready', 'pg_dump', 'createdb', 'dropdb'],
   'fortune fortune-mod': ['fortune'],
   nodejs: ['node'],
   npm: ['node', 'npm', 'npx'],
