@@ -5,6 +5,7 @@ import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { toCompactJson } from '../printers/go-json.ts';
 import { readDocuments, SyntaxProblem } from './documents.ts';
+import { download } from './download.ts';
 
 /** One object, and the file that it comes from. */
 export interface ManifestObject {
@@ -34,7 +35,7 @@ export async function findSources(kubectl: Kubectl, sources: ManifestSources): P
   const found: ManifestSource[] = [];
   for (const name of filenames) {
     if (name === '-') found.push({ name: 'STDIN', read: async () => decodeText(await input.readAll()) });
-    else if (/^https?:\/\//.test(name)) found.push({ name, read: () => download(kubectl, name) });
+    else if (/^https?:\/\//.test(name)) found.push({ name, read: () => download(kubectl.machine, name) });
     else for (const path of await expandPattern(kubectl, name)) found.push(...(await inPath(path)));
   }
   if (kustomize !== '') found.push({ name: kustomize, read: () => buildKustomization(kubectl.machine, kustomize) });
@@ -128,29 +129,6 @@ function* unpack(document: unknown, source: string): Iterable<ManifestObject> {
   }
   const object = document as KubernetesObject;
   yield { object: object.metadata === undefined ? { ...object, metadata: {} as never } : object, source };
-}
-
-async function download(kubectl: Kubectl, url: string): Promise<string> {
-  const address = new URL(url);
-  const http = kubectl.machine.connect({ url: address.origin });
-  try {
-    const answer = await http.send({
-      method: 'GET',
-      path: address.pathname + address.search,
-      headers: {},
-      timeoutMs: 30_000,
-    });
-    if (answer.status !== 200)
-      throw new CommandError(
-        `unable to read URL ${JSON.stringify(url)}, server reported ${answer.statusText}, status code=${answer.status}`,
-      );
-    let text = '';
-    const decoder = new TextDecoder();
-    for await (const chunk of answer.body) text += decoder.decode(chunk, { stream: true });
-    return text;
-  } finally {
-    http.dispose();
-  }
 }
 
 /** Expands patterns such as `*.yaml` that the shell did not expand, because of quotes or on Windows. */
