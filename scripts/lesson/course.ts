@@ -30,10 +30,13 @@ export async function readLessonAt(folder: string, language: Language): Promise<
   return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder)), language);
 }
 
-/** All lessons in the recommended order, with the questions from earlier ones. */
-export async function readLessons(language: Language): Promise<readonly Lesson[]> {
+/** All lessons in the recommended order, with the questions from earlier ones that are done. */
+export async function readLessons(
+  language: Language,
+  isDone: (lesson: Lesson) => boolean = () => true,
+): Promise<readonly Lesson[]> {
   const folders = readdirSync(lessonsFolder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
-  return withRecall(inPathOrder(readCourse(language), await Promise.all(folders.map(read))), () => true);
+  return withRecall(inPathOrder(readCourse(language), await Promise.all(folders.map(read))), isDone);
 }

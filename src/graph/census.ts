@@ -218,6 +218,23 @@ export class Census {
   readonly isSilent = (node: string): boolean =>
     this.isLost(node) || this.faults.some((fault) => fault.type === 'NodeStopped' && fault.node === node);
 
+  /**
+   * For how long nobody has heard from a node, in the cluster's time. Undefined for a node that is heard of, or if nobody
+   * knows since when.
+   */
+  silentMs(node: string, nowMs: number): number | undefined {
+    if (!this.isSilent(node)) return undefined;
+    const { heardAt, lostAt } = this.nodes.find(({ name }) => name === node) ?? {};
+    // The fault comes first: a node's status can be minutes older than its last sign of life, so the count would jump.
+    // But a fault that came after the node was lost has not begun the silence.
+    const [stoppedAt] = this.faults
+      .flatMap((fault) => (fault.type === 'NodeStopped' && fault.node === node ? [fault.createdAt] : []))
+      .filter((createdAt) => lostAt === undefined || createdAt < lostAt)
+      .sort();
+    const ms = this.timeMs(nowMs) - Date.parse(stoppedAt ?? heardAt ?? '');
+    return ms >= 0 ? ms : undefined;
+  }
+
   /** How a pod looks: on a node without contact nobody knows its state. */
   lookOf({ item, isDeleted }: Pod): PodLook {
     if (isDeleted === true) return 'deleted';

@@ -73,6 +73,8 @@ export interface NodeItem extends ItemBase {
   readonly state: 'ready' | 'notReady' | 'lost';
   /** When it was last heard of, in RFC 3339. Only for a lost node. */
   readonly heardAt?: string;
+  /** When the control plane noticed the silence, in RFC 3339. Only for a lost node. */
+  readonly lostAt?: string;
   readonly isCordoned: boolean;
   /** The CPU that pods may ask for, in thousandths. */
   readonly cpuMilli: number;

@@ -201,7 +201,7 @@ function usesOf(pod: Pod): readonly string[] {
 function nodeParts({
   spec,
   status,
-}: Node): Pick<NodeItem, 'state' | 'heardAt' | 'isCordoned' | 'cpuMilli' | 'memoryBytes'> {
+}: Node): Pick<NodeItem, 'state' | 'heardAt' | 'lostAt' | 'isCordoned' | 'cpuMilli' | 'memoryBytes'> {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   const isLost = ready?.status === 'Unknown';
   return {
@@ -210,6 +210,7 @@ function nodeParts({
     cpuMilli: milli((status?.allocatable ?? status?.capacity)?.['cpu']),
     memoryBytes: bytes((status?.allocatable ?? status?.capacity)?.['memory']),
     ...(isLost && ready.lastHeartbeatTime !== undefined ? { heardAt: String(ready.lastHeartbeatTime) } : {}),
+    ...(isLost && ready.lastTransitionTime !== undefined ? { lostAt: String(ready.lastTransitionTime) } : {}),
   };
 }
 

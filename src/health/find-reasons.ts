@@ -21,7 +21,7 @@ import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
 import { applicationReason } from './rules/application.ts';
 import { autoscalerReason } from './rules/autoscaler.ts';
-import { claimReason } from './rules/claim.ts';
+import { claimReason, unusedClaimReason } from './rules/claim.ts';
 import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
@@ -97,11 +97,13 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
     case 'Ingress':
       return ingressReason(object as Ingress, view);
     case 'Node':
-      return nodeReason(object as Node, view) ?? pressureReason(object as Node);
+      return nodeReason(object as Node, view) ?? pressureReason(object as Node, view);
     case 'PersistentVolume':
       return volumeReason(object as PersistentVolume);
     case 'PersistentVolumeClaim':
-      return claimReason(object as PersistentVolumeClaim, view);
+      return (
+        claimReason(object as PersistentVolumeClaim, view) ?? unusedClaimReason(object as PersistentVolumeClaim, view)
+      );
     case 'Service':
       return serviceReason(object as Service, view);
     case 'DaemonSet':

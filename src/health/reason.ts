@@ -74,6 +74,12 @@ export type Fix =
       readonly member?: string;
     }
   | {
+      /** Deletes Faults of the lab, which repairs what they have broken. */
+      readonly kind: 'endFaults';
+      readonly title: Message;
+      readonly names: readonly string[];
+    }
+  | {
       /** Syncs an Application, shows its diff, or asks the user to share its repository with the lab. */
       readonly kind: 'application';
       readonly title: Message;

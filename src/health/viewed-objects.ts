@@ -8,6 +8,7 @@ import {
   type Deployment,
   type EndpointSlice,
   type Event,
+  type Fault,
   type HorizontalPodAutoscaler,
   type Ingress,
   type IngressClass,
@@ -42,6 +43,7 @@ export interface ViewedKinds {
   readonly Deployment: Deployment;
   readonly EndpointSlice: EndpointSlice;
   readonly Event: Event;
+  readonly Fault: Fault;
   readonly HorizontalPodAutoscaler: HorizontalPodAutoscaler;
   readonly Ingress: Ingress;
   readonly IngressClass: IngressClass;

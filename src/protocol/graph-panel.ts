@@ -41,7 +41,8 @@ export const graphBatchMax = 100;
 /** Why an object is not as it should be, in the user's language. */
 export interface GraphReason {
   readonly id: string;
-  readonly health: 'warning' | 'error';
+  /** none: nothing is wrong, and this only tells what the object does. */
+  readonly health: 'warning' | 'error' | 'none';
   readonly object: ObjectRef;
   /** Other objects with the same reason, e.g. all pods of a ReplicaSet. */
   readonly alike?: readonly ObjectRef[];

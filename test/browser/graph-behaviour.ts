@@ -75,6 +75,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await page.context().close();
   await checkProblems(browser);
   await checkRefused(browser);
+  await checkNodeProblem(browser);
   await checkRequests(browser);
   await checkParts(browser);
   await checkMarks(browser);
@@ -104,6 +105,17 @@ async function checkParts(browser: Browser): Promise<void> {
     'Uses: PersistentVolumeClaim data-db-0 → pvc-eb0b3008 1Gi, data-db-1',
     'Claims left by earlier pods: data-db-2',
   ]);
+
+  // A claim that waits for its first pod has a row. It is no problem, so its box opens only on a click.
+  const object = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace: 'default', name: 'spare' };
+  const words = { sentence: 'It has no volume yet.', short: 'waits for a first pod', fixes: [] };
+  const reasons = [{ id: 'claim-waits', health: 'none', object, ...words } as const];
+  await panel.post({ type: 'reasons', reasons, problemCount: 0 });
+  const row = page.locator('.row.own', { hasText: words.short });
+  await row.waitFor();
+  assert.equal(await page.locator('.box').count(), 0);
+  await row.locator('[role=rowheader]').click();
+  await page.locator('.box.calm', { hasText: words.sentence }).waitFor();
   await page.context().close();
 }
 
@@ -172,7 +184,7 @@ async function checkRefused(browser: Browser): Promise<void> {
   await row('full').locator('.k.warn', { hasText: '1/3 · pod refused' }).waitFor();
   assert.deepEqual(await row('full').locator('.missing').allTextContents(), ['refused', 'refused']);
   assert.deepEqual(await row('none').locator('.missing').allTextContents(), ['refused', 'refused']);
-  assert.match((await page.locator('.head').first().textContent()) ?? '', /1 pod \+2 system/);
+  assert.match((await page.locator('.head').first().textContent()) ?? '', /1 pod \+2 for Kubernetes/);
 
   const sentBefore = (await panel.sent()).length;
   await page.locator('[aria-busy]', { hasText: 'Raise the quota to 4' }).click({ force: true });
@@ -180,6 +192,32 @@ async function checkRefused(browser: Browser): Promise<void> {
 
   await row('typo').locator('[role=rowheader]').click();
   await page.locator('.box', { hasText: 'There is no image called “ngnix”.' }).waitFor();
+  assert.deepEqual(panel.problems, []);
+  await page.context().close();
+}
+
+/** Beside a lesson, the count of problems and the name of a lost node both lead to the button that repairs it. */
+async function checkNodeProblem(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 500 });
+  const { page } = panel;
+  await panel.show(graphScenes['faults']?.() ?? { items: [] });
+  await panel.post({ type: 'point', marks: [], apps: [], namespace: 'default' });
+  const object = { apiVersion: 'v1', kind: 'Node', name: 'node-2' };
+  const words = { sentence: 'There is no contact.', short: 'no contact', fixes: ['Switch node-2 on again'] };
+  const reasons = [{ id: 'node-silent', health: 'error', object, ...words } as const];
+  await panel.post({ type: 'reasons', reasons, problemCount: 1 });
+  const repair = page.locator('.box .primary', { hasText: 'Switch node-2 on again' });
+  for (const way of [page.locator('.problems'), page.locator('.head').getByText('node-2', { exact: true })]) {
+    await repair.waitFor();
+    await page.locator('.row.own [role=rowheader]').click();
+    await repair.waitFor({ state: 'detached' });
+    await way.click();
+  }
+  await repair.click();
+  assert.deepEqual((await panel.sent()).at(-1), { type: 'fix', reason: 'node-silent', object, fix: 0 });
+
+  await page.locator('.head').getByText('node-1', { exact: true }).click();
+  assert.deepEqual((await panel.sent()).at(-1), { type: 'askChoices', ref: { ...object, name: 'node-1' } });
   assert.deepEqual(panel.problems, []);
   await page.context().close();
 }

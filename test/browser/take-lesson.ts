@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
@@ -30,10 +31,20 @@ export async function goOn(panel: Frame): Promise<void> {
   await next.click();
 }
 
-/** Takes a whole lesson in a window whose commands all have buttons. Leaves a picture of each step. */
-export async function takeLesson(page: Page, lab: string, id: string, language: 'en' | 'ko'): Promise<void> {
+/**
+ * Takes a whole lesson in a window whose commands all have buttons. Leaves a picture of each step. done: the lessons
+ * that were taken there before, because a recap may repeat a question of theirs.
+ */
+export async function takeLesson(
+  page: Page,
+  lab: string,
+  id: string,
+  language: 'en' | 'ko',
+  done: readonly string[] = [],
+): Promise<void> {
   await webviewWith(page, '.summary');
-  const told = (await readLessons(language)).find((other) => other.id === id) as Lesson;
+  const lessons = await readLessons(language, (other) => done.includes(other.id));
+  const told = lessons.find((other) => other.id === id) as Lesson;
   const scripts = parseLearnerScript(readCourseFile(id, 'learner.yaml'), told);
   const { steps } = fillIn(told, Object.fromEntries(scripts.flatMap(({ values }) => [...values])));
   const panel = await openLesson(page, told.title);
@@ -86,22 +97,25 @@ export async function takeLesson(page: Page, lab: string, id: string, language: 
           .fill(language === 'ko' ? '내 말로 쓴 문장입니다.' : 'In my own words.');
         await panel.locator('.field .button').click();
       }
-      // A recap has the question of an earlier lesson only if that lesson is done.
-      const asked = step.questions.slice(0, await panel.locator('fieldset').count());
-      for (const [at, { options }] of asked.entries())
+      for (const [at, { options }] of step.questions.entries())
         await panel
           .locator('fieldset')
           .nth(at)
           .locator('.option')
           .nth(options.findIndex(({ isRight }) => isRight))
           .click();
+      assert.equal(await panel.locator('fieldset').count(), step.questions.length, `the questions of ${step.id}`);
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();
       await panel.locator('.note').scrollIntoViewIfNeeded();
       await partsOf(page).picture(`lesson-${id}-${index + 1}`);
       if (index < steps.length - 1) await goOn(panel);
     }
+    // The lesson's terminal points to a namespace that the clean-up deletes, so it must close too.
+    const terminal = page.locator('.terminal-wrapper .xterm').first();
+    await terminal.waitFor();
     await panel.locator('[data-focus=clean]').click();
     await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });
+    await terminal.waitFor({ state: 'detached' });
   } catch (error) {
     await partsOf(page).picture(`failed-lesson-${id}`);
     throw error;

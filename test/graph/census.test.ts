@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Census, countApp, type GraphItem, unusedClaimsOf, wantedOf } from '../../src/graph/index.ts';
+import { Census, countApp, type GraphItem, toGraphItem, unusedClaimsOf, wantedOf } from '../../src/graph/index.ts';
 import { node, ownedBy, pod, service, slice, workload } from './items.ts';
 
 const nobodyIsLost = () => false;
@@ -275,4 +275,19 @@ describe('a pod in the graph', () => {
     census.update([pod('greedy', { node: 'node-1' })], [], 1100);
     expect(census.hasWaiting(3000)).toBe(false);
   });
+});
+
+it('counts the silence of a node from its first cause, also if it is stopped again', () => {
+  const at = (minute: number) => `2026-01-05T10:0${minute}:00Z`;
+  const conditions = [{ type: 'Ready', status: 'Unknown', lastHeartbeatTime: at(0), lastTransitionTime: at(3) }];
+  const object = { metadata: { name: 'node-1', uid: 'node-1' }, status: { conditions } };
+  const lost = toGraphItem(object as never, 'v1', 'Node') as GraphItem;
+  const stop = (minute: number): GraphItem => ({
+    ...{ kind: 'Fault', type: 'NodeStopped', node: 'node-1', apiVersion: 'lab.drydock.dev/v1alpha1' },
+    ...{ uid: `stop-${minute}`, name: 'stop', createdAt: at(minute) },
+  });
+  const minutesOf = (...items: readonly GraphItem[]) =>
+    Number(censusOf(...items).silentMs('node-1', Date.parse(at(9)))) / 60_000;
+  expect([minutesOf(lost), minutesOf(lost, stop(5))]).toEqual([9, 9]);
+  expect([minutesOf(node('node-1'), stop(2)), minutesOf(lost, stop(5), stop(2))]).toEqual([7, 7]);
 });

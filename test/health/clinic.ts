@@ -121,6 +121,7 @@ function tellFix(fix: Fix): string {
   const title = `(${say(fix.title)})`;
   if (fix.kind === 'trust' || fix.kind === 'repair' || fix.kind === 'refused' || fix.kind === 'application')
     return title;
+  if (fix.kind === 'endFaults') return `${title} ends ${fix.names.join(', ')}`;
   if (fix.kind === 'create') return `${title} ${JSON.stringify(fix.manifest)}`;
   if (fix.kind === 'open') return `${title} ${fix.what} of ${fix.object.kind}`;
   const changes = fix.changes.map(({ path, value }) => `${path.join('.')} = ${JSON.stringify(value)}`);

@@ -40,6 +40,7 @@ it('a node without disk space', async () => {
     "warning Node node-1 (short of disk space)
     node-1 is short of disk space. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
     Kubernetes says: DiskPressure: kubelet has disk pressure
+    (Free the disk of node-1) ends node-disk
     (Describe) description of Node"
   `);
 });
@@ -49,6 +50,7 @@ it('a node without process numbers', async () => {
     "warning Node node-1 (too many processes)
     node-1 has too many processes. It evicts pods until there is enough, and keeps new pods away for 5 more minutes.
     Kubernetes says: PIDPressure: kubelet has insufficient PID available
+    (Free the process numbers (PIDs) of node-1) ends node-processes
     (Describe) description of Node"
   `);
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { faults } from '../../src/api/index.ts';
 import { viewedResources } from '../../src/health/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
 
@@ -343,6 +344,8 @@ describe('a pod without a node', () => {
       (Ask for 2 CPUs) Deployment greedy: spec.template.spec.containers.0.resources.requests.cpu = "2"
       (Open manifest) manifest of Deployment"
     `);
+    // Values are not translated, so they hold no words.
+    expect((await clinic.reason('pending-cpu')).fixes[0]?.title.values).toEqual(['2']);
   });
   it('that asks for too much memory', async () => {
     expect(
@@ -679,6 +682,26 @@ describe('a node', () => {
       "error Node node-1 (no contact)
       There is no contact with node-1. Its pods are replaced on other nodes after 5 minutes.
       Kubernetes says: Kubelet stopped posting node status.
+      (Describe) description of Node"
+    `);
+  });
+  it('that the user has broken offers to end the faults that silence it, and no others', async () => {
+    const specs = {
+      plug: { type: 'NodeStopped', node: 'node-1' },
+      cut: { type: 'NetworkCut', node: 'node-1' },
+      proxy: { type: 'ComponentStopped', component: 'kube-proxy', node: 'node-1' },
+      over: { type: 'NodeStopped', node: 'node-1', duration: '1s' },
+    } as const;
+    for (const [name, spec] of Object.entries(specs))
+      await clinic.client.resource(faults).create({ metadata: { name }, spec });
+    await clinic.reason('node-silent', 90_000);
+    await clinic.lab.advance(500); // the watch of Faults starts only now
+    expect(tell(await clinic.reason('node-silent'))).toMatchInlineSnapshot(`
+      "error Node node-1 (no contact)
+      There is no contact with node-1. Its pods are replaced on other nodes after 5 minutes.
+      Kubernetes says: Kubelet stopped posting node status.
+      (Switch node-1 on again) ends plug
+      (Connect node-1 to the control plane again) ends cut
       (Describe) description of Node"
     `);
   });

@@ -32,11 +32,23 @@ describe('a claim', () => {
   it('has no problem while it waits for its first pod, and neither has that pod', async () => {
     const seen: string[] = [];
     clinic.keeper.onDidChange(() => seen.push(...clinic.keeper.current.map(({ id }) => id)));
-    await clinic.apply(claim());
+    expect(await told('claim-waits', claim())).toMatchInlineSnapshot(`
+      "none PersistentVolumeClaim data (waits for a first pod)
+      The claim data has no volume yet. That is normal: it gets one as soon as a pod uses it.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
     await clinic.lab.advance(30_000);
     await clinic.apply(pod('web'));
     await clinic.lab.advance(30_000);
-    expect(seen).toEqual([]);
+    expect([seen, clinic.keeper.current]).toEqual([['claim-waits'], []]);
+  });
+  it('that no pod uses is told of before it counts as a problem', async () => {
+    expect(await told('claim-new', claim('storageClassName: fast'))).toMatchInlineSnapshot(`
+      "none PersistentVolumeClaim data (no volume yet)
+      The claim data has no volume yet.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+    expect((await clinic.reason('claim-class')).health).toBe('warning');
   });
   it('whose volume was deleted', async () => {
     await clinic.apply(`${volume('')}\n---\n${claim('storageClassName: ""')}`);

@@ -62,5 +62,5 @@ it.each([
   const code = await startVsCode({ browser, scratch, vsix: await packageVsix() }, 'lessons', { settings });
   onTestFinished(() => code.stop());
   const page = await code.open(path.join(scratch, 'work'));
-  for (const id of ids) await takeLesson(page, code.lab, id, language);
+  for (const [at, id] of ids.entries()) await takeLesson(page, code.lab, id, language, ids.slice(0, at));
 });

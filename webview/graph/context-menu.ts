@@ -29,5 +29,6 @@ function objectAt(target: Element, { census, plan }: Scene): ObjectRef | undefin
   const service = app.services.find(({ uid }) => uid === noted('.service', 'service'));
   const object = service ?? app.workloads[0] ?? app.services[0];
   if (object?.apiVersion === undefined) return undefined;
-  return { apiVersion: object.apiVersion, kind: object.kind, namespace: app.namespace, name: object.name };
+  const { apiVersion, kind, name } = object;
+  return { apiVersion, kind, name, ...(app.namespace === '' ? {} : { namespace: app.namespace }) };
 }

@@ -5,7 +5,7 @@ import { objectKey } from './object-key.ts';
 /** A problem, and where the graph shows it. */
 export interface Trouble {
   readonly reason: GraphReason;
-  /** Its row. Undefined: the head of a node or the Raft view shows it. */
+  /** Its row. Undefined: the Raft view shows it. */
   readonly app: App | undefined;
   /** What its box is about: the uid of a pod, or the key of the reason. */
   readonly about: string;
@@ -60,7 +60,7 @@ export class Reasons {
       const found = uid === undefined ? byApp : byAppOfPod;
       if (app !== undefined && !found.has(app.id)) found.set(app.id, reason);
       if (app !== undefined && refusedPods.has(reason.id)) refused.set(app.id, reason);
-      if (reason.isFollowUp !== true && (app !== undefined || reason.object.kind === 'Node'))
+      if (reason.isFollowUp !== true && reason.health !== 'none' && app !== undefined)
         troubles.push({ reason, app, about: uid ?? key });
     }
     this.rows = rows;
@@ -70,9 +70,14 @@ export class Reasons {
     this.troubles = troubles;
   }
 
-  /** Rows for problems of objects that no app has, e.g. a manifest that was refused. */
+  /** Rows for problems of objects that no app has, e.g. a node, or a manifest that was refused. */
   get ownRows(): readonly App[] {
     return [...this.rows.values()];
+  }
+
+  /** The row that explains what is wrong with a node. */
+  rowOfNode(node: string | undefined): App | undefined {
+    return this.ownRows.find(({ kind, name }) => kind === 'Node' && name === node);
   }
 
   ofPod(pod: PodItem): GraphReason | undefined {
@@ -101,8 +106,9 @@ export class Reasons {
   }
 }
 
-/** The graph shows these kinds only beside an app. */
+/** The graph shows these kinds only beside the apps. */
 const sideKinds: ReadonlySet<string> = new Set([
+  'Node',
   'PersistentVolumeClaim',
   'HorizontalPodAutoscaler',
   'Ingress',

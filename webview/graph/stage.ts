@@ -214,14 +214,16 @@ export class Stage {
       nowMs: Date.now(),
       isShown: (app) => (packet === undefined ? this.isShown(app) : appsOfPacket(census, packet.way).includes(app)),
       isFolded:
-        lessonNamespace === undefined ? undefined : (app) => app.namespace !== lessonNamespace && !partners.has(app),
+        lessonNamespace === undefined
+          ? undefined
+          : (app) => app.kind !== 'Node' && app.namespace !== lessonNamespace && !partners.has(app),
       isUnfolded: ({ id }) => this.unfolded.has(id),
       ownRows: isNow && packet === undefined ? reasons.ownRows : [],
       boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
     });
     this.plan = plan;
     const troubles = isNow ? reasons.troubles.filter(({ app }) => app !== undefined && this.isShown(app)) : [];
-    boxes.follow(census, troubles, plan.level === 'card' || plan.level === 'chip');
+    boxes.follow(census, troubles, reasons.ownRows, plan.level === 'card' || plan.level === 'chip');
     const { columns, left, textWidth, isWide } = plan.grid;
     const now = [census.version, columns.length, columns[0]?.width, left, textWidth, plan.level].join();
     if (now !== this.seen) this.version++;
@@ -327,7 +329,8 @@ export class Stage {
     if (ref.kind === 'Node') {
       this.wanted = undefined;
       const column = this.plan?.grid.columns.findIndex(({ nodes }) => nodes.includes(ref.name)) ?? -1;
-      return column >= 0 ? this.go({ row: -1, column }) : undefined;
+      if (column >= 0) this.go({ row: -1, column });
+      return void this.explainNode(ref.name);
     }
     const isMeant = (app: App) => app.workloads.some((object) => objectKey(object) === objectKey(ref));
     const app = this.census.appOf(ref) ?? this.reasons.ownRows.find(isMeant);
@@ -335,6 +338,20 @@ export class Stage {
     this.wanted = undefined;
     this.boxes.open(app, ref.kind === 'Pod' ? (this.census.uidOf(ref) ?? '') : '');
     this.reveal(app);
+  }
+
+  /** Opens the box of a node's problem. Returns false if it has none. */
+  private explainNode(name: string | undefined): boolean {
+    const app = this.census === this.live && this.packet === undefined ? this.reasons.rowOfNode(name) : undefined;
+    if (app === undefined) return false;
+    this.boxes.open(app, app.id);
+    this.reveal(app);
+    return true;
+  }
+
+  /** Opens the problem of a column's node, or else its menu. */
+  private openHead(column: number): void {
+    if (!this.explainNode(this.plan?.grid.columns[column]?.nodes[0])) this.heads.openMenu(column);
   }
 
   /** Scrolls to an app, also if the user has hidden it. */
@@ -359,7 +376,7 @@ export class Stage {
   private openCell({ row, column }: Place): void {
     const { plan, scene, boxes } = this;
     const at = plan?.rows[row];
-    if (at === undefined || scene === undefined) return this.heads.openMenu(column);
+    if (at === undefined || scene === undefined) return this.openHead(column);
     const head = plan?.grid.columns[column];
     if (head === undefined) return this.openApp(at);
     const pods = podsIn(at, head, scene);
@@ -369,9 +386,10 @@ export class Stage {
 
   /** Opens an app's box. A row that shows little of its pods then shows more of them. */
   private openApp({ app, shape }: PlannedRow): void {
-    if (this.boxes.abouts.get(app.id) === '') this.unfolded.delete(app.id);
+    const about = this.reasons.ofOwnRow(app) === undefined ? '' : app.id;
+    if (this.boxes.abouts.get(app.id) === about) this.unfolded.delete(app.id);
     else if (shape.level === 'mark' || shape.level === 'cell') this.unfolded.add(app.id);
-    this.change(() => this.boxes.toggle(app, ''));
+    this.change(() => this.boxes.toggle(app, about));
   }
 
   private openMenu(place: Place): void {
@@ -419,6 +437,8 @@ export class Stage {
   private click({ target }: MouseEvent): void {
     const { plan } = this;
     if (!(target instanceof Element) || plan === undefined) return;
+    const head = target.closest<HTMLElement>('.head');
+    if (head !== null && target.closest('button') === null) return this.openHead(Number(head.dataset['column']));
     const id = target.closest<HTMLElement>('.row')?.dataset['app'];
     const row = plan.rows.findIndex(({ app }) => app.id === id);
     const app = plan.rows[row]?.app;

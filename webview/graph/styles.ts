@@ -49,6 +49,7 @@ body:not(.narrow) .tab .short, .narrow .tab .long { display: none; }
 .grid { position: relative; flex: 1; min-height: 0; overflow: hidden auto; scrollbar-gutter: auto; }
 .heads { position: sticky; top: 0; z-index: 4; height: 50px; background: var(--page); border-bottom: 1px solid var(--line); }
 .head { position: absolute; top: 0; height: 49px; padding: 7px 7px 0 12px; white-space: nowrap; overflow: hidden; }
+.head:has(.break, .bad) { cursor: pointer; }
 .head.tight { padding: 7px 2px 0 7px; }
 .head:focus-visible, .spot:focus-visible { outline: 2px solid var(--vscode-focusBorder); outline-offset: -2px; border-radius: 3px; }
 .head .title { display: flex; align-items: center; font-weight: 600; font-size: 12px; line-height: 18px; }

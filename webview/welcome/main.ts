@@ -108,7 +108,8 @@ function render(): void {
 function newsNow(isBusy: boolean): readonly (Node | string)[] {
   if (app.state === 'running') {
     const file = button('link', 'hello.yaml', () => post({ type: 'openManifest' }));
-    const [before = '', after = ''] = translate('You can read what you asked for in {0}.', '\n').split('\n');
+    const sent = translate('The button sent the file {0} to the cluster. It says which app to run.', '\n');
+    const [before = '', after = ''] = sent.split('\n');
     return [before, file, after];
   }
   if (app.state === 'trouble' || clusterMessage !== undefined) return [app.message ?? clusterMessage ?? ''];

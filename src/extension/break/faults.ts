@@ -31,7 +31,7 @@ export async function faultChoices(client: Client, ref: ObjectRef, text: Transla
     const id = [spec.type, spec.peer, spec.component, spec.lossPercent].filter((part) => part !== undefined).join('/');
     if (existing.length === 0) return { id, label, detail, group: 'break', run: () => createFault(client, spec) };
     const run = () => Promise.all(existing.map(({ metadata }) => client.resource(resourceRefs.Fault).delete(metadata)));
-    return { id: `repair/${id}`, label: undo, detail: existing[0]?.status?.message ?? '', group: 'repair', run };
+    return { id: `repair/${id}`, label: undo, detail: text('Undoes: {0}', label), group: 'repair', run };
   });
   const node = all.find(({ metadata }) => metadata.name === ref.name);
   const others = ref.kind === 'Node' && node !== undefined ? maintenanceChoices(client, node, text) : [];

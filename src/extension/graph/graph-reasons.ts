@@ -9,7 +9,6 @@ import type { ManifestPlace } from '../why/manifest-places.ts';
 const alikeMax = 100;
 
 type FixMessage = Extract<GraphPanelMessage, { readonly type: 'fix' }>;
-type Fault = Reason & Pick<GraphReason, 'health'>;
 
 export interface GraphReasonOptions {
   readonly t: Translate;
@@ -21,11 +20,14 @@ export interface GraphReasonOptions {
   readonly lessons: ReadonlyMap<string, Explanation>;
 }
 
-/** Translates reasons for the panel. Problems come first. What is no fault is left out: the rows say it. */
+/**
+ * Translates reasons for the panel. Problems come first. What only informs is left out, because the rows say it. Only a
+ * claim without a pod needs its reason to get a row.
+ */
 export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonOptions): GraphReasons {
-  const faults = reasons.filter((reason): reason is Fault => reason.health !== 'none');
-  const problems = faults.filter(isProblem);
-  const others = faults.filter((reason) => !isProblem(reason));
+  const shown = reasons.filter(({ health, object }) => health !== 'none' || object.kind === 'PersistentVolumeClaim');
+  const problems = shown.filter(isProblem);
+  const others = shown.filter((reason) => !isProblem(reason));
   return {
     type: 'reasons',
     reasons: [...problems, ...others].slice(0, graphReasonsMax).map((reason) => toGraphReason(reason, options)),
@@ -33,7 +35,7 @@ export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonO
   };
 }
 
-function toGraphReason(reason: Fault, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
+function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
   const { id, health, object, alike = [], sentence, more, short, proof, fixes, cause, isRefused } = reason;
   const place = placeOf(reason);
   const lesson = lessons.get(id);

@@ -10,6 +10,8 @@ export interface Riddle {
   readonly names: readonly string[];
   /** The id of the lesson, if the mistake may be in one of its files. */
   readonly filesOf?: string;
+  /** The lesson has not asked for the mistake yet: a later step does. */
+  readonly isForLater?: true;
 }
 
 /**
@@ -22,7 +24,8 @@ export function riddleOf(
   { leavesRiddle }: Pick<LessonStep, 'leavesRiddle'>,
 ): Riddle | undefined {
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
-  if (!leavesRiddle && (!asksForCause || isDone || hints.length > 0)) return undefined;
+  const isPosed = asksForCause && !isDone && hints.length === 0;
+  if (!leavesRiddle && !isPosed) return undefined;
   const named = (isNamespace: boolean) =>
     resources.flatMap(({ resource, name }) =>
       name !== undefined && (resource === 'namespaces') === isNamespace ? [name] : [],
@@ -31,6 +34,7 @@ export function riddleOf(
     namespaces: [...(namespace === 'default' ? [] : [namespace]), ...named(true)],
     names: named(false),
     ...(type === 'repair' ? { filesOf: id } : {}),
+    ...(isPosed ? {} : { isForLater: true }),
   };
 }
 
@@ -41,13 +45,19 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
     riddle.namespaces.includes(object.namespace ?? 'default') ||
     ((object.namespace ?? 'default') === 'default' &&
       [object.name, writtenAs.name].some((name) => riddle.names.includes(name)));
+  if (isAsked && reason.id === 'claim-waits') {
+    const { more: _, ...rest } = reason;
+    return { ...rest, short: message('no volume yet') };
+  }
   if (!isAsked || reason.id === 'trust' || reason.health === 'none') return reason;
   const { proof: _, ...rest } = reason;
   return {
     ...rest,
     id: 'riddle',
     sentence: message('Something is wrong here.'),
-    more: message('The lesson asks you to find out what. It has hints.'),
+    more: riddle.isForLater
+      ? message('That is part of the lesson, which comes to it soon. Just go on.')
+      : message('The lesson asks you to find out what. It has hints.'),
     short: message('something is wrong'),
     // Of a manifest that was refused, the learner can still open the file or forget it.
     fixes: fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),

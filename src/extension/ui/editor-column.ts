@@ -1,11 +1,16 @@
 import * as vscode from 'vscode';
 
-/** Finds a column for a text that does not hide a panel: the first group without a panel, or else a new one. */
+/**
+ * Finds a column for a text: the first group without a panel, or a second one. A third would be too narrow, so then the
+ * text covers a panel: the graph only if the other one is a lesson.
+ */
 export function editorColumn(): vscode.ViewColumn {
   const { activeTabGroup, all } = vscode.window.tabGroups;
-  const showsPanel = (group: vscode.TabGroup) => group.activeTab?.input instanceof vscode.TabInputWebview;
   if (!showsPanel(activeTabGroup)) return vscode.ViewColumn.Active;
-  return all.find((group) => !showsPanel(group))?.viewColumn ?? vscode.ViewColumn.Beside;
+  if (all.length === 1) return vscode.ViewColumn.Beside;
+  const free = all.filter((group) => !showsPanel(group, 'drydock.lesson'));
+  const best = free.find((group) => !showsPanel(group)) ?? free.find((group) => !showsPanel(group, 'drydock.graph'));
+  return (best ?? free[0] ?? activeTabGroup).viewColumn;
 }
 
 /** Finds a column for a lesson: beside the graph if that is in sight, and otherwise beside the user's editor. */
@@ -25,9 +30,9 @@ export function dashboardColumn(): vscode.ViewColumn {
   return graphColumn() ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
 }
 
-function graphColumn(): vscode.ViewColumn | undefined {
-  return vscode.window.tabGroups.all.find(
-    ({ activeTab }) =>
-      activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith('drydock.graph'),
-  )?.viewColumn;
-}
+const graphColumn = (): vscode.ViewColumn | undefined =>
+  vscode.window.tabGroups.all.find((group) => showsPanel(group, 'drydock.graph'))?.viewColumn;
+
+/** Without a viewType, any panel counts. VS Code puts a prefix before it. */
+const showsPanel = ({ activeTab }: vscode.TabGroup, viewType = ''): boolean =>
+  activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith(viewType);

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { hasReason, type KubernetesObject, type ObjectRef, trackedBy } from '../../api/index.ts';
+import { hasReason, type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../api/index.ts';
 import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../../health/index.ts';
 import type { LineEdit } from '../../language/index.ts';
 import { realClock } from '../../world/real/index.ts';
@@ -47,6 +47,9 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       return forRefused(session, tools, fix.object, fix.what);
     case 'repair':
       return repairMembers(session.client, fix.member);
+    case 'endFaults':
+      for (const name of fix.names) await unlessGone(session.client.resource(resourceRefs.Fault).delete({ name }));
+      return;
     case 'application':
       return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
     case 'trust':

@@ -1,4 +1,5 @@
 import {
+  claimNamesOf,
   formatLabels,
   formatLabelSelector,
   isLabProvisioner,
@@ -20,6 +21,8 @@ import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
 
 /** So long a claim may wait for its volume. */
 export const claimQuietMs = 10_000;
+/** Most claims get their pod or their volume sooner, so they are never told of. */
+const unusedQuietMs = 2_000;
 /** So many volumes are compared with a claim. */
 const volumesMax = 200;
 
@@ -42,6 +45,30 @@ export function claimReason(claim: PersistentVolumeClaim, view: HealthView): Rea
     sentence: message('The claim {0} has no volume.', object.name),
     short: message('no volume'),
     fixes: [...(fix === undefined ? [] : [fix]), openManifest(object)],
+  };
+}
+
+/** A Pending claim that no pod uses, and that has no problem so far. This only informs. */
+export function unusedClaimReason(claim: PersistentVolumeClaim, view: HealthView): Reason | undefined {
+  if (claim.status?.phase !== 'Pending' || !isOlderThan(claim, unusedQuietMs, view)) return undefined;
+  const object = refOf(claim, 'PersistentVolumeClaim');
+  const pods = view.list('Pod', object.namespace);
+  if (pods === undefined || view.list('StorageClass') === undefined) return undefined;
+  for (const pod of pods) if (claimNamesOf(pod).includes(object.name)) return undefined;
+  const about = {
+    health: 'none',
+    object,
+    sentence: message('The claim {0} has no volume yet.', object.name),
+    fixes: [openManifest(object)],
+  } as const;
+  const kind = view.get('StorageClass', undefined, storageClassOf(claim));
+  if (whyUnbound(claim, view) !== undefined || !waitsForConsumer(kind))
+    return { ...about, id: 'claim-new', short: message('no volume yet') };
+  return {
+    ...about,
+    id: 'claim-waits',
+    more: message('That is normal: it gets one as soon as a pod uses it.'),
+    short: message('waits for a first pod'),
   };
 }
 

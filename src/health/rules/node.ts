@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../../api/index.ts';
 import { openDescription } from '../fixes.ts';
 import { message } from '../message.ts';
+import { nodeRepairs } from '../node-repairs.ts';
 import { kubernetesSays } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
@@ -26,6 +27,7 @@ export function nodeReason(node: Node, view: HealthView): Reason | undefined {
       sentence: message('There is no contact with {0}.', object.name),
       more: message('Its pods are replaced on other nodes after 5 minutes.'),
       short: message('no contact'),
+      fixes: [...nodeRepairs(object.name, ['NodeStopped', 'NetworkCut', 'ComponentStopped'], view), ...about.fixes],
     };
   if (!isOlderThan(node, startMs, view)) return undefined;
   return {

@@ -75,7 +75,9 @@ function askForLess(pod: Pod, name: 'cpu' | 'memory', less: string | undefined, 
   // A limit may not be below a request, so it stays only if it is another number.
   const sides = limits?.[name] === requests?.[name] ? ['requests', 'limits'] : ['requests'];
   const changes = sides.map((side) => ({ path: [...path, side, name], value: less }));
-  const title = message('Ask for {0}', name === 'memory' ? less : less === '1' ? '1 CPU' : `${less} CPUs`);
+  const ofCpu = less === '1' ? message('Ask for 1 CPU') : message('Ask for {0} CPUs', less);
+  const title =
+    name === 'memory' ? message('Ask for {0}', less) : less.endsWith('m') ? message('Ask for {0} of CPU', less) : ofCpu;
   return [{ kind: 'change', title, object: source.ref, changes }];
 }
 

@@ -1,6 +1,7 @@
 import type { Node, Pod } from '../../api/index.ts';
 import { openDescription, openSource } from '../fixes.ts';
 import { message } from '../message.ts';
+import { nodeRepairs } from '../node-repairs.ts';
 import { sourceOf } from '../pod-source.ts';
 import { kubernetesSays, nodeSays } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
@@ -8,7 +9,7 @@ import { pressureOf } from '../state.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 
 /** A node that is short of something. */
-export function pressureReason(node: Node): Reason | undefined {
+export function pressureReason(node: Node, view: HealthView): Reason | undefined {
   const pressure = pressureOf(node);
   if (pressure === undefined) return undefined;
   const object = refOf(node, 'Node');
@@ -17,7 +18,7 @@ export function pressureReason(node: Node): Reason | undefined {
     object,
     more: message('It evicts pods until there is enough, and keeps new pods away for 5 more minutes.'),
     proof: kubernetesSays(`${pressure.type}: ${pressure.message ?? ''}`),
-    fixes: [openDescription(object)],
+    fixes: [...nodeRepairs(object.name, [pressure.type], view), openDescription(object)],
   } as const;
   switch (pressure.type) {
     case 'MemoryPressure':

@@ -70,6 +70,12 @@ it('says what can be broken about a node, and offers to repair what is broken', 
   expect(await labelsOf()).toEqual(all);
 });
 
+it('has only translated words in its menu, also for a fault that is active', async () => {
+  await pick('Pull the plug of node-2');
+  const choices = await breakChoices(client, { apiVersion: 'v1', kind: 'Node', name: 'node-2' }, () => '번역');
+  expect(new Set(choices.flatMap(({ label, detail }) => [label, detail]))).toEqual(new Set(['번역']));
+});
+
 it('tells lost packets from a slow wire, and a full disk from a lack of processes', async () => {
   await pick('Lose packets between node-2 and node-1');
   await pick('Fill the disk of node-2');

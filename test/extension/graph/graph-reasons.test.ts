@@ -114,3 +114,8 @@ it('what only informs is no problem of the graph', () => {
   const shown = toGraphReasons([reason('policy-drops', 'guard', { health: 'none' })], options);
   expect(shown).toMatchObject({ reasons: [], problemCount: 0 });
 });
+
+it('a claim that waits for its first pod is shown, but not counted', () => {
+  const waits = reason('claim-waits', 'data', { health: 'none', object: ref('PersistentVolumeClaim', 'data') });
+  expect(toGraphReasons([waits], options)).toMatchObject({ reasons: [{ id: 'claim-waits' }], problemCount: 0 });
+});

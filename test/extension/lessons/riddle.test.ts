@@ -39,6 +39,11 @@ describe('while a lesson asks the learner to find a mistake', () => {
     expect(givesAnswer(undefined, file, 'selects-nothing')).toBe(false);
   });
 
+  it('a claim does not say what it waits for, and stays no problem', () => {
+    const { health, more, short } = withoutAnswer({ ...reason, id: 'claim-waits', health: 'none' }, riddle);
+    expect([health, more, short]).toEqual(['none', undefined, message('no volume yet')]);
+  });
+
   it('objects elsewhere tell all', () => {
     const other = { ...reason, object: { ...service, namespace: 'default' } };
     expect(withoutAnswer(other, riddle)).toBe(other);
@@ -53,11 +58,13 @@ describe('while a lesson asks the learner to find a mistake', () => {
     expect(['typo', 'web'].map(idOf)).toEqual(['riddle', 'service-label']);
   });
 
-  it('the step that causes the mistake does not give it away, not even when it is done', () =>
-    expect(riddleOf(shop, { ...step, type: 'do', isDone: true, hints: ['Wait.'] }, { leavesRiddle: true })).toEqual({
-      namespaces: ['quiet-shop'],
-      names: [],
-    }));
+  it.each([false, true])('the step that causes the mistake neither tells it nor asks for it (done: %s)', (isDone) => {
+    const left = riddleOf(shop, { ...step, type: 'do', isDone, hints: ['Wait.'] }, { leavesRiddle: true });
+    expect(left && withoutAnswer(reason, left)).toEqual({
+      ...withoutAnswer(reason, riddle),
+      more: message('That is part of the lesson, which comes to it soon. Just go on.'),
+    });
+  });
 
   it('a hint, the solution and other steps tell all', () =>
     expect([

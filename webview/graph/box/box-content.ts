@@ -55,12 +55,12 @@ function ofReason(reason: GraphReason, { post }: Scene): BoxContent {
   }));
   const learn = lesson && { text: lesson.title, run: () => post({ type: 'learn', lesson: lesson.id }) };
   return {
-    tone: reason.health,
+    tone: reason.health === 'none' ? 'calm' : reason.health,
     bold: reason.sentence,
     text: reason.more ?? '',
     proofs: proof === undefined ? [] : [proof],
     buttons: buttons.slice(0, 2),
-    hasMain: true,
+    hasMain: reason.health !== 'none',
     links: [...buttons.slice(2), learn ?? (reason.isRefused === true ? undefined : describe(object, post))].filter(
       (link) => link !== undefined,
     ),

@@ -37,9 +37,9 @@ export class OpenBoxes {
 
   /**
    * Follows the cluster: closes boxes whose pod or reason is gone, and opens the first problem if mayOpen is true.
-   * troubles: those of the rows that are shown.
+   * troubles: those of the rows that are shown. ownRows: the rows that were made for a reason.
    */
-  follow(census: Census, troubles: readonly Trouble[], mayOpen: boolean): void {
+  follow(census: Census, troubles: readonly Trouble[], ownRows: readonly App[], mayOpen: boolean): void {
     if (this.abouts.size === 0 && this.closed.size === 0 && troubles.length === 0) return;
     const byApp = new Map<string, Trouble[]>();
     for (const trouble of troubles) {
@@ -52,6 +52,7 @@ export class OpenBoxes {
       const own = byApp.get(id);
       const isThere =
         own?.some((trouble) => trouble.about === about) === true ||
+        ownRows.some((row) => row.id === about) ||
         (about === '' ? apps.has(id) : census.podOf(about) !== undefined);
       if (isThere && (own !== undefined || !this.opened.has(id))) continue;
       // A controller replaces a broken pod by another one, which then breaks too.

@@ -51,31 +51,18 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
   });
 }
 
-/**
- * For how long nobody has heard from a node, in the cluster's time. undefined for a node that is heard of, or if nobody
- * knows since when.
- */
-export function silentMs(node: string, census: Census): number | undefined {
-  if (!census.isSilent(node)) return undefined;
-  const fault = census.faults.find(({ type, node: broken }) => type === 'NodeStopped' && broken === node);
-  // The fault comes first: a node's status can be minutes older than its last sign of life, so the count would jump.
-  const heardAt = fault?.createdAt ?? census.nodes.find(({ name }) => name === node)?.heardAt ?? '';
-  const ms = census.timeMs(Date.now()) - Date.parse(heardAt);
-  return ms >= 0 ? ms : undefined;
-}
-
 /** What is wrong with a node, the worst first. */
 function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean): string {
-  const silent = silentMs(name, census);
+  const silent = census.silentMs(name, Date.now());
   if (isSilent) return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
   return state === 'notReady' ? translate('not ready') : '';
 }
 
-/** `3 pods`, or `3 pods +6 system` where the list of all pods shows 9. */
+/** `3 pods`, or `3 pods +6 for Kubernetes` where the list of all pods shows 9. */
 export const countsText = ({ pods, system }: Head): string =>
-  system === 0 ? podsText(pods) : `${podsText(pods)} ${translate('+{0} system', system)}`;
+  system === 0 ? podsText(pods) : `${podsText(pods)} ${translate('+{0} for Kubernetes', system)}`;
 
 export const cpuText = ({ cpu }: Head): string => `CPU ${Math.round(cpu * 100)}%`;
 export const memoryText = ({ memory }: Head): string => `${translate('Memory')} ${Math.round(memory * 100)}%`;

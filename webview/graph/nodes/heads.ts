@@ -3,6 +3,7 @@ import { button, type Child, element, setPixels, svg } from '../../shared/dom.ts
 import { translate } from '../../shared/translate.ts';
 import { bolt, opensChoices } from '../break-menu.ts';
 import type { Scene } from '../scene.ts';
+import { podsText } from '../state-words.ts';
 import { drawBars } from './head-bars.ts';
 import {
   type CountOn,
@@ -14,7 +15,6 @@ import {
   type Head,
   headText,
   memoryText,
-  silentMs,
 } from './head-facts.ts';
 
 /** Below this width, a head has only a short name and a number. */
@@ -23,6 +23,9 @@ const smallMax = 108;
 const crossMax = 58;
 /** From this width on, `Break…` is a word and not a bolt. */
 const wordMin = 200;
+/** From this width on, the hidden pods are counted too. The load needs `loadWidth` more. */
+const systemMin = 160;
+const loadWidth = 80;
 /** From this share on, a narrow head says how full its node is, in place of the number of pods. */
 const fullMin = 0.5;
 
@@ -45,11 +48,11 @@ export function createHeads(corner: HTMLElement): Heads {
   return {
     root,
     spot: (column) => spots[column],
-    openMenu: (column) => spots[column]?.querySelector('button')?.click(),
+    openMenu: (column) => spots[column]?.querySelector<HTMLElement>('.break')?.click(),
     update(scene, podsOf, systemOf) {
       const { grid, level } = scene.plan;
       const loads = scene.census.nodes.map(({ name }) => {
-        const silent = silentMs(name, scene.census);
+        const silent = scene.census.silentMs(name, Date.now());
         const seconds = silent === undefined ? '' : Math.round(silent / 1000);
         const { cpuMilli, memoryBytes } = scene.census.load(name);
         return `${podsOf(name)} ${systemOf(name)} ${cpuMilli} ${memoryBytes} ${seconds}`;
@@ -77,10 +80,12 @@ function stateText(head: Head): string {
   if (node?.isCordoned) return translate('takes no new pods');
   if (width < smallMax) return String(pods);
   if (node === undefined) return translate('no node yet');
-  if (!hasLoad(head)) return countsText(head);
+  const counts = width < systemMin ? podsText(pods) : countsText(head);
+  if (!hasLoad(head)) return counts;
   const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
-  if (width < wordMin && fullness(head) >= fullMin) return scarcer;
-  return width < wordMin && head.system > 0 ? countsText(head) : `${countsText(head)} · ${scarcer}`;
+  const isNarrow = width < (head.system > 0 ? systemMin + loadWidth : wordMin);
+  if (isNarrow && fullness(head) >= fullMin) return scarcer;
+  return isNarrow && head.system > 0 ? counts : `${counts} · ${scarcer}`;
 }
 
 /** The element of a head that the keyboard and screen readers use. */
@@ -102,9 +107,10 @@ function nodeHead(head: Head, scene: Scene): HTMLElement {
   const { node, trouble } = head;
   const { width } = head.column;
   const isSmall = width < smallMax;
+  const note = head.system > 0 ? `\n${translate('Pods that Kubernetes itself needs are not drawn.')}` : '';
   const line = element(
     'div',
-    { class: trouble !== '' ? 'state bad' : 'state', title: headText(head) },
+    { class: trouble !== '' ? 'state bad' : 'state', title: headText(head) + note },
     stateText(head),
   );
   const name = element(

@@ -1,4 +1,5 @@
 import { cpuOf, type Level, type PlacedPod, type PodItem, type PodLook } from '../../../src/graph/index.ts';
+import type { GraphReason } from '../../../src/protocol/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
@@ -66,7 +67,7 @@ function ownClaimOf({ name, owner, uses }: PodItem): string | undefined {
 }
 
 /** A reason knows more than the pod's own state. */
-function lookWith(health: 'warning' | 'error', own: PodLook): PodLook {
+function lookWith(health: GraphReason['health'], own: PodLook): PodLook {
   if (own === 'lost' || own === 'ending' || own === 'deleted') return own;
   return health === 'error' ? 'broken' : own === 'starting' ? 'notReady' : own;
 }

@@ -123,7 +123,7 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
     ...app.workloads.flatMap((workload) => numberOf(workload, marks)),
     element(
       'span',
-      { class: isShort ? 'k bad' : refused === undefined ? 'k' : 'k warn' },
+      { class: isShort || own?.health === 'error' ? 'k bad' : refused || own?.health === 'warning' ? 'k warn' : 'k' },
       words.filter((word) => word !== '').join(' · '),
     ),
   ];
