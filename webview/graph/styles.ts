@@ -183,6 +183,7 @@ code { padding: 0; background: none; font-family: var(--vscode-editor-font-famil
 mark { color: var(--red); background: none; font-weight: 700; text-decoration: underline; text-underline-offset: 3px; }
 .actions { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
 .actions .link { margin-left: 6px; font-size: 12px; }
+.actions .link:first-child { margin-left: 0; }
 .actions [aria-busy] { opacity: .75; cursor: progress; }
 .running { display: inline-block; width: 9px; height: 9px; margin-right: 7px; border: 1.5px solid currentColor; border-right-color: transparent; border-radius: 50%; translate: 0 1px; animation: turn 1s linear infinite; }
 @keyframes turn { to { rotate: 1turn; } }
