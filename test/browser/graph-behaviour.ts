@@ -207,12 +207,16 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
   const reasons = [{ id: 'node-silent', health: 'error', object, ...words } as const];
   await panel.post({ type: 'reasons', reasons, problemCount: 1 });
   const repair = page.locator('.box .primary', { hasText: 'Switch node-2 on again' });
+  const row = page.locator('.row.own [role=rowheader]');
+  await row.waitFor();
+  assert.equal(await repair.count(), 0, 'the box does not push the rows of the lesson away by itself');
   for (const way of [page.locator('.problems'), page.locator('.head').getByText('node-2', { exact: true })]) {
-    await repair.waitFor();
-    await page.locator('.row.own [role=rowheader]').click();
-    await repair.waitFor({ state: 'detached' });
     await way.click();
+    await repair.waitFor();
+    await row.click();
+    await repair.waitFor({ state: 'detached' });
   }
+  await row.click();
   await repair.click();
   assert.deepEqual((await panel.sent()).at(-1), { type: 'fix', reason: 'node-silent', object, fix: 0 });
 

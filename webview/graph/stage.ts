@@ -222,7 +222,9 @@ export class Stage {
       boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
     });
     this.plan = plan;
-    const troubles = isNow ? reasons.troubles.filter(({ app }) => app !== undefined && this.isShown(app)) : [];
+    // Beside a lesson, a node's box opens only on a click: it would push the lesson's rows out of sight.
+    const mayOpen = (app: App) => this.isShown(app) && (app.kind !== 'Node' || lessonNamespace === undefined);
+    const troubles = isNow ? reasons.troubles.filter(({ app }) => app !== undefined && mayOpen(app)) : [];
     boxes.follow(census, troubles, reasons.ownRows, plan.level === 'card' || plan.level === 'chip');
     const { columns, left, textWidth, isWide } = plan.grid;
     const now = [census.version, columns.length, columns[0]?.width, left, textWidth, plan.level].join();
