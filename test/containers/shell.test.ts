@@ -60,6 +60,17 @@ const rows: readonly Row[] = [
     stdout: '0\n1\n0\n',
   },
   { script: '[[ a =~ (a) || b =~ (b) ]]; echo ${BASH_REMATCH[1]}', stdout: 'a\n' },
+  {
+    script: 'rm -rf ""; rm ""; cd /tmp; mkdir kept; cd kept; touch a; rm -rf . ../kept/..; ls',
+    stdout: 'a\n',
+    stderr: `rm: can't remove '': No such file or directory\n${"rm: can't remove '.' or '..'\n".repeat(2)}`,
+  },
+  {
+    script: `mkdir /tmp/asks; cd /tmp/asks; exec 2> /dev/null; echo a > a; echo b > b
+      cp -n a b; cp -i a b; mv -i a b; mv a b/; mv a c/; rm -i a; cat a b; echo y | rm -i a; ls`,
+    stdin: 'n\n',
+    stdout: 'a\nb\nb\n',
+  },
   { script: 'read a; cat', stdin: 'first\nsecond\nthird\n', stdout: 'second\nthird\n' },
   {
     script: 'ls /nope 2>&1 >/dev/null; echo $?; ls /nope 2>/dev/null || echo failed',

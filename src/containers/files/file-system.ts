@@ -196,13 +196,17 @@ export class FileSystem {
     const source = walkTo(this, from, false);
     const last = lastStep(source);
     if (last.isMountPoint || source.length === 1) throw new FileError('EBUSY');
-    if (`${this.get(folderName(to)).path}/`.startsWith(`${last.path}/`)) throw new FileError('EINVAL');
+    // A volume may be mounted twice, so two paths can be one place.
+    const isAt = (step: Step | undefined, other: Step | undefined) =>
+      step?.path === other?.path || (step?.node === other?.node && step?.volume === other?.volume && isOwn(step));
+    const goal = walkTo(this, folderName(to), true);
+    if (goal.some((step) => isAt(step, last))) throw new FileError('EINVAL');
     checkRemoval(this.user, source);
     if (last.readOnly) throw new FileError('EROFS');
     const target = walk(this, to, false);
     if (target !== undefined) {
       const old = lastStep(target);
-      if (old.node === last.node && old.path === last.path) return;
+      if (old.name === last.name && isAt(target.at(-2), source.at(-2))) return;
       if (old.volume !== last.volume) throw new FileError('EXDEV');
       if (old.node.kind === 'folder' && last.node.kind !== 'folder') throw new FileError('EISDIR');
       if (old.node.kind !== 'folder' && last.node.kind === 'folder') throw new FileError('ENOTDIR');
@@ -259,6 +263,7 @@ export class FileSystem {
 
   /** Creates a node at a path that is not in use. Its folder must exist. A node that is moved is counted already. */
   private create(path: string, make: (volume: Volume, folder: FolderNode) => FileSystemNode, isMoved = false): Step[] {
+    if (path === '') throw new FileError('ENOENT');
     const trimmed = withoutEndSlashes(path);
     const slash = trimmed.lastIndexOf('/');
     const name = trimmed.slice(slash + 1);
@@ -284,6 +289,9 @@ export class FileSystem {
     return [...steps, { ...parent, node, name, path: joinPath(parent.path, name), isMountPoint: false }];
   }
 }
+
+/** False for a folder of an image, which may be at several places. */
+const isOwn = (step: Step | undefined) => step?.node.kind === 'folder' && step.node.owner === step.volume;
 
 /** Removes a name from the folder that the last step comes from. Returns that folder. */
 function takeFromFolder(steps: readonly Step[], { name, volume }: Step): FolderNode {

@@ -32,6 +32,7 @@ export interface Step {
 
 /** All steps from the root to a path, through mounts and links. Undefined if a part is missing. Throws FileError. */
 export function walk(files: FileSystem, path: string, follow: boolean): Step[] | undefined {
+  if (path === '') return undefined; // not the root: it may come from `rm -rf "$UNSET"`
   if (path.length > pathLengthMax) throw new FileError('ENAMETOOLONG');
   let steps = [rootStep(files, '', '/')];
   const todo = path.split('/').reverse();

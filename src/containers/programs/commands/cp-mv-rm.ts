@@ -2,24 +2,31 @@ import { FileError, fileBytes } from '../../files/inodes.ts';
 import { baseName, joinPath } from '../../files/path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { forEachOperand } from '../file-operands.ts';
+import { linesOf } from '../input.ts';
 import { writeInParts } from '../long-bytes.ts';
 import { cannot, hasBusybox } from '../error-messages.ts';
 import { printText } from '../output.ts';
-import { type Options, UsageError, optionsOf } from '../parse-options.ts';
+import { type Options, UsageError, optionsOf, programName } from '../parse-options.ts';
 import { doWork } from '../cpu-and-memory.ts';
 
+const longNames = { recursive: 'r', force: 'f', interactive: 'i', 'no-clobber': 'n' };
+
+/** Resolves with true if the user agrees, or is not asked. */
+type Ask = (question: string) => Promise<boolean>;
+
 export const cp: Program = (process) => {
-  const options = optionsOf(process, 'rRafpdivnLPHuT', { recursive: 'r', archive: 'a', force: 'f' });
+  const options = optionsOf(process, 'rRafpdivnLPHuT', { ...longNames, archive: 'a' });
   const { sources, target } = sourcesAndTarget(process, options);
   const { files } = process.system;
+  const mayWrite = overwriting(process, options.has('n'), asking(process, options.has('i')));
   const copy = async (source: string) => {
     const { node, path } = files.get(process.path(source), !options.has('d', 'a', 'P'));
     if (node.kind === 'folder' && !options.has('r', 'R', 'a'))
       return process.complain(`cp: ${hasBusybox(process) ? '' : '-r not specified; '}omitting directory '${source}'`);
-    const to = targetFor(process, source, target);
+    const to = targetFor(process, options, source, target);
     if (files.find(to)?.node === node && node.kind === 'file')
       return process.complain(`cp: '${source}' and '${target}' are the same file`);
-    await copyTree(process, path, to, options.has('p', 'a'));
+    await copyTree(process, path, to, options.has('p', 'a'), mayWrite);
     if (options.has('v')) await printText(process, `'${source}' -> '${to}'\n`);
     return 0;
   };
@@ -27,17 +34,20 @@ export const cp: Program = (process) => {
 };
 
 export const mv: Program = async (process) => {
-  const options = optionsOf(process, 'finvT');
+  const options = optionsOf(process, 'finvT', longNames);
   const { sources, target } = sourcesAndTarget(process, options);
+  const mayWrite = overwriting(process, options.has('n'), asking(process, options.has('i') && !options.has('f')));
   const move = async (source: string) => {
     const { files } = process.system;
     const from = process.path(source);
-    const to = targetFor(process, source, target);
-    if (options.has('n') && files.find(to) !== undefined) return;
+    const to = targetFor(process, options, source, target);
+    if (!(await mayWrite(to))) return;
     try {
       files.rename(from, to);
     } catch (error) {
       if (!(error instanceof FileError) || error.code !== 'EXDEV') throw error;
+      const there = files.find(to, false)?.node;
+      if (there?.kind === 'folder' && there.entries.size > 0) throw new FileError('ENOTEMPTY');
       await copyTree(process, from, to, true);
       await removeTree(process, from);
     }
@@ -48,19 +58,28 @@ export const mv: Program = async (process) => {
 };
 
 export const rm: Program = async (process) => {
-  const options = optionsOf(process, 'rRfidv', { recursive: 'r', force: 'f' });
+  const options = optionsOf(process, 'rRfidv', longNames);
+  const ask = asking(process, options.has('i') && !options.has('f'));
   if (options.operands.length === 0) return options.has('f') ? 0 : process.complain('rm: missing operand');
   const isRecursive = options.has('r', 'R');
   let status = 0;
   for (const path of options.operands) {
     const absolute = process.path(path);
     try {
-      const { node } = process.system.files.get(absolute, false);
+      const { node, path: found } = process.system.files.get(absolute, false);
       if (node.kind === 'folder' && !isRecursive)
         status = await process.complain(
           hasBusybox(process) ? `rm: '${path}' is a directory` : `rm: cannot remove '${path}': Is a directory`,
         );
-      else await removeTree(process, absolute);
+      else if (/^\.\.?$/.test(baseName(path)))
+        status = await process.complain(
+          hasBusybox(process)
+            ? "rm: can't remove '.' or '..'"
+            : `rm: refusing to remove '.' or '..' directory: skipping '${path}'`,
+        );
+      else if (found === '/' && !hasBusybox(process))
+        status = await process.complain("rm: it is dangerous to operate recursively on '/'");
+      else await removeTree(process, absolute, ask, path);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       if (options.has('f') && error.code === 'ENOENT') continue;
@@ -81,35 +100,67 @@ function sourcesAndTarget(process: Process, { operands }: Options) {
 }
 
 /** The path to which cp and mv copy a source. If the target is a folder, this is a path inside it. */
-function targetFor(process: Process, source: string, target: string): string {
+function targetFor(process: Process, options: Options, source: string, target: string): string {
+  const isFolder = (path: string) => process.system.files.find(process.path(path))?.node.kind === 'folder';
   const absolute = process.path(target);
-  return process.system.files.find(absolute)?.node.kind === 'folder' ? joinPath(absolute, baseName(source)) : absolute;
+  if (isFolder(target)) return options.has('T') ? absolute : joinPath(absolute, baseName(source));
+  if (!target.endsWith('/') || isFolder(source)) return absolute;
+  process.system.files.get(process.path(source), false); // a missing source is reported first
+  throw new FileError('ENOTDIR');
+}
+
+/** The questions of -i. Undefined without it. */
+function asking(process: Process, isWanted: boolean): Ask | undefined {
+  if (!isWanted) return undefined;
+  const answers = linesOf(process, '-');
+  return async (question) => {
+    await process.write(2, `${programName(process)}: ${question}? `);
+    return /^\s*y/i.test((await answers.next()).value ?? '');
+  };
+}
+
+/** Tells whether cp or mv may write to a path. */
+function overwriting({ system }: Process, isNever: boolean, ask: Ask | undefined) {
+  return async (path: string) =>
+    system.files.find(path, false) === undefined || (!isNever && (ask?.(`overwrite '${path}'`) ?? true));
 }
 
 /** Copies a file, a link, or a folder with its content. */
-async function copyTree(process: Process, from: string, to: string, keepsTimes: boolean): Promise<void> {
+async function copyTree(
+  process: Process,
+  from: string,
+  to: string,
+  keepsTimes: boolean,
+  mayWrite?: (path: string) => Promise<boolean>,
+): Promise<void> {
   const { files } = process.system;
   const pause = process.step();
   if (pause !== undefined) await pause;
   const { node, path } = files.get(from, false);
+  if (node.kind !== 'folder' && mayWrite !== undefined && !(await mayWrite(to))) return;
   if (node.kind === 'link') {
     if (files.find(to, false) !== undefined) files.remove(to);
     files.makeLink(node.target, to);
   } else if (node.kind === 'folder') {
     if (`${to}/`.startsWith(`${path}/`)) throw new FileError('EINVAL');
     if (files.find(to) === undefined) files.makeFolder(to, node.mode & 0o7777 & ~0o1000);
-    for (const name of files.list(path)) await copyTree(process, joinPath(path, name), joinPath(to, name), keepsTimes);
+    for (const name of files.list(path))
+      await copyTree(process, joinPath(path, name), joinPath(to, name), keepsTimes, mayWrite);
   } else if (node.kind === 'file') {
     await doWork(process, writeInParts(process, to, fileBytes(node), node.mode));
     if (keepsTimes) files.setModified(to, node.modifiedAtMs);
   } else files.writeFile(to, new Uint8Array(0));
 }
 
-async function removeTree(process: Process, path: string): Promise<void> {
+async function removeTree(process: Process, path: string, ask?: Ask, shown = path): Promise<void> {
   const { files } = process.system;
   const pause = process.step();
   if (pause !== undefined) await pause;
   const { node } = files.get(path, false);
-  if (node.kind === 'folder') for (const name of files.list(path)) await removeTree(process, joinPath(path, name));
+  if (node.kind === 'folder') {
+    if (ask !== undefined && !(await ask(`descend into directory '${shown}'`))) return;
+    for (const name of files.list(path)) await removeTree(process, joinPath(path, name), ask, joinPath(shown, name));
+  }
+  if (ask !== undefined && !(await ask(`remove ${node.kind === 'folder' ? 'directory ' : ''}'${shown}'`))) return;
   files.remove(path);
 }
