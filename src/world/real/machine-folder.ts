@@ -67,5 +67,6 @@ const factsOf = (stats: Stats): MachineFile => ({
   mode: stats.mode,
   sizeBytes: stats.size,
   modifiedAtMs: stats.mtimeMs,
-  version: stats.isDirectory() ? '' : `${stats.mtimeMs} ${stats.size}`,
+  // Files from one archive often have the same time and size, and may take each other's names.
+  version: stats.isDirectory() ? '' : `${stats.mtimeMs} ${stats.size} ${stats.ino}`,
 });

@@ -1,4 +1,14 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
@@ -106,6 +116,15 @@ it('removes no file that the container moves while a save looks at the folder', 
   disk.onPause = () => files.find('/d/a') && files.rename('/d/a', '/a');
   await save();
   expect(Object.values(outside())).toContain('d/a\n');
+});
+
+it('sees that the user has replaced a file by one of the same length and time', async () => {
+  const { root, save, inside } = await mount('a', 'b');
+  for (const name of ['a', 'b']) utimesSync(path.join(root, name), 1000, 1000);
+  await save();
+  renameSync(path.join(root, 'b'), path.join(root, 'a'));
+  await save();
+  expect(inside()).toEqual({ a: 'b\n' });
 });
 
 it('carries out new content that has the old length and time', async () => {

@@ -1,4 +1,13 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import path from 'node:path';
@@ -185,6 +194,31 @@ it('changes no file if the archive of docker cp is cut off or refused', async ()
   for (const each of refused) expect(await to(each)).toBe(400);
   await docker.send('DELETE /containers/whole?force=1');
   expect(names.map((name) => readFileSync(path.join(whole, name), 'utf8'))).toEqual(names);
+});
+
+it.each([
+  ['mv /in/a /out/b; rm -r /in/d', { 'out/b': 'a' }],
+  ['mv /in/a /out/link', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /out/link; printf new > /in/a', { 'in/a': 'new', 'in/a.1.drydock': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /twice/a; mv /in/d /twice/d/', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /all/in/a', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['rm -rf "$UNSET"; mv /in/a "$UNSET"', { 'in/a': 'a', 'in/d/s': 's' }],
+])('loses no file between mounted folders: %s', async (script, expected) => {
+  const all = mkdtempSync(path.join(lab.home, 'all'));
+  for (const name of ['in/d', 'out']) mkdirSync(path.join(all, name), { recursive: true });
+  for (const name of ['in/a', 'in/d/s']) writeFileSync(path.join(all, name), path.basename(name));
+  symlinkSync('nowhere', path.join(all, 'out/link')); // so nothing can be written there
+  const [from, to] = [path.join(all, 'in'), path.join(all, 'out')];
+  // This one shares the folder, and saves it once more at its end.
+  await docker.send('POST /containers/create?name=beside', shell('sleep 999', `${from}:/in`));
+  await docker.send('POST /containers/beside/start');
+  await docker.run(shell(script, `${from}:/in`, `${to}:/out`, `${from}:/twice`, `${all}:/all`));
+  await docker.send('DELETE /containers/beside?force=1');
+  const files = readdirSync(all, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => path.join(parentPath, name))
+    .map((file) => [path.relative(all, file).replaceAll(path.sep, '/'), readFileSync(file, 'utf8')]);
+  expect(Object.fromEntries(files)).toEqual(expected);
 });
 
 it('copies onto a file that is mounted alone', async () => {

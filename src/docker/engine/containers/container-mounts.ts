@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { type DisposableStore, messageOf } from '../../../base/index.ts';
 import { type FolderNode, type Mount, resolvePath, Volume } from '../../../containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -13,9 +13,10 @@ const mountsMax = 32;
 export type MountSpec = CreateRequest['HostConfig']['Mounts'][number];
 
 /** A mount of a running container. */
-export interface OpenMount extends Mount, KeptTree, Partial<Pick<BoundFolder, 'saveCopy'>> {
+export interface OpenMount extends Mount, KeptTree {
   readonly volume: Volume;
   readonly isBind: boolean;
+  readonly bound?: BoundFolder;
   readonly source: string;
 }
 
@@ -54,6 +55,13 @@ function parseBind(bind: string): MountSpec {
   };
 }
 
+/** Tells the user's folders of each other while a container runs, because it can move files between them. */
+export function introduceFolders(mounts: readonly OpenMount[], running: DisposableStore): void {
+  const folders = new Set(mounts.flatMap(({ bound, readOnly }) => (readOnly ? [] : (bound ?? []))));
+  for (const folder of folders)
+    for (const other of folders) if (other !== folder) running.add(folder.addNeighbour(other));
+}
+
 /** Opens a mount. An empty volume gets what the image has at its place. */
 export async function openMount(
   { around, volumes, containers }: Engine,
@@ -78,7 +86,8 @@ export async function openMount(
     try {
       const folder = await around.openFolder(spec.Source);
       const part = folder.onlyFile === undefined ? {} : { subPath: folder.onlyFile };
-      return { ...mount, ...part, ...(await bindFolder(folder, around.pause)) };
+      const bound = await bindFolder(folder, around.pause);
+      return { ...mount, ...part, volume: bound.volume, save: bound.save, bound };
     } catch (error) {
       return refuse(400, `error while mounting '${spec.Source}': ${messageOf(error)}`);
     }

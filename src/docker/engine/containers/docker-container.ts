@@ -25,7 +25,7 @@ import { refuse, refuseUntrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';
 import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
-import { type OpenMount, openMount } from './container-mounts.ts';
+import { introduceFolders, type OpenMount, openMount } from './container-mounts.ts';
 import type { ContainerRecord } from './container-record.ts';
 import { createTask } from './create-task.ts';
 import { checkHealth, type Health } from './health-check.ts';
@@ -110,6 +110,7 @@ export class DockerContainer {
       try {
         this.open = await this.openFiles();
         const { root, layer, mounts } = this.open;
+        introduceFolders(mounts, running);
         running.add(toDisposable(() => engine.bridges.leave(this.id)));
         this.joinNetworks();
         const ports = await publishPorts(engine, record, running);
@@ -183,7 +184,9 @@ export class DockerContainer {
       const copied = new Set<FileSystemNode>();
       const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()), copied);
       await layer.save();
-      for (const saved of await Promise.allSettled(mounts.map((mount) => mount.saveCopy?.(copied) ?? mount.save())))
+      for (const saved of await Promise.allSettled(
+        mounts.map((mount) => mount.bound?.saveCopy(copied) ?? mount.save()),
+      ))
         if (saved.status === 'rejected') throw saved.reason;
       return result;
     });

@@ -1,4 +1,4 @@
-import { createTurns, messageOf } from '../../../base/index.ts';
+import { createTurns, type Disposable, messageOf, toDisposable } from '../../../base/index.ts';
 import {
   createFileNode,
   createFolderNode,
@@ -19,6 +19,13 @@ export interface BoundFolder extends KeptTree {
    * They are then taken back, so that they don't fail every later save.
    */
   saveCopy(copied: ReadonlySet<FileSystemNode>): Promise<void>;
+  /** Like `save`, but keeps the files that may have been moved to a neighbour. */
+  saveWrites(): Promise<void>;
+  /**
+   * Names another folder that the same container may write to. A move to it is a copy and a removal. So a file leaves
+   * this folder only after the neighbour has been saved.
+   */
+  addNeighbour(neighbour: BoundFolder): Disposable;
 }
 
 /**
@@ -99,8 +106,20 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     // A file that was moved during a pause may be missing, and would be removed. Then look again without pauses.
     return removedNames === before ? entries : [...changesOf(volume.root)];
   };
-  const carry = (failures: Failures) =>
-    carryIn().finally(async () => carryOut({ folder, agreed, modes, versionOf }, await listInside(), failures));
+  const neighbours = new Set<{ readonly neighbour: BoundFolder }>();
+  /** The user's files that a tree no longer has. Empty without neighbours. */
+  const leaving = (tree: readonly TreeEntry[]) => {
+    if (neighbours.size === 0) return [];
+    const present = new Set(tree.map(({ node }) => node));
+    return Array.from(agreed.values(), ({ node }) => node).filter((node) => node.kind === 'file' && !present.has(node));
+  };
+  let held = new Set<FileSystemNode>();
+  const carry = (failures: Failures, released?: ReadonlySet<FileSystemNode>) =>
+    carryIn().finally(async () => {
+      const tree = await listInside();
+      held = new Set(leaving(tree).filter((node) => !released?.has(node)));
+      return carryOut({ folder, agreed, modes, versionOf, held }, tree, failures);
+    });
   /** Saves, and returns what could not be written. The container's own saves report the other errors. */
   const tryToCarry = async () => {
     const failures: Failures = new Map();
@@ -121,9 +140,27 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   };
   await carryIn();
   const inTurn = createTurns();
+  const save = async () => {
+    const left = neighbours.size === 0 ? [] : await inTurn(async () => leaving(await listInside()));
+    // Not in a turn: a neighbour may be waiting for this folder. Its own saves report its errors.
+    const others = left.length === 0 ? [] : [...neighbours];
+    const saves = await Promise.allSettled(others.map(({ neighbour }) => neighbour.saveWrites()));
+    const released = new Set(saves.every(({ status }) => status === 'fulfilled') ? left : []);
+    await inTurn(() => carry(new Map(), released));
+  };
   return {
     volume,
-    save: () => inTurn(() => carry(new Map())),
+    save,
+    saveWrites: () => inTurn(() => carry(new Map())),
+    addNeighbour(neighbour) {
+      const entry = { neighbour }; // two containers may name the same one
+      neighbours.add(entry);
+      return toDisposable(() => {
+        neighbours.delete(entry);
+        // Another container may go on with this folder. For it, these files come back.
+        for (const [path, { node }] of agreed) if (held.has(node)) agreed.delete(path);
+      });
+    },
     saveCopy: (copied) => inTurn(() => saveCopy(copied)),
   };
 }

@@ -18,6 +18,8 @@ export interface Binding {
   readonly modes: WeakMap<FileSystemNode, number>;
   /** Changes when a file of the container does. */
   versionOf(node: FileSystemNode): string;
+  /** Files that have left the container's folder, and may be on their way to another one. The machine keeps them. */
+  readonly held: ReadonlySet<FileSystemNode>;
 }
 
 /** The paths that a save could not write, each with its file. */
@@ -45,7 +47,9 @@ export async function carryOut(binding: Binding, tree: readonly TreeEntry[], fai
   // Only `docker cp` fails for such a link. The container's own saves go on.
   for (const [path, node] of hiding) failures.set(path, { node, error: new Error(`a link can't replace ${path}`) });
   if (failure !== undefined) throw failure.error; // nothing is removed: it may be the only copy of a file that was moved
-  for (const [path, { outside }] of gone()) if (agreed.delete(path)) await folder.remove(path, outside);
+  const kept = new Set([...gone()].flatMap(([path, { node }]) => (binding.held.has(node) ? stepsTo(path) : [])));
+  for (const [path, { outside }] of gone())
+    if (!kept.has(path) && agreed.delete(path)) await folder.remove(path, outside);
 }
 
 /** Writes what is `due`, and removes what is `gone` only if it is in the way. A moved file reaches its new place first. */
@@ -67,6 +71,7 @@ async function writeAll(
   /** If the container has moved this file, writes it at its new place or as a spare. Rejects if that fails. */
   const saveMoved = async (path: string) => {
     const node = agreed.get(path)?.node;
+    if (node !== undefined && binding.held.has(node)) return writeSpare(binding, path, node);
     const newPath = node?.kind === 'file' ? newPaths.get(node) : undefined;
     if (node === undefined || newPath === undefined || newPath === path) return;
     if (stepsTo(newPath).some((step) => waiting.has(step))) return writeSpare(binding, path, node); // as in a swap
