@@ -97,6 +97,12 @@ postgres
     );
   });
 
+  it('dumps large objects', async () => {
+    const script = `psql -qc 'create database blobs'; psql blobs -tAc "select lo_from_bytea(70000, 'abc')"
+      pg_dump blobs | grep lowrite`;
+    expect(await sh(script)).toBe("70000\nSELECT pg_catalog.lowrite(0, '\\x616263');\n");
+  });
+
   it('says why it fails', async () => {
     const { run } = await otherPod();
     const failure = (command: string) => run(`${command}; echo $?`);
@@ -117,6 +123,9 @@ postgres
     );
     expect(await failure(`${good} -f /dev/full`)).toBe(
       failed('could not write to output file: No space left on device'),
+    );
+    expect(await failure(`${good} --filter=-`)).toBe(
+      failed("the lab's pg_dump reads nothing but a password from standard input"),
     );
     expect(await failure(`${good} -Fd -f /tmp/d`)).toBe(
       failed("the lab's pg_dump has no directory format. Leave out -F for a plain dump"),

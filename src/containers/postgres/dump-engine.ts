@@ -69,7 +69,7 @@ function fail(text: string): never {
 async function main(): Promise<number> {
   const { args, variables, passwords, workingFolder } = JSON.parse(decodeText(nextAnswer())) as DumpStart;
   let exports: Calls = {};
-  let typed: number[] = [];
+  let typed: number[] | undefined;
   const dump: DumpModule = await createModule({
     thisProgram: 'pg_dump',
     noExitRuntime: false,
@@ -78,8 +78,8 @@ async function main(): Promise<number> {
     printErr: (text: string) => emit({ type: 'log', text: text.replace(/^Password: /, '') }),
     stdin() {
       // The password, a new line, and -1 for the end of the input.
-      if (typed.length === 0) typed = [...ask({ type: 'password' }), 10, -1];
-      const byte = typed.shift();
+      typed ??= [...ask({ type: 'password' }), 10, -1];
+      const byte = typed.shift() ?? fail("the lab's pg_dump reads nothing but a password from standard input");
       return byte === -1 ? null : byte;
     },
     instantiateWasm(imports: { env: Calls }, done: (instance: object, module: object) => void) {

@@ -73,7 +73,7 @@ export class SharedSession {
       const message = client.input.take();
       if (message === undefined) break;
       if (message.type === 'X') return false;
-      if (!'QPBDECSHdcf'.includes(message.type)) throw new Error('invalid frontend message type');
+      if (!'QFPBDECSHdcf'.includes(message.type)) throw new Error('invalid frontend message type');
       if (this.user !== client) await this.lendTo(client);
       await this.handle(client, message);
     }
@@ -114,7 +114,7 @@ export class SharedSession {
     const answers = await this.run(
       client,
       'QE'.includes(type) ? [bytes, noCopyData] : [bytes],
-      'QS'.includes(type) ? 'G' : 'GZ',
+      'QFS'.includes(type) ? 'G' : 'GZ',
     );
     if (type !== 'P' || !answers.includes('1')) return;
     client.statements.set(first, bytes);
