@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as tools from '@electric-sql/pglite-tools/pg_dump';
 import { decodeText, messageOf } from '../../base/index.ts';
-import { messagesOfParent, partBytes, writeToParent } from './child-pipes.ts';
+import { messagesOfParent, partBytes, reportExit, writeToParent } from './child-pipes.ts';
 import { type DumpEvent, type DumpStart, packEvent } from './engine-events.ts';
 
 /** The dump stays in memory until it is complete. So a slow reader, or psql in a pipe, never blocks the server. */
@@ -158,6 +158,7 @@ function catchOutput({ FS }: DumpModule): { readonly path: string } {
   return output;
 }
 
+reportExit();
 main().then(
   (code) => process.exit(code),
   (error) => fail(messageOf(error)),

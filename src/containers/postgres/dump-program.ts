@@ -78,6 +78,7 @@ class DumpRun {
       for (const message of queue.add(chunk)) {
         await process.step(message.body.length);
         const [event, bytes] = unpackEvent<DumpEvent>(message);
+        if (event.type === 'exit') return event.code;
         const problem = await this.handle(event, bytes).catch((error) => problemOf(event, error));
         if (problem !== undefined) return fail(process, problem);
       }

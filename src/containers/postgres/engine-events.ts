@@ -18,6 +18,7 @@ export type FileEvent =
   | { readonly type: 'rename'; readonly path: string; readonly to: string };
 
 export type EngineEvent =
+  | ExitEvent
   | FileEvent
   | { readonly type: 'start'; readonly first: FirstStart | undefined }
   | { readonly type: 'ready' | 'stop' }
@@ -25,6 +26,12 @@ export type EngineEvent =
   | { readonly type: 'connect'; readonly id: number; readonly needsPassword: boolean }
   /** isPaced: the next event waits until the client has room for more. */
   | { readonly type: 'data' | 'close'; readonly id: number; readonly isPaced?: boolean };
+
+/** A child's last event. The container does not wait for more, and kills it. */
+interface ExitEvent {
+  readonly type: 'exit';
+  readonly code: number;
+}
 
 /** `write` and `data` have bytes. */
 export type Emit = (event: EngineEvent, bytes?: Uint8Array) => void;
@@ -40,6 +47,7 @@ export interface DumpStart {
 
 /** What the child of `pg_dump` tells. `send` has bytes for the server, and `output` has bytes of the dump. */
 export type DumpEvent =
+  | ExitEvent
   | { readonly type: 'connect'; readonly host: string; readonly port: number }
   | { readonly type: 'send' | 'read' | 'password' | 'output' }
   /** The path `-` is standard output. */

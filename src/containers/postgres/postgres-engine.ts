@@ -6,7 +6,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { messageOf } from '../../base/index.ts';
 import { sqlText } from '../programs/postgres/postgres-client.ts';
 import { MessageQueue } from '../programs/postgres/postgres-messages.ts';
-import { messagesOfParent, partBytes, writeToParent } from './child-pipes.ts';
+import { messagesOfParent, partBytes, reportExit, writeToParent } from './child-pipes.ts';
 import { openBackend, sqlName } from './engine-backend.ts';
 import { type Emit, type FirstStart, packEvent, unpackEvent } from './engine-events.ts';
 import { type DataFiles, collectDataFile, emitDataFiles } from './engine-files.ts';
@@ -81,6 +81,7 @@ for (const flag of ['--liftoff-only', '--no-wasm-tier-up', '--no-wasm-dynamic-ti
 // PGlite asks for the flags of files in a way that the permission model refuses.
 Object.assign(process, { binding: () => constants });
 
+reportExit();
 main().then(
   () => process.exit(0),
   (error) => {

@@ -119,6 +119,10 @@ class PostgresRun {
       if (process.exitCode !== undefined) break;
       for (const message of queue.add(chunk)) {
         const [event, bytes] = unpackEvent(message);
+        if (event.type === 'exit') {
+          if (event.code === 0) this.log('LOG:  database system is shut down');
+          return event.code;
+        }
         // On a claim, a commit is on the machine's disk before its client hears of it.
         if (event.type === 'data' && volume.sync !== undefined) await files.sync([volume]);
         if (process.exitCode === undefined) this.handle(event, bytes);
@@ -128,7 +132,6 @@ class PostgresRun {
     }
     const { code = 137, isOutOfMemory } = await child.exited;
     if (isOutOfMemory) process.system.noteOutOfMemory(process);
-    if (code === 0) this.log('LOG:  database system is shut down');
     return code;
   }
 
