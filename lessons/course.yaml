@@ -115,7 +115,7 @@ explains:
     reasons: [config-missing, config-key]
   - lesson: volumes
     title: { en: Claims and volumes, ko: 클레임과 볼륨 }
-    reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, pending-claim, volume-released]
+    reasons: [claim-missing, claim-class, claim-provisioner, claim-no-volume, claim-waits, claim-unused, pending-claim, volume-released]
   - lesson: rollout
     title: { en: When an update gets stuck, ko: 업데이트가 멈췄을 때 }
     reasons: [rollout-stuck]

@@ -21,7 +21,7 @@ import { podReason } from './pod-reason.ts';
 import type { Reason } from './reason.ts';
 import { applicationReason } from './rules/application.ts';
 import { autoscalerReason } from './rules/autoscaler.ts';
-import { claimReason, unusedClaimReason } from './rules/claim.ts';
+import { claimReason, idleClaimReason, unusedClaimReason } from './rules/claim.ts';
 import { cronJobReason } from './rules/cron-job.ts';
 import { daemonSetReason } from './rules/daemon-set.ts';
 import { deletionReason } from './rules/deletion.ts';
@@ -66,7 +66,7 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
   if (kind === 'CronJob' && (object as CronJob).spec.suspend !== true) return true;
   if (kind === 'Service' || kind === 'Ingress' || kind === 'StatefulSet' || kind === 'HorizontalPodAutoscaler')
     return true;
-  if (kind === 'NetworkPolicy') return true;
+  if (kind === 'NetworkPolicy' || kind === 'PersistentVolumeClaim') return true;
   if (kind === 'DaemonSet' && !(object as DaemonSet).status?.desiredNumberScheduled) return true;
   const { health } = stateOf(object, kind);
   return health !== 'ok' && health !== 'none';
@@ -102,7 +102,9 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
       return volumeReason(object as PersistentVolume);
     case 'PersistentVolumeClaim':
       return (
-        claimReason(object as PersistentVolumeClaim, view) ?? unusedClaimReason(object as PersistentVolumeClaim, view)
+        claimReason(object as PersistentVolumeClaim, view) ??
+        unusedClaimReason(object as PersistentVolumeClaim, view) ??
+        idleClaimReason(object as PersistentVolumeClaim, view)
       );
     case 'Service':
       return serviceReason(object as Service, view);

@@ -368,6 +368,16 @@ describe('a pod without a node', () => {
       (Open manifest) manifest of Deployment"
     `);
   });
+  it('blames a taint only if the tainted node has room', async () => {
+    await clinic.close();
+    clinic = await openClinic(2);
+    await clinic.patch('Node', 'node-2', { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } });
+    await clinic.apply(deployment('big', 'image: nginx\nresources: {requests: {cpu: 64}}'));
+    await clinic.lab.advance(15_000);
+    expect(clinic.keeper.current.filter(({ object }) => object.kind === 'Pod').map(({ id }) => id)).toEqual([
+      'pending-cpu',
+    ]);
+  });
   it('because the node is cordoned', async () => {
     await clinic.patch('Node', 'node-1', { spec: { unschedulable: true } });
     expect(await told('pending-cordon', deployment('web', 'image: nginx'))).toMatchInlineSnapshot(`
@@ -684,6 +694,19 @@ describe('a node', () => {
       Kubernetes says: Kubelet stopped posting node status.
       (Describe) description of Node"
     `);
+  });
+  it('whose pods were evicted no longer promises that', async () => {
+    await clinic.close();
+    clinic = await openClinic(2); // if all nodes are lost, nothing is evicted
+    const soon = '{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 1}';
+    await clinic.apply(
+      pod('web', `nodeName: node-2\ntolerations: [${soon}]\ncontainers: [{name: main, image: nginx}]`),
+    );
+    await clinic.lab.cluster.stopNode('node-2');
+    await clinic.lab.advance(80_000);
+    expect(tell(await clinic.reason('node-silent')).split('\n')[1]).toBe(
+      'There is no contact with node-2. The cluster has stopped waiting, and has evicted its pods.',
+    );
   });
   it('that the user has broken offers to end the faults that silence it, and no others', async () => {
     const specs = {

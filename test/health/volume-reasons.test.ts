@@ -50,6 +50,41 @@ describe('a claim', () => {
     `);
     expect((await clinic.reason('claim-class')).health).toBe('warning');
   });
+  it('that has its volume is told of while no pod uses it', async () => {
+    await clinic.apply(`${claim()}\n---\n${pod('web')}`);
+    await clinic.lab.advance(10_000);
+    expect(clinic.keeper.current).toEqual([]);
+    await clinic.remove('Pod', 'default', 'web');
+    expect(tell(await clinic.reason('claim-unused'))).toMatchInlineSnapshot(`
+      "none PersistentVolumeClaim data (no pod uses it)
+      No pod uses the claim data. Its volume keeps the data for the next pod.
+      (Open manifest) manifest of PersistentVolumeClaim"
+    `);
+    await clinic.apply(pod('next'));
+    await clinic.lab.advance(10_000);
+    expect(clinic.keeper.current).toEqual([]);
+  });
+  it('of a StatefulSet is told of only after the set is gone, because its row lists it', async () => {
+    const set = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: db}}
+  template: {metadata: {labels: {app: db}}, spec: {containers: [{name: main, image: nginx}]}}
+  volumeClaimTemplates:
+    - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`;
+    const unused = () => clinic.keeper.current.flatMap(({ id, object }) => (id === 'claim-unused' ? object.name : []));
+    await clinic.apply(set);
+    for (const replicas of [2, 1]) {
+      await clinic.patch('StatefulSet', 'db', { spec: { replicas } });
+      await clinic.lab.advance(15_000);
+      expect(unused()).toEqual([]);
+    }
+    await clinic.remove('StatefulSet', 'default', 'db');
+    await clinic.lab.advance(10_000);
+    expect(unused()).toEqual(['data-db-0', 'data-db-1']);
+  });
   it('whose volume was deleted', async () => {
     await clinic.apply(`${volume('')}\n---\n${claim('storageClassName: ""')}`);
     await clinic.lab.advance(2_000);

@@ -1,5 +1,6 @@
 import {
   claimNamesOf,
+  controllerOf,
   formatLabels,
   formatLabelSelector,
   isLabProvisioner,
@@ -7,6 +8,7 @@ import {
   noProvisioner,
   type PersistentVolume,
   type PersistentVolumeClaim,
+  type StatefulSet,
   type StorageClass,
   storageClassOf,
   type VolumeMismatch,
@@ -71,6 +73,32 @@ export function unusedClaimReason(claim: PersistentVolumeClaim, view: HealthView
     short: message('waits for a first pod'),
   };
 }
+
+/** A claim that has its volume, and no pod. This only informs. */
+export function idleClaimReason(claim: PersistentVolumeClaim, view: HealthView): Reason | undefined {
+  if (claim.status?.phase !== 'Bound' || controllerOf(claim) !== undefined) return undefined;
+  if (!isOlderThan(claim, unusedQuietMs, view)) return undefined;
+  const object = refOf(claim, 'PersistentVolumeClaim');
+  const { namespace = '', name } = object;
+  const sets = view.list('StatefulSet', namespace);
+  if (sets === undefined || view.list('Pod', namespace) === undefined) return undefined;
+  for (const set of sets) if (isMadeBy(set, name)) return undefined; // the row of the set lists it
+  for (const { first } of view.podGroups(namespace)) if (claimNamesOf(first).includes(name)) return undefined;
+  return {
+    id: 'claim-unused',
+    health: 'none',
+    object,
+    sentence: message('No pod uses the claim {0}.', name),
+    more: message('Its volume keeps the data for the next pod.'),
+    short: message('no pod uses it'),
+    fixes: [openManifest(object)],
+  };
+}
+
+const isMadeBy = ({ metadata, spec }: StatefulSet, claim: string): boolean =>
+  (spec.volumeClaimTemplates ?? []).some(
+    (template) => claim.replace(/-\d+$/, '') === `${template.metadata?.name}-${metadata.name}`,
+  );
 
 const lost = ({ spec }: PersistentVolumeClaim): Finding => ({
   id: 'claim-lost',

@@ -25,7 +25,9 @@ export function nodeReason(node: Node, view: HealthView): Reason | undefined {
       ...about,
       id: 'node-silent',
       sentence: message('There is no contact with {0}.', object.name),
-      more: message('Its pods are replaced on other nodes after 5 minutes.'),
+      more: [...view.podsOn(object.name)].some(isEvicted)
+        ? message('The cluster has stopped waiting, and has evicted its pods.')
+        : message('Its pods are replaced on other nodes after 5 minutes.'),
       short: message('no contact'),
       fixes: [...nodeRepairs(object.name, ['NodeStopped', 'NetworkCut', 'ComponentStopped'], view), ...about.fixes],
     };
@@ -37,6 +39,9 @@ export function nodeReason(node: Node, view: HealthView): Reason | undefined {
     short: message('not ready'),
   };
 }
+
+const isEvicted = ({ status }: Pod): boolean =>
+  status?.conditions?.some(({ reason }) => reason === 'DeletionByTaintManager') === true;
 
 /** A pod on a silent node. Nobody knows how it is, and the node has the reason. */
 export function lostReason(pod: Pod, view: HealthView): Reason | undefined {

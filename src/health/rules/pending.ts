@@ -21,7 +21,9 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   // These filters run late: the nodes that they refused have passed the checks of taints and labels.
   const placement = placementReason(pod, said, nodes, source);
   if (placement !== undefined) return { ...about, ...placement, fixes: [...placement.fixes, ...open] };
-  const taint = said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;
+  const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
+  // A toleration does not help a pod that is too big for the tainted nodes, too.
+  const taint = tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;
   if (taint !== undefined) {
     const own = (pod.spec.tolerations ?? []).filter(({ key = '' }) => !key.startsWith('node.kubernetes.io/'));
     const tolerations = [...own, { key: taint.key, operator: 'Exists', effect: taint.effect }];
@@ -54,10 +56,7 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
     const unmatched = selectorReason(pod, nodes, source);
     return { ...about, ...unmatched, fixes: [...unmatched.fixes, ...open] };
   }
-  if (said.includes('Insufficient ')) {
-    const tooMuch = resourceReason(pod, nodes, view);
-    if (tooMuch !== undefined) return { ...about, ...tooMuch, fixes: [...tooMuch.fixes, ...open].slice(0, 2) };
-  }
+  if (tooMuch !== undefined) return { ...about, ...tooMuch, fixes: [...tooMuch.fixes, ...open].slice(0, 2) };
   return {
     ...about,
     id: 'pending',
