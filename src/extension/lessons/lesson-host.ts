@@ -34,7 +34,14 @@ import { pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
-import { openLessonFile, saveLessonFiles, terminalPlaceOf, type Workplace } from './lesson-workplace.ts';
+import {
+  isDoneWithFile,
+  openLessonFile,
+  saveLessonFiles,
+  showsOneOf,
+  terminalPlaceOf,
+  type Workplace,
+} from './lesson-workplace.ts';
 import { type Riddle, riddleOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 
@@ -86,6 +93,9 @@ export class LessonHost {
       vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
+      vscode.window.onDidEndTerminalShellExecution(({ execution, exitCode }) => {
+        if (exitCode === 0 && panel.visible && isDoneWithFile(execution.commandLine.value)) this.uncover();
+      }),
       toDisposable(() => {
         graph.point(pointNowhere);
         this.hide(undefined);
@@ -262,7 +272,7 @@ export class LessonHost {
         return this.session?.revealHint();
       case 'next':
         this.session?.next();
-        return this.state().step.files.length === 0 ? this.uncover() : undefined;
+        return showsOneOf(this.state().step.files) ? undefined : this.uncover();
       case 'openStep':
         return this.session?.open(message.stepId);
       case 'cleanUp':
@@ -304,10 +314,7 @@ export class LessonHost {
     if (command === undefined) throw new ProtocolError('the step has no such command');
     const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
     await saveLessonFiles(this.tools, this.lesson);
-    // The step's file may cover the graph. Now that it is applied, the graph has more to show.
-    if (/^kubectl (?:apply|create|replace) .*-f\b/.test(text) && !hasUnsavedFile()) this.uncover();
+    if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command
     await this.tools.terminal.type(text, true, await terminalPlaceOf(this.tools, this.lesson, name));
   }
 }
-
-const hasUnsavedFile = () => vscode.window.visibleTextEditors.some(({ document }) => document.isDirty);

@@ -7,7 +7,7 @@ import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel } from '../ui/panel.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { LessonHost, type LessonTools } from './lesson-host.ts';
-import { terminalPlaceOf } from './lesson-workplace.ts';
+import { closeLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from './start-over.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
@@ -52,7 +52,10 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
       terminal.closeOtherLessons(lessonId);
       if (host === undefined) return adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
       host.panel.reveal();
-      if (lesson.id !== host.lesson.id) host.change(lesson);
+      const before = host.lesson;
+      if (lesson.id === before.id) return;
+      host.change(lesson);
+      await closeLessonFiles(tools, before);
     },
     async restore(panel) {
       const lesson = await find(context.workspaceState.get<string>(openLessonKey));

@@ -27,8 +27,7 @@ export async function terminalPlaceOf(
 
 /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */
 export async function saveLessonFiles({ library }: Workplace, lesson: Lesson): Promise<void> {
-  const folder = await library.folderOf(lesson);
-  const own = filesOf(lesson).map((file) => vscode.Uri.file(path.join(folder, file)).toString());
+  const own = await urisOf(library, lesson);
   for (const document of vscode.workspace.textDocuments)
     if (document.isDirty && own.includes(document.uri.toString())) await document.save();
 }
@@ -45,6 +44,31 @@ export async function openLessonFile(
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
   const selection = file.lineWith === undefined ? undefined : rangeOf(file.lineWith, document);
   await vscode.window.showTextDocument(document, { viewColumn, preview: false, ...(selection && { selection }) });
+}
+
+/** Closes the saved files of a lesson. Once its namespace is gone, the editor would mark them as wrong. */
+export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, lesson: Lesson): Promise<void> {
+  const own = await urisOf(library, lesson);
+  const tabs = vscode.window.tabGroups.all
+    .flatMap((group) => group.tabs)
+    .filter(
+      ({ input, isDirty }) => !isDirty && input instanceof vscode.TabInputText && own.includes(input.uri.toString()),
+    );
+  await vscode.window.tabGroups.close(tabs, true);
+}
+
+/** True if the command applies a file, and the learner has no unsaved one in sight. Then the graph has more to show. */
+export const isDoneWithFile = (command: string): boolean =>
+  /^\s*kubectl (?:apply|create|replace) .*-f\b/.test(command) &&
+  !vscode.window.visibleTextEditors.some(({ document }) => document.isDirty);
+
+/** True if one of these files of a lesson is in sight. */
+export const showsOneOf = (files: readonly string[]): boolean =>
+  vscode.window.visibleTextEditors.some(({ document }) => files.some((file) => document.uri.path.endsWith(`/${file}`)));
+
+async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly string[]> {
+  const folder = await library.folderOf(lesson);
+  return filesOf(lesson).map((file) => vscode.Uri.file(path.join(folder, file)).toString());
 }
 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);
