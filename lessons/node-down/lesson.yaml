@@ -42,6 +42,7 @@ steps:
     covers: [self-healing]
   - id: lonely
     type: observe
+    hasNoRiddle: true
     commands:
       - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl patch clock cluster ___ --patch-file=files/normal.yaml }
       - { run: kubectl delete faults --all, shown: "" }

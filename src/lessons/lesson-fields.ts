@@ -32,6 +32,7 @@ export const fields = {
     'picture',
     'guess',
     'leavesRiddle',
+    'hasNoRiddle',
     'covers',
     'was',
   ],

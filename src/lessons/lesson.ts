@@ -74,6 +74,8 @@ export interface LessonStep {
   readonly guess: string | undefined;
   /** It causes a problem that the next step is about. No view tells its cause or offers a fix. */
   readonly leavesRiddle: boolean;
+  /** The step's question is not about a problem, so the graph tells causes and offers fixes. */
+  readonly hasNoRiddle: boolean;
   /** The id of this step in the old, long lesson `first-app`. Its progress is carried over. */
   readonly was: string | undefined;
 }

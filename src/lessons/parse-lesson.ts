@@ -160,6 +160,7 @@ function parseStep(
     covers: place.at('covers').texts(),
     compare: section.compare,
     guess: parseGuess(place.at('guess'), before),
+    hasNoRiddle: place.at('hasNoRiddle').flag(),
     leavesRiddle: place.at('leavesRiddle').flag(),
     was: place.at('was').optionalText(),
   };

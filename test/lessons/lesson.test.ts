@@ -164,6 +164,7 @@ describe('checks', () => {
     compare: undefined,
     guess: undefined,
     leavesRiddle: false,
+    hasNoRiddle: false,
     was: undefined,
     keeps: [],
     mistakes: [],

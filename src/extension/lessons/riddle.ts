@@ -21,10 +21,10 @@ export interface Riddle {
 export function riddleOf(
   { id, namespace, resources }: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
   { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
-  { leavesRiddle }: Pick<LessonStep, 'leavesRiddle'>,
+  { leavesRiddle, hasNoRiddle }: Pick<LessonStep, 'leavesRiddle' | 'hasNoRiddle'>,
 ): Riddle | undefined {
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
-  const isPosed = asksForCause && !isDone && hints.length === 0;
+  const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
   if (!leavesRiddle && !isPosed) return undefined;
   const named = (isNamespace: boolean) =>
     resources.flatMap(({ resource, name }) =>

@@ -4,7 +4,7 @@ import { message, type Reason } from '../../../src/health/index.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };
 const step = { type: 'repair' as const, isDone: false, hints: [], questions: [] };
-const plain = { leavesRiddle: false };
+const plain = { leavesRiddle: false, hasNoRiddle: false };
 const service = { apiVersion: 'v1', kind: 'Service', namespace: 'quiet-shop', name: 'shop' };
 const reason: Reason = {
   id: 'service-label',
@@ -59,7 +59,7 @@ describe('while a lesson asks the learner to find a mistake', () => {
   });
 
   it.each([false, true])('the step that causes the mistake neither tells it nor asks for it (done: %s)', (isDone) => {
-    const left = riddleOf(shop, { ...step, type: 'do', isDone, hints: ['Wait.'] }, { leavesRiddle: true });
+    const left = riddleOf(shop, { ...step, type: 'do', isDone, hints: ['Wait.'] }, { ...plain, leavesRiddle: true });
     expect(left && withoutAnswer(reason, left)).toEqual({
       ...withoutAnswer(reason, riddle),
       more: message('That is part of the lesson, which comes to it soon. Just go on.'),
@@ -71,5 +71,6 @@ describe('while a lesson asks the learner to find a mistake', () => {
       riddleOf(shop, { ...step, hints: ['Whom does the Service know?'] }, plain),
       riddleOf(shop, { ...step, isDone: true }, plain),
       riddleOf(shop, { ...step, type: 'do' }, plain),
-    ]).toEqual([undefined, undefined, undefined]));
+      riddleOf(shop, step, { ...plain, hasNoRiddle: true }),
+    ]).toEqual([undefined, undefined, undefined, undefined]));
 });
