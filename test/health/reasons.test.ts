@@ -368,16 +368,19 @@ describe('a pod without a node', () => {
       (Open manifest) manifest of Deployment"
     `);
   });
-  it('blames a taint only if the tainted node has room', async () => {
-    await clinic.close();
-    clinic = await openClinic(2);
-    await clinic.patch('Node', 'node-2', { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } });
-    await clinic.apply(deployment('big', 'image: nginx\nresources: {requests: {cpu: 64}}'));
-    await clinic.lab.advance(15_000);
-    expect(clinic.keeper.current.filter(({ object }) => object.kind === 'Pod').map(({ id }) => id)).toEqual([
-      'pending-cpu',
-    ]);
-  });
+  it.each([{ taints: [{ key: 'gpu', effect: 'NoSchedule' }] }, { unschedulable: true }])(
+    'blames %j only if that node has room',
+    async (spec) => {
+      await clinic.close();
+      clinic = await openClinic(2);
+      await clinic.patch('Node', 'node-2', { spec });
+      await clinic.apply(deployment('big', 'image: nginx\nresources: {requests: {cpu: 64}}'));
+      await clinic.lab.advance(15_000);
+      expect(clinic.keeper.current.filter(({ object }) => object.kind === 'Pod').map(({ id }) => id)).toEqual([
+        'pending-cpu',
+      ]);
+    },
+  );
   it('because the node is cordoned', async () => {
     await clinic.patch('Node', 'node-1', { spec: { unschedulable: true } });
     expect(await told('pending-cordon', deployment('web', 'image: nginx'))).toMatchInlineSnapshot(`

@@ -22,7 +22,7 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   const placement = placementReason(pod, said, nodes, source);
   if (placement !== undefined) return { ...about, ...placement, fixes: [...placement.fixes, ...open] };
   const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
-  // A toleration does not help a pod that is too big for the tainted nodes, too.
+  // It does not help to tolerate or to open a node that has no room either.
   const taint = tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;
   if (taint !== undefined) {
     const own = (pod.spec.tolerations ?? []).filter(({ key = '' }) => !key.startsWith('node.kubernetes.io/'));
@@ -38,7 +38,7 @@ export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
   }
   const closed = nodes.filter(({ spec }) => spec?.unschedulable === true);
   const [firstClosed] = closed;
-  if (said.includes('were unschedulable') && firstClosed !== undefined) {
+  if (tooMuch === undefined && said.includes('were unschedulable') && firstClosed !== undefined) {
     const ref = refOf(firstClosed, 'Node');
     return {
       ...about,
