@@ -192,6 +192,8 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     table.addPod(info, nodeName);
     assumed.add(info.key);
     nominated.delete(info.key);
+    // A turn first decides on all its pods, and then binds them. Each kind of work then stays in the processor's caches.
+    await Promise.resolve();
     let step = '';
     try {
       for (const [plugin, reservation] of reserved) {
