@@ -183,12 +183,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     const { info } = queued;
     const { namespace = '', name, uid } = info.pod.metadata;
     const nodeName = table.names[row] as string;
-    const reserved: (readonly [plugin: string, Reservation])[] = [];
-    for (const { plugin, isForStorage } of profileOf(info)) {
-      if (isForStorage && !info.hasStorage) continue;
-      const reservation = plugin.reserve?.(info, table, row);
-      if (reservation !== undefined) reserved.push([plugin.name, reservation]);
-    }
+    const reserved = reserve(profileOf(info), info, table, row);
     table.addPod(info, nodeName);
     assumed.add(info.key);
     nominated.delete(info.key);
@@ -225,6 +220,17 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       reports.failed(info.pod, 'SchedulerError', `${step}: ${messageOf(error)}`);
     }
   }
+}
+
+/** Lets the plugins set aside what the pod needs on its node. Kubernetes: RunReservePluginsReserve. */
+function reserve(profile: Profile, info: PodInfo, table: NodeTable, row: number) {
+  const reserved: (readonly [plugin: string, Reservation])[] = [];
+  for (const { plugin, isForStorage } of profile) {
+    if (isForStorage && !info.hasStorage) continue;
+    const reservation = plugin.reserve?.(info, table, row);
+    if (reservation !== undefined) reserved.push([plugin.name, reservation]);
+  }
+  return reserved;
 }
 
 /** Nominates a node for the pod and evicts the victims there, or reports why there are none. */
