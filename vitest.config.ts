@@ -9,9 +9,10 @@ const files = globSync('test/**/*.test.ts', { cwd: root })
 
 /**
  * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
- * time of its process.
+ * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
  */
 const needsOwnProcess = (file: string) =>
+  file === 'test/kubectl/transcripts.test.ts' ||
   /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
     readFileSync(path.join(root, file), 'utf8'),
   );

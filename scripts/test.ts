@@ -42,7 +42,7 @@ if (chromium === undefined) {
 } else {
   await suite('extension host', 'test/extension-host/run.ts', chromium);
   // The other walks are in test/long: each needs a VS Code of its own, which is slow to start.
-  await suite('browser walk', 'test/browser/run.ts', chromium, ['sample', 'panels', 'first']);
+  await suite('browser walk', 'test/browser/run.ts', chromium, ['panels', 'first']);
 }
 
 for (const line of skips) console.log(`skipped: ${line}`);

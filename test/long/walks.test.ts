@@ -7,6 +7,7 @@ import { root } from '../../scripts/root.ts';
 beforeAll(async () => void (await packageVsix()));
 
 it.each([
+  ['the sample folder: tree, editor, graph, a lesson and problems', ['test/browser/run.ts', 'sample']],
   ['the course map and a teacher’s lesson', ['test/browser/run.ts', 'course']],
   ['the graph in all themes and sizes', ['test/browser/run.ts', 'pictures']],
   ['a chart in the editor', ['test/browser/run.ts', 'chart']],
