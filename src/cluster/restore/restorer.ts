@@ -12,7 +12,7 @@ import { planRestore, writeChanges } from './write.ts';
 
 export interface RestorerOptions {
   readonly lab: LabFacts;
-  /** The cluster's. */
+  /** The cluster's clock, which may run faster than the machine's. */
   readonly clock: Clock;
   readonly machineClock: Clock;
   /** Puts the cluster's time forward to at least this, in milliseconds since 1970. */

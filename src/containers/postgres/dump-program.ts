@@ -19,7 +19,7 @@ import { startChild } from './start-child.ts';
 /** How many may run at once. Each is a process of the machine. */
 const dumpsMax = 4;
 const dumpMemoryBytesMax = 512 * 1024 ** 2;
-/** It grows with the speed that the lab has at the dump's start, because a faster lab does not make a dump faster. */
+/** The timer multiplies this by the lab's speed, because a faster lab does not make a dump faster. */
 const dumpMsMax = 5 * 60_000;
 
 let dumpCount = 0;

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 
 /**
- * Finds a column for a text: the first group without a panel, or a second one. A third would be too narrow, so then the
- * text covers a panel: the graph only if the other one is a lesson.
+ * Finds a column for a text: the first group without a panel, or else a second column. A third would be too narrow.
+ * So if all groups show panels, the text covers one. It covers the graph only if the others show a lesson.
  */
 export function editorColumn(): vscode.ViewColumn {
   const { activeTabGroup, all } = vscode.window.tabGroups;

@@ -23,7 +23,7 @@ import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
 
 /** So long a claim may wait for its volume. */
 export const claimQuietMs = 10_000;
-/** Most claims get their pod or their volume sooner, so they are never told of. */
+/** A claim without a pod is shown after this time. Most claims get their pod sooner. */
 const unusedQuietMs = 2_000;
 /** So many volumes are compared with a claim. */
 const volumesMax = 200;

@@ -172,5 +172,3 @@ function decodeEntry(bytes: Uint8Array): Entry | undefined {
   const headers = lines.split('\r\n').slice(0, -1).map(splitHeader);
   return { key, validUntilMs: Number(until), variant, status: Number(status), statusText, headers, body };
 }
-
-/** Other programs may change the folder at any time. */
