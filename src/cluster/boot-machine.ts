@@ -12,7 +12,7 @@ import { type Kubelet, type StaticPod, startKubelet } from '../kubelet/index.ts'
 import { type Network, type NetworkNode, type ServiceCatalog, startProxy, type Troubles } from '../network/index.ts';
 import type { Clock, World } from '../world/index.ts';
 import type { ComponentPorts, OpenPorts } from './component-ports.ts';
-import { overControlWire } from './lab/node-api-connection.ts';
+import { ControlWire } from './lab/node-api-connection.ts';
 import type { Damage } from './lab/fault-effects.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
@@ -97,7 +97,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
   const unreadable = createDeferred<void>();
   const kubelet = parts.add(
     startKubelet({
-      transport: overControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
+      transport: new ControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
       world,
       machineClock,
       node: settings,

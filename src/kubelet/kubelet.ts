@@ -17,7 +17,7 @@ import { createImageCollector } from './eviction/image-garbage-collector.ts';
 import type { Pressure } from './eviction/thresholds-and-ranking.ts';
 import { createImageManager } from './image-manager.ts';
 import { kubeletMetrics } from './metrics.ts';
-import { startNodeManager } from './node/node-manager.ts';
+import { NodeManager } from './node/node-manager.ts';
 import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
 import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
 import { createObjectCache } from './object-cache.ts';
@@ -147,7 +147,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
   );
   store.add(runtime.onContainerEvent(manager.onContainerEvent));
   const nodeManager = store.add(
-    startNodeManager({
+    new NodeManager({
       client,
       clock,
       recorder,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createBytePipe, encodeText } from '../../src/base/index.ts';
 import type { Lease, Node, Pod } from '../../src/api/index.ts';
 import { createClient, createEventRecorder, type Transport } from '../../src/client/index.ts';
-import { startNodeManager } from '../../src/kubelet/node/node-manager.ts';
+import { NodeManager } from '../../src/kubelet/node/node-manager.ts';
 import { Harness } from './harness.ts';
 
 const writes = (lab: Harness, resource: string) =>
@@ -119,7 +119,7 @@ describe('A node', () => {
       memoryBytes: 2 ** 33,
     };
     let volumesInUse: string[] = [];
-    const manager = startNodeManager({
+    const manager = new NodeManager({
       client: createClient(transport),
       clock,
       recorder: createEventRecorder({ client: createClient(transport), clock, component: 'kubelet' }),

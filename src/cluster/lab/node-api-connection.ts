@@ -1,6 +1,6 @@
-import { toDisposable } from '../../base/index.ts';
-import { newStatusError } from '../../api/index.ts';
-import type { Transport } from '../../client/index.ts';
+import type { Disposable } from '../../base/index.ts';
+import { newStatusError, type StatusError } from '../../api/index.ts';
+import type { ApiRequest, Transport, WatchEvent, WatchSink } from '../../client/index.ts';
 import { type Troubles, Way } from '../../network/index.ts';
 import type { Damage } from './fault-effects.ts';
 
@@ -10,48 +10,90 @@ const dialMsMax = 30_000;
 const silenceMsMax = 45_000;
 
 /** The connection of a node's component to the API server, which can be slow or cut. */
-export function overControlWire(
-  transport: Transport,
-  nodeName: string,
-  apiAddress: string,
-  troubles: Troubles<Damage>,
-): Transport {
-  const delayOf = (damage: Damage) => damage.controlDelayMs(nodeName);
-  const timeout = () =>
-    newStatusError(500, 'InternalError', `Get "https://${apiAddress}": dial tcp ${apiAddress}: i/o timeout`);
-  const pass = async () => {
-    if (!(await troubles.arrival(delayOf, dialMsMax))) throw timeout();
-  };
-  const send: Transport['request'] = async (request) => {
-    await pass();
-    const answer = await transport.request(request);
-    if (troubles.current !== undefined) await pass();
+export class ControlWire implements Transport {
+  private readonly transport: Transport;
+  private readonly troubles: Troubles<Damage>;
+  private readonly delayOf: (damage: Damage) => number;
+  private readonly apiAddress: string;
+
+  constructor(transport: Transport, nodeName: string, apiAddress: string, troubles: Troubles<Damage>) {
+    this.transport = transport;
+    this.troubles = troubles;
+    this.delayOf = (damage) => damage.controlDelayMs(nodeName);
+    this.apiAddress = apiAddress;
+  }
+
+  /** A request that began before any fault also gets its answer. */
+  request(request: ApiRequest): Promise<unknown> {
+    return this.troubles.current === undefined ? this.transport.request(request) : this.send(request);
+  }
+
+  watch(request: Omit<ApiRequest, 'verb'>, sink: WatchSink): Disposable {
+    return new WireWatch(this.troubles, this.delayOf, sink, (own) => this.transport.watch(request, own));
+  }
+
+  private async send(request: ApiRequest): Promise<unknown> {
+    await this.pass();
+    const answer = await this.transport.request(request);
+    if (this.troubles.current !== undefined) await this.pass();
     return answer;
-  };
-  return {
-    // A request that began before any fault also gets its answer.
-    request: (request) => (troubles.current === undefined ? transport.request(request) : send(request)),
-    watch(request, sink) {
-      const way = new Way(troubles, delayOf);
-      let isOpen = true;
-      const end = () => {
-        isOpen = false;
-        inner.dispose();
-      };
-      const deliver = (run: () => void) => {
-        if (way.isFree) return run();
-        void way.send(0, () => isOpen && run());
-        void troubles.arrival(delayOf, silenceMsMax).then((hasArrived) => {
-          if (hasArrived || !isOpen) return;
-          end();
-          sink.onClose(newStatusError(500, 'InternalError', 'http2: client connection lost'));
-        });
-      };
-      const inner = transport.watch(request, {
-        onEvents: (events) => (way.isFree ? sink.onEvents(events) : deliver(() => sink.onEvents(events))),
-        onClose: (error) => deliver(() => sink.onClose(error)),
-      });
-      return toDisposable(end);
-    },
-  };
+  }
+
+  private async pass(): Promise<void> {
+    if (await this.troubles.arrival(this.delayOf, dialMsMax)) return;
+    const { apiAddress } = this;
+    throw newStatusError(500, 'InternalError', `Get "https://${apiAddress}": dial tcp ${apiAddress}: i/o timeout`);
+  }
+}
+
+/** A class needs less memory than closures. Every node has several of these. */
+class WireWatch implements WatchSink, Disposable {
+  private readonly troubles: Troubles<Damage>;
+  private readonly sink: WatchSink;
+  /** Made at the first fault. */
+  private way: Way<Damage> | undefined;
+  private readonly delayOf: (damage: Damage) => number;
+  private readonly watch: Disposable;
+  private isOpen = true;
+
+  constructor(
+    troubles: Troubles<Damage>,
+    delayOf: (damage: Damage) => number,
+    sink: WatchSink,
+    start: (sink: WatchSink) => Disposable,
+  ) {
+    this.troubles = troubles;
+    this.delayOf = delayOf;
+    this.sink = sink;
+    this.watch = start(this);
+  }
+
+  onEvents(events: readonly WatchEvent[]): void {
+    if (this.isFree) this.sink.onEvents(events);
+    else this.delay(() => this.sink.onEvents(events));
+  }
+
+  onClose(error: StatusError | undefined): void {
+    if (this.isFree) this.sink.onClose(error);
+    else this.delay(() => this.sink.onClose(error));
+  }
+
+  dispose(): void {
+    this.isOpen = false;
+    this.watch.dispose();
+  }
+
+  private get isFree(): boolean {
+    return this.way?.isFree ?? this.troubles.current === undefined;
+  }
+
+  private delay(deliver: () => void): void {
+    this.way ??= new Way(this.troubles, this.delayOf);
+    void this.way.send(0, () => this.isOpen && deliver());
+    void this.troubles.arrival(this.delayOf, silenceMsMax).then((hasArrived) => {
+      if (hasArrived || !this.isOpen) return;
+      this.dispose();
+      this.sink.onClose(newStatusError(500, 'InternalError', 'http2: client connection lost'));
+    });
+  }
 }

@@ -1,24 +1,10 @@
-import { type Disposable, DisposableStore, jsonEqual } from '../../base/index.ts';
+import { type Disposable, jsonEqual } from '../../base/index.ts';
 import { hasReason, isNodeReady, type Node, type NodeCondition, nodes } from '../../api/index.ts';
-import type { Client, EventRecorder, ResourceClient, WatchSink } from '../../client/index.ts';
+import type { Client, EventRecorder, ResourceClient, WatchEvent } from '../../client/index.ts';
 import type { Clock } from '../../world/index.ts';
+import { startHeartbeat } from './heartbeat.ts';
 import { NodeLease } from './node-lease.ts';
 import { buildNodeStatus, newNode, type NodeFacts, nodeLabels, nodeReference, withHeartbeats } from './node-status.ts';
-
-/**
- * Registers a node, and updates its status and its Lease. Kubernetes: kubelet_node_status.go and
- * component-helpers/lease.
- */
-export interface NodeManager extends Disposable {
-  /** Resolves when the Node object is Ready. */
-  readonly ready: Promise<void>;
-  /** The newest version of the Node that the API server sent. */
-  readonly node: Node | undefined;
-  /** Says that the facts may have changed. Without this or reportSoon, they are not read again. */
-  noteChange(): void;
-  /** Writes the status now if it has changed, not only at the next period. */
-  reportSoon(): void;
-}
 
 export interface NodeManagerOptions {
   readonly client: Client;
@@ -28,169 +14,207 @@ export interface NodeManagerOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** How often the Lease is renewed and the status is checked. Kubernetes: nodeStatusUpdateFrequency. */
-const periodMs = 10_000;
 /** Kubernetes: nodeStatusReportFrequency. */
 const reportPeriodMs = 300_000;
 /** The time between attempts to register. Kubernetes: registerWithAPIServer, 100 ms, doubled up to 7 s. */
 const registerRetryMsInitial = 100;
 const registerRetryMsMax = 7_000;
 
-/** Starts to register the node, and retries until it succeeds. */
-export function startNodeManager({ client, clock, recorder, facts, onError }: NodeManagerOptions): NodeManager {
-  const store = new DisposableStore();
-  const nodeClient = client.resource(nodes);
-  const { name } = facts().settings;
-  const stopped = new AbortController();
-  let node: Node | undefined;
-  let reportedMs = 0;
-  let isDeleted = false;
-  /** Grows when the facts may have changed. */
-  let factsVersion = 0;
-  /** The last status that was found to agree with the facts, and with which version of them. */
-  let agreed: { readonly status: Node['status']; readonly factsVersion: number } | undefined;
-  let extraReport: Disposable | undefined;
-  let timer: Disposable | undefined;
+/**
+ * Registers a node, with retries until it succeeds, and updates its status and its Lease. Kubernetes:
+ * kubelet_node_status.go and component-helpers/lease.
+ */
+export class NodeManager implements Disposable {
+  private readonly clock: Clock;
+  private readonly lease: NodeLease;
   /** While it is open, it keeps `node` up to date. */
-  let watch: Disposable | undefined;
-  const endWatch = () => {
-    watch?.dispose();
-    watch = undefined;
-  };
-  for (const dispose of [() => stopped.abort(), () => extraReport?.dispose(), () => timer?.dispose(), endWatch])
-    store.add({ dispose });
+  private watch: Disposable | undefined;
+  /** The newest version of the Node that the API server sent. */
+  node: Node | undefined;
+  private reportedMs = 0;
+  /** Grows when the facts may have changed. */
+  private factsVersion = 0;
+  /** The last version of the Node whose status agreed with the facts. Undefined if these may have changed since. */
+  private agreed: Node | undefined;
+  /** While it waits for the API server, the status misses its turn. */
+  private syncing: Promise<void> | undefined;
+  private isDeleted = false;
+  private extraReport: Disposable | undefined;
+  private heartbeat: Disposable | undefined;
+  private readonly options: NodeManagerOptions;
+  private readonly nodes: ResourceClient<Node>;
+  private readonly name: string;
+  private readonly stopped = new AbortController();
+  /** Resolves when the Node object is Ready. */
+  readonly ready: Promise<void>;
 
-  const tell = (reason: string, message: string) => recorder.event(nodeReference(name), 'Normal', reason, message);
-  const register = async () => {
-    for (let delayMs = registerRetryMsInitial; !store.isDisposed; delayMs = Math.min(delayMs * 2, registerRetryMsMax)) {
+  constructor(options: NodeManagerOptions) {
+    const { client, clock, facts, onError } = options;
+    this.options = options;
+    this.clock = clock;
+    this.nodes = client.resource(nodes);
+    this.name = facts().settings.name;
+    this.lease = new NodeLease(client, clock, this.name, onError);
+    this.tell('Starting', 'Starting kubelet.');
+    this.ready = this.register().then(() => {
+      if (this.stopped.signal.aborted) return;
+      this.tellOfReadiness();
+      void this.lease.renew();
+      this.heartbeat = startHeartbeat(clock, this);
+    });
+  }
+
+  /** Says that the facts may have changed. Without this or reportSoon, they are not read again. */
+  noteChange(): void {
+    this.factsVersion++;
+    this.agreed = undefined;
+  }
+
+  /** Writes the status now if it has changed, not only at the next period. */
+  reportSoon(): void {
+    this.noteChange();
+    if (this.node === undefined || this.stopped.signal.aborted) return;
+    this.extraReport ??= this.clock.schedule(0, async () => {
+      this.extraReport = undefined;
+      try {
+        await this.syncStatus();
+      } catch (error) {
+        this.options.onError(error);
+      }
+    });
+  }
+
+  beat(): void {
+    void this.lease.renew();
+    try {
+      this.syncing ??= this.syncStatus()
+        ?.catch(this.options.onError)
+        .then(() => void (this.syncing = undefined));
+    } catch (error) {
+      this.options.onError(error);
+    }
+  }
+
+  dispose(): void {
+    this.stopped.abort();
+    this.extraReport?.dispose();
+    this.heartbeat?.dispose();
+    this.endWatch();
+  }
+
+  private async register(): Promise<void> {
+    const { clock, name, stopped } = this;
+    const { facts, recorder, onError } = this.options;
+    for (let delayMs = registerRetryMsInitial; !stopped.signal.aborted; delayMs *= 2) {
       try {
         try {
-          node = await nodeClient.create(newNode(facts(), clock.nowMs()));
+          this.node = await this.nodes.create(newNode(facts(), clock.nowMs()));
         } catch (error) {
           if (!hasReason(error, 'AlreadyExists')) throw error;
-          node = await adopt(nodeClient, await nodeClient.get({ name }), facts());
+          this.node = await adopt(this.nodes, await this.nodes.get({ name }), facts());
         }
-        const bootId = node.status?.nodeInfo?.bootID;
+        const bootId = this.node.status?.nodeInfo?.bootID;
         const isRebooted = bootId !== undefined && bootId !== '' && bootId !== facts().bootId;
         const message = `Node ${name} has been rebooted, boot id: ${facts().bootId}`;
         if (isRebooted) recorder.event(nodeReference(name), 'Warning', 'Rebooted', message);
-        if (isRebooted || !isNodeReady(node)) await writeStatus();
-        reportedMs = clock.elapsedMs();
+        if (isRebooted || !isNodeReady(this.node)) await this.writeStatus(this.node);
+        this.reportedMs = clock.elapsedMs();
         return;
       } catch (error) {
         onError(error);
-        await clock.sleep(delayMs, stopped.signal);
+        await clock.sleep(Math.min(delayMs, registerRetryMsMax), stopped.signal);
       }
     }
-  };
-  const isAgreed = ({ status }: Node) => agreed?.factsVersion === factsVersion && agreed.status === status;
-  const statusOf = (known: Node) =>
-    known.status !== undefined && isAgreed(known)
-      ? withHeartbeats(known.status, clock.nowMs())
-      : buildNodeStatus(facts(), known.status, clock.nowMs());
-  const update = async (known: Node) => {
-    const sent = { status: statusOf(known), factsVersion };
-    node = await nodeClient.updateStatus({ ...known, status: sent.status });
-    agreed = jsonEqual(node.status, sent.status) ? { ...sent, status: node.status } : undefined;
-  };
-  const writeStatus = async () => {
-    if (node === undefined) return;
+  }
+
+  /**
+   * Writes the status if something changed, and otherwise every 5 minutes. Others write conditions too, so it looks at
+   * the watched Node. Kubernetes: tryUpdateNodeStatus, which asks its lister first.
+   */
+  private syncStatus(): Promise<void> | undefined {
+    if (this.watch !== undefined) return this.writeIfDue();
+    return this.follow().then((exists) => (exists ? this.writeIfDue() : undefined));
+  }
+
+  private writeIfDue(): Promise<void> | undefined {
+    const { node } = this;
+    if (node === undefined) return undefined;
+    if (this.clock.elapsedMs() - this.reportedMs >= reportPeriodMs) return this.writeStatus(node);
+    if (node === this.agreed) return undefined;
+    if (!jsonEqual(withoutHeartbeats(this.statusOf(node)), withoutHeartbeats(node.status)))
+      return this.writeStatus(node);
+    this.agreed = node;
+    return undefined;
+  }
+
+  private statusOf({ status }: Node): NonNullable<Node['status']> {
+    return status !== undefined && status === this.agreed?.status
+      ? withHeartbeats(status, this.clock.nowMs())
+      : buildNodeStatus(this.options.facts(), status, this.clock.nowMs());
+  }
+
+  private async writeStatus(known: Node): Promise<void> {
     try {
-      await update(node);
+      await this.update(known);
     } catch (error) {
-      endWatch(); // it may have missed something
+      this.endWatch(); // it may have missed something
       if (!hasReason(error, 'Conflict')) throw error;
-      await update((node = await nodeClient.get({ name })));
+      await this.update((this.node = await this.nodes.get({ name: this.name })));
     }
-    reportedMs = clock.elapsedMs();
-  };
+    this.reportedMs = this.clock.elapsedMs();
+  }
+
+  private async update(known: Node): Promise<void> {
+    const { factsVersion } = this;
+    const status = this.statusOf(known);
+    const node = (this.node = await this.nodes.updateStatus({ ...known, status }));
+    this.agreed = factsVersion === this.factsVersion && jsonEqual(node.status, status) ? node : undefined;
+  }
+
   /** Reads the Node and follows it from then on. Returns false if it was deleted. */
-  const follow = async (): Promise<boolean> => {
+  private async follow(): Promise<boolean> {
+    const { name } = this;
     try {
-      node = await nodeClient.get({ name });
+      this.node = await this.nodes.get({ name });
     } catch (error) {
       if (!hasReason(error, 'NotFound')) throw error;
       // Like upstream's, this kubelet registers its Node only when it starts. A deleted Node stays away until then, or
       // until somebody creates it.
-      if (!isDeleted) onError(new Error(`the Node ${name} was deleted; it comes back when this kubelet starts again`));
-      isDeleted = true;
+      if (!this.isDeleted)
+        this.options.onError(new Error(`the Node ${name} was deleted; it comes back when this kubelet starts again`));
+      this.isDeleted = true;
       return false;
     }
-    isDeleted = false;
-    if (store.isDisposed) return false;
-    watch ??= nodeClient.watch({ fieldSelector: `metadata.name=${name}` }, { onEvents, onClose: endWatch });
+    this.isDeleted = false;
+    if (this.stopped.signal.aborted) return false;
+    this.watch ??= this.nodes.watch(
+      { fieldSelector: `metadata.name=${name}` },
+      { onEvents: (events) => this.see(events), onClose: () => this.endWatch() },
+    );
     return true;
-  };
-  const onEvents: WatchSink<Node>['onEvents'] = (events) => {
+  }
+
+  private see(events: readonly WatchEvent<Node>[]): void {
     for (const { type, object } of events)
-      if (type === 'DELETED') endWatch();
-      else node = object;
-  };
-  /**
-   * Runs every 10 s. Writes the status if something changed, and otherwise every 5 minutes. Others write conditions
-   * too, so it looks at the watched Node. Kubernetes: tryUpdateNodeStatus, which asks its lister first.
-   */
-  const syncStatus = (): Promise<void> | undefined =>
-    watch === undefined ? follow().then((exists) => (exists ? writeIfDue() : undefined)) : writeIfDue();
-  const writeIfDue = (): Promise<void> | undefined => {
-    if (node === undefined) return undefined;
-    if (clock.elapsedMs() - reportedMs >= reportPeriodMs) return writeStatus();
-    if (isAgreed(node)) return undefined;
-    if (!jsonEqual(withoutHeartbeats(statusOf(node)), withoutHeartbeats(node.status))) return writeStatus();
-    agreed = { status: node.status, factsVersion };
-    return undefined;
-  };
-  const lease = new NodeLease(client, clock, name, onError);
-  /** While it waits for the API server, the status misses its turn. */
-  let syncing: Promise<void> | undefined;
-  const tick = () => {
-    timer = clock.schedule(periodMs, tick);
-    void lease.renew();
-    try {
-      syncing ??= syncStatus()
-        ?.catch(onError)
-        .then(() => void (syncing = undefined));
-    } catch (error) {
-      onError(error);
-    }
-  };
+      if (type === 'DELETED') this.endWatch();
+      else this.node = object;
+  }
 
-  tell('Starting', 'Starting kubelet.');
-  const ready = register().then(() => {
-    if (store.isDisposed) return;
-    tellOfReadiness(tell, name);
-    void lease.renew();
-    timer = clock.schedule(periodMs, tick);
-  });
-  return {
-    ready,
-    get node() {
-      return node;
-    },
-    noteChange() {
-      factsVersion++;
-    },
-    reportSoon() {
-      factsVersion++;
-      if (node === undefined || store.isDisposed) return;
-      extraReport ??= clock.schedule(0, async () => {
-        extraReport = undefined;
-        try {
-          await syncStatus();
-        } catch (error) {
-          onError(error);
-        }
-      });
-    },
-    dispose: () => store.dispose(),
-  };
-}
+  private endWatch(): void {
+    this.watch?.dispose();
+    this.watch = undefined;
+  }
 
-function tellOfReadiness(tell: (reason: string, message: string) => void, name: string): void {
-  for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
-    tell(reason, `Node ${name} status is now: ${reason}`);
-  tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
-  tell('NodeReady', `Node ${name} status is now: NodeReady`);
+  private tell(reason: string, message: string): void {
+    this.options.recorder.event(nodeReference(this.name), 'Normal', reason, message);
+  }
+
+  private tellOfReadiness(): void {
+    for (const reason of ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'])
+      this.tell(reason, `Node ${this.name} status is now: ${reason}`);
+    this.tell('NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
+    this.tell('NodeReady', `Node ${this.name} status is now: NodeReady`);
+  }
 }
 
 /** Adds this kubelet's labels to a Node that already exists. Its taints and pod CIDR stay: others set them. */
