@@ -13,8 +13,6 @@ export interface SchedulerState {
   readonly queue: SchedulingQueue;
   /** Pods that wait for their victims to leave, by key. */
   readonly nominated: Map<string, NominatedPod>;
-  /** The keys of pods that have got a node, but whose binding has not arrived through the watch yet. */
-  readonly assumed: Set<string>;
 }
 
 /** Keeps the table and the queue up to date. isOurs: the pod names one of our profiles. Kubernetes: eventhandlers.go. */
@@ -63,22 +61,21 @@ export function watchCluster(
   return disposables;
 }
 
-function podWaits({ queue, nominated, assumed }: SchedulerState, old: Pod | undefined, pod: Pod): void {
+function podWaits({ queue, nominated }: SchedulerState, old: Pod | undefined, pod: Pod): void {
   const info = podInfoOf(pod);
-  if (assumed.has(info.key)) return;
+  if (queue.get(info.key)?.state === 'assumed') return;
   const nodeName = pod.status?.nominatedNodeName ?? '';
   if (nodeName !== '') nominated.set(info.key, { info, nodeName });
   if (old === undefined) queue.add(info);
   else queue.update(info, !sameForScheduling(old, pod));
 }
 
-function podOnNode({ table, queue, nominated, assumed }: SchedulerState, pod: Pod): void {
+function podOnNode({ table, queue, nominated }: SchedulerState, pod: Pod): void {
   const key = objectKey(pod);
   const { nodeName = '' } = pod.spec;
-  queue.delete(key);
+  const wasAssumed = queue.delete(key)?.state === 'assumed';
   nominated.delete(key);
   const placed = table.placeOf(key);
-  const wasAssumed = assumed.delete(key);
   const hasSameRoom =
     placed !== undefined && table.names[placed.row] === nodeName && needsSameRoom(placed.info.pod, pod);
   const isSame = hasSameRoom && isSameToSelectors(placed.info.pod, pod);
@@ -89,11 +86,10 @@ function podOnNode({ table, queue, nominated, assumed }: SchedulerState, pod: Po
   else if (!isSame) queue.move('AssignedPodUpdate', { node: table.node(placed.row) });
 }
 
-function podGone({ table, queue, nominated, assumed }: SchedulerState, pod: Pod): void {
+function podGone({ table, queue, nominated }: SchedulerState, pod: Pod): void {
   const key = objectKey(pod);
   const hadRoom = nominated.delete(key) || table.placeOf(key) !== undefined;
   queue.delete(key);
-  assumed.delete(key);
   table.removePod(key);
   if (hadRoom) queue.move('AssignedPodDelete', { pod });
 }

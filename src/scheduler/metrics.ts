@@ -20,7 +20,8 @@ const causeNames: Readonly<Record<string, string>> = {
 
 /** Counts the scheduler's work for /metrics. Kubernetes: pkg/scheduler/metrics. */
 export function countScheduling(registry: MetricsRegistry, state: SchedulerState, disposables: DisposableStore) {
-  const { queue, table, assumed } = state;
+  const { queue, table } = state;
+  const countIn = (name: string) => [...queue.all()].filter((queued) => queued.state === name).length;
   const attempts = registry.counter('scheduler_schedule_attempts_total', 'Attempts to schedule a pod, by result.');
   const attemptsPerPod = registry
     .histogram('scheduler_pod_scheduling_attempts', 'Attempts until a pod got its node.', exponentialBounds(1, 2, 5))
@@ -57,17 +58,14 @@ export function countScheduling(registry: MetricsRegistry, state: SchedulerState
   const known = { scheduled: byProfile(), unschedulable: byProfile(), error: byProfile() };
   disposables.add(
     registry.gauge('scheduler_pending_pods', 'Pods that wait for a node, by queue.', () =>
-      ['active', 'backoff', 'gated', 'unschedulable'].map((name) => [
-        { queue: name },
-        [...queue.all()].filter((queued) => queued.state === name).length,
-      ]),
+      ['active', 'backoff', 'gated', 'unschedulable'].map((name) => [{ queue: name }, countIn(name)]),
     ),
   );
   disposables.add(
     registry.gauge('scheduler_cache_size', 'Nodes and pods that the scheduler knows.', () => [
       [{ type: 'nodes' }, table.nodeCount],
       [{ type: 'pods' }, table.placedCount],
-      [{ type: 'assumed_pods' }, assumed.size],
+      [{ type: 'assumed_pods' }, countIn('assumed')],
     ]),
   );
   return {

@@ -92,7 +92,6 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
   const profileOf = ({ pod }: PodInfo) => profiles.get(schedulerNameOf(pod)) as Profile;
   const decisionState = { nextStart: 0 };
   const nominated = new Map<string, NominatedPod>();
-  const assumed = new Set<string>();
   let isSynced = false;
   let turn: Disposable | undefined;
   const queue = disposables.add(
@@ -103,7 +102,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       onEnter: (name, cause) => counts.entered(name, cause),
     }),
   );
-  const state: SchedulerState = { table, queue, nominated, assumed };
+  const state: SchedulerState = { table, queue, nominated };
   const counts = countScheduling(options.metrics ?? new MetricsRegistry(), state, disposables);
   disposables.add(watchCluster(informers, state, (pod) => profiles.has(schedulerNameOf(pod))));
   disposables.add(volumes.changes.event(() => queue.move('Storage')));
@@ -185,7 +184,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     const nodeName = table.names[row] as string;
     const reserved = reserve(profileOf(info), info, table, row);
     table.addPod(info, nodeName);
-    assumed.add(info.key);
+    queued.state = 'assumed';
     nominated.delete(info.key);
     // A turn first decides on all its pods, and then binds them. Each kind of work then stays in the processor's caches.
     await Promise.resolve();
@@ -210,7 +209,6 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
       for (const [, reservation] of reserved) reservation.unreserve();
       // Meanwhile the pod may have been deleted, and another one may have its name.
       if (queue.get(info.key) !== queued) return;
-      assumed.delete(info.key);
       table.removePod(info.key);
       queue.move('AssignedPodDelete', { pod: info.pod });
       queue.retry(queued);

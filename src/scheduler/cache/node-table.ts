@@ -33,7 +33,7 @@ export class NodeTable {
   readonly allocatableOther: (ReadonlyMap<string, number> | undefined)[] = [];
   readonly requestedOther: Map<string, number>[] = [];
   readonly hostPorts: HostPort[][] = [];
-  readonly pods: Map<string, PodInfo>[] = [];
+  private readonly pods: PlacedPod[][] = [];
   /** The different affinity terms of the placed pods, and where the pods with each term are. By the term's key. */
   readonly terms = new Map<string, { readonly term: AffinityTerm; readonly owners: Tally }>();
   readonly counters: PodCounters;
@@ -77,6 +77,14 @@ export class NodeTable {
 
   node(row: number): Node {
     return this.nodes[row] as Node;
+  }
+
+  podsOn(row: number): readonly PodInfo[] {
+    return this.pods[row]?.map(({ info }) => info) ?? [];
+  }
+
+  podCountOn(row: number): number {
+    return this.pods[row]?.length ?? 0;
   }
 
   label(row: number, key: string): string | undefined {
@@ -126,7 +134,7 @@ export class NodeTable {
         this[name] = withRoomFor(this[name], row);
       this.requestedOther[row] = new Map();
       this.hostPorts[row] = [];
-      this.pods[row] = new Map();
+      this.pods[row] = [];
     }
     const allocatable = node.status?.allocatable ?? node.status?.capacity ?? {};
     const before = isNew ? undefined : this.nodes[row];
@@ -156,7 +164,7 @@ export class NodeTable {
   removeNode(name: string): void {
     const row = this.rowByName.get(name);
     if (row === undefined) return;
-    const pods = [...(this.pods[row] as Map<string, PodInfo>).values()];
+    const pods = this.podsOn(row);
     for (const info of pods) this.removePod(info.key);
     this.rowByName.delete(name);
     this.usedRows.splice(this.usedRows.indexOf(row), 1);
@@ -181,7 +189,7 @@ export class NodeTable {
     }
     const placed = { info, row };
     this.placed.set(info.key, placed);
-    this.pods[row]?.set(info.key, info);
+    this.pods[row]?.push(placed);
     this.account(row, info, 1);
     for (const port of info.hostPorts) this.hostPorts[row]?.push(port);
     this.count(placed, 1);
@@ -195,7 +203,7 @@ export class NodeTable {
     }
     const { row, info } = placed;
     this.placed.delete(key);
-    this.pods[row]?.delete(key);
+    this.pods[row]?.splice(this.pods[row].lastIndexOf(placed), 1);
     this.account(row, info, -1);
     for (const port of info.hostPorts) {
       const ports = this.hostPorts[row] ?? [];
@@ -211,7 +219,6 @@ export class NodeTable {
   replacePod(placed: PlacedPod, pod: Pod, selectorsMayDiffer: boolean): void {
     const old = placed.info;
     placed.info = { ...old, pod };
-    this.pods[placed.row]?.set(old.key, placed.info);
     if (selectorsMayDiffer) this.counters.recount(placed, old);
   }
 
@@ -245,7 +252,7 @@ export class NodeTable {
     this.loadScores.forget(row);
     this.freeCpuMilli[row] = freeOf(this.allocatableCpuMilli[row], this.requestedCpuMilli[row]);
     this.freeMebibytes[row] = freeOf(this.allocatableMemoryBytes[row], this.requestedMemoryBytes[row], 2 ** 20);
-    this.freePods[row] = freeOf(this.allocatablePods[row], this.pods[row]?.size);
+    this.freePods[row] = freeOf(this.allocatablePods[row], this.podCountOn(row));
   }
 
   private account(row: number, info: PodInfo, sign: 1 | -1): void {

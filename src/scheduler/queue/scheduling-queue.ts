@@ -14,7 +14,8 @@ export interface QueuedPod {
   sinceMs: number;
   /** The plugins that rejected nodes in the last attempt. */
   rejectedBy: readonly SchedulerPlugin[];
-  state: 'active' | 'backoff' | 'unschedulable' | 'gated' | 'deciding';
+  /** assumed: it counts on its node, but its binding has not arrived through the watch yet. */
+  state: 'active' | 'backoff' | 'unschedulable' | 'gated' | 'deciding' | 'assumed';
   /** The number of its place in the active or the back-off queue. Its other tickets are invalid. */
   ticket: number | undefined;
 }
@@ -115,13 +116,14 @@ export class SchedulingQueue implements Disposable {
     else if (queued.state === 'active' && priorityChanged) this.activate(queued, 'PodUpdate');
   }
 
-  /** Removes a pod that has got a node or was deleted. */
-  delete(key: string): void {
+  /** Removes a pod that has got a node or was deleted. Returns it, if it was here. */
+  delete(key: string): QueuedPod | undefined {
     const queued = this.pods.get(key);
-    if (queued === undefined) return;
+    if (queued === undefined) return undefined;
     this.pods.delete(key);
     queued.ticket = undefined;
     this.stopWaiting(queued);
+    return queued;
   }
 
   /** Takes the next pod. Call delete, fail or retry for it afterwards. */

@@ -76,7 +76,7 @@ function waitsForVictims(table: NodeTable, info: PodInfo, resolvableRows: readon
 
 function lesserPods(table: NodeTable, info: PodInfo, row: number): PodInfo[] {
   if (!table.hasPriorityBelow(info.priority)) return [];
-  return [...(table.pods[row]?.values() ?? [])].filter((other) => other.priority < info.priority);
+  return table.podsOn(row).filter((other) => other.priority < info.priority);
 }
 
 /** Removes all less important pods, then puts back as many as fit, best first. Kubernetes: SelectVictimsOnNode. */

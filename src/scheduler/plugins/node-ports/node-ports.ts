@@ -13,7 +13,7 @@ export const nodePorts: SchedulerPlugin = {
     return passesChangedNode.call(this, info, table, change);
   },
   remedy({ hostPorts }, table, [row = 0]) {
-    const other = [...(table.pods[row]?.values() ?? [])].find((placed) => anyConflict(placed.hostPorts, hostPorts));
+    const other = table.podsOn(row).find((placed) => anyConflict(placed.hostPorts, hostPorts));
     const taken = hostPorts.find((port) => anyConflict(other?.hostPorts ?? hostPorts, [port]));
     const owner = other === undefined ? 'A nominated pod' : `The pod ${other.key}`;
     return `${owner} has port ${taken?.port} of ${table.node(row).metadata.name}. Remove the hostPort, choose another, or add a node.`;

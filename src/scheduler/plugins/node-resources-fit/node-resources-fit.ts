@@ -62,7 +62,7 @@ function shortagesOn({ requests }: PodInfo, table: NodeTable, row: number): read
     const free = allocatable - requested;
     if (request > 0 && request > free) shortages.push({ name, request, allocatable, free });
   };
-  check('pods', 1, table.allocatablePods[row], table.pods[row]?.size);
+  check('pods', 1, table.allocatablePods[row], table.podCountOn(row));
   check('cpu', requests.cpuMilli, table.allocatableCpuMilli[row], table.requestedCpuMilli[row]);
   check('memory', requests.memoryBytes, table.allocatableMemoryBytes[row], table.requestedMemoryBytes[row]);
   const { allocatableEphemeralBytes, requestedEphemeralBytes } = table;

@@ -22,16 +22,16 @@ export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
       const wanted = disksOf(pod);
       if (wanted.length === 0) return undefined;
       return eachRow((row) => {
-        const others = table.pods[row] ?? new Map<string, never>();
+        const others = table.podsOn(row);
         for (const { name, allocatable } of cache.csiNode(table.node(row).metadata.name)?.spec.drivers ?? []) {
           const countMax = allocatable?.count;
           const mine = wanted.filter(({ driver }) => driver === name);
           if (countMax === undefined || mine.length === 0) continue;
           // Counting all volumes of the node's pods is cheap, and mostly enough.
           let countAtMost = mine.length;
-          for (const other of others.values()) countAtMost += other.pod.spec.volumes?.length ?? 0;
+          for (const other of others) countAtMost += other.pod.spec.volumes?.length ?? 0;
           if (countAtMost <= countMax) continue;
-          const there = [...others.values()].flatMap((other) => disksOf(other.pod));
+          const there = others.flatMap((other) => disksOf(other.pod));
           const ids = new Set(there.filter(({ driver }) => driver === name).map(({ id }) => id));
           const added = new Set(mine.map(({ id }) => id).filter((id) => !ids.has(id)));
           if (added.size > 0 && ids.size + added.size > countMax) return tooMany;

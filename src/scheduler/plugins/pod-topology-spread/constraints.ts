@@ -59,10 +59,15 @@ export function systemDefaultConstraints(selector: Selector): readonly SpreadCon
   return [by(labelHostname, 3), by(labelZone, 5)];
 }
 
+/** The pods of a workload come one after another, and a Map finds the very same string fastest. */
+let last: { readonly selector?: Selector; readonly namespace?: string | undefined; readonly key: string } = { key: '' };
+
 /** Counts the pods of a pod's group. Terminating pods don't count, and an empty selector counts none. */
 export function countMatching(table: NodeTable, { metadata: { namespace } }: Pod, selector: Selector): Tally {
+  if (last.selector !== selector || last.namespace !== namespace)
+    last = { selector, namespace, key: `spread|${namespace}|${selectorKey(selector)}` };
   return table.counters.get(
-    `spread|${namespace}|${selectorKey(selector)}`,
+    last.key,
     selector,
     ({ pod: { metadata } }) =>
       metadata.namespace === namespace && metadata.deletionTimestamp === undefined && !selector.empty,

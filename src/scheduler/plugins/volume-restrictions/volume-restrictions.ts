@@ -25,8 +25,7 @@ export function createVolumeRestrictions(cache: VolumeCache): SchedulerPlugin {
       const rivals = single.flatMap((claim) => cache.usersOf(claim).map(objectKey)).filter((user) => user !== key);
       const isTaken = (theirs: Volume) => pod.spec.volumes?.some((mine) => conflict(mine, theirs));
       return eachRow((row) => {
-        if (hasDisks && [...(table.pods[row]?.values() ?? [])].some((other) => other.pod.spec.volumes?.some(isTaken)))
-          return diskTaken;
+        if (hasDisks && table.podsOn(row).some((other) => other.pod.spec.volumes?.some(isTaken))) return diskTaken;
         return rivals.some((user) => table.placeOf(user) !== undefined) ? claimTaken : undefined;
       });
     },
