@@ -105,6 +105,8 @@ export interface HealthView {
   /** The pods of a controller, by its uid. */
   podsOf(controllerUid: string): Iterable<Pod>;
   podsOn(node: string): Iterable<Pod>;
+  /** The pods that have a claim among their volumes. */
+  podsUsing(claim: KubernetesObject): readonly Pod[];
   /** What a container has written since it last started. Undefined: not known yet. */
   logOf(pod: Pod, container: string): LogFacts | undefined;
 }

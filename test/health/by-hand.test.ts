@@ -15,6 +15,7 @@ const view: HealthView = {
   warningsOf: () => [],
   podsOf: () => [],
   podsOn: () => [],
+  podsUsing: () => [],
   logOf: () => undefined,
 };
 const waiting = (reason: string, message: string) =>
@@ -138,4 +139,19 @@ it('a ReplicaSet whose pods the full store refuses, like its events', () => {
     'store-full',
     'The cluster has no room to store more objects. Delete what you do not need, first the workload with the most or the largest objects.',
   ]);
+});
+
+it.each(['Pending', 'Bound'])('a %s claim does not read all pods to learn that none uses it', (phase) => {
+  const metadata = { name: 'data', uid: '2', resourceVersion: '1', creationTimestamp: new Date(0).toISOString() };
+  const claim = { metadata, spec: {}, status: { phase } };
+  const allPods = {
+    [Symbol.iterator]() {
+      throw new Error('all pods were read');
+    },
+  };
+  const list = (kind: string) => (kind === 'Pod' ? allPods : []);
+  // Old enough to be told of, and too young to be a problem.
+  const isPast = (ms: number) => ms <= 5000;
+  const reason = reasonOf(claim, 'PersistentVolumeClaim', { ...view, list, isPast, podGroups: () => allPods });
+  expect(reason?.health).toBe('none');
 });

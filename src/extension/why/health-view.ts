@@ -1,4 +1,11 @@
-import { type Event, type KubernetesObject, type Pod, type ResourceRef, labelServiceName } from '../../api/index.ts';
+import {
+  claimNamesOf,
+  type Event,
+  type KubernetesObject,
+  type Pod,
+  type ResourceRef,
+  labelServiceName,
+} from '../../api/index.ts';
 import { byControllerUid, combinedPrefix, type Informer } from '../../client/index.ts';
 import {
   type HealthView,
@@ -23,6 +30,7 @@ export interface HealthSources {
 const bySubject = 'subject';
 const byService = 'service';
 const byNode = 'node';
+const byClaim = 'claim';
 
 /** The cluster as the rules of `src/health` see it, read from watches. A kind's watch starts when a rule asks for it. */
 export function createHealthView(sources: HealthSources): HealthView {
@@ -81,6 +89,11 @@ export function createHealthView(sources: HealthSources): HealthView {
     },
     podsOf: (uid) => pods.lister.byIndex(byControllerUid, uid),
     podsOn: (node) => pods.lister.byIndex(byNode, node),
+    podsUsing({ metadata }) {
+      // Most clusters have no claim, and so never pay for this index.
+      pods.addIndex(byClaim, (pod) => claimNamesOf(pod).map((name) => `${pod.metadata.namespace}/${name}`));
+      return pods.lister.byIndex(byClaim, `${metadata.namespace}/${metadata.name}`);
+    },
     logOf: (pod, container) => sources.logOf(pod, container),
     isPast: (ms) => sources.isPast(ms),
   };

@@ -1,5 +1,4 @@
 import {
-  claimNamesOf,
   controllerOf,
   formatLabels,
   formatLabelSelector,
@@ -54,9 +53,7 @@ export function claimReason(claim: PersistentVolumeClaim, view: HealthView): Rea
 export function unusedClaimReason(claim: PersistentVolumeClaim, view: HealthView): Reason | undefined {
   if (claim.status?.phase !== 'Pending' || !isOlderThan(claim, unusedQuietMs, view)) return undefined;
   const object = refOf(claim, 'PersistentVolumeClaim');
-  const pods = view.list('Pod', object.namespace);
-  if (pods === undefined || view.list('StorageClass') === undefined) return undefined;
-  for (const pod of pods) if (claimNamesOf(pod).includes(object.name)) return undefined;
+  if (!isUnused(claim, view) || view.list('StorageClass') === undefined) return undefined;
   const about = {
     health: 'none',
     object,
@@ -81,9 +78,8 @@ export function idleClaimReason(claim: PersistentVolumeClaim, view: HealthView):
   const object = refOf(claim, 'PersistentVolumeClaim');
   const { namespace = '', name } = object;
   const sets = view.list('StatefulSet', namespace);
-  if (sets === undefined || view.list('Pod', namespace) === undefined) return undefined;
+  if (sets === undefined || !isUnused(claim, view)) return undefined;
   for (const set of sets) if (isMadeBy(set, name)) return undefined; // the row of the set lists it
-  for (const { first } of view.podGroups(namespace)) if (claimNamesOf(first).includes(name)) return undefined;
   return {
     id: 'claim-unused',
     health: 'none',
@@ -94,6 +90,10 @@ export function idleClaimReason(claim: PersistentVolumeClaim, view: HealthView):
     fixes: [openManifest(object)],
   };
 }
+
+/** False also while the pods are not known yet. */
+const isUnused = (claim: PersistentVolumeClaim, view: HealthView): boolean =>
+  view.list('Pod', claim.metadata.namespace) !== undefined && view.podsUsing(claim).length === 0;
 
 const isMadeBy = ({ metadata, spec }: StatefulSet, claim: string): boolean =>
   (spec.volumeClaimTemplates ?? []).some(

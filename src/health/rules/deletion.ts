@@ -1,5 +1,4 @@
 import {
-  claimNamesOf,
   type ObjectRef,
   type PersistentVolume,
   finalizerForeground,
@@ -57,10 +56,9 @@ export function deletionReason(
 
 /** The pod that keeps a claim, or the claim that keeps a volume. */
 function userOf(object: KubernetesObject, kind: keyof ViewedKinds, view: HealthView): ObjectRef | undefined {
-  const { name, namespace } = object.metadata;
+  const { name } = object.metadata;
   if (kind === 'PersistentVolumeClaim')
-    for (const pod of view.list('Pod', namespace) ?? [])
-      if (pod.spec.nodeName !== undefined && claimNamesOf(pod).includes(name)) return refOf(pod, 'Pod');
+    for (const pod of view.podsUsing(object)) if (pod.spec.nodeName !== undefined) return refOf(pod, 'Pod');
   const { claimRef } = kind === 'PersistentVolume' ? (object as PersistentVolume).spec : {};
   const claim = claimRef && view.get('PersistentVolumeClaim', claimRef.namespace, claimRef.name ?? '');
   return claim?.spec.volumeName === name ? refOf(claim, 'PersistentVolumeClaim') : undefined;
