@@ -10,33 +10,57 @@ const repairsMax = 2;
 export function nodeRepairs(node: string, types: readonly string[], view: HealthView): readonly Fix[] {
   if (view.isOtherCluster === true) return [];
   const active = [...(view.list('Fault') ?? [])].filter(
-    ({ spec, status }) => spec.node === node && status?.phase === 'Active' && titleOf(spec) !== undefined,
+    ({ spec, status }) => spec.node === node && status?.phase === 'Active' && changesConditions(spec),
   );
   return types
     .flatMap((type): Fix[] => {
       const alike = active.filter(({ spec }) => spec.type === type);
-      const title = alike[0] && titleOf(alike[0].spec);
+      const title = alike[0] && repairTitle(alike[0].spec);
       return title ? [{ kind: 'endFaults', title, names: alike.map(({ metadata }) => metadata.name) }] : [];
     })
     .slice(0, repairsMax);
 }
 
-/** Undefined if the fault does not change the node's conditions. */
-function titleOf({ type, node = '', peer, component }: Fault['spec']): Message | undefined {
+/** What ends a fault, as the text of a button or of a menu item. */
+export function repairTitle({
+  type,
+  node = '',
+  peer,
+  component = 'kubelet',
+  lossPercent,
+  pod = '',
+}: Fault['spec']): Message {
   switch (type) {
     case 'NodeStopped':
       return message('Switch {0} on again', node);
     case 'NetworkCut':
-      return peer === undefined ? message('Connect {0} to the control plane again', node) : undefined;
+      return peer === undefined
+        ? message('Connect {0} to the control plane again', node)
+        : message('Mend the wire between {0} and {1}', node, peer);
+    case 'NetworkSlow':
+      return lossPercent === undefined
+        ? message('Make the wire between {0} and {1} fast again', node, peer ?? '')
+        : message('Lose no more packets between {0} and {1}', node, peer ?? '');
     case 'ComponentStopped':
-      return component === 'kubelet' ? message('Manage the containers of {0} again (kubelet)', node) : undefined;
+      if (component === 'kubelet') return message('Manage the containers of {0} again (kubelet)', node);
+      return component === 'kube-proxy'
+        ? message('Start kube-proxy on {0} again', node)
+        : message('Start {0} again', component);
+    case 'CPUPressure':
+      return message('Free the CPU of {0}', node);
     case 'MemoryPressure':
       return message('Free the memory of {0}', node);
     case 'DiskPressure':
       return message('Free the disk of {0}', node);
     case 'PIDPressure':
       return message('Free the process numbers (PIDs) of {0}', node);
-    default:
-      return undefined;
+    case 'PodStuck':
+      return message('Let {0} answer again', pod);
+    case 'PodMemory':
+      return message('Free the memory of {0}', pod);
   }
 }
+
+/** A cut between two nodes does not change their conditions, and neither does a stopped kube-proxy. */
+const changesConditions = ({ peer, component = 'kubelet' }: Fault['spec']): boolean =>
+  peer === undefined && component === 'kubelet';

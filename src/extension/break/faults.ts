@@ -1,7 +1,8 @@
 import { type Fault, type ObjectRef, resourceRefs, type StoppableComponent } from '../../api/index.ts';
 import type { Disposable } from '../../base/index.ts';
 import type { Client } from '../../client/index.ts';
-import type { Translate } from '../ui/translate-health.ts';
+import { repairTitle } from '../../health/index.ts';
+import { say, type Translate } from '../ui/translate-health.ts';
 import type { BreakChoice } from './choice.ts';
 import { maintenanceChoices } from './node-maintenance.ts';
 
@@ -10,7 +11,6 @@ interface Breakage {
   readonly spec: Fault['spec'];
   readonly label: string;
   readonly detail: string;
-  readonly undo: string;
 }
 
 /** The Faults that can be made of a Node, a Pod or a ComponentStatus. One that is active can be repaired instead. */
@@ -26,11 +26,12 @@ export async function faultChoices(client: Client, ref: ObjectRef, text: Transla
       ? nodeBreakages(ref.name, nodeNames, text)
       : (componentBreakages(ref, text) ?? podBreakages(ref, text));
   const choices = breakages.map((breakage): BreakChoice => {
-    const { spec, label, detail, undo } = breakage;
+    const { spec, label, detail } = breakage;
     const existing = active.filter((fault) => isSame(fault.spec, spec));
     const id = [spec.type, spec.peer, spec.component, spec.lossPercent].filter((part) => part !== undefined).join('/');
     if (existing.length === 0) return { id, label, detail, group: 'break', run: () => createFault(client, spec) };
     const run = () => Promise.all(existing.map(({ metadata }) => client.resource(resourceRefs.Fault).delete(metadata)));
+    const undo = say(repairTitle(spec), text);
     return { id: `repair/${id}`, label: undo, detail: text('Undoes: {0}', label), group: 'repair', run };
   });
   const node = all.find(({ metadata }) => metadata.name === ref.name);
@@ -44,13 +45,11 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
       spec: { type: 'NodeStopped', node },
       label: text('Pull the plug of {0}', node),
       detail: text('After 50 s the node is not ready. After 5 minutes its pods are replaced on other nodes.'),
-      undo: text('Switch {0} on again', node),
     },
     {
       spec: { type: 'NetworkCut', node },
       label: text('Cut {0} off from the control plane', node),
       detail: text('Its pods run on, but nobody hears of them.'),
-      undo: text('Connect {0} to the control plane again', node),
     },
     ...all
       .filter((peer) => peer !== node)
@@ -59,50 +58,42 @@ function nodeBreakages(node: string, all: readonly string[], text: Translate): r
           spec: { type: 'NetworkCut', node, peer } as const,
           label: text('Cut the wire between {0} and {1}', node, peer),
           detail: text('Their pods do not reach each other.'),
-          undo: text('Mend the wire between {0} and {1}', node, peer),
         },
         {
           spec: { type: 'NetworkSlow', node, peer, latency: '500ms' } as const,
           label: text('Slow down the wire between {0} and {1}', node, peer),
           detail: text('Their pods answer each other late.'),
-          undo: text('Make the wire between {0} and {1} fast again', node, peer),
         },
         {
           spec: { type: 'NetworkSlow', node, peer, lossPercent: 30 } as const,
           label: text('Lose packets between {0} and {1}', node, peer),
           detail: text('30 of 100 packets are lost. TCP sends them again, UDP and ping do not.'),
-          undo: text('Lose no more packets between {0} and {1}', node, peer),
         },
       ]),
     {
       spec: { type: 'CPUPressure', node, duration: '30s' },
       label: text('Use up the CPU of {0} for 30 s', node),
       detail: text('Pods that request no CPU answer late.'),
-      undo: text('Free the CPU of {0}', node),
     },
     {
       spec: { type: 'MemoryPressure', node },
       label: text('Use up the memory of {0}', node),
       detail: text('The node evicts its pods, one every 10 s.'),
-      undo: text('Free the memory of {0}', node),
     },
     {
       spec: { type: 'DiskPressure', node },
       label: text('Fill the disk of {0}', node),
       detail: text('The node evicts its pods, and takes no new ones.'),
-      undo: text('Free the disk of {0}', node),
     },
     {
       spec: { type: 'PIDPressure', node },
       label: text('Use up the process numbers (PIDs) of {0}', node),
       detail: text('The node evicts its pods, and takes no new ones.'),
-      undo: text('Free the process numbers (PIDs) of {0}', node),
     },
     {
       spec: { type: 'ComponentStopped', component: 'kubelet', node },
       label: text('Stop managing the containers of {0} (kubelet)', node),
       detail: text('Its containers run on, but nobody looks after them.'),
-      undo: text('Manage the containers of {0} again (kubelet)', node),
     },
     proxyBreakage(node, text),
   ];
@@ -112,7 +103,6 @@ const proxyBreakage = (node: string, text: Translate): Breakage => ({
   spec: { type: 'ComponentStopped', component: 'kube-proxy', node },
   label: text('Stop kube-proxy on {0}', node),
   detail: text('The node keeps its old rules for Services, and learns of no new pods.'),
-  undo: text('Start kube-proxy on {0} again', node),
 });
 
 /** For a part of Kubernetes itself, or for its pod, which is named after it and its node. Otherwise undefined. */
@@ -124,7 +114,6 @@ function componentBreakages({ kind, namespace, name }: ObjectRef, text: Translat
       spec: { type: 'ComponentStopped', component: part },
       label: text('Stop {0}', part),
       detail,
-      undo: text('Start {0} again', part),
     },
   ];
   switch (component) {
@@ -147,13 +136,11 @@ function podBreakages({ name: pod, namespace = 'default' }: ObjectRef, text: Tra
       spec: { type: 'PodStuck', namespace, pod },
       label: text('Stop {0} answering', pod),
       detail: text('It accepts connections, but its program hangs. A liveness probe notices this.'),
-      undo: text('Let {0} answer again', pod),
     },
     {
       spec: { type: 'PodMemory', namespace, pod },
       label: text('Fill the memory of {0}', pod),
       detail: text('Its container is killed (OOMKilled) and starts again.'),
-      undo: text('Free the memory of {0}', pod),
     },
   ];
 }
