@@ -1,6 +1,8 @@
 id: daemonset
 minutes: 7
 namespace: daemonset
+# The node that it adds must be gone before another lesson begins.
+usesWholeCluster: true
 # The taint goes on a node of the lesson's own, so that it evicts none of the learner's other pods.
 resources: [machines.lab.drydock.dev/node-8]
 steps:

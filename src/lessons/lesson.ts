@@ -12,7 +12,7 @@ export interface Lesson {
   readonly start: readonly string[];
   /** Manifests that come after `start`, and do not have to run. */
   readonly broken: readonly string[];
-  /** The lesson fills nodes or stops parts of the cluster. No other lesson can begin until it is cleaned up. */
+  /** The lesson fills or adds nodes, or stops parts of the cluster. No other one begins until it is cleaned up. */
   readonly usesWholeCluster: boolean;
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */
   readonly controlPlanes: number | undefined;

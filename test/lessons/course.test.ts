@@ -42,6 +42,14 @@ describe('the course', () => {
     expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml, line \d+: no lesson covers/);
   });
 
+  it('takes back a node that a lesson has added, before another lesson begins', () => {
+    const adding = course.filter(({ resources }) => resources.some(({ resource }) => resource === 'machines'));
+    expect(Object.fromEntries(adding.map(({ id, usesWholeCluster }) => [id, usesWholeCluster]))).toEqual({
+      daemonset: true,
+      'node-down': true,
+    });
+  });
+
   it('has its right answers in no fixed place', () => {
     const questions = course.flatMap(({ steps }) => steps).flatMap((step) => step.questions);
     for (const place of [0, -1])
