@@ -82,6 +82,14 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
       await graph.locator('.box', { hasText: t('Your own programs run once you trust this folder') }).waitFor();
       await picture('31-restricted-pod');
     });
+    await step('a log opens as a text, because a terminal would ask for trust', async () => {
+      await openPod(page, 'kubia');
+      await activeWebview(page).getByText(t('Open log'), { exact: true }).click();
+      await page.locator('.view-line', { hasText: /Kubia\sserver\sstarting/ }).waitFor();
+      assert.equal(await page.locator('.monaco-dialog-box').count(), 0);
+      await page.locator('.tab', { hasText: '.log' }).click({ button: 'middle' });
+      await runCommand(page, 'Drydock: Open Graph');
+    });
     await step('in a trusted window beside it the same program runs, in the same lab', async () => {
       const trusted = path.join(scratch, 'my-own');
       mkdirSync(trusted);

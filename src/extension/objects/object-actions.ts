@@ -5,7 +5,8 @@ import { describeObject } from '../../kubectl/index.ts';
 import { type ClusterSession, nameIn } from '../connection/session.ts';
 import { liveUri } from '../live-files/live-files.ts';
 import { afterAsking, placeOf } from '../other-cluster/confirm.ts';
-import { askText } from '../ui/ask.ts';
+import { trustQuestionNotice } from '../terminal/trust-question.ts';
+import { agrees, askText } from '../ui/ask.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
@@ -74,11 +75,13 @@ export function createObjectActions(
     },
     async logs(session, ref, container) {
       const target = await pickContainer(session, ref, container);
-      if (target !== undefined) openLogs(session, target);
+      if (target !== undefined) await openLogs(session, target, texts);
     },
     async shell(session, ref, container) {
       const target = await pickContainer(session, ref, container);
-      if (target !== undefined) openShell(session, target);
+      if (target === undefined) return;
+      const notice = trustQuestionNotice();
+      if (notice === undefined || (await agrees({ message: notice, yes: t('Shell') }))) openShell(session, target);
     },
     showFiles: (session, ref) =>
       session.asOneAction(
