@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { GraphMoment } from '../../src/protocol/index.ts';
-import { joined, labelWidths, nearestTo, placesOf } from '../../webview/graph/time-line/time-scale.ts';
+import { joined, labelLefts, nearestTo, placesOf } from '../../webview/graph/time-line/time-scale.ts';
 
 const at = (seconds: number, type: GraphMoment['type'] = 'progress', text = ''): GraphMoment => ({
   revision: String(100 + seconds),
@@ -47,6 +47,15 @@ describe('the track of the time line', () => {
       at(3, 'trouble', 'web crashed'),
       at(4, 'trouble', 'shop crashed'),
     ];
-    expect(labelWidths(marks, [0, 20, 40, 120], 400).map((width) => width > 0)).toEqual([false, true, false, true]);
+    expect(labelLefts(marks, [0, 20, 40, 120], 400, () => 80)).toEqual([undefined, 20, undefined, 120]);
   });
+
+  it('shows a label whole or not at all, and prefers the newer one', () => {
+    const marks = [at(1, 'change', 'web created'), at(2, 'change', 'web scaled')];
+    expect(labelLefts(marks, [0, 60], 400, () => 80)).toEqual([undefined, 60]);
+    expect(labelLefts(marks, [0, 60], 70, () => 80)).toEqual([undefined, undefined]);
+  });
+
+  it('ends a label at its mark if the track ends there', () =>
+    expect(labelLefts([at(1, 'change', 'web scaled')], [385], 400, () => 80)).toEqual([312]));
 });

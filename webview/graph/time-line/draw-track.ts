@@ -1,6 +1,6 @@
 import type { GraphMoment } from '../../../src/protocol/index.ts';
-import { element, svg } from '../../shared/dom.ts';
-import { labelWidths } from './time-scale.ts';
+import { element, setPixels, svg } from '../../shared/dom.ts';
+import { labelLefts } from './time-scale.ts';
 
 /** The chart is so high, in pixels. The marks stand below it. */
 const chartHeight = 26;
@@ -20,22 +20,31 @@ export function drawTrack(
   for (const [index, moment] of moments.entries())
     line += index === 0 ? `M0 ${y(moment)}` : `H${x(index).toFixed(1)}V${y(moment).toFixed(1)}`;
   const marks = moments.flatMap((moment, index) => (isMark(moment) ? [{ moment, index, left: x(index) }] : []));
-  const widths = labelWidths(
+  const starts = labelLefts(
     marks.map(({ moment }) => moment),
     marks.map(({ left }) => left),
     width,
+    labelMeasure(track),
   );
   const labels = marks.map(({ moment, index, left }, at) => {
-    const label = element('span', { class: 'mark-label' }, widths[at] === 0 ? '' : moment.text);
-    label.style.left = `${left}px`;
-    label.style.maxWidth = `${widths[at]}px`;
     const mark = element('i', { class: moment.type + (index === chosen ? ' chosen' : ''), title: moment.text });
     mark.style.left = `${left}px`;
-    return [mark, label];
+    const start = starts[at];
+    if (start === undefined) return [mark];
+    return [mark, setPixels(element('span', { class: 'mark-label' }, moment.text), { left: start })];
   });
   const cursor = element('div', { class: 'cursor', hidden: chosen === undefined });
   if (chosen !== undefined) cursor.style.left = `${x(chosen)}px`;
   track.replaceChildren(chart(width, line, chosen === undefined ? width : x(chosen)), ...labels.flat(), cursor);
+}
+
+let ruler: CanvasRenderingContext2D | null | undefined;
+
+/** Returns a function that says how wide a label is, in pixels. It needs no layout of the page. */
+function labelMeasure(track: HTMLElement): (text: string) => number {
+  const pen = (ruler ??= document.createElement('canvas').getContext('2d'));
+  if (pen !== null) pen.font = `11px ${getComputedStyle(track).fontFamily}`;
+  return (text) => pen?.measureText(text).width ?? Number.POSITIVE_INFINITY;
 }
 
 const isMark = ({ type }: GraphMoment) => type === 'change' || type === 'trouble';

@@ -14,7 +14,7 @@ export const timeLineStyles = `
 .track i { position: absolute; top: 31px; width: 7px; height: 7px; margin-left: -3px; border-radius: 50%; background: var(--vscode-foreground); }
 .track i.trouble { top: 28px; width: 11px; height: 11px; margin-left: -5px; border-radius: 0; background: none; }
 .track i.trouble::before { content: '✕'; position: absolute; inset: 0; font: 700 11px/12px var(--vscode-font-family); text-align: center; color: var(--red); }
-.track .mark-label { position: absolute; top: 37px; margin-left: -3px; font-size: 11px; line-height: 15px; color: var(--muted); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+.track .mark-label { position: absolute; top: 37px; margin-left: -3px; font-size: 11px; line-height: 15px; color: var(--muted); white-space: nowrap; }
 .cursor { position: absolute; top: 0; height: 38px; border-left: 2px solid var(--vscode-focusBorder); margin-left: -1px; pointer-events: none; }
 .cursor::before { content: ''; position: absolute; left: -6px; top: -1px; width: 10px; height: 10px; border-radius: 50%; background: var(--vscode-focusBorder); }
 .when { flex: none; width: 104px; font-variant-numeric: tabular-nums; line-height: 17px; }

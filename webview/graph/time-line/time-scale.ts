@@ -54,33 +54,31 @@ export function joined(moments: readonly GraphMoment[]): readonly GraphMoment[] 
   return kept;
 }
 
-/** A mark and the space that a label needs at least, in pixels. */
-const labelWidthMin = 44;
-const labelWidthMax = 150;
-/** The space between two labels. */
+/** The space between two labels, and the width of a mark, in pixels. */
 const gapWidth = 8;
+const markWidth = 7;
 
 /**
- * How wide the label of each mark may be, in pixels; 0 for none. lefts: where the marks stand, from left to right. What
- * people did comes first; trouble gets what is left.
+ * Where the label of each mark begins, in pixels; undefined for none. A label is shown whole or not at all. What people
+ * did comes first, the newest before older ones; trouble gets what is left. lefts: where the marks stand.
  */
-export function labelWidths(
+export function labelLefts(
   marks: readonly Pick<GraphMoment, 'type' | 'text'>[],
   lefts: readonly number[],
-  width: number,
-): readonly number[] {
-  const widths = marks.map(() => 0);
+  trackWidth: number,
+  widthOf: (text: string) => number,
+): readonly (number | undefined)[] {
+  const found: (number | undefined)[] = marks.map(() => undefined);
+  const taken: (readonly [start: number, end: number])[] = [];
+  const newestFirst = [...marks.entries()].reverse();
   for (const type of ['change', 'trouble'] as const)
-    for (const [index, mark] of marks.entries()) {
+    for (const [index, mark] of newestFirst) {
       if (mark.type !== type) continue;
-      const left = lefts[index] as number;
-      const isTaken = widths.slice(0, index).some((before, at) => before > 0 && (lefts[at] as number) + before > left);
-      const next = marks.findIndex((other, at) => at > index && (other.type === type || (widths[at] as number) > 0));
-      const room = Math.min(labelWidthMax, widthOf(mark.text), (lefts[next] ?? width) - left - gapWidth);
-      if (!isTaken && room >= Math.min(labelWidthMin, widthOf(mark.text))) widths[index] = room;
+      const [left, width] = [lefts[index] as number, widthOf(mark.text)];
+      const start = left + width <= trackWidth ? left : left + markWidth - width;
+      if (start < 0 || taken.some(([from, to]) => start < to + gapWidth && from < start + width + gapWidth)) continue;
+      taken.push([start, start + width]);
+      found[index] = start;
     }
-  return widths;
+  return found;
 }
-
-/** About as wide as a text is in the font of the labels. A Korean letter is twice as wide as others. */
-const widthOf = (text: string) => 10 + 6 * text.length + 5 * (text.match(/[가-힣]/g)?.length ?? 0);
