@@ -139,4 +139,4 @@ explains:
     reasons: [application-source, application-sync, application-drift, application-left-over]
   - lesson: admission
     title: { en: Quotas and admission, ko: 쿼터와 어드미션 제어 }
-    reasons: [refused-quota, refused]
+    reasons: [refused-quota, quota-raised, refused]

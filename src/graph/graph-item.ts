@@ -76,6 +76,8 @@ export interface NodeItem extends ItemBase {
   /** When the control plane noticed the silence, in RFC 3339. Only for a lost node. */
   readonly lostAt?: string;
   readonly isCordoned: boolean;
+  /** As kubectl writes them: `gpu:NoExecute`. Without those that only repeat the node's state. */
+  readonly taints?: readonly string[];
   /** The CPU that pods may ask for, in thousandths. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;

@@ -24,6 +24,9 @@ import {
   quantityValue,
   type Service,
   type StatefulSet,
+  taintNotReady,
+  taintUnreachable,
+  taintUnschedulable,
   type TrafficFlow,
 } from '../api/index.ts';
 import { shortText } from '../base/index.ts';
@@ -66,6 +69,9 @@ export const labResourcesInGraph: readonly string[] = [
 const textLengthMax = 400;
 const labelsMax = 12;
 const usesMax = 8;
+const taintsMax = 8;
+/** Kubernetes sets these taints for states that a node's head shows in words. */
+const stateTaints: ReadonlySet<string> = new Set([taintNotReady, taintUnreachable, taintUnschedulable]);
 
 /**
  * Takes from an object what the graph needs. The caller gives kind and version, because the items of lists lack them.
@@ -201,12 +207,17 @@ function usesOf(pod: Pod): readonly string[] {
 function nodeParts({
   spec,
   status,
-}: Node): Pick<NodeItem, 'state' | 'heardAt' | 'lostAt' | 'isCordoned' | 'cpuMilli' | 'memoryBytes'> {
+}: Node): Pick<NodeItem, 'state' | 'heardAt' | 'lostAt' | 'isCordoned' | 'taints' | 'cpuMilli' | 'memoryBytes'> {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   const isLost = ready?.status === 'Unknown';
+  const taints = (spec?.taints ?? [])
+    .filter(({ key }) => !stateTaints.has(key))
+    .slice(0, taintsMax)
+    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
   return {
     state: ready?.status === 'True' ? 'ready' : isLost ? 'lost' : 'notReady',
     isCordoned: spec?.unschedulable === true,
+    ...(taints.length === 0 ? {} : { taints }),
     cpuMilli: milli((status?.allocatable ?? status?.capacity)?.['cpu']),
     memoryBytes: bytes((status?.allocatable ?? status?.capacity)?.['memory']),
     ...(isLost && ready.lastHeartbeatTime !== undefined ? { heardAt: String(ready.lastHeartbeatTime) } : {}),

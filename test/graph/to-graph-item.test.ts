@@ -67,6 +67,17 @@ describe('what the graph knows of an object', () => {
     const status = { conditions: [{ type: 'Ready', status: 'Unknown', lastHeartbeatTime: '2026-01-05T10:00:00Z' }] };
     expect(item('v1', 'Node', { status })).toMatchObject({ state: 'lost', heardAt: '2026-01-05T10:00:00Z' });
   });
+  it('a node has its taints, but not those that only repeat its state', () => {
+    const taints = [
+      { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' },
+      { key: 'gpu', effect: 'NoExecute' },
+      { key: 'team', value: 'shop', effect: 'NoSchedule' },
+    ];
+    expect(item('v1', 'Node', { spec: { taints } })).toMatchObject({
+      taints: ['gpu:NoExecute', 'team=shop:NoSchedule'],
+    });
+    expect(item('v1', 'Node', { spec: { taints: taints.slice(0, 1) } })).not.toHaveProperty('taints');
+  });
   it('an Ingress leads hosts to Services', () => {
     const backend = { service: { name: 'front' } };
     const rules = [{ host: 'shop.local', http: { paths: [{ backend }, { path: '/api', backend }] } }];

@@ -643,7 +643,12 @@ describe('a workload', () => {
       spec: { hard: { pods: '3' } },
     });
     await clinic.lab.advance(1000);
-    expect(clinic.keeper.current.map(tell).join()).toMatch(/The quota is higher now.*\n.*pods 2 \/ 3$/);
+    expect(tell(await clinic.reason('quota-raised'))).toMatchInlineSnapshot(`
+      "warning Deployment batch (waits for next try)
+      The quota is higher now. Kubernetes tries again by itself, which can take some minutes.
+      Quota “small”: pods 2 / 3"
+    `);
+    expect(clinic.keeper.current).toHaveLength(1);
   });
   it('whose pods a policy refuses', async () => {
     await clinic.apply(

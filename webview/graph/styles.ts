@@ -19,7 +19,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .link { color: var(--vscode-textLink-foreground); white-space: nowrap; }
 .link:hover { text-decoration: underline; }
 .k, .gen, .state { color: var(--muted); font-size: 11px; }
-.k.warn { color: var(--yellow); }
+.k.warn, .state.tainted { color: var(--yellow); }
 .k.bad, .state.bad, .count.bad, .label.bad { color: var(--red); }
 .sr-only { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 
@@ -54,7 +54,7 @@ body:not(.narrow) .tab .short, .narrow .tab .long { display: none; }
 .head:focus-visible, .spot:focus-visible { outline: 2px solid var(--vscode-focusBorder); outline-offset: -2px; border-radius: 3px; }
 .head .title { display: flex; align-items: center; font-weight: 600; font-size: 12px; line-height: 18px; }
 .head .title span { overflow: hidden; text-overflow: ellipsis; }
-.head .state { line-height: 16px; overflow: hidden; text-overflow: ellipsis; }
+.head .state { margin-right: -7px; line-height: 16px; overflow: hidden; text-overflow: ellipsis; }
 .load { height: 3px; margin-top: 3px; border-radius: 1px; background: var(--line); }
 .load i { display: block; height: 3px; border-radius: 1px; background: var(--muted); }
 .load.hot i { background: var(--red); }
@@ -85,7 +85,7 @@ body:not(.narrow) .tab .short, .narrow .tab .long { display: none; }
 .row { position: absolute; left: 0; right: 0; top: 0; }
 .row::before { content: ''; position: absolute; left: var(--left); right: 12px; top: 0; border-top: 1px solid color-mix(in srgb, var(--line) 70%, transparent); }
 .row::after { content: ''; position: absolute; left: var(--left); top: 8px; bottom: 8px; width: 3px; border-radius: 1px; background: var(--app); }
-.row.own::after { width: 0; border-left: 3px dotted var(--muted); background: none; }
+.row.own::after { background: var(--muted); }
 .row.mark::after { top: 5px; bottom: 5px; }
 .row.cell::before { border: 0; }
 .row.cell::after { top: 0; bottom: 3px; }

@@ -106,7 +106,7 @@ export function createTools(actions: ToolsActions): Tools {
       ({ level } = state);
       const text =
         state.pods === 0
-          ? translate('No pods')
+          ? translate('No running pods')
           : translate('{0} of {1} pods ready', numberText(state.ready), numberText(state.pods));
       if (summary.textContent !== text) summary.textContent = text;
       const trouble =

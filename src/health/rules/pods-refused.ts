@@ -71,8 +71,10 @@ export function refusedReason(workload: KubernetesObject, kind: WorkloadKind, vi
   if (limitNow !== undefined && quantityMilliValue(limitNow) > quantityMilliValue(limit))
     return {
       ...about,
-      id: 'refused-quota',
-      more: message('The quota is higher now. Kubernetes tries again by itself, which can take some minutes.'),
+      id: 'quota-raised',
+      sentence: message('The quota is higher now.'),
+      more: message('Kubernetes tries again by itself, which can take some minutes.'),
+      short: message('waits for next try'),
       proof: quote(message('Quota “{0}”', name), `${resource} ${has} / ${limitNow}`),
       fixes: [],
     };

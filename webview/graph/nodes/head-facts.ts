@@ -72,6 +72,14 @@ export const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory)
 /** False if cpu and memory say nothing. */
 export const hasLoad = ({ node }: Head): boolean => node !== undefined && node.cpuMilli > 0;
 
+/** `taint gpu:NoExecute +1`, or '' if the node has none. isShort: only the key of the first one, without its prefix. */
+export function taintsText({ node }: Head, isShort: boolean): string {
+  const [first, ...others] = node?.taints ?? [];
+  if (first === undefined) return '';
+  const text = translate('taint {0}', isShort ? first.replace(/^.*\/|[=:].*$/g, '') : first);
+  return others.length === 0 ? text : `${text} +${others.length}`;
+}
+
 /** All that a head knows, for screen readers and as a tooltip. */
 export function headText(head: Head): string {
   const { name, trouble, node } = head;
@@ -79,5 +87,6 @@ export function headText(head: Head): string {
   if (hasLoad(head)) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
   if (node?.isCordoned) parts.push(translate('takes no new pods'));
+  for (const taint of node?.taints ?? []) parts.push(translate('taint {0}', taint));
   return `${name}: ${parts.join(', ')}`;
 }

@@ -15,14 +15,19 @@ import {
   type Head,
   headText,
   memoryText,
+  taintsText,
 } from './head-facts.ts';
 
-/** Below this width, a head has only a short name and a number. */
-const smallMax = 108;
+/** Below this width, a head has only its name and its pods. */
+const smallMax = 96;
+/** Below this width, it has only a short name and a number. */
+const numberMax = 76;
 /** Below this width, there is not even room for what is wrong. */
 const crossMax = 58;
 /** From this width on, `Break…` is a word and not a bolt. */
 const wordMin = 200;
+/** From this width on, the load fits beside the number of pods. */
+const bothMin = 120;
 /** From this width on, the hidden pods are counted too. The load needs `loadWidth` more. */
 const systemMin = 160;
 const loadWidth = 80;
@@ -78,14 +83,16 @@ function stateText(head: Head): string {
   const { width } = head.column;
   if (trouble !== '') return width < crossMax ? '✕' : trouble;
   if (node?.isCordoned) return translate('takes no new pods');
-  if (width < smallMax) return String(pods);
+  if (width < numberMax) return String(pods);
+  if (node?.taints !== undefined) return taintsText(head, width < systemMin);
+  if (width < smallMax) return podsText(pods);
   if (node === undefined) return translate('no node yet');
   const counts = width < systemMin ? podsText(pods) : countsText(head);
   if (!hasLoad(head)) return counts;
   const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
   const isNarrow = width < (head.system > 0 ? systemMin + loadWidth : wordMin);
   if (isNarrow && fullness(head) >= fullMin) return scarcer;
-  return isNarrow && head.system > 0 ? counts : `${counts} · ${scarcer}`;
+  return width < bothMin || (isNarrow && head.system > 0) ? counts : `${counts} · ${scarcer}`;
 }
 
 /** The element of a head that the keyboard and screen readers use. */
@@ -106,17 +113,19 @@ const barHead = (head: Head): HTMLElement => Object.assign(spotOf(head, 'head'),
 function nodeHead(head: Head, scene: Scene): HTMLElement {
   const { node, trouble } = head;
   const { width } = head.column;
-  const isSmall = width < smallMax;
   const note = head.system > 0 ? `\n${translate('Pods that Kubernetes itself needs are not drawn.')}` : '';
   const line = element(
     'div',
-    { class: trouble !== '' ? 'state bad' : 'state', title: headText(head) + note },
+    {
+      class: trouble !== '' ? 'state bad' : node?.taints === undefined ? 'state' : 'state tainted',
+      title: headText(head) + note,
+    },
     stateText(head),
   );
   const name = element(
     'div',
     { class: 'title' },
-    element('span', { title: head.name }, isSmall ? shorter(head.name) : head.name),
+    element('span', { title: head.name }, width < numberMax ? shorter(head.name) : head.name),
   );
   const root = spotOf(head, width < crossMax ? 'head tight' : 'head', name, line);
   if (node === undefined) return root;
@@ -128,7 +137,7 @@ function nodeHead(head: Head, scene: Scene): HTMLElement {
   const filled = element('i', {});
   filled.style.width = `${Math.min(100, fullness(head) * 100)}%`;
   root.append(element('div', { class: fullness(head) > 0.95 ? 'load hot' : 'load' }, filled));
-  if (!scene.can.break || isSmall) return root;
+  if (!scene.can.break || width < smallMax) return root;
   const label = translate('Break something on {0}', node.name);
   const opener = element(
     'button',

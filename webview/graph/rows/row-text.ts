@@ -114,10 +114,7 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
     own?.short ?? countText(app, count, hasKind),
     refused?.short ?? '',
   ];
-  const isUpdating = shape.bands.some(({ isOld }) => isOld);
-  const [newest] = shape.bands;
-  if (!grid.isWide && isUpdating && newest !== undefined)
-    words.push(translate('updating to {0}', imageOf(newest.sets)));
+  if (!grid.isWide) words.push(updateText(shape.bands));
   return [
     element('b', { class: 'app' }, app.name),
     ...app.workloads.flatMap((workload) => numberOf(workload, marks)),
@@ -127,6 +124,15 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
       words.filter((word) => word !== '').join(' · '),
     ),
   ];
+}
+
+/** `updating to nginx:1.27`, or only `updating` if the image stays. '' if the row has no old pods. */
+function updateText(bands: PlannedRow['shape']['bands']): string {
+  const old = bands.find(({ isOld }) => isOld);
+  const newest = bands.find(({ sets }) => sets[0]?.workload === old?.sets[0]?.workload);
+  if (old === undefined || newest === undefined) return '';
+  const image = imageOf(newest.sets);
+  return image === imageOf(old.sets) ? translate('updating') : translate('updating to {0}', image);
 }
 
 /** True if a row's name, kind and count probably fit on one line. Otherwise the kind is left out: the count says more. */
