@@ -61,6 +61,7 @@ steps:
       - { id: failed, condition: Failed, of: jobs.batch/backup }
   - id: cron
     type: do
+    hasNoRiddle: true
     commands:
       - kubectl create cronjob tick --image=busybox --schedule="*/1 * * * *" -- date
       - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }

@@ -105,6 +105,8 @@ export interface GraphPoint {
   readonly apps: readonly ObjectRef[];
   /** The number in the text that the user points at. */
   readonly lit?: number;
+  /** The objects that the step checks. The graph keeps the row of the first one in sight. */
+  readonly checked?: readonly ObjectRef[];
   /** True while the learner has to find out which component is stopped. */
   readonly hidesFaults?: boolean;
   /** The lesson is about metrics, so pods show their CPU use. */

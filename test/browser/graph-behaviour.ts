@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
+import { node, ownedBy, pod, workload } from '../graph/items.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 
@@ -52,9 +53,9 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   assert.match(await focused(), /^kubia, node-1/);
 
   // A pod that a lesson speaks of stays as a ghost after it was deleted.
-  const pod = scene.items.find(({ kind }) => kind === 'Pod');
-  assert.ok(pod?.namespace !== undefined);
-  const { apiVersion, kind, namespace, name, uid } = pod;
+  const first = scene.items.find(({ kind }) => kind === 'Pod');
+  assert.ok(first?.namespace !== undefined);
+  const { apiVersion, kind, namespace, name, uid } = first;
   await panel.post({ type: 'point', marks: [{ number: 1, ref: { apiVersion, kind, namespace, name } }], apps: [] });
   await panel.post({ type: 'objects', reset: false, upserted: [], deleted: [uid], more: false });
   await page.locator('.pod.deleted', { hasText: '1' }).waitFor();
@@ -76,6 +77,9 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await checkProblems(browser);
   await checkRefused(browser);
   await checkNodeProblem(browser);
+  await checkOwnLesson(browser);
+  await checkRowInSight(browser);
+  await checkNarrowWords(browser);
   await checkRequests(browser);
   await checkParts(browser);
   await checkMarks(browser);
@@ -223,5 +227,70 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
   await page.locator('.head').getByText('node-1', { exact: true }).click();
   assert.deepEqual((await panel.sent()).at(-1), { type: 'askChoices', ref: { ...object, name: 'node-1' } });
   assert.deepEqual(panel.problems, []);
+  await page.context().close();
+}
+
+/** A box does not lead to the lesson that is open. */
+async function checkOwnLesson(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 500 });
+  await panel.show({ items: [node('node-1'), pod('web', { node: 'node-1', state: 'broken' })] });
+  const object = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'web' };
+  const words = { sentence: 'It stops.', short: 'crashed', fixes: ['Describe'], lesson: { id: 'pods', title: 'Pods' } };
+  await panel.post({ type: 'reasons', reasons: [{ id: 'crash', health: 'error', object, ...words }], problemCount: 1 });
+  const link = panel.page.locator('.box .link', { hasText: 'Pods' });
+  await link.waitFor();
+  await panel.post({ type: 'point', marks: [], apps: [], lesson: 'pods' });
+  await link.waitFor({ state: 'detached' });
+  assert.deepEqual(await panel.page.locator('.box button').allInnerTexts(), ['Describe']);
+  await panel.page.context().close();
+}
+
+/** The row that a lesson's step checks stays in sight, until the user scrolls. */
+async function checkRowInSight(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 300 });
+  const { page } = panel;
+  await panel.show(graphScenes['jobs']?.() ?? { items: [] });
+  const point = { type: 'point', marks: [], apps: [], namespace: 'default' } as const;
+  const checked = [{ apiVersion: 'batch/v1', kind: 'CronJob', namespace: 'default', name: 'tick' }];
+  const scrolled = (test: string) => page.waitForFunction(`{ const grid = document.querySelector('.grid'); ${test} }`);
+  const toEnd = 'grid.scrollTop > 0 && grid.scrollHeight - grid.scrollTop - grid.clientHeight < 16';
+  await panel.post({ ...point, checked });
+  await scrolled(toEnd);
+  await panel.post(point);
+  await scrolled('grid.scrollTop === 0');
+  await panel.post({ ...point, checked });
+  await scrolled(toEnd);
+  await page.mouse.move(200, 200);
+  await page.mouse.wheel(0, -1000);
+  await scrolled('grid.scrollTop === 0');
+  await panel.post({ ...point, checked });
+  await panel.change({ width: 545, height: 300 });
+  assert.equal(await page.evaluate("document.querySelector('.grid').scrollTop"), 0);
+  await page.context().close();
+}
+
+/** Five heads beside a lesson have whole words. An update names the image only if that changes. */
+async function checkNarrowWords(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 500 });
+  const { page } = panel;
+  const tainted = { ...node('node-9'), taints: ['gpu:NoExecute'] };
+  const web = workload('Deployment', 'web', { wanted: 1 });
+  const versions = (image: string) =>
+    [1, 2].flatMap((revision) => {
+      const set = workload('ReplicaSet', `web-${revision}`, { ...ownedBy(web), revision });
+      return [set, pod(`${set.name}-a`, { ...ownedBy(set), node: 'node-1', ...(revision === 2 && { image }) })];
+    });
+  const nodes = [...[1, 2, 3, 8].map((at) => node(`node-${at}`)), tainted];
+  await panel.show({ items: [...nodes, web, ...versions('nginx')] });
+  await page.locator('.text', { hasText: /updating$/ }).waitFor();
+  assert.deepEqual(await page.locator('.head').allInnerTexts(), [
+    'node-1\n2 pods',
+    ...[2, 3, 8].map((at) => `node-${at}\n0 pods`),
+    'node-9\ntaint gpu',
+  ]);
+  await panel.show({ items: [...nodes, web, ...versions('nginx:2')] });
+  await page.locator('.text', { hasText: /updating to nginx:2$/ }).waitFor();
+  await panel.show({ items: [...nodes, pod('once', { node: 'node-1', state: 'done' })] });
+  await page.locator('.summary', { hasText: 'No running pods' }).waitFor();
   await page.context().close();
 }

@@ -22,6 +22,7 @@ import { translate } from '../shared/translate.ts';
 import { createAnnouncer } from './announcer.ts';
 import { OpenBoxes } from './box/open-boxes.ts';
 import { showChoices } from './break-menu.ts';
+import { createCheckedRow } from './checked-row.ts';
 import { prepareContextMenu } from './context-menu.ts';
 import { countAll, podsByNode, speakOfChanges } from './counts.ts';
 import { keepTabStop, listenToKeys, type Place } from './grid-keys.ts';
@@ -67,6 +68,7 @@ export class Stage {
   private census: Census;
   private readonly picture = createPicture();
   private readonly boxes = new OpenBoxes();
+  private readonly checkedRow = createCheckedRow(this.grid);
   private readonly requests = createRequests();
   private readonly colourByApp = new Map<string, number>();
   private readonly readyByApp = new Map<string, number>();
@@ -76,6 +78,7 @@ export class Stage {
   private level: Level | undefined;
   private marks: Scene['marks'] = new Map();
   private lit: Scene['lit'] = new Set();
+  private lesson: string | undefined;
   private lessonNamespace: string | undefined;
   private lessonShowsCpu = false;
   private packet: ShownPacket | undefined;
@@ -150,12 +153,14 @@ export class Stage {
   }
 
   /** Shows what a lesson's text speaks of. */
-  point({ marks, apps, lit, namespace, showsCpu = false }: GraphPoint): void {
+  point({ marks, apps, lit, lesson, namespace, checked = [], showsCpu = false }: GraphPoint): void {
     this.marks = new Map(marks.map(({ number, ref }) => [objectKey(ref), number]));
     const isLit = ({ number }: { readonly number: number }) => number === lit;
     this.lit = new Set([...apps, ...marks.filter(isLit).map(({ ref }) => ref)].map(objectKey));
     if (this.lessonNamespace !== namespace) this.grid.scrollTop = 0;
+    this.lesson = lesson;
     this.lessonNamespace = namespace;
+    this.checkedRow.follow(checked);
     if (this.lessonShowsCpu !== showsCpu) this.switchCpu(showsCpu);
     this.lessonShowsCpu = showsCpu;
     this.live.hold(new Set(marks.map(({ ref }) => `${ref.namespace ?? ''}/${ref.name}`)), Date.now());
@@ -185,6 +190,7 @@ export class Stage {
     const view = { top: grid.scrollTop, width: clientWidth, height: clientHeight - headsHeight };
     // A box's height is known only when it is drawn. Then the rows below it are placed again.
     for (let triesLeft = 2; this.drawOnce(view) && triesLeft > 0; triesLeft--);
+    if (this.scene !== undefined) this.checkedRow.keepInSight(this.scene, view);
     if (this.wanted !== undefined) this.showObject(this.wanted);
     keepTabStop(grid);
     clearTimeout(this.timer);
@@ -267,6 +273,7 @@ export class Stage {
       version,
       marks,
       lit,
+      lesson: this.lesson,
       packet: this.packet,
       cpu: (census === this.live && this.cpu) || {},
       open: this.packet === undefined ? this.boxes.abouts : new Map(),
@@ -310,6 +317,7 @@ export class Stage {
     const { grid } = this;
     const row = this.plan?.rows.find(({ app }) => app.id === id);
     if (row === undefined) return;
+    this.checkedRow.letGo();
     const height = grid.clientHeight - headsHeight;
     if (row.top < grid.scrollTop || row.top + row.height > grid.scrollTop + height)
       grid.scrollTop = Math.max(0, row.top - height / 4);

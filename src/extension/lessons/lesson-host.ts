@@ -30,7 +30,7 @@ import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
-import { pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
+import { checkedObjects, pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -42,7 +42,7 @@ import {
   terminalPlaceOf,
   type Workplace,
 } from './lesson-workplace.ts';
-import { type Riddle, riddleOf } from './riddle.ts';
+import { nodesKeptDown, type Riddle, riddleOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 
 /** The parts of the extension that a lesson uses. */
@@ -98,7 +98,7 @@ export class LessonHost {
       }),
       toDisposable(() => {
         graph.point(pointNowhere);
-        this.hide(undefined);
+        this.hide(undefined, []);
         this.running.dispose();
       }),
     ])
@@ -207,12 +207,14 @@ export class LessonHost {
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
     this.point(view.step);
-    this.hide(view.obstacle?.button === undefined ? riddleOf(this.lesson, view.step, this.state().step) : undefined);
+    const { step } = this.state();
+    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), nodesKeptDown(step));
+    else this.hide(undefined, []);
   }
 
-  /** Keeps the answer of the open step out of all views, and out of the editor. */
-  private hide(riddle: Riddle | undefined): void {
-    this.tools.reasons.hide(riddle);
+  /** Keeps the answer of the open step out of all views, and out of the editor. So too the buttons that undo it. */
+  private hide(riddle: Riddle | undefined, keptDown: readonly string[]): void {
+    this.tools.reasons.hide(riddle, keptDown);
     this.tools.language.hide(riddle);
   }
 
@@ -223,7 +225,8 @@ export class LessonHost {
     const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
     const point = pointAt(step, lesson.namespace, this.pointed, refOf);
-    this.tools.graph.point({ ...point, hidesFaults, showsCpu: this.usesMetrics(), lesson: lesson.id });
+    const checked = checkedObjects(this.state().step.checks, session?.discovery);
+    this.tools.graph.point({ ...point, checked, hidesFaults, showsCpu: this.usesMetrics(), lesson: lesson.id });
   }
 
   private begin(): void {

@@ -1,5 +1,5 @@
 import { apiVersionOf, type ObjectRef } from '../../api/index.ts';
-import type { FoundObject } from '../../lessons/index.ts';
+import type { FoundObject, LessonCheck } from '../../lessons/index.ts';
 import type { GraphPoint, LessonStepView } from '../../protocol/index.ts';
 import { type Discovery, findResource } from '../connection/discovery.ts';
 
@@ -40,6 +40,20 @@ export function pointAt(
     ...(lit === undefined ? {} : { lit }),
     namespace,
   };
+}
+
+/** The objects that checks name. Those that they find by a label are left out, and so are those of a second cluster. */
+export function checkedObjects(
+  checks: readonly LessonCheck[],
+  discovery: Pick<Discovery, 'resources'> | undefined,
+): readonly ObjectRef[] {
+  return checks.flatMap((check) => {
+    if (check.kind !== 'object' && check.kind !== 'condition') return [];
+    const { name, inSecondCluster } = check.resource;
+    const served = discovery && findResource(discovery, check.resource);
+    if (name === undefined || served === undefined || inSecondCluster === true) return [];
+    return { apiVersion: apiVersionOf(served), kind: served.kind, namespace: check.namespace, name };
+  });
 }
 
 /** The object in the form that the graph knows. undefined if it was not found, or the server does not have its kind. */

@@ -64,6 +64,25 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
   };
 }
 
+/** The nodes that a step needs to be down: its checks want them not to be ready. */
+export function nodesKeptDown({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
+  return [...checks, ...keeps].flatMap((check) =>
+    check.kind === 'condition' &&
+    check.resource.resource === 'nodes' &&
+    check.condition === 'Ready' &&
+    check.status !== 'True'
+      ? (check.resource.name ?? [])
+      : [],
+  );
+}
+
+/** The reason without the buttons that repair one of these nodes, because they would undo the step. */
+export function withoutRepair(reason: Reason, keptDown: readonly string[]): Reason {
+  const { object, fixes } = reason;
+  if (object.kind !== 'Node' || !keptDown.includes(object.name)) return reason;
+  return { ...reason, fixes: fixes.filter(({ kind }) => kind !== 'endFaults') };
+}
+
 /** Problems of meaning. Wrong YAML and misspelt fields are always shown, because the learner types them, too. */
 const answerCodes: ReadonlySet<unknown> = new Set(['rule', 'selects-nothing', 'not-there', 'same-name', 'rejected']);
 

@@ -5,7 +5,7 @@ import { realClock } from '../../world/real/index.ts';
 import { followApplications } from '../argo-cd/follow-applications.ts';
 import { podPath, type ClusterSession, isWhole } from '../connection/session.ts';
 import type { ControlPlanes } from '../lab/control-planes.ts';
-import { type Riddle, withoutAnswer } from '../lessons/riddle.ts';
+import { type Riddle, withoutAnswer, withoutRepair } from '../lessons/riddle.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
@@ -24,8 +24,11 @@ export interface Reasons extends Disposable {
   apply(fix: Fix): Promise<void>;
   /** True until `apply` has ended. */
   isRunning(fix: Fix): boolean;
-  /** From now on, all parts say that something is wrong with these objects, but not what. undefined: they say it all. */
-  hide(riddle: Riddle | undefined): void;
+  /**
+   * From now on, all parts say that something is wrong with the objects of the riddle, but not what. Without a riddle
+   * they say it all. They offer no repair for the nodes in keptDown.
+   */
+  hide(riddle: Riddle | undefined, keptDown: readonly string[]): void;
 }
 
 /** The reasons are first looked for so long after the cluster is running, because its start comes first. */
@@ -49,13 +52,14 @@ export function createReasons(
   let timer: Disposable | undefined;
   let byObject: ReadonlyMap<string, Reason> = new Map();
   let riddle: Riddle | undefined;
+  let keptDown: readonly string[] = [];
   let members = planes.reason;
 
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
-    const hidden = cluster.other === undefined ? riddle : undefined;
-    return hidden === undefined ? all : all.map((reason) => withoutAnswer(reason, hidden));
+    if (cluster.other !== undefined) return all;
+    return all.map((reason) => withoutRepair(riddle === undefined ? reason : withoutAnswer(reason, riddle), keptDown));
   };
   const tell = () => {
     const reasons = current().toReversed(); // of several reasons of an object, the first one counts
@@ -116,9 +120,9 @@ export function createReasons(
     },
     apply: fixes.apply,
     isRunning: fixes.isRunning,
-    hide(next) {
-      if (JSON.stringify(next) === JSON.stringify(riddle)) return;
-      riddle = next;
+    hide(...next) {
+      if (JSON.stringify(next) === JSON.stringify([riddle, keptDown])) return;
+      [riddle, keptDown] = next;
       if (byObject.size > 0) tell();
     },
     dispose() {

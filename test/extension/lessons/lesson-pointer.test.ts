@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { pointAt, refOfFound } from '../../../src/extension/lessons/lesson-pointer.ts';
+import { readLessons } from '../../../scripts/lesson/course.ts';
+import { checkedObjects, pointAt, refOfFound } from '../../../src/extension/lessons/lesson-pointer.ts';
 import type { LessonStepView } from '../../../src/protocol/index.ts';
 
 const step: LessonStepView = {
@@ -34,6 +35,14 @@ describe('what a lesson points to in the graph', () => {
     expect(point('old')).toEqual({ type: 'point', marks, apps: [], lit: 1, namespace: 'shop' }));
   it('is the row whose name has the pointer or the focus', () =>
     expect(point('controller')).toEqual({ type: 'point', marks, apps: [refOf('controller')], namespace: 'shop' }));
+  it('is what the checks of the step name, so that the graph can keep it in sight', async () => {
+    const served = { group: 'batch', version: 'v1', resource: 'cronjobs', kind: 'CronJob', namespaced: true };
+    const resources = [{ ...served, verbs: new Set<string>(), subresources: new Set<string>() }];
+    const jobs = (await readLessons('en')).find(({ id }) => id === 'jobs');
+    expect(checkedObjects(jobs?.steps[5]?.checks ?? [], { resources })).toEqual([
+      { apiVersion: 'batch/v1', kind: 'CronJob', namespace: 'jobs', name: 'tick' },
+    ]);
+  });
   it('has the kind that the server gives the resource', () => {
     const served = { group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', namespaced: true };
     const resources = [{ ...served, verbs: new Set<string>(), subresources: new Set<string>() }];

@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { givesAnswer, riddleOf, withoutAnswer } from '../../../src/extension/lessons/riddle.ts';
+import { readLessons } from '../../../scripts/lesson/course.ts';
+import {
+  givesAnswer,
+  nodesKeptDown,
+  riddleOf,
+  withoutAnswer,
+  withoutRepair,
+} from '../../../src/extension/lessons/riddle.ts';
 import { message, type Reason } from '../../../src/health/index.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };
@@ -73,4 +80,20 @@ describe('while a lesson asks the learner to find a mistake', () => {
       riddleOf(shop, { ...step, type: 'do' }, plain),
       riddleOf(shop, step, { ...plain, hasNoRiddle: true }),
     ]).toEqual([undefined, undefined, undefined, undefined]));
+});
+
+describe('while a step needs a node to be down', () => {
+  it('its checks say so', async () => {
+    const { steps = [] } = (await readLessons('en')).find(({ id }) => id === 'node-down') ?? {};
+    expect(steps.map(nodesKeptDown)).toEqual([[], ['node-9'], ['node-9'], [], [], [], []]);
+  });
+
+  it('no button repairs this node, but other nodes keep theirs', () => {
+    const object = { apiVersion: 'v1', kind: 'Node', name: 'node-9' };
+    const describing = { kind: 'open', what: 'description', title: message('Describe'), object } as const;
+    const repair = { kind: 'endFaults', title: message('Switch {0} on again', 'node-9'), names: ['plug'] } as const;
+    const silent: Reason = { ...reason, object, fixes: [repair, describing] };
+    expect(withoutRepair(silent, ['node-9']).fixes).toEqual([describing]);
+    expect(withoutRepair(silent, ['node-1'])).toBe(silent);
+  });
 });

@@ -45,7 +45,7 @@ export function boxContent(app: App, about: string, scene: Scene): BoxContent {
   return reason !== undefined && isThere ? ofReason(reason, scene) : aboutPod(app, pod, scene);
 }
 
-function ofReason(reason: GraphReason, { post }: Scene): BoxContent {
+function ofReason(reason: GraphReason, { post, lesson: openLesson }: Scene): BoxContent {
   const { id, object, proof, lesson } = reason;
   const buttons = reason.fixes.map((text, fix) => ({
     text,
@@ -53,7 +53,10 @@ function ofReason(reason: GraphReason, { post }: Scene): BoxContent {
     ...(fix === reason.running ? { isRunning: true as const } : {}),
     run: () => post({ type: 'fix', reason: id, object, fix }),
   }));
-  const learn = lesson && { text: lesson.title, run: () => post({ type: 'learn', lesson: lesson.id }) };
+  const more =
+    lesson !== undefined && lesson.id !== openLesson
+      ? { text: lesson.title, run: () => post({ type: 'learn', lesson: lesson.id }) }
+      : reason.isRefused !== true && describe(object, post);
   return {
     tone: reason.health === 'none' ? 'calm' : reason.health,
     bold: reason.sentence,
@@ -61,9 +64,7 @@ function ofReason(reason: GraphReason, { post }: Scene): BoxContent {
     proofs: proof === undefined ? [] : [proof],
     buttons: buttons.slice(0, 2),
     hasMain: reason.health !== 'none',
-    links: [...buttons.slice(2), learn ?? (reason.isRefused === true ? undefined : describe(object, post))].filter(
-      (link) => link !== undefined,
-    ),
+    links: [...buttons.slice(2), ...(more === false || reason.fixes.includes(more.text) ? [] : [more])],
     shown: () => post({ type: 'locate', reason: id, object }),
   };
 }

@@ -1,0 +1,40 @@
+import type { ObjectRef } from '../../src/protocol/index.ts';
+import type { Scene } from './scene.ts';
+
+/** Keeps the row in sight that a lesson's step checks, also while it grows. */
+export interface CheckedRow {
+  /** The objects that the open step checks. The first one that has a row counts. */
+  follow(objects: readonly ObjectRef[]): void;
+  /** Call this after each picture. view: the part of the rows that is on the screen, in pixels. */
+  keepInSight(scene: Scene, view: { readonly top: number; readonly height: number }): void;
+  /** Leaves the scrolling to the user until the next step. */
+  letGo(): void;
+}
+
+/** Scrolls `grid` until the user scrolls, clicks or types in it. */
+export function createCheckedRow(grid: HTMLElement): CheckedRow {
+  let checked: readonly ObjectRef[] = [];
+  let isFollowing = false;
+  const letGo = () => {
+    isFollowing = false;
+  };
+  for (const type of ['wheel', 'pointerdown', 'keydown']) grid.addEventListener(type, letGo, { passive: true });
+  return {
+    letGo,
+    follow(objects) {
+      if (JSON.stringify(objects) === JSON.stringify(checked)) return;
+      if (isFollowing) grid.scrollTop = 0; // the next step may be about a row above
+      checked = objects;
+      isFollowing = objects.length > 0;
+    },
+    keepInSight({ census, plan }, { top, height }) {
+      if (!isFollowing) return;
+      const id = checked.map((object) => census.appOf(object)).find((app) => app !== undefined)?.id;
+      const row = plan.rows.find(({ app }) => app.id === id);
+      if (row === undefined) return;
+      // Of a row that is higher than the screen, the top is shown.
+      const wanted = Math.min(row.top, Math.max(top, row.top + row.height - height));
+      if (wanted !== top) grid.scrollTop = wanted;
+    },
+  };
+}
