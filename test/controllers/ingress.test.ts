@@ -264,6 +264,7 @@ it('caches for a snippet that only sets up a cache, and passes TLS through by it
   const containers = [{ name: 'tls', image: 'nginx', command: ['sh', '-c', script] }];
   const ownName = 'lab-ingress.kube-system.svc.cluster.local';
   const passing = { 'ssl-passthrough': 'true' };
+  const admin = ingress('admin', { 'allowlist-source-range': '1.2.3.4' }, { host: 'through' });
   await import('../../src/containers/programs/commands/openssl.ts'); // simulated time would not wait for it
   await apply(
     { apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } },
@@ -280,6 +281,7 @@ it('caches for a snippet that only sets up a cache, and passes TLS through by it
     ingress('evil', { ...cached, 'configuration-snippet': `${snippet}root /etc/nginx/secrets;` }),
     ingress('through', passing, { service: 'tls' }),
     ingress('guarded', { ...passing, 'allowlist-source-range': '1.2.3.4' }, { service: 'tls' }),
+    JSON.parse(JSON.stringify(admin).replace('"path":"/"', '"path":"/admin"')),
     JSON.parse(JSON.stringify(ingress('loop', passing, { service: 'loop' })).replace(':80', ':443')),
   );
   expect(
@@ -292,6 +294,8 @@ it('caches for a snippet that only sets up a cache, and passes TLS through by it
       -i evil.localhost | grep 'X-Cache\\|^a '
       https://loop.localhost
       -v https://through.localhost | grep 'subject\\|inside'
+      through.localhost/admin
+      https://through.localhost/admin
       https://guarded.localhost
       https://one.localhost`),
   ).toMatchInlineSnapshot(`
@@ -303,12 +307,15 @@ it('caches for a snippet that only sets up a cache, and passes TLS through by it
     -i evil.localhost | grep 'X-Cache\\|^a ' → a evil.localhost/ http [] 200
     https://loop.localhost → 000
     -v https://through.localhost | grep 'subject\\|inside' → * subject: CN=pod inside* Connection #0 to host through.localhost left intact
+    through.localhost/admin → 403
+    https://through.localhost/admin → inside 200
     https://guarded.localhost → 403
     https://one.localhost → a one.localhost/ https [] 200
     "
   `);
   expect(await warnings()).toMatchInlineSnapshot(`
-    "evil: The annotation nginx.ingress.kubernetes.io/configuration-snippet has no effect in the lab, unless it only sets up proxy_cache.
+    "admin: The Ingress default/through takes all HTTPS for through.localhost with ssl-passthrough. Those requests skip the paths, passwords and address ranges of this Ingress.
+    evil: The annotation nginx.ingress.kubernetes.io/configuration-snippet has no effect in the lab, unless it only sets up proxy_cache.
     guarded: The annotation nginx.ingress.kubernetes.io/ssl-passthrough has no effect beside a password or an address range.
     unbuffered: Nothing is cached without the annotation nginx.ingress.kubernetes.io/proxy-buffering: "on".
     "

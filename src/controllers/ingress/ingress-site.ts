@@ -8,6 +8,7 @@ import {
   headerVariable,
   isPattern,
   literally,
+  passthroughAddress,
   type Route,
   type Site,
   type Test,
@@ -37,6 +38,7 @@ export function planSite(
     return plan;
   });
   const main = plans.filter((plan) => !isCanary(plan));
+  warnOfPassthrough(main);
   const tlsHosts = new Map<string, string | undefined>();
   for (const [host, file] of main.flatMap((plan) => [...plan.tlsHosts])) tlsHosts.set(host, tlsHosts.get(host) ?? file);
   const secured = ({ annotations }: IngressPlan, routes: readonly Route[]) =>
@@ -62,6 +64,23 @@ export function planSite(
 
 function isCanary({ annotations }: IngressPlan): boolean {
   return annotations.canary === 'true';
+}
+
+/** As in ingress-nginx, ssl-passthrough takes a whole host. The other Ingresses for that host are told. */
+function warnOfPassthrough(plans: readonly IngressPlan[]): void {
+  const roots = new Map<string, readonly [Route, IngressPlan]>();
+  for (const plan of plans)
+    for (const route of plan.routes)
+      if (route.path === '/' && !roots.has(route.host)) roots.set(route.host, [route, plan]);
+  for (const plan of plans)
+    for (const { host } of [...plan.routes, ...plan.fallbacks]) {
+      const [root, owner = plan] = roots.get(host) ?? [];
+      if (root === undefined || owner === plan || passthroughAddress([root]) === undefined) continue;
+      const { namespace, name } = owner.ingress.metadata;
+      plan.problems.add(
+        `The Ingress ${namespace}/${name} takes all HTTPS for ${host} with ssl-passthrough. Those requests skip the paths, passwords and address ranges of this Ingress.`,
+      );
+    }
 }
 
 /** In nginx a pattern beats every prefix. So, as in ingress-nginx, a host with one pattern has only patterns. */

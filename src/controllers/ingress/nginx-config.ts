@@ -1,4 +1,4 @@
-import { covers, filesFolder, type Listener, quoted, type Route, useCache } from './route.ts';
+import { covers, filesFolder, type Listener, passthroughAddress, quoted, type Route, useCache } from './route.ts';
 
 /** How the user's computer reaches a port of an nginx. */
 export interface OutsidePort {
@@ -56,7 +56,7 @@ export function nginxConfig(listeners: readonly Listener[], outside: readonly Ou
   const shared: Shared = { upstreams: new Map(), maps: [] };
   const servers = listeners.flatMap((listener) =>
     [...byHost(listener)].flatMap(([host, routes]) =>
-      block('server', [...serverHead(listener, host), ...passthrough(host, routes), ...locations(routes, shared)]),
+      block('server', [...serverHead(listener, host), ...passthrough(routes), ...locations(routes, shared)]),
     ),
   );
   const redirectedTo = outside.filter(({ port }) => servers.some((line) => line.includes(portVariable(port))));
@@ -107,10 +107,8 @@ function serverHead({ ports, certificates }: Listener, host: string): readonly s
   ];
 }
 
-/** The oldest route for `/` decides for the whole host. */
-function passthrough(host: string, routes: readonly Route[]): readonly string[] {
-  const root = routes.find(({ path }) => path === '/');
-  const address = root?.passesTls && /^\w/.test(host) ? root.backends[0]?.address : undefined;
+function passthrough(routes: readonly Route[]): readonly string[] {
+  const address = passthroughAddress(routes);
   return address === undefined ? [] : [`lab_ssl_passthrough ${address};`];
 }
 

@@ -61,6 +61,12 @@ export const filesFolder = '/etc/nginx/secrets';
 /** The line of a route that uses the cache. */
 export const useCache = 'proxy_cache lab;';
 
+/** Where TLS for a host goes unopened, if it does. Of the host's routes, the first for `/` decides. */
+export function passthroughAddress(routes: readonly Route[]): string | undefined {
+  const root = routes.find(({ path }) => path === '/');
+  return root?.passesTls && /^\w/.test(root.host) ? root.backends[0]?.address : undefined;
+}
+
 /** About how many bytes a configuration needs for the routes, at most. */
 export function bytesOfRoutes(routes: readonly Route[]): number {
   const bytesOf = ({ host, path, backends, tests = [], lines = [], headers = [] }: Route) =>
