@@ -113,3 +113,18 @@ it('keeps its cache small, and gets over broken files and a folder that takes no
   `);
   expect(await log()).toMatch(/\[crit\] .* open\(\) "\/conf\/\w{32}" failed \(30: Read-only file system\)/);
 });
+
+it('shares the room for caches among its zones, and takes only so many', async () => {
+  const zones = (count: number) =>
+    Array.from({ length: count }, (_, index) => `proxy_cache_path /tmp/c${index} keys_zone=c${index}:1m;`).join('\n');
+  const { sh } = await start({
+    'nginx.conf': `http { ${zones(64)}
+      server { location / { proxy_pass http://127.0.0.1:81; proxy_cache c0; proxy_cache_valid 1d; } }
+      server { listen 81; root /tmp; } }`,
+    'more.conf': `http { ${zones(65)} }`,
+  });
+  const script = `cd /tmp; head -c 200000 /dev/zero > file
+    for n in 1 2 3; do curl -s -o /dev/null localhost/file?$n; done; ls c0 | wc -l
+    nginx -t -c /conf/more.conf 2>&1 | grep -o 'emerg.*'`;
+  expect(await sh(script)).toBe('2\nemerg] the lab takes at most 64 cache zones in /conf/more.conf:65\n');
+});

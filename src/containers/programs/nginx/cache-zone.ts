@@ -19,9 +19,9 @@ export interface Entry {
   readonly body: Uint8Array;
 }
 
-/** Files cost the cluster's memory, whatever `max_size` and `keys_zone` say. */
-const zoneBytesMax = 32 * 1024 * 1024;
-const entriesMax = 2000;
+/** For all zones of an nginx together. Files cost the cluster's memory, whatever `max_size` and `keys_zone` say. */
+const allBytesMax = 32 * 1024 * 1024;
+const allEntriesMax = 2000;
 /** A file whose head is longer counts as broken. */
 const headBytesMax = 32 * 1024;
 const headPattern = /^(\d+) (\d+) (\w*)\nKEY: (.*)\nHTTP\/1\.1 (\d{3}) (.*)\r\n((?:.+\r\n){0,500})\r\n/;
@@ -45,12 +45,13 @@ export class CacheZone {
   private readonly levels: readonly number[];
   private readonly inactiveMs: number;
   private readonly bytesMax: number;
+  private readonly entriesMax: number;
   /** By the path of the file. The one that was used last comes last. */
   private readonly known = new Map<string, { readonly bytes: number; readonly usedAtMs: number }>();
   private bytes = 0;
 
-  /** Throws NginxConfigError. */
-  constructor(process: Process, directive: Directive) {
+  /** Each of the `zoneCount` zones gets the same share of the room. Throws NginxConfigError. */
+  constructor(process: Process, directive: Directive, zoneCount: number) {
     const [folder = '', ...options] = directive.args;
     const given = new Map<string, string>();
     for (const option of options) {
@@ -69,7 +70,8 @@ export class CacheZone {
     this.folder = folder.replace(/^(?!\/)/, '/etc/nginx/').replace(/(?<=.)\/$/, '');
     this.levels = given.get('levels')?.split(':').map(Number) ?? [];
     this.inactiveMs = readMs(given.get('inactive') ?? '10m');
-    this.bytesMax = Math.min(zoneBytesMax, readBytes(given.get('max_size') ?? '1g'));
+    this.bytesMax = Math.min(allBytesMax / zoneCount, readBytes(given.get('max_size') ?? '1g'));
+    this.entriesMax = Math.floor(allEntriesMax / zoneCount);
   }
 
   /** Makes the folder, but not its parents, as nginx does. Finds the files of earlier runs. Throws NginxConfigError. */
@@ -134,7 +136,7 @@ export class CacheZone {
   /** Deletes the inactive files, and then the least recently used ones until a new file of this size fits. */
   private makeRoom(bytes: number): void {
     for (const [path, { usedAtMs }] of this.known) {
-      const isFull = this.bytes + bytes > this.bytesMax || (bytes > 0 && this.known.size >= entriesMax);
+      const isFull = this.bytes + bytes > this.bytesMax || (bytes > 0 && this.known.size >= this.entriesMax);
       if (!isFull && this.nowMs() - usedAtMs < this.inactiveMs) return;
       this.remove(path);
     }

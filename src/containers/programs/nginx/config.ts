@@ -121,8 +121,14 @@ export function* loadConfig(process: Process, path: string): Work<Config> {
   };
 }
 
+/** Zones share their room. With more, each would have too little. */
+const zonesMax = 64;
+
 function* openCaches(process: Process, http: readonly Directive[]): Work<ReadonlyMap<string, CacheZone>> {
-  const zones = http.filter(({ name }) => name === 'proxy_cache_path').map((each) => new CacheZone(process, each));
+  const paths = http.filter(({ name }) => name === 'proxy_cache_path');
+  const extra = paths[zonesMax];
+  if (extra !== undefined) throw configError(`the lab takes at most ${zonesMax} cache zones`, extra);
+  const zones = paths.map((each) => new CacheZone(process, each, paths.length));
   const [misplaced] = http.flatMap(({ block = [] }) => everywhere(block, 'proxy_cache_path'));
   if (misplaced !== undefined) throw configError('"proxy_cache_path" directive is not allowed here', misplaced);
   const caches = new Map(zones.map((zone) => [zone.name, zone]));

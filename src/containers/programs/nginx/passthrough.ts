@@ -49,12 +49,16 @@ export async function passThrough(
 /** Reads at least the first record of TLS, which has less than 64 KiB. Of other protocols, it reads the first bytes. */
 async function readRecord({ reader }: PodConnection): Promise<Uint8Array> {
   let bytes: Uint8Array = new Uint8Array(0);
+  let length = 0;
   do {
     const more = await reader.read();
     if (more === undefined) break;
-    bytes = concatBytes([bytes, more]);
-  } while (bytes[0] === handshakeByte && bytes.length < 5 + numberAt(bytes, 3));
-  return bytes;
+    // The room doubles, so a client that sends single bytes causes few copies.
+    if (length + more.length > bytes.length) bytes = concatBytes([bytes, new Uint8Array(bytes.length + more.length)]);
+    bytes.set(more, length);
+    length += more.length;
+  } while (bytes[0] === handshakeByte && length < 5 + numberAt(bytes, 3));
+  return bytes.subarray(0, length);
 }
 
 /** The name that a ClientHello asks for. RFC 8446, 4.1.2, and RFC 6066, 3. */
