@@ -34,13 +34,15 @@ async function mount(...names: string[]) {
   const disk = { refuses: (_path: string) => false, onPause() {} };
   const write: typeof folder.write = (name, ...rest) =>
     disk.refuses(name) ? Promise.reject(new Error('no space')) : folder.write(name, ...rest);
-  const { volume, save } = await bindFolder({ ...folder, write }, () => void disk.onPause());
+  const bound = await bindFolder({ ...folder, write }, () => void disk.onPause());
+  const { volume, save } = bound;
   const mounts = [{ containerPath: '/m', readOnly: false, volume }];
   const lab = createSimulatedLab();
   const { id } = await lab.run({ image: 'alpine', command: ['sleep', '999'], mounts });
   return {
     root,
     disk,
+    bound,
     save,
     files: filesOf(volume),
     run: (script: string) => lab.exec(id, ['sh', '-c', `cd /m; ${script}`]),
@@ -116,6 +118,22 @@ it('removes no file that the container moves while a save looks at the folder', 
   disk.onPause = () => files.find('/d/a') && files.rename('/d/a', '/a');
   await save();
   expect(Object.values(outside())).toContain('d/a\n');
+});
+
+it.each([
+  ['makes the target', 'b', 'b', { b: 'user', 'b.1.drydock': 'a\n', d: '/', 'd/c': 'd/c\n' }],
+  ['changes the target', 'd/c', 'd/c', { 'c.1.drydock': 'a\n', d: '/', 'd/c': 'user' }],
+  ["replaces the target's folder", 'd/b', 'd', { 'b.1.drydock': 'a\n', d: 'user' }],
+])('keeps a file that is moved between two folders while the user %s', async (_, target, changed, expected) => {
+  const [from, to] = [await mount('a'), await mount('d/c')];
+  from.bound.addNeighbour(to.bound);
+  to.bound.addNeighbour(from.bound);
+  await to.run(`echo a > ${target}`);
+  await from.run('rm a');
+  rmSync(path.join(to.root, changed), { recursive: true, force: true });
+  writeFileSync(path.join(to.root, changed), 'user');
+  for (const { save } of [from, to, from]) await save();
+  expect([from.outside(), to.outside(), to.inside()]).toEqual([{}, expected, expected]);
 });
 
 it('sees that the user has replaced a file by one of the same length and time', async () => {

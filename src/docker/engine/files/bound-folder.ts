@@ -9,7 +9,7 @@ import {
 import type { MachineFolder } from '../../../world/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
-import { type Agreement, carryOut, type Failures } from './carry-out.ts';
+import { type Agreement, carryOut, type Failures, spareName } from './carry-out.ts';
 import { changesOf, emptyTree, filesOf, putNode, removeAll, type TreeEntry, treeBytesMax } from './file-tree.ts';
 import type { KeptTree } from './kept-tree.ts';
 
@@ -39,6 +39,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   const modes = new WeakMap<FileSystemNode, number>();
   // New content can have the old time and length, as after docker cp.
   const writes = new WeakMap<FileSystemNode, number>();
+  const neighbours = new Set<{ readonly neighbour: BoundFolder }>();
   let removedNames = 0;
   volume.watcher = {
     nodeChanged(node, name) {
@@ -54,20 +55,34 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
 
   /** The container's files that have had to make room for the user's changes. */
   const dropped = new Set<FileSystemNode>();
-  const clear = async (place: string) => {
+  /** Empties a place. A file that may be the only copy gets a spare name. */
+  const clear = async (place: string, mayBeOnlyCopy: (node?: FileSystemNode) => boolean) => {
     const there = files.find(`/${place}`, false)?.node;
     const below = there?.kind === 'folder' ? changesOf(there, emptyTree, `${place}/`) : [];
-    for (const { node } of [{ node: there }, ...below]) if (node?.kind === 'file') dropped.add(node);
+    const isFree = (name: string) => !agreed.has(name) && files.find(`/${name}`, false) === undefined;
+    for (const { path, node } of [{ path: place, node: there }, ...below]) {
+      if (node?.kind === 'file') dropped.add(node);
+      if (!mayBeOnlyCopy(node) || files.find(`/${path}`, false)?.node !== node) continue;
+      files.rename(`/${path}`, `/${spareName(path, isFree)}`);
+      await pause();
+    }
     await removeAll(files, `/${place}`, pause);
+  };
+  /** A file that is not saved yet may have been moved here from a neighbour, which will then remove its own. */
+  const findOnlyCopies = () => {
+    if (neighbours.size === 0 || folder.onlyFile !== undefined) return () => false;
+    const saved = new Map(Array.from(agreed.values(), ({ node, inside }) => [node, inside]));
+    return (node?: FileSystemNode) => node?.kind === 'file' && saved.get(node) !== versionOf(node);
   };
 
   const carryIn = async () => {
     const listed = await folder.list();
+    const mayBeOnlyCopy = findOnlyCopies();
     let failure: Error | undefined;
     if ([...listed.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > treeBytesMax)
       refuse(413, `the folder is larger than ${treeBytesMax / 2 ** 20} MiB. Mount a smaller one`);
     for (const path of [...agreed.keys()].reverse())
-      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await clear(path);
+      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await clear(path, mayBeOnlyCopy);
     for (const [path, { isFolder, version, modifiedAtMs, mode }] of listed) {
       if (agreed.get(path)?.outside === version) continue;
       const bytes = isFolder ? undefined : await folder.read(path).catch(() => null);
@@ -79,7 +94,8 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
       const place = `/${path}`;
       if (isDisplaced(path)) continue;
       const there = files.find(place, false)?.node;
-      if (there?.kind !== node.kind || (!isFolder && there !== agreed.get(path)?.node)) await clear(path);
+      if (there?.kind !== node.kind || (!isFolder && there !== agreed.get(path)?.node) || mayBeOnlyCopy(there))
+        await clear(path, mayBeOnlyCopy);
       agreed.delete(path);
       try {
         await putNode(files, place, node, pause);
@@ -106,7 +122,6 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     // A file that was moved during a pause may be missing, and would be removed. Then look again without pauses.
     return removedNames === before ? entries : [...changesOf(volume.root)];
   };
-  const neighbours = new Set<{ readonly neighbour: BoundFolder }>();
   /** The user's files that a tree no longer has. Empty without neighbours. */
   const leaving = (tree: readonly TreeEntry[]) => {
     if (neighbours.size === 0) return [];

@@ -103,9 +103,15 @@ async function writeAll(
 
 /** Writes a copy under a free name. The container has no such file, so a save without a failure removes it. */
 async function writeSpare(binding: Binding, path: string, node: FileSystemNode): Promise<void> {
+  const name = spareName(path, (each) => (binding.agreed.get(each)?.node ?? node) === node);
+  return write(binding, name, node);
+}
+
+/** A name at the top of the folder, for a file that can't be at its own path. */
+export function spareName(path: string, isFree: (name: string) => boolean): string {
   for (let count = 1; ; count++) {
     const name = `${baseName(path).slice(0, 50)}.${count}.drydock`;
-    if ((binding.agreed.get(name)?.node ?? node) === node) return write(binding, name, node);
+    if (isFree(name)) return name;
   }
 }
 
