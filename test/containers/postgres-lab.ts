@@ -40,9 +40,13 @@ export function usePostgres() {
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
 
+  let attempt = 0;
   const killAndStart = async () => {
     lab.containerOf(server.id).system.process(1)?.signal('KILL');
-    server.id = await lab.runtime.createContainer(server.sandbox.id, containerConfig({ ...config, attempt: 1 }));
+    server.id = await lab.runtime.createContainer(
+      server.sandbox.id,
+      containerConfig({ ...config, attempt: ++attempt }),
+    );
     await lab.runtime.startContainer(server.id);
     await ready();
   };

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { encodeText } from '../../src/base/index.ts';
+import { packMessage } from '../../src/containers/programs/postgres/postgres-messages.ts';
 import { usePostgres } from '../containers/postgres-lab.ts';
 
 const { lab, sh, server, killAndStart } = usePostgres();
@@ -28,6 +30,19 @@ describe('postgres', () => {
     await killAndStart();
     expect(await sh('psql postgres -tAc "select sum(n) from kept"')).toBe('12502500\n');
     await lab.runtime.stopContainer(server().id, 30_000);
+    expect(await lab.exit(server().id)).toBe(0);
+  });
+
+  it('stops although a client does not read a large answer in its transaction', async () => {
+    await killAndStart();
+    const { system } = lab.containerOf(server().id);
+    const { reader, writer } = await system.network.connect('127.0.0.1', 5432);
+    const login = encodeText('\0\0\0\0\0\x03\0\0user\0app\0database\0shop\0\0');
+    login[3] = login.length;
+    await writer.write(login);
+    await writer.write(packMessage('Q', "begin; select repeat('x', 8000000)"));
+    for (let bytes = 0; bytes < 10_000; ) bytes += (await reader.read())?.length ?? Infinity;
+    await lab.runtime.stopContainer(server().id, 10_000);
     expect(await lab.exit(server().id)).toBe(0);
   });
 });

@@ -78,6 +78,9 @@ class PostgresRun {
   private readonly connections = new Map<number, Connection>();
   private sent = Promise.resolve();
   private lastId = 0;
+  private isStopping = false;
+  /** Ends the wait for a client that reads slowly. */
+  private wake = () => {};
 
   constructor(process: Process, child: ChildProcess, data: string) {
     this.process = process;
@@ -95,7 +98,7 @@ class PostgresRun {
     await this.send({ type: 'start', first });
     await process.block(this.ready.promise);
     this.log('LOG:  in this lab all tags run this version, and an open transaction makes all other clients wait');
-    for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => void this.send({ type: 'stop' }));
+    for (const signal of ['TERM', 'INT'] as const) process.handle(signal, () => this.stop());
     const code = first === undefined ? 0 : await this.runFirstScripts(first);
     if (code !== 0) return code;
     const port = Number(
@@ -126,13 +129,28 @@ class PostgresRun {
         // On a claim, a commit is on the machine's disk before its client hears of it.
         if (event.type === 'data' && volume.sync !== undefined) await files.sync([volume]);
         if (process.exitCode === undefined) this.handle(event, bytes);
-        if (event.type === 'data' && event.isPaced === true) await this.connections.get(event.id)?.drained();
+        if (event.type === 'data' && event.isPaced === true) await this.waitForClient(event.id);
       }
       await giveWay(process);
     }
     const { code = 137, isOutOfMemory } = await child.exited;
     if (isOutOfMemory) process.system.noteOutOfMemory(process);
     return code;
+  }
+
+  private stop(): void {
+    this.isStopping = true;
+    this.wake();
+    void this.send({ type: 'stop' });
+  }
+
+  /** Waits until a client has room for more. A server that stops does not wait, because the client may never read. */
+  private async waitForClient(id: number): Promise<void> {
+    const connection = this.connections.get(id);
+    if (connection === undefined || this.isStopping) return;
+    const woken = createDeferred<void>();
+    this.wake = woken.resolve;
+    await Promise.race([connection.drained(), woken.promise]);
   }
 
   private handle(event: EngineEvent, bytes: Uint8Array): void {
