@@ -18,6 +18,13 @@ export function createMd5(): Digest {
   });
 }
 
+/** The MD5 of some parts, one after the other, in hexadecimal digits. */
+export function md5(...parts: readonly Uint8Array[]): string {
+  const digest = createMd5();
+  for (const part of parts) digest.add(part);
+  return digest.end();
+}
+
 function mix(state: Uint32Array, view: DataView, offset: number): void {
   let [a, b, c, d] = state as unknown as [number, number, number, number];
   for (let index = 0; index < 64; index++) {

@@ -1,4 +1,4 @@
-import { concatBytes, createMd5, decodeHex, encodeText } from '../../base/index.ts';
+import { decodeHex, encodeText, md5 } from '../../base/index.ts';
 import type { Work } from './cpu-and-memory.ts';
 
 /** The letters of a salt, and the digits of a hash. */
@@ -11,14 +11,14 @@ const none = new Uint8Array(0);
 export function* md5Crypt(kind: string, text: string, saltText: string): Work<string> {
   const password = encodeText(text).subarray(0, passwordBytesMax);
   const salt = encodeText(saltText.slice(0, 8));
-  const mixed = md5(password, salt, password);
+  const mixed = decodeHex(md5(password, salt, password));
   const bits: number[] = [];
   for (let rest = password.length; rest > 0; rest >>= 1) bits.push(rest & 1 ? 0 : (password[0] ?? 0));
   const repeated = password.map((_, index) => mixed[index % 16] ?? 0);
-  let hash = md5(password, encodeText(`$${kind}$`), salt, repeated, Uint8Array.from(bits));
+  let hash = decodeHex(md5(password, encodeText(`$${kind}$`), salt, repeated, Uint8Array.from(bits)));
   for (let round = 0; round < 1000; round++) {
     const [first, last] = round % 2 ? [password, hash] : [hash, password];
-    hash = md5(first, round % 3 ? salt : none, round % 7 ? password : none, last);
+    hash = decodeHex(md5(first, round % 3 ? salt : none, round % 7 ? password : none, last));
     if (round % 100 === 0) yield;
   }
   let digits = '';
@@ -27,10 +27,4 @@ export function* md5Crypt(kind: string, text: string, saltText: string): Work<st
     for (let digit = 0; digit <= places.length; digit++) digits += saltLetters[(value >> (6 * digit)) & 63];
   }
   return `$${kind}$${saltText.slice(0, 8)}$${digits}`;
-}
-
-function md5(...parts: Uint8Array[]): Uint8Array {
-  const digest = createMd5();
-  digest.add(concatBytes(parts));
-  return decodeHex(digest.end());
 }

@@ -1,5 +1,5 @@
 // Prometheus: model/relabel.
-import { createMd5, encodeText, type Regex, replacer } from '../../base/index.ts';
+import { encodeText, md5, type Regex, replacer } from '../../base/index.ts';
 import { isPlainLabelName, type Labels, matchWhole, wholePattern, type Work } from '../storage/index.ts';
 import { checked, count, listOf, struct, text } from './decode.ts';
 
@@ -95,7 +95,5 @@ function expander(pattern: string, template: string): Expand {
 
 /** The last 8 bytes of the MD5, as a number. */
 function hashOf(value: string): bigint {
-  const md5 = createMd5();
-  md5.add(encodeText(value));
-  return BigInt(`0x${md5.end().slice(16)}`);
+  return BigInt(`0x${md5(encodeText(value)).slice(16)}`);
 }

@@ -1,5 +1,5 @@
 // What nginx takes from its cache, and what it keeps there. nginx: ngx_http_upstream.c, ngx_http_upstream_cache.
-import { concatBytes, createMd5, decodeHex, encodeText } from '../../../base/index.ts';
+import { concatBytes, decodeHex, encodeText, md5 } from '../../../base/index.ts';
 import { FileError } from '../../files/inodes.ts';
 import type { ClientRequest } from '../http/http-client.ts';
 import { HttpProtocolError } from '../http/http-message.ts';
@@ -89,7 +89,7 @@ function variantOf({ block, request }: Exchange, key: string, response: HttpResp
       ?.toLowerCase()
       .match(/[^ ,]+/g) ?? [];
   const lines = names.slice(0, 64).map((name) => encodeText(`${name}:${request.header(name) ?? ''}\r\n`));
-  return names.length === 0 ? '' : md5(decodeHex(md5(encodeText(key))) ?? new Uint8Array(0), ...lines);
+  return names.length === 0 ? '' : md5(decodeHex(md5(encodeText(key))), ...lines);
 }
 
 /** How long an answer may be used. The server's headers come before `proxy_cache_valid`. 0, less or NaN: not at all. */
@@ -163,10 +163,4 @@ function wordsOf(block: Block, name: string): readonly string[] {
 
 async function* once(bytes: Uint8Array): AsyncIterable<Uint8Array> {
   yield bytes;
-}
-
-function md5(...parts: readonly Uint8Array[]): string {
-  const hash = createMd5();
-  for (const part of parts) hash.add(part);
-  return hash.end();
 }
