@@ -18,7 +18,7 @@ export class CommandFailed extends DockerError {
 }
 
 /** Refuses a folder that is not trusted, and says how to trust it. The terminal's language is not known here. */
-export function refuseUntrusted(message: string): never {
+export function refuseUntilTrusted(message: string): never {
   const way = 'In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)';
   return refuse(403, `${message}. ${way}`);
 }

@@ -1,4 +1,4 @@
-import { refuse, refuseUntrusted } from './docker-error.ts';
+import { refuse, refuseUntilTrusted } from './docker-error.ts';
 import { Journal, Volume } from '../../containers/index.ts';
 import { treeBytesMax } from './files/file-tree.ts';
 import { type KeptTree, openKeptTree } from './files/kept-tree.ts';
@@ -50,7 +50,7 @@ export class NamedVolumes {
     }
     const own = volume.folders;
     if (!this.around.isTrusted(folders.filter((folder) => !own.includes(folder))))
-      refuseUntrusted(`You can use the volume ${name} once you trust this folder`);
+      refuseUntilTrusted(`You can use the volume ${name} once you trust this folder`);
     await this.byName.set(volume.Name, volume).save();
     return volume;
   }

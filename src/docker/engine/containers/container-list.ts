@@ -1,6 +1,6 @@
 import { messageOf } from '../../../base/index.ts';
 import { shortId } from '../../api-values.ts';
-import { refuse, refuseUntrusted } from '../docker-error.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { byIdPrefix, checkName, newId, newName } from '../identifiers.ts';
 import type { LocalImage } from '../images/local-images.ts';
@@ -98,7 +98,7 @@ export class ContainerList {
     );
     const wanted = mountsOf(whole, shared);
     if (wanted.some(({ Type }) => Type === 'bind') && !around.isTrusted(folders))
-      refuseUntrusted('Containers can use your files once you trust this folder');
+      refuseUntilTrusted('Containers can use your files once you trust this folder');
     const mounts = await Promise.all(
       wanted.map(async (mount) =>
         mount.Type === 'volume' ? { ...mount, Source: (await volumes.ensure(mount.Source, {}, folders)).Name } : mount,

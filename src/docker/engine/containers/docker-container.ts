@@ -21,7 +21,7 @@ import {
   toMountPoint,
 } from '../../../containers/index.ts';
 import { shortId } from '../../api-values.ts';
-import { refuse, refuseUntrusted } from '../docker-error.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';
 import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
@@ -95,7 +95,7 @@ export class DockerContainer {
    */
   touch(folders: readonly string[]): void {
     if (!this.engine.around.isTrusted(folders.filter((folder) => !this.record.folders.includes(folder))))
-      refuseUntrusted('You can enter this container once you trust this folder');
+      refuseUntilTrusted('You can enter this container once you trust this folder');
     if (folders.length > 0) this.record.runsImageAsIs = false;
   }
 

@@ -10,7 +10,7 @@ import {
   parseImageReference,
   untrustedText,
 } from '../../../containers/index.ts';
-import { refuse, refuseUntrusted } from '../docker-error.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import { changesOf } from '../files/file-tree.ts';
 import type { KeptMap } from '../kept-map.ts';
 import { fromImageConfig, toImageConfig } from '../run-config.ts';
@@ -76,7 +76,7 @@ export class Hub {
     if (isMirror || repository.startsWith('docker.io/library/') || this.catalog.repositories().has(repository))
       refuse(403, 'denied: requested access to the resource is denied');
     // Pods of trusted folders would run it.
-    if (!this.around.isTrusted(folders)) refuseUntrusted(`denied: ${untrustedText}`);
+    if (!this.around.isTrusted(folders)) refuseUntilTrusted(`denied: ${untrustedText}`);
   }
 
   async put({ name }: ImageReference, image: OciImage): Promise<void> {
