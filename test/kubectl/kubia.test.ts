@@ -67,7 +67,7 @@ describe('the course, typed into our kubectl', () => {
     expect(await run('kubectl logs rc/kubia')).toBe('Kubia server starting...\n');
 
     // A pod that goes is replaced by another one.
-    expect(await run(`kubectl delete pod ${first}`)).toBe(`pod "${first}" deleted\n`);
+    expect(await run(`kubectl delete pod ${first}`)).toBe(`pod "${first}" deleted from default namespace\n`);
     const [second = ''] = await whenReady(1);
     expect(second).not.toBe(first);
 
@@ -118,7 +118,7 @@ describe('the course, typed into our kubectl', () => {
       /^Received request from (::ffff:)?127\.0\.0\.1\n$/,
     );
 
-    expect(await run('kubectl delete rc kubia')).toBe('replicationcontroller "kubia" deleted\n');
+    expect(await run('kubectl delete rc kubia')).toBe('replicationcontroller "kubia" deleted from default namespace\n');
     await expect
       .poll(() => run('kubectl get pods -l app=kubia'), { interval: 200 })
       .toBe('No resources found in default namespace.\n');

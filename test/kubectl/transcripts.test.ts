@@ -123,6 +123,7 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
               (await runCommand(command, { cwd, env })),
           )
             .replace(/\n+$/, '\n')
+            .replace(/(?<=" (?:force )?deleted) from \S+ namespace/g, '') // since 1.34; invocations/delete.txt has it
             .replaceAll(folder, '<home>'),
         );
       return outputs;

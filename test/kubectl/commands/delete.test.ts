@@ -20,7 +20,7 @@ describe('kubectl delete', () => {
   it('deletes an object without reading it first, and looks whether it is gone', async () => {
     expect(await kubectl(['delete', 'pod', 'web'])).toEqual({
       exitCode: 0,
-      output: 'pod "web" deleted\n',
+      output: 'pod "web" deleted from default namespace\n',
       errors: '',
       requests: [`DELETE ${pods}/web`, `GET ${pods}/web`],
     });
@@ -37,7 +37,7 @@ describe('kubectl delete', () => {
   });
 
   it('deletes nothing where the answer to its question is no', async () => {
-    const asked = 'You are about to delete the following 1 resource(s):\npod/web\nDo you want to continue? (y/n): ';
+    const asked = 'You are about to delete the following 1 resource(s):\npod/web\nDo you want to continue? (y/N): ';
     const list = `GET ${pods}?limit=500`;
     expect(await kubectl(['delete', 'pods', '--all', '-i'], { input: 'n\n' })).toEqual({
       exitCode: 0,

@@ -24,6 +24,10 @@ export interface DeleteOptions {
 export const titleOf = ({ mapping, name }: NamedTarget, separator: '/' | ' '): string =>
   `${resourceKind(apiVersionOf(mapping), mapping.kind)}${separator}${separator === '/' ? name : JSON.stringify(name)}`;
 
+/** What follows the word "deleted", since kubectl 1.34. */
+export const fromNamespace = ({ mapping, namespace }: Pick<NamedTarget, 'mapping' | 'namespace'>): string =>
+  mapping.namespaced ? ` from ${namespace} namespace` : '';
+
 /** Deletes and prints the targets, and waits until they are gone. Kubernetes: kubectl/pkg/cmd/delete, DeleteResult. */
 export async function deleteTargets(
   kubectl: Kubectl,
@@ -31,7 +35,7 @@ export async function deleteTargets(
   options: DeleteOptions,
 ): Promise<void> {
   const { gracePeriodSeconds, propagation, dryRun } = options;
-  const done = `${gracePeriodSeconds === 0 ? 'force deleted' : 'deleted'}${dryRunNotes[dryRun]}`;
+  const done = gracePeriodSeconds === 0 ? 'force deleted' : 'deleted';
   const deleted: { readonly target: NamedTarget; readonly uid: string | undefined }[] = [];
   let hasWarned = !kubectl.isNamespaceGiven;
   try {
@@ -47,7 +51,8 @@ export async function deleteTargets(
         entry.uid = await deleteObject(kubectl, target, gracePeriodSeconds, propagation, dryRun).catch(
           throwWithSource('deleting', target.source),
         );
-      await kubectl.print(options.onlyNames ? titleOf(target, '/') : `${titleOf(target, ' ')} ${done}`);
+      const line = `${titleOf(target, ' ')} ${done}${fromNamespace(target)}${dryRunNotes[dryRun]}`;
+      await kubectl.print(options.onlyNames ? titleOf(target, '/') : line);
     });
   } catch (error) {
     throwUnlessIgnored(error, options.ignoreNotFound);

@@ -106,7 +106,7 @@ async function ask(
   if (found.length === 0) return void (await kubectl.print('No resources found'));
   await kubectl.print(`You are about to delete the following ${found.length} resource(s):`);
   for (const target of found) await kubectl.print(titleOf(target, '/'));
-  await kubectl.write('Do you want to continue? (y/n): ');
+  await kubectl.write('Do you want to continue? (y/N): ');
   let answer = '';
   for await (const chunk of kubectl.machine.input.chunks()) {
     answer += decodeText(chunk);

@@ -6,6 +6,7 @@ import { deleteObject } from '../../server/write-objects.ts';
 import { followObject, withoutPlace } from '../../server/follow.ts';
 import { mappingOfKind } from '../../server/mapping.ts';
 import { attachToPod } from '../attach.ts';
+import { fromNamespace } from '../delete/delete-targets.ts';
 
 /** Options of `kubectl run` for attaching to its pod. */
 export interface FollowOptions {
@@ -79,6 +80,7 @@ export async function removeCreated(
       () => true,
       () => false, // upstream doesn't report this error either
     );
-    if (isGone && !quiet) await kubectl.print(`${kind.toLowerCase()} ${JSON.stringify(metadata.name)} deleted`);
+    if (isGone && !quiet)
+      await kubectl.print(`${kind.toLowerCase()} ${JSON.stringify(metadata.name)} deleted${fromNamespace(place)}`);
   }
 }
