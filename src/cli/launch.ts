@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { defaultDataFolder } from './data-folder.ts';
+import { collectGarbageAtExit } from '../world/real/garbage/index.ts';
 import { cacheFolder } from '../world/real/systems/index.ts';
 import { keepMemorySmall, withDefaultFlags } from './memory.ts';
 import { runCached } from './run-cached.ts';
@@ -28,3 +29,4 @@ if (verb === 'kubectl' || verb === 'helm' || verb === 'docker' || verb === 'etcd
   if (!program.isCached) setTimeout(() => withDefaultFlags(program.save), saveAfterMs).unref();
   keepMemorySmall();
 }
+collectGarbageAtExit();

@@ -1,5 +1,4 @@
-import vm from 'node:vm';
-import { builtIn } from './built-in.ts';
+import { collectGarbage } from '../../../world/real/garbage/index.ts';
 import { tellAtOnce } from './channel.ts';
 
 /** How often memory use is checked, in ms. */
@@ -38,17 +37,4 @@ export function limitMemory(bytesMax: number): void {
     };
     Object.assign(Buffer, { [name]: counted });
   }
-}
-
-let collect: (() => void) | undefined;
-
-/** Runs the garbage collector. Node.js offers it only with a flag, which can be set later. */
-function collectGarbage(): void {
-  if (collect === undefined) {
-    const v8 = builtIn('v8');
-    v8.setFlagsFromString('--expose-gc');
-    collect = vm.runInNewContext('gc') as () => void;
-    v8.setFlagsFromString('--no-expose-gc');
-  }
-  collect();
 }

@@ -1,9 +1,10 @@
 /**
  * Runs inside a Node.js child before the learner's program. It makes the program see its pod: hostname, files, and a
  * network in which it listens and connects like the pod. It is bundled into one CommonJS file. From the lab, it may
- * import only types, `node-messages.ts` and `call-frames.ts`.
+ * import only types, `node-messages.ts`, `call-frames.ts` and `world/real/garbage`.
  */
 import { syncBuiltinESMExports } from 'node:module';
+import { collectGarbageAtExit } from '../../../world/real/garbage/index.ts';
 import type { StartMessage } from '../node-messages.ts';
 import { listenToRuntime, tell } from './channel.ts';
 import { patchChildren } from './children.ts';
@@ -43,6 +44,7 @@ function start(message: StartMessage): void {
   refuseUnsupported();
   waitForReaders();
   limitMemory(message.memoryBytesMax);
+  collectGarbageAtExit();
   reportUsage();
   findModulesInContainer();
   syncBuiltinESMExports();

@@ -1,0 +1,40 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { createLab } from '../containers/lab.ts';
+import { buildPreload } from '../containers/node-lab.ts';
+import { buildParts } from '../kubectl/cluster.ts';
+
+/** Exits while the compiler's thread has work and the heap is over its limit. Plain Node.js 24 mostly hangs then. */
+const program = `setImmediate(() => {
+  const body = 's = (s * a.x + a.y) | 0;'.repeat(60);
+  const all = Array.from({ length: 300 }, (_, i) => new Function('a', 'let s = ' + i + ';' + body + 'return s'));
+  for (let i = 0; i < 12; i++) for (const run of all) run({ x: i, y: 2 });
+  globalThis.kept = [];
+  for (let i = 0; i < 3; i++) kept.push(new ArrayBuffer(32 << 20));
+  process.exit(3);
+})`;
+const runs = 8;
+const runMsMax = 15_000;
+
+it("ends the lab's commands while the compiler waits for a garbage collection", async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-exit-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  await buildParts(['cli'], folder);
+  writeFileSync(path.join(folder, 'kubectl.js'), program);
+  const env = { HOME: folder, LOCALAPPDATA: folder };
+  const options = { cwd: folder, env, timeout: runMsMax, killSignal: 'SIGKILL' } as const;
+  for (let run = 0; run < runs; run++)
+    expect(spawnSync(process.execPath, ['cli.js', 'kubectl'], options).status).toBe(3);
+});
+
+it("ends a pod's program while the compiler waits for a garbage collection", async () => {
+  const processFiles = await buildPreload();
+  const lab = createLab({ processFiles });
+  const { id, sandbox } = await lab.run({ image: 'node', command: ['sleep', '999'] });
+  onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id).then(processFiles.dispose));
+  const command = ['timeout', '-s', 'KILL', `${runMsMax / 1000}`, 'node', '-e', program];
+  for (let run = 0; run < runs; run++) expect((await lab.exec(id, command)).code).toBe(3);
+});
