@@ -91,3 +91,10 @@ it('watch runs a command again and again, until Ctrl-C', async () => {
   await user.type('\x03');
   expect(await user.code).toBe(130);
 });
+
+it('sends the output of nohup to a file instead of the terminal', async () => {
+  await import('../../src/containers/programs/commands/nohup.ts');
+  const terminal = await onTerminal(['nohup', 'sh', '-c', 'cat; echo out; echo error >&2']);
+  expect(await terminal.type('')).toBe('nohup: appending output to nohup.out\r\n');
+  expect([await terminal.code, terminal.read('/nohup.out')]).toEqual([0, 'out\nerror\n']);
+});

@@ -331,3 +331,13 @@ describe('sh in a busybox container', () => {
     });
   });
 });
+
+it('refuses to show the changes of files that would take diff too long', async () => {
+  const lab = createLab();
+  const { id } = await lab.run({ image: 'busybox', command: ['sleep', '100000'] });
+  expect(await lab.exec(id, ['sh', '-c', 'cd /tmp; seq 3000 > a; seq 2 3001 > b; diff -q a b; diff a b'])).toEqual({
+    stdout: 'Files a and b differ\n',
+    stderr: 'diff: a and b differ, but are too large for the lab to show how\n',
+    code: 2,
+  });
+});

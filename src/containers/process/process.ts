@@ -74,6 +74,8 @@ export class Process {
   ranOutOfMemory = false;
   /** The processor time that its steps are reckoned with. */
   cpuMs = 0;
+  /** The same for its children that have ended, and for theirs. */
+  childrenCpuMs = 0;
   private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
   private handlers: { [Name in SignalName]?: (() => void) | 'ignore' | undefined } | undefined;
@@ -129,6 +131,7 @@ export class Process {
   finish(code: number): void {
     if (this.exitCode !== undefined) return;
     this.exitCode = code & 255;
+    if (this.parent !== undefined) this.parent.childrenCpuMs += this.cpuMs + this.childrenCpuMs;
     const files = this.files;
     this.files = [];
     for (const file of files) file?.release();

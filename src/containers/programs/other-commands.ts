@@ -42,3 +42,15 @@ export async function runCommand(process: Process, args: readonly string[], inpu
   });
   return process.block(child.exited);
 }
+
+/** Says why a command can't run, after words such as "can't execute". Resolves with 126 or 127, as POSIX asks. */
+export function refuseCommand(
+  process: Process,
+  words: string,
+  [name]: readonly string[],
+  error: string,
+): Promise<number> {
+  const [reason, code] =
+    error === 'permission denied' ? ['Permission denied', 126] : ['No such file or directory', 127];
+  return process.complain(`${programName(process)}: ${words} '${name}': ${reason}`, code);
+}

@@ -50,6 +50,7 @@ import { sysctl } from './commands/sysctl.ts';
 import { tar } from './commands/tar.ts';
 import { tee } from './commands/tee.ts';
 import { test } from './commands/test.ts';
+import { time } from './commands/time.ts';
 import { init, switchUser } from './commands/tini-gosu.ts';
 import { mktemp, touch, truncate } from './commands/touch-truncate-mktemp.ts';
 import { tr } from './commands/tr.ts';
@@ -170,6 +171,9 @@ const applets: Readonly<Record<string, Program>> = {
   od,
   hexdump: od,
   cmp,
+  diff: lazyProgram(async () => (await import('./commands/diff.ts')).diff),
+  nohup: lazyProgram(async () => (await import('./commands/nohup.ts')).nohup),
+  time,
   nslookup: lazyProgram(async () => (await import('./commands/dig-host-nslookup-getent.ts')).nslookup),
   wget,
   nc,

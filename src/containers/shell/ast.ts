@@ -53,6 +53,8 @@ export interface Assignment {
 }
 
 export type Command =
+  /** `time` or `time -p` before a pipeline. */
+  | { readonly kind: 'timed'; readonly isPosix: boolean; readonly body: Command }
   | { readonly kind: 'pipeline'; readonly negated: boolean; readonly commands: readonly Command[] }
   | {
       readonly kind: 'and-or';

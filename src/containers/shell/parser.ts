@@ -93,15 +93,24 @@ class Parser {
   }
 
   private andOr(): Command {
-    const first = this.pipeline();
+    const first = this.timed();
     const rest: { operator: '&&' | '||'; command: Command }[] = [];
     while (this.isOperator('&&', '||')) {
       const operator = this.isOperator('&&') ? '&&' : '||';
       this.take();
       this.skipNewlines();
-      rest.push({ operator, command: this.pipeline() });
+      rest.push({ operator, command: this.timed() });
     }
     return rest.length === 0 ? first : { kind: 'and-or', first, rest };
+  }
+
+  private timed(): Command {
+    if (this.peekReserved() !== 'time') return this.pipeline();
+    this.take();
+    const isPosix = this.peekReserved() === '-p';
+    if (isPosix) this.take();
+    const nothing: Command = { kind: 'simple', line: this.lexer.line, assignments: [], words: [], redirections: [] };
+    return { kind: 'timed', isPosix, body: this.startsCommand() ? this.pipeline() : nothing };
   }
 
   private pipeline(): Command {
@@ -474,6 +483,6 @@ function textWord(text: string): Word {
 }
 
 function withRedirection(command: Command, redirection: Redirection): Command {
-  if (command.kind === 'pipeline' || command.kind === 'and-or' || command.kind === 'function') return command;
+  if (!('redirections' in command)) return command;
   return { ...command, redirections: [...command.redirections, redirection] };
 }

@@ -2,6 +2,7 @@ import { createBytePipe } from '../../base/index.ts';
 import { createFileNode } from '../files/inodes.ts';
 import { FileHandle, StreamInput, StreamOutput } from '../process/open-file.ts';
 import type { Process } from '../process/process.ts';
+import { startTiming } from '../programs/commands/time.ts';
 import { giveWay } from '../programs/cpu-and-memory.ts';
 import type { Command, Word } from './ast.ts';
 import { expandWords } from './expand.ts';
@@ -20,6 +21,21 @@ export async function runPipeline(shell: Shell, command: Extract<Command, { kind
   }
   if (command.negated) shell.status = shell.status === 0 ? 1 : 0;
   else if (command.commands.length > 1) await shell.checkError();
+}
+
+/** bash times a whole pipeline. For other shells, `time` is the name of its first program. */
+export async function runTimed(shell: Shell, { isPosix, body }: Extract<Command, { kind: 'timed' }>): Promise<void> {
+  const [first, ...rest] = body.kind === 'pipeline' ? body.commands : [body];
+  if (shell.flavor !== 'bash' && first?.kind === 'simple') {
+    const words = ['time', ...(isPosix ? ['-p'] : [])].map(
+      (text): Word => ({ parts: [{ kind: 'text', text, quoted: true }] }),
+    );
+    const named = { ...first, words: [...words, ...first.words] };
+    return shell.run(body.kind === 'pipeline' ? { ...body, commands: [named, ...rest] } : named);
+  }
+  const report = startTiming(shell.process, isPosix ? 'posix' : 'bash');
+  await shell.run(body);
+  await shell.process.complain(isPosix ? report() : `\n${report()}`);
 }
 
 /** Starts a command that ends with &. */

@@ -11,7 +11,7 @@ import { valueLengthMax } from './expand.ts';
 import { guardLimit } from './external-commands.ts';
 import { ShellSyntaxError } from './lexer.ts';
 import { parseLines } from './parser.ts';
-import { runInBackground, runPipeline } from './pipelines.ts';
+import { runInBackground, runPipeline, runTimed } from './pipelines.ts';
 import { withRedirections } from './redirections.ts';
 import { ShellState } from './shell-state.ts';
 import { runSimple } from './simple-commands.ts';
@@ -76,6 +76,8 @@ export class Shell extends ShellState {
         return runSimple(this, command);
       case 'pipeline':
         return runPipeline(this, command);
+      case 'timed':
+        return runTimed(this, command);
       case 'and-or':
         return runAndOr(this, command);
       case 'function':

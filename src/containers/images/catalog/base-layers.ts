@@ -7,7 +7,7 @@ const coreCommands = words(`
   printenv hostname id whoami uname sysctl ps kill pgrep pkill killall true false test [ printf yes xargs find tee
   basename dirname stat du df free top watch chroot md5sum sha256sum base64 dd od hexdump chmod chown ln readlink
   realpath which tar gzip gunzip zcat mktemp uptime tty stty clear rev tac shuf nl expr timeout mount nproc sync
-  truncate pwd more less cmp su`);
+  truncate pwd more less cmp diff nohup su`);
 
 /** Network commands that busybox has but Debian's images don't. */
 const networkCommands = words('nslookup wget nc ping ip ifconfig route arp netstat telnet pidof');
@@ -49,7 +49,7 @@ const accounts: Layer = {
 /** busybox, with all its commands in /bin. */
 export const busyboxLayer: Layer = {
   ...accounts,
-  ...commandsIn('/bin', [...coreCommands, ...networkCommands, 'vi', 'sh', 'ash']),
+  ...commandsIn('/bin', [...coreCommands, ...networkCommands, 'time', 'vi', 'sh', 'ash']),
   ...commandsIn('/usr/sbin', ['adduser', 'addgroup']),
   '/bin/busybox': { program: 'busybox' },
   '/usr/bin/env': { program: 'env' },

@@ -18,7 +18,8 @@ export const cmp: Program = async (process) => {
   return 1;
 };
 
-function* firstDifference(a: Uint8Array, b: Uint8Array): Work<{ readonly at: number; readonly line: number }> {
+/** The offset and the line of the first byte that differs, or of the end of the shorter bytes. */
+export function* firstDifference(a: Uint8Array, b: Uint8Array): Work<{ readonly at: number; readonly line: number }> {
   let line = 1;
   for (let at = 0; ; at++) {
     if (at === a.length || at === b.length || a[at] !== b[at]) return { at, line };
