@@ -1,5 +1,16 @@
 import type { KubernetesObject } from '../../api/index.ts';
-import type { WatchEvent } from '../../client/index.ts';
+import type { WatchEvent, WatchEventType } from '../../client/index.ts';
+
+/** A class for the same reason as those in etcd/mvcc/history.ts. */
+class PlainEvent implements WatchEvent {
+  readonly type: WatchEventType;
+  readonly object: KubernetesObject;
+
+  constructor(type: WatchEventType, object: KubernetesObject) {
+    this.type = type;
+    this.object = object;
+  }
+}
 
 /** A change of one object. The events for watchers are built only once and shared. */
 export class CacheEvent {
@@ -11,8 +22,13 @@ export class CacheEvent {
   private entering: WatchEvent | undefined;
   private leaving: WatchEvent | undefined;
 
-  constructor(event: WatchEvent, previous: KubernetesObject | undefined, revision: number) {
-    this.event = event;
+  constructor(
+    type: WatchEventType,
+    object: KubernetesObject,
+    previous: KubernetesObject | undefined,
+    revision: number,
+  ) {
+    this.event = new PlainEvent(type, object);
     this.previous = previous;
     this.revision = revision;
   }

@@ -112,7 +112,7 @@ export class ResourceCache {
       this.objects.replace(entry, object, revision);
     }
     for (const listener of this.listeners) this.tell(listener, type === 'DELETED' ? undefined : object, previous);
-    const event = new CacheEvent({ type, object }, previous, revision);
+    const event = new CacheEvent(type, object, previous, revision);
     this.ring.push(event);
     this.host.notePast(revision, keptBytes(previous, type === 'DELETED' ? undefined : object));
     if (this.watchers.size === 0) return;

@@ -1,5 +1,5 @@
 import type { Answer, ReviveValue, Transaction } from '../commands.ts';
-import { putEvent } from '../mvcc/mvcc.ts';
+import { putEvent } from '../mvcc/history.ts';
 import type { KeyValue, TxnRequest, TxnResult } from '../store.ts';
 
 /** The command for a transaction of the API server. Its values don't learn their revision. */

@@ -1,5 +1,6 @@
 import type { Answer, Delete, Put, Read, ReviveValue, Step } from '../commands.ts';
-import { deleteEvent, type Mvcc, putEvent } from '../mvcc/mvcc.ts';
+import { deleteEvent, putEvent } from '../mvcc/history.ts';
+import type { Mvcc } from '../mvcc/mvcc.ts';
 import type { Change, StoreEvent } from '../store.ts';
 import { holds, read } from './read.ts';
 

@@ -6,26 +6,11 @@ import {
   type Operation,
   type RangeRequest,
   type RangeResult,
-  type StoredValue,
   StoreError,
   type StoreEvent,
   type StoreStatus,
 } from '../store.ts';
-
-/** A key at one revision. It leads to the key's earlier versions, back to the last compaction. */
-interface Version {
-  revision: number;
-  /** Undefined: the key was deleted at this revision. */
-  state: KeyValue | undefined;
-  older: Replaced | undefined;
-}
-
-/** A version that is not the newest one any more. */
-interface Replaced extends Version {
-  readonly key: string;
-  /** The revision that has replaced it. */
-  readonly untilRevision: number;
-}
+import { Committed, deleteEvent, putEvent, Replaced, type Version } from './history.ts';
 
 /**
  * The heart of the database: every key with every state it had since the last compaction. Pure: no IO, no clock. Writes
@@ -100,7 +85,7 @@ export class Mvcc {
 
   /** Ends the next revision. All its events must be staged. The list is kept, so it should have no spare room. */
   commit(events: readonly StoreEvent[]): Change {
-    const change = { revision: ++this.headRevision, events };
+    const change = new Committed(++this.headRevision, events);
     this.changes.push(change);
     return change;
   }
@@ -194,39 +179,11 @@ export class Mvcc {
     const newest = this.keys.get(key);
     this.liveKeyCount += (state === undefined ? 0 : 1) - (newest?.state === undefined ? 0 : 1);
     if (newest === undefined) return this.keys.set(key, { revision, state, older: undefined });
-    newest.older = {
-      revision: newest.revision,
-      state: newest.state,
-      older: newest.older,
-      key,
-      untilRevision: revision,
-    };
+    newest.older = new Replaced(newest, key, revision);
     newest.revision = revision;
     newest.state = state;
     this.replaced.push(newest.older);
   }
-}
-
-/** The event of a put. */
-export function putEvent(
-  key: string,
-  value: StoredValue,
-  revision: number,
-  previous: KeyValue | undefined,
-  lease?: bigint,
-): StoreEvent {
-  const createRevision = previous?.createRevision ?? revision;
-  const version = (previous?.version ?? 0) + 1;
-  const keyValue =
-    lease === undefined
-      ? { key, value, createRevision, modRevision: revision, version }
-      : { key, value, createRevision, modRevision: revision, version, lease };
-  return previous === undefined ? { type: 'put', key, keyValue } : { type: 'put', key, keyValue, previous };
-}
-
-/** The event of a deletion. */
-export function deleteEvent(previous: KeyValue, revision: number, value = previous.value): StoreEvent {
-  return { type: 'delete', key: previous.key, keyValue: { ...previous, value, modRevision: revision }, previous };
 }
 
 /** Puts the states at a revision into `items`, as far as it has room. Returns the count, with those before and beyond. */

@@ -1,7 +1,8 @@
 import { createDeferred } from '../../base/index.ts';
 import type { Clock } from '../../world/index.ts';
 import type { ReviveValue } from '../commands.ts';
-import { deleteEvent, Mvcc, putEvent } from '../mvcc/mvcc.ts';
+import { deleteEvent, putEvent } from '../mvcc/history.ts';
+import { Mvcc } from '../mvcc/mvcc.ts';
 import { afterAllKeys, type KeyValue, StoreError, type StoreEvent } from '../store.ts';
 import { WatchHub } from '../watch.ts';
 import { enums, type Received, type Sent } from '../wire/index.ts';

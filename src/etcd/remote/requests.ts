@@ -1,5 +1,5 @@
 import type { ReviveValue } from '../commands.ts';
-import { putEvent } from '../mvcc/mvcc.ts';
+import { putEvent } from '../mvcc/history.ts';
 import {
   afterAllKeys,
   type KeyValue,

@@ -1,6 +1,7 @@
 import { assert } from '../../base/index.ts';
 import type { ReviveValue } from '../commands.ts';
-import { deleteEvent, type Mvcc, putEvent } from '../mvcc/mvcc.ts';
+import { deleteEvent, putEvent } from '../mvcc/history.ts';
+import type { Mvcc } from '../mvcc/mvcc.ts';
 import type { StoreEvent } from '../store.ts';
 import type { StoreFile } from './file-names.ts';
 import type { Ledger } from './ledger.ts';
