@@ -15,6 +15,8 @@ interface Group<T> {
 export class RangeIndex<T> {
   /** By the length of the stem, the stem, and the range. */
   private readonly levels = new Map<number, Map<string, Map<string, Group<T>>>>();
+  /** Set until a second range is added. Mostly the API server's is the only one. */
+  private only: { readonly range: KeyRange; readonly found: readonly ReadonlySet<T>[] } | undefined;
 
   get isEmpty(): boolean {
     return this.levels.size === 0;
@@ -25,10 +27,13 @@ export class RangeIndex<T> {
     let length = rangeEnd === undefined ? key.length : 0;
     while (length < key.length && key[length] === rangeEnd?.[length]) length++;
     const [stem, name] = [key.slice(0, length), JSON.stringify(range)];
+    const isFirst = this.isEmpty;
     const stems = entryOf(this.levels, length, () => new Map<string, Map<string, Group<T>>>());
     const groups = entryOf(stems, stem, () => new Map<string, Group<T>>());
     const { items } = entryOf(groups, name, () => ({ range, items: new Set<T>() }));
     items.add(item);
+    if (isFirst) this.only = { range, found: [items] };
+    else if (this.only?.found[0] !== items) this.only = undefined;
     return toDisposable(() => {
       if (!items.delete(item) || items.size > 0) return;
       groups.delete(name);
@@ -39,6 +44,7 @@ export class RangeIndex<T> {
 
   /** One set for each range that has the key. The sets are live: an item that is removed leaves them at once. */
   find(key: string): readonly ReadonlySet<T>[] {
+    if (this.only !== undefined && isInRange(this.only.range, key)) return this.only.found;
     const found: ReadonlySet<T>[] = [];
     for (const [length, stems] of this.levels) {
       const groups = length > key.length ? undefined : stems.get(key.slice(0, length));

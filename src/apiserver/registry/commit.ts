@@ -1,6 +1,5 @@
 import { deepFreeze } from '../../base/index.ts';
-import type { KubernetesObject } from '../../api/index.ts';
-import { newStatusError, type StatusError } from '../../api/index.ts';
+import { type KubernetesObject, newStatusError, type StatusError } from '../../api/index.ts';
 import {
   type KeyValue,
   type Operation,
@@ -68,35 +67,46 @@ export type CommitResult =
 
 /** Writes to the store. When it resolves, this server's caches have the write. Rejects with a StatusError. */
 export function commit(deps: RegistryDeps, call: Call, write: Write): Promise<CommitResult> {
+  return commitThen(deps, call, write, (result) => result);
+}
+
+/** Like commit(…).then(next), with one promise less. */
+export function commitThen<T>(
+  deps: RegistryDeps,
+  call: Call,
+  write: Write,
+  next: (result: CommitResult) => T | Promise<T>,
+): Promise<T> {
   const { type, key, modRevision, object } = write;
   const request = {
     compare: [{ key, modRevision }],
     operations: [type === 'put' ? putOperation(key, object) : deleteOperation(key, object)],
   };
   const { store, freshness } = deps;
-  const { cache } = call.endpoint;
   if (call.deadline?.expired === true) return Promise.reject(newExpired());
-  const { isShared } = freshness;
   deps.onWrite?.(key, modRevision, call.user, call.command);
-  return (isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
-    (result): CommitResult => {
-      if (writeFailures.size > 0) writeFailures.delete(store);
-      if (!result.succeeded) return { done: false, current: existingOf(cache, result.current[0]) };
-      const { revision, puts } = result;
-      const { note } = call;
-      note.storedMs = deps.clock.elapsedMs();
-      note.name = object.metadata.name;
-      note.revision = revision;
-      note.prefix = cache.prefix;
-      if (type === 'delete') return { done: true, object: undefined, revision };
-      const stored = isShared ? cached(cache, object, revision) : (puts[0]?.value.object as KubernetesObject);
-      return { done: true, object: stored, revision };
-    },
+  return (freshness.isShared ? sendShared(deps, call, write, request) : store.txn(request)).then(
+    (result) => next(resultOf(deps, call, write, result)),
     (error: unknown) => {
       if (error instanceof StoreError && error.code === 'unavailable') writeFailures.set(store, error.message);
       throw storeFailure(error);
     },
   );
+}
+
+function resultOf(deps: RegistryDeps, call: Call, { type, object }: Write, result: TxnResult): CommitResult {
+  const { cache } = call.endpoint;
+  if (writeFailures.size > 0) writeFailures.delete(deps.store);
+  if (!result.succeeded) return { done: false, current: existingOf(cache, result.current[0]) };
+  const { revision, puts } = result;
+  const { note } = call;
+  note.storedMs = deps.clock.elapsedMs();
+  note.name = object.metadata.name;
+  note.revision = revision;
+  note.prefix = cache.prefix;
+  if (type === 'delete') return { done: true, object: undefined, revision };
+  const stored = deps.freshness.isShared ? cached(cache, object, revision) : puts[0]?.value.object;
+  return { done: true, object: stored as KubernetesObject, revision };
 }
 
 function sendShared(deps: RegistryDeps, call: Call, write: Write, request: TxnRequest): Promise<TxnResult> {

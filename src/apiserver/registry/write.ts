@@ -1,8 +1,8 @@
-import { deepFreeze, jsonEqual } from '../../base/index.ts';
+import { deepFreeze, jsonEqual, toDisposable } from '../../base/index.ts';
 import { type FieldError, foldersOf, type KubernetesObject, newInvalidError, withFolders } from '../../api/index.ts';
 import { type Call, warn } from '../call.ts';
 import { validated } from './admit.ts';
-import { commit, type CommitResult, type Existing } from './commit.ts';
+import { commitThen, type Existing, type Write } from './commit.ts';
 import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
 import { noteUpdate } from './field-management.ts';
@@ -22,63 +22,89 @@ export interface Change {
 }
 
 /**
- * Checks and stores an object: the second half of every create, update and patch. It awaits only what is a promise, so
- * nothing can come between the checks and the write unless a webhook is called.
+ * Checks and stores an object: the second half of every create, update and patch. It waits only for what is a promise,
+ * so nothing can come between the checks and the write unless a webhook is called. Throws or rejects with a StatusError.
  * Kubernetes: apiserver/pkg/registry/generic/registry, Store.Create and Store.Update.
  */
-export async function write(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
-  const { endpoint, note } = call;
-  const { cache, conversion } = endpoint;
-  const { existing, old } = change;
-  let result: CommitResult;
-  note.mutatedMs = deps.clock.elapsedMs();
+export function write(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
+  const { object, old } = change;
+  call.note.mutatedMs = deps.clock.elapsedMs();
+  const hook = call.subresource === undefined ? deps.hooks.get(call.endpoint.cache.prefix) : undefined;
+  const hooked = old === undefined ? hook?.create(object, call) : hook?.update?.(object, old, call);
+  if (hooked === undefined) return check(deps, call, change);
+  return checkAndRelease(deps, call, { ...change, object: hooked.object }, hooked.release);
+}
 
-  const hook = call.subresource === undefined ? deps.hooks.get(cache.prefix) : undefined;
-  const hooked = old === undefined ? hook?.create(change.object, call) : hook?.update?.(change.object, old, call);
+/** Gives back what a hook has reserved: after the write, or before it is tried again. */
+async function checkAndRelease(deps: RegistryDeps, call: Call, change: Change, release: (() => void) | undefined) {
+  const reserved = toDisposable(() => release?.());
+  const onConflict = (current: Existing | undefined) => {
+    reserved.dispose();
+    return change.onConflict(current);
+  };
   try {
-    let object = hooked?.object ?? change.object;
-    const name = (old ?? object).metadata.name ?? '';
-    checkValid(call, name, object, change);
-    const operation = old === undefined ? 'CREATE' : 'UPDATE';
-    const waiting = change.admissionDone ? undefined : validated(deps, call, operation, name, object, old);
-    if (waiting !== undefined) await waiting;
-    note.validatedMs = deps.clock.elapsedMs();
-
-    let removes = false;
-    if (existing === undefined || old === undefined) {
-      object = deps.folderNotes.created(call, object);
-    } else {
-      object = noteUpdate(deps, call, deps.folderNotes.updated(call, object, old, existing.object), old);
-      removes = losesLastFinalizer(object, old);
-      if (jsonEqual(object, old) && !cache.keys.stale.has(existing.key) && (!removes || call.dryRun)) return old;
-    }
-
-    let stored = object;
-    if (conversion?.remote === undefined) stored = conversion?.toStored(object) ?? object;
-    else if (!call.dryRun) stored = withFolders(await conversion.remote.toStored(object), foldersOf(object));
-
-    const taken = existing === undefined ? cache.objects.get(call.namespace, name) : undefined;
-    if (taken !== undefined && deps.watchCache.isFresh()) {
-      result = { done: false, current: taken };
-    } else if (call.dryRun) {
-      if (existing === undefined) call.code = 201;
-      return conversion?.remote === undefined ? present(endpoint, deepFreeze(stored)) : deepFreeze(object);
-    } else {
-      const key = existing?.key ?? cache.keyOf(call.namespace, name);
-      const modRevision = existing?.modRevision ?? 0;
-      // For a removal, watchers get the stored object, which still has its last finalizer.
-      result = await (removes && existing !== undefined
-        ? commit(deps, call, { type: 'delete', key, modRevision, object: existing.object })
-        : commit(deps, call, { type: 'put', key, modRevision, object: stored }));
-    }
-    if (result.done) {
-      if (existing === undefined) call.code = 201;
-      return present(endpoint, result.object ?? deepFreeze(stored));
-    }
+    return await check(deps, call, { ...change, onConflict });
   } finally {
-    hooked?.release?.();
+    reserved.dispose();
   }
-  return change.onConflict(result.current);
+}
+
+function check(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
+  const { object, old } = change;
+  const name = (old ?? object).metadata.name ?? '';
+  checkValid(call, name, object, change);
+  const operation = old === undefined ? 'CREATE' : 'UPDATE';
+  const waiting = change.admissionDone ? undefined : validated(deps, call, operation, name, object, old);
+  return waiting === undefined ? convert(deps, call, change) : waiting.then(() => convert(deps, call, change));
+}
+
+/** Adds the server's notes, and brings the object into the version that is stored. Ends here if nothing has changed. */
+function convert(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
+  const { cache, conversion } = call.endpoint;
+  const { existing, old } = change;
+  call.note.validatedMs = deps.clock.elapsedMs();
+  let { object } = change;
+  let removes = false;
+  if (existing === undefined || old === undefined) {
+    object = deps.folderNotes.created(call, object);
+  } else {
+    object = noteUpdate(deps, call, deps.folderNotes.updated(call, object, old, existing.object), old);
+    removes = losesLastFinalizer(object, old);
+    if (jsonEqual(object, old) && !cache.keys.stale.has(existing.key) && (!removes || call.dryRun))
+      return Promise.resolve(old);
+  }
+  const remote = conversion?.remote;
+  if (remote === undefined) return store(deps, call, change, conversion?.toStored(object) ?? object, removes);
+  if (call.dryRun) return store(deps, call, change, object, removes);
+  return remote
+    .toStored(object)
+    .then((stored) => store(deps, call, change, withFolders(stored, foldersOf(object)), removes));
+}
+
+function store(deps: RegistryDeps, call: Call, change: Change, object: KubernetesObject, removes: boolean) {
+  const { endpoint, namespace } = call;
+  const { cache, conversion } = endpoint;
+  const { existing } = change;
+  const name = change.object.metadata.name ?? '';
+  const taken = existing === undefined ? cache.objects.get(namespace, name) : undefined;
+  if (taken !== undefined && deps.watchCache.isFresh()) return change.onConflict(taken);
+  if (call.dryRun) {
+    if (existing === undefined) call.code = 201;
+    deepFreeze(object);
+    return Promise.resolve(conversion?.remote === undefined ? present(endpoint, object) : object);
+  }
+  const key = existing?.key ?? cache.keyOf(namespace, name);
+  const modRevision = existing?.modRevision ?? 0;
+  // For a removal, watchers get the stored object, which still has its last finalizer.
+  const sent: Write =
+    removes && existing !== undefined
+      ? { type: 'delete', key, modRevision, object: existing.object }
+      : { type: 'put', key, modRevision, object };
+  return commitThen(deps, call, sent, (result) => {
+    if (!result.done) return change.onConflict(result.current);
+    if (existing === undefined) call.code = 201;
+    return present(endpoint, result.object ?? deepFreeze(object));
+  });
 }
 
 /** Throws 422 if the object breaks the rules of its kind. Users from outside also get its warnings. */
