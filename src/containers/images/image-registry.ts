@@ -31,7 +31,18 @@ export interface Catalog {
 }
 
 /** Makes a registry with these images. Each image is built when it is first requested. */
-export function createRegistry({ listed, mirrors = {}, families, images }: Catalog): ImageRegistry {
+export function createRegistry(catalog: Catalog): ImageRegistry {
+  let registry: ImageRegistry | undefined;
+  const opened = () => (registry ??= readCatalog(catalog)); // a cluster starts without any image
+  return {
+    add: (spec) => opened().add(spec),
+    resolve: (name) => opened().resolve(name),
+    originalOf: (reference) => opened().originalOf(reference),
+    repositories: () => opened().repositories(),
+  };
+}
+
+function readCatalog({ listed, mirrors = {}, families, images }: Catalog): ImageRegistry {
   const open = new Map(
     families.map((family) => [parseImageReference(family.repository).repository, openFamily(family)]),
   );
