@@ -31,8 +31,8 @@ export class NodeTable {
   freeMebibytes: Int32Array = new Int32Array(0);
   freePods: Int32Array = new Int32Array(0);
   readonly allocatableOther: (ReadonlyMap<string, number> | undefined)[] = [];
-  readonly requestedOther: Map<string, number>[] = [];
-  readonly hostPorts: HostPort[][] = [];
+  readonly requestedOther: (Map<string, number> | undefined)[] = [];
+  readonly hostPorts: (HostPort[] | undefined)[] = [];
   private readonly pods: PlacedPod[][] = [];
   /** The different affinity terms of the placed pods, and where the pods with each term are. By the term's key. */
   readonly terms = new Map<string, { readonly term: AffinityTerm; readonly owners: Tally }>();
@@ -132,8 +132,7 @@ export class NodeTable {
       this.nonZeroCpuMilli[row] = this.nonZeroMemoryBytes[row] = 0;
       for (const name of ['freeCpuMilli', 'freeMebibytes', 'freePods'] as const)
         this[name] = withRoomFor(this[name], row);
-      this.requestedOther[row] = new Map();
-      this.hostPorts[row] = [];
+      this.requestedOther[row] = this.hostPorts[row] = undefined;
       this.pods[row] = [];
     }
     const allocatable = node.status?.allocatable ?? node.status?.capacity ?? {};
@@ -191,7 +190,7 @@ export class NodeTable {
     this.placed.set(info.key, placed);
     this.pods[row]?.push(placed);
     this.account(row, info, 1);
-    for (const port of info.hostPorts) this.hostPorts[row]?.push(port);
+    for (const port of info.hostPorts) (this.hostPorts[row] ??= []).push(port);
     this.count(placed, 1);
   }
 
@@ -268,7 +267,7 @@ export class NodeTable {
     add(this.nonZeroMemoryBytes, info.nonZeroMemoryBytes);
     this.countFree(row);
     if (requests.other === undefined) return;
-    const other = this.requestedOther[row] as Map<string, number>;
+    const other = (this.requestedOther[row] ??= new Map());
     for (const [name, value] of requests.other) other.set(name, changed(other.get(name), sign, value));
   }
 }

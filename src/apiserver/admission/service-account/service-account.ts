@@ -126,6 +126,7 @@ function checkSecrets(pod: Pod, account: ServiceAccount, refuse: Refuse): void {
   if (why !== undefined) throw refuse(why);
 }
 
+/** It uses concat, because a list made by a spread has room for 16 more items, and each pod would keep that. */
 function withToken(spec: PodSpec, random: Random): PodSpec {
   const containers = spec.containers ?? [];
   const initContainers = spec.initContainers ?? [];
@@ -139,12 +140,12 @@ function withToken(spec: PodSpec, random: Random): PodSpec {
     lacksMount(container)
       ? {
           ...container,
-          volumeMounts: container.volumeMounts === undefined ? [mount] : [...container.volumeMounts, mount],
+          volumeMounts: (container.volumeMounts ?? []).concat(mount),
         }
       : container;
   return {
     ...spec,
-    ...(present === undefined ? { volumes: [...volumes, { name, projected }] } : {}),
+    ...(present === undefined ? { volumes: volumes.concat({ name, projected }) } : {}),
     containers: containers.map(addMount),
     ...(initContainers.length === 0 ? {} : { initContainers: initContainers.map(addMount) }),
   };

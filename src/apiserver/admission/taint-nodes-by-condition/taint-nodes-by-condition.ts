@@ -12,7 +12,7 @@ export function taintNodesByCondition(): AdmissionPlugin {
       if (taints.some(({ key, effect }) => key === taintNotReady && effect === 'NoSchedule')) return node;
       return {
         ...node,
-        spec: { ...node.spec, taints: [...taints, { key: taintNotReady, effect: 'NoSchedule' }] },
+        spec: { ...node.spec, taints: taints.concat({ key: taintNotReady, effect: 'NoSchedule' }) },
       } as KubernetesObject;
     },
   };

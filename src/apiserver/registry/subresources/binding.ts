@@ -63,8 +63,9 @@ function boundPod(pod: Pod, binding: Binding, nowText: string): KubernetesObject
   if (pod.spec.nodeName !== undefined && pod.spec.nodeName !== '')
     throw refuse(`pod ${name} is already assigned to node "${pod.spec.nodeName}"`);
   if ((pod.spec.schedulingGates ?? []).length > 0) throw refuse(`pod ${name} has non-empty .spec.schedulingGates`);
-  const conditions = (pod.status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
-  conditions.push({ type: 'PodScheduled', status: 'True', lastTransitionTime: nowText });
+  const conditions = (pod.status?.conditions ?? [])
+    .filter(({ type }) => type !== 'PodScheduled')
+    .concat({ type: 'PodScheduled', status: 'True', lastTransitionTime: nowText });
   const { annotations, labels } = binding.metadata ?? {};
   const { nominatedNodeName: _nominatedNodeName, ...status } = pod.status ?? {};
   return {
