@@ -25,15 +25,14 @@ export function spreadScores(
   for (const constraint of constraints) {
     const isByHost = constraint.topologyKey === labelHostname;
     const domains = isByHost ? hostsOf(table) : countedDomains(table, pod, constraint, required);
-    if (domains.values.length === 0) continue;
     // The default constraints share one selector, so one look-up is enough.
     if (tally === undefined || selector !== constraint.selector)
       tally = countMatching(table, pod, (selector = constraint.selector));
     const counts = tally.in(domains);
     const weight = Math.log((isByHost ? considered.length : domainsAmong(considered, domains)) + 2);
-    terms.push({ ofRow: domains.ofRow, counts, weight, base: constraint.maxSkew - 1 });
+    terms.push({ domains, isByHost, counts, weight, base: constraint.maxSkew - 1 });
   }
-  const scores = scoresOf(considered, terms);
+  const scores = scoresByKind(considered, terms) ?? scoresByRow(considered, terms);
   if (considered.length === rows.length) return scores;
   let next = 0;
   return rows.map((row) => (row === considered[next] ? (scores[next++] as number) : 0));
@@ -58,38 +57,80 @@ function domainsAmong(rows: Numbers, { ofRow, values, hasOutsiders }: Domains): 
 
 /** What one constraint adds to a node's sum: the pods in the node's domain times `weight`, plus `base`. */
 interface Term {
-  readonly ofRow: Numbers;
+  readonly domains: Domains;
+  readonly isByHost: boolean;
   readonly counts: Numbers;
   readonly weight: number;
   readonly base: number;
 }
 
-function pointsOf({ ofRow, counts, weight, base }: Term, row: number): number {
-  const domain = ofRow[row] as number;
-  return domain < 0 ? 0 : (counts[domain] as number) * weight + base;
+const pointsIn = ({ counts, weight, base }: Term, domain: number) =>
+  domain < 0 ? 0 : (counts[domain] as number) * weight + base;
+
+function scoresByRow(rows: Numbers, terms: readonly Term[]): Numbers {
+  const sums = newNumbers(rows.length);
+  for (let index = 0; index < rows.length; index++) {
+    let exact = 0;
+    for (const term of terms) exact += pointsIn(term, term.domains.ofRow[rows[index] as number] as number);
+    sums[index] = exact + 0.5;
+  }
+  return toScores(sums);
 }
 
-const sumOf = (terms: readonly Term[], row: number) => terms.reduce((sum, term) => sum + pointsOf(term, row), 0);
+/** Enough for 110 pods on a node and three zones. It must be a power of two. */
+const kindsMax = 512;
 
-/** Adds up the terms for each row, and gives the lowest sum the highest score. */
-function scoresOf(rows: Numbers, terms: readonly Term[]): Numbers {
-  const { length } = rows;
-  const scores = newNumbers(length);
-  // Nearly all pods have one or two terms. Without an inner loop they take a third less time.
-  const [first, second] = terms.length <= 2 ? terms : [];
+/**
+ * A faster way for the default constraints. Nodes of one zone with equally many pods are of one kind, and have the same
+ * score. Returns undefined for other terms, and if there are too many kinds.
+ */
+function scoresByKind(rows: Numbers, [host, zone, third]: readonly Term[]): Numbers | undefined {
+  if (!host?.isByHost || host.domains.hasOutsiders || zone === undefined || third !== undefined) return undefined;
+  const zoneCount = zone.counts.length + 1;
+  const kinds = newNumbers(rows.length);
+  const sums = newNumbers(kindsMax).fill(absent);
+  const kindMax = markKinds(rows, host, zone.domains.ofRow, zoneCount, kinds, sums);
+  if (kindMax >= kindsMax) return undefined;
+  for (let kind = 0; kind <= kindMax; kind++) {
+    if (sums[kind] === absent) continue;
+    const hostPoints = Math.floor(kind / zoneCount) * host.weight + host.base;
+    sums[kind] = hostPoints + pointsIn(zone, (kind % zoneCount) - 1) + 0.5;
+  }
+  return replaceEach(kinds, toScores(sums.subarray(0, kindMax + 1)));
+}
+
+/** Writes the kind of each row, and 0 as the sum of that kind. Returns a number that no kind exceeds. */
+function markKinds(rows: Numbers, host: Term, zoneOf: Numbers, zoneCount: number, kinds: Int32Array, sums: Int32Array) {
+  const [hostOf, counts] = [host.domains.ofRow, host.counts];
+  let bits = 0;
+  for (let index = 0, end = rows.length; index < end; index++) {
+    const row = rows[index] as number;
+    const kind = (counts[hostOf[row] as number] as number) * zoneCount + (zoneOf[row] as number) + 1;
+    kinds[index] = kind;
+    sums[kind & (kindsMax - 1)] = 0;
+    bits |= kind;
+  }
+  return bits;
+}
+
+function replaceEach(indexes: Int32Array, values: Numbers): Numbers {
+  for (let at = 0, end = indexes.length; at < end; at++) indexes[at] = values[indexes[at] as number] as number;
+  return indexes;
+}
+
+/** The sum of a kind that no node has. */
+const absent = -1;
+
+/** Replaces the sums by scores. The lowest sum gets the highest score. */
+function toScores(sums: Int32Array): Numbers {
   let min = 2 ** 30;
   let max = 0;
-  for (let index = 0; index < length; index++) {
-    const row = rows[index] as number;
-    let exact = first === undefined ? sumOf(terms, row) : pointsOf(first, row);
-    if (second !== undefined) exact += pointsOf(second, row);
-    const sum = (exact + 0.5) | 0;
-    scores[index] = sum;
-    if (sum < min) min = sum;
+  for (let at = 0; at < sums.length; at++) {
+    const sum = sums[at] as number;
+    if (sum < min && sum !== absent) min = sum;
     if (sum > max) max = sum;
   }
-  if (min === max) return scores.fill(maxNodeScore);
-  for (let index = 0; index < length; index++)
-    scores[index] = ((maxNodeScore * (max + min - (scores[index] as number))) / max) | 0;
-  return scores;
+  if (min === max) return sums.fill(maxNodeScore);
+  for (let at = 0; at < sums.length; at++) sums[at] = (maxNodeScore * (max + min - (sums[at] as number))) / max;
+  return sums;
 }
