@@ -54,6 +54,24 @@ describe('no command holds the event loop', () => {
     expect(looks - before).toBeGreaterThan(400);
   });
 
+  it.each([
+    ['busybox', 'nohup'],
+    ['busybox', 'busybox'],
+    ['nginx', '/docker-entrypoint.sh'],
+    ['node', 'docker-entrypoint.sh'],
+  ])('because in %s, %s pauses before it becomes another program', async (image, command) => {
+    const real = createRealWorld('/nonexistent');
+    let looks = 0;
+    const lab = createLab({ world: { ...real, clock: { ...real.clock, elapsedMs: () => looks++ / 100 } } });
+    const { id } = await lab.run({ image, command: ['sleep', '1000'] });
+    const { stdout } = await lab.exec(id, [...Array<string>(200).fill(command), 'echo', 'end']);
+    expect(stdout).toBe('end\n');
+    expect(looks).toBeGreaterThan(150);
+  });
+
+  it('because an option that is given very often is read quickly', async () =>
+    expect(await holdOf(`ls -${'l'.repeat(30_000)}`, 5000)).toBeLessThan(100));
+
   it.each([`-iE '${'[B-\u{1e900}]'.repeat(500)}'`, `-P '[${'\\pL'.repeat(2500)}]'`])(
     'because large classes of letters compile quickly (%#)',
     async (pattern) => expect(await holdOf(`echo a | grep ${pattern}`, 5000)).toBeLessThan(100),

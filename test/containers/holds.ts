@@ -42,6 +42,7 @@ export const commands: readonly string[] = [
   `f() { f | f & }; f`,
   `f() { f; }; f; g() { $(g); }; g`,
   `yes > /dev/null`,
+  `echo "#!$(which nohup)" > /tmp/x; chmod +x /tmp/x; /tmp/x`,
   `mkdir -p /$(printf 'a/%.0s' $(seq 2000)); mkdir -p /$(printf 'a/%.0s' $(seq 60))`,
   `yes | grep -v y`,
   `cat /dev/zero | head -c 100000000 | sed s/a/b/ | wc -c`,

@@ -1,6 +1,7 @@
 import type { Packages } from '../../world/index.ts';
 import type { Program } from '../process/process.ts';
 import { loaded } from '../programs/lazy-program.ts';
+import { becomeProgram } from '../programs/other-commands.ts';
 
 /** The programs of the node image besides `node`, by their names. */
 export function createNpmPrograms(packages: Packages | undefined): readonly (readonly [string, Program])[] {
@@ -23,6 +24,5 @@ const nodeEntrypoint: Program = (process) => {
   let found = find(args);
   if ('error' in found) found = find([found.error === 'exec format error' ? '/bin/sh' : 'node', ...args]);
   if ('error' in found) return process.complain('/usr/local/bin/docker-entrypoint.sh: 11: exec: node: not found', 127);
-  process.args = found.args;
-  return found.program(process);
+  return becomeProgram(process, found);
 };

@@ -1,5 +1,6 @@
 import type { Process, Program } from '../process/process.ts';
-import type { FindResult } from '../process/system.ts';
+import type { Executable, FindResult } from '../process/system.ts';
+import { takeStep } from './cpu-and-memory.ts';
 import { programName } from './parse-options.ts';
 
 /** Finds a command in the PATH of a process. */
@@ -15,8 +16,18 @@ export function execCommand(
 ): ReturnType<Program> {
   const found = findCommand(process, args);
   if ('error' in found) return process.complain(missing(found.error), 127);
-  process.args = found.args;
-  return found.program(process);
+  return becomeProgram(process, found);
+}
+
+/** Lets a process go on as another program. That counts as a step, because a program may become itself without end. */
+export function becomeProgram(process: Process, { program, args }: Executable): ReturnType<Program> {
+  process.args = args;
+  const pause = takeStep(process);
+  if (pause === undefined) return program(process);
+  return pause.then(() => {
+    const result = program(process);
+    return result === 'resident' ? process.block(process.exited) : result;
+  });
 }
 
 /** Runs a command as a child process and returns its exit code. Returns 127 if the command does not exist. */

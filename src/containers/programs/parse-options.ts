@@ -31,7 +31,7 @@ export function optionsOf(process: Process, spec: string, long: LongOptions = {}
 export function parseOptions(args: readonly string[], spec: string, long: LongOptions = {}): Options {
   const found = new Map<string, string[]>();
   const operands: string[] = [];
-  const add = (name: string, value: string) => found.set(name, [...(found.get(name) ?? []), value]);
+  const add = (name: string, value: string) => found.get(name)?.push(value) ?? found.set(name, [value]);
   const takesValue = (letter: string) => spec.includes(`${letter}:`);
   for (let index = 0; index < args.length; index++) {
     const arg = args[index] as string;

@@ -64,6 +64,7 @@ import { lazyProgram } from './lazy-program.ts';
 import { hasBusybox } from './error-messages.ts';
 import { monitoringProgram } from './monitoring/monitoring.ts';
 import { nginx, nginxEntrypoint } from './nginx/nginx.ts';
+import { becomeProgram } from './other-commands.ts';
 import { printResult } from './output.ts';
 import { UsageError, programName } from './parse-options.ts';
 
@@ -211,8 +212,7 @@ const busybox: Program = async (process) => {
   if (name === undefined || name === '--list') return printResult(process, [...Object.keys(applets), 'sh'].sort());
   const program = programs.get(name);
   if (program === undefined) return process.complain(`${name}: applet not found`, 127);
-  process.args = [name, ...args];
-  const result = program(process);
+  const result = becomeProgram(process, { program, args: [name, ...args] });
   return result === 'resident' ? process.block(process.exited) : result;
 };
 

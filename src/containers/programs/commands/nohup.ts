@@ -2,7 +2,7 @@ import { unlessFileError } from '../../files/inodes.ts';
 import { openPath } from '../../process/open-path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { hasBusybox } from '../error-messages.ts';
-import { findCommand, refuseCommand } from '../other-commands.ts';
+import { becomeProgram, findCommand, refuseCommand } from '../other-commands.ts';
 import { optionsOf } from '../parse-options.ts';
 
 /** `nohup`: the command ignores SIGHUP, and uses no terminal. */
@@ -28,8 +28,7 @@ export const nohup: Program = async (process) => {
     return refuseCommand(process, isBusybox ? "can't execute" : 'failed to run command', operands, found.error);
   if (errors) process.setFile(2, process.file(1)?.retain());
   process.handle('HUP', 'ignore');
-  process.args = found.args;
-  const result = found.program(process);
+  const result = becomeProgram(process, found);
   return result === 'resident' ? process.block(process.exited) : result;
 };
 
