@@ -29,6 +29,7 @@ const rows: readonly Row[] = [
     script: 'case abc in x|a*) echo first;; *) echo other;; esac; case q in [a-f]) echo no;; ?) echo one;; esac',
     stdout: 'first\none\n',
   },
+  { script: 'time() { echo "own $1"; }; time a', stdout: 'own a\n' },
   { script: 'f() { local a=in; echo "$1 $a $#"; return 3; }; a=out; f x y; echo "$? $a"', stdout: 'x in 2\n3 out\n' },
   {
     script:

@@ -24,6 +24,7 @@ function parseNested(lexer: Lexer, closer: ')' | undefined): List {
 }
 
 const closers = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}']);
+const emptyParentheses = /[ \t]*\([ \t]*\)/y;
 const assignmentPattern = /^([A-Za-z_]\w*)(\+?)=/;
 const redirectionKinds: Readonly<Record<string, Redirection['kind']>> = {
   '<': 'read',
@@ -106,6 +107,9 @@ class Parser {
 
   private timed(): Command {
     if (this.peekReserved() !== 'time') return this.pipeline();
+    // Outside bash, a function may have this name.
+    emptyParentheses.lastIndex = this.lexer.position;
+    if (emptyParentheses.test(this.lexer.source)) return this.pipeline();
     this.take();
     const isPosix = this.peekReserved() === '-p';
     if (isPosix) this.take();
