@@ -37,4 +37,6 @@ it("ends a pod's program while the compiler waits for a garbage collection", asy
   onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id).then(processFiles.dispose));
   const command = ['timeout', '-s', 'KILL', `${runMsMax / 1000}`, 'node', '-e', program];
   for (let run = 0; run < runs; run++) expect((await lab.exec(id, command)).code).toBe(3);
+  const mocked = await lab.exec(id, ['node', '-e', 'process.memoryUsage = () => {}']);
+  expect(mocked).toEqual({ stdout: '', stderr: '', code: 0 });
 });

@@ -11,8 +11,9 @@ let collect: (() => void) | undefined;
  * is over its limit, such a thread waits for a garbage collection, which then never comes. So one runs before.
  */
 export function collectGarbageAtExit(): void {
+  const { memoryUsage } = process; // a learner's test may replace it
   process.once('exit', () => {
-    const { heapUsed, external } = process.memoryUsage();
+    const { heapUsed, external } = memoryUsage();
     if (heapUsed + external >= collectedBytesMin) collectGarbage();
   });
 }
