@@ -1,4 +1,4 @@
-import { DisposableStore } from '../base/index.ts';
+import { createTurnsByKey, DisposableStore } from '../base/index.ts';
 import { useExpressionCompiler } from '../api/index.ts';
 import type { Transport } from '../client/index.ts';
 import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler } from './admission/index.ts';
@@ -112,6 +112,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
     folderNotes: folderNotes({ cacheOf, resources: endpoints }),
     authorizeCreate: (call, name) => void checkAllowed(call.user, { ...infoOf(call), verb: 'create', name }),
     pastReads: new PastReads(),
+    retryInTurn: createTurnsByKey(),
     onWrite: options.onWrite,
     hooks: defaultWriteHooks({
       endpoints,

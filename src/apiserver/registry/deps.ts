@@ -19,6 +19,8 @@ export interface RegistryDeps {
   readonly folderNotes: FolderNotes;
   readonly hooks: WriteHooks;
   readonly pastReads: PastReads;
+  /** Writes that have lost against another one try again one after the other, so that they don't lose again. */
+  readonly retryInTurn: <T>(key: string, write: () => Promise<T>) => Promise<T>;
   readonly onWrite: ((key: string, modRevision: number, user: UserInfo, command?: string) => void) | undefined;
   /** Throws Forbidden if the user of an update or patch may not create objects. */
   readonly authorizeCreate: (call: Call, name: string) => void;

@@ -94,18 +94,19 @@ export function guaranteedUpdate(
   deps: RegistryDeps,
   call: Call,
   name: string,
-  existing: Existing,
+  { key, object, modRevision }: Existing,
   transform: Transform,
   rules = ownRules(call),
   attempts = attemptsMax,
 ): Promise<KubernetesObject> {
   const { endpoint } = call;
-  const old = present(endpoint, existing.object);
+  const existing = { key, object, modRevision }; // a copy, because the cache's entry changes while a webhook is asked
+  const old = present(endpoint, object);
   const wanted = transform(old);
   if (wanted === old) return Promise.resolve(old);
   // Checked first, because the next steps are slow for large objects.
   if (call.untrusted) call.note.objectBytes = checkSize(wanted);
-  const proposed = completed(call, existing.key, wanted, old, rules);
+  const proposed = completed(call, key, wanted, old, rules);
   const next = rules.admissionDone ? proposed : admitted(deps, call, 'UPDATE', name, proposed, old);
   const writeNext = (mutated: KubernetesObject) =>
     write(deps, call, {
@@ -117,7 +118,9 @@ export function guaranteedUpdate(
       onConflict(current) {
         if (current === undefined) throw newNotFound(call.definition, name);
         if (attempts <= 1) throw newConflict(call.definition, name, optimisticLockText);
-        return guaranteedUpdate(deps, call, name, current, transform, rules, attempts - 1);
+        const again = () =>
+          guaranteedUpdate(deps, call, name, newest(call, name, current), transform, rules, attempts - 1);
+        return attempts === attemptsMax ? deps.retryInTurn(key, again) : again();
       },
     });
   if (!(next instanceof Promise)) return writeNext(next);
@@ -125,6 +128,12 @@ export function guaranteedUpdate(
     if (mutated !== proposed) call.note.objectBytes = checkSize(mutated);
     return writeNext(withOwnIdentity(call, mutated, old));
   });
+}
+
+/** The state that the store has told, unless the cache has a later one by now. */
+function newest({ endpoint, namespace }: Call, name: string, told: Existing): Existing {
+  const cached = endpoint.cache.objects.get(namespace, name);
+  return cached !== undefined && cached.modRevision > told.modRevision ? cached : told;
 }
 
 /** Admission may not change name, uid and creation time. Kubernetes: ValidateObjectMetaAccessorUpdate. */
