@@ -15,7 +15,7 @@ interface Group<T> {
 export class RangeIndex<T> {
   /** By the length of the stem, the stem, and the range. */
   private readonly levels = new Map<number, Map<string, Map<string, Group<T>>>>();
-  /** Set until a second range is added. Mostly the API server's is the only one. */
+  /** A shortcut for `find`, until a second range is added. Usually only the API server watches, with one range. */
   private only: { readonly range: KeyRange; readonly found: readonly ReadonlySet<T>[] } | undefined;
 
   get isEmpty(): boolean {

@@ -10,7 +10,7 @@ const repairsMax = 2;
 export function nodeRepairs(node: string, types: readonly string[], view: HealthView): readonly Fix[] {
   if (view.isOtherCluster === true) return [];
   const active = [...(view.list('Fault') ?? [])].filter(
-    ({ spec, status }) => spec.node === node && status?.phase === 'Active' && changesConditions(spec),
+    ({ spec, status }) => spec.node === node && status?.phase === 'Active' && affectsKubelet(spec),
   );
   return types
     .flatMap((type): Fix[] => {
@@ -61,6 +61,6 @@ export function repairTitle({
   }
 }
 
-/** A cut between two nodes does not change their conditions, and neither does a stopped kube-proxy. */
-const changesConditions = ({ peer, component = 'kubelet' }: Fault['spec']): boolean =>
+/** False for a cut between two nodes and for a stopped kube-proxy: these do not change a node's conditions. */
+const affectsKubelet = ({ peer, component = 'kubelet' }: Fault['spec']): boolean =>
   peer === undefined && component === 'kubelet';

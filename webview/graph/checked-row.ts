@@ -1,7 +1,7 @@
 import type { ObjectRef } from '../../src/protocol/index.ts';
 import type { Scene } from './scene.ts';
 
-/** Keeps the row in sight that a lesson's step checks, also while it grows. */
+/** A lesson's step checks an object. This keeps that object's row in sight, also while the row grows. */
 export interface CheckedRow {
   /** The objects that the open step checks. The first one that has a row counts. */
   follow(objects: readonly ObjectRef[]): void;

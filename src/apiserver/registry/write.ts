@@ -31,35 +31,37 @@ export function write(deps: RegistryDeps, call: Call, change: Change): Promise<K
   call.note.mutatedMs = deps.clock.elapsedMs();
   const hook = call.subresource === undefined ? deps.hooks.get(call.endpoint.cache.prefix) : undefined;
   const hooked = old === undefined ? hook?.create(object, call) : hook?.update?.(object, old, call);
-  if (hooked === undefined) return check(deps, call, change);
-  return checkAndRelease(deps, call, { ...change, object: hooked.object }, hooked.release);
+  if (hooked === undefined) return checkAndStore(deps, call, change);
+  return writeAndRelease(deps, call, { ...change, object: hooked.object }, hooked.release);
 }
 
-/** Gives back what a hook has reserved: after the write, or before it is tried again. */
-async function checkAndRelease(deps: RegistryDeps, call: Call, change: Change, release: (() => void) | undefined) {
+/** Writes, and gives back what a hook has reserved: after the write, or before it is tried again. */
+async function writeAndRelease(deps: RegistryDeps, call: Call, change: Change, release: (() => void) | undefined) {
   const reserved = toDisposable(() => release?.());
   const onConflict = (current: Existing | undefined) => {
     reserved.dispose();
     return change.onConflict(current);
   };
   try {
-    return await check(deps, call, { ...change, onConflict });
+    return await checkAndStore(deps, call, { ...change, onConflict });
   } finally {
     reserved.dispose();
   }
 }
 
-function check(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
+function checkAndStore(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
   const { object, old } = change;
   const name = (old ?? object).metadata.name ?? '';
   checkValid(call, name, object, change);
   const operation = old === undefined ? 'CREATE' : 'UPDATE';
   const waiting = change.admissionDone ? undefined : validated(deps, call, operation, name, object, old);
-  return waiting === undefined ? convert(deps, call, change) : waiting.then(() => convert(deps, call, change));
+  return waiting === undefined
+    ? convertAndStore(deps, call, change)
+    : waiting.then(() => convertAndStore(deps, call, change));
 }
 
 /** Adds the server's notes, and brings the object into the version that is stored. Ends here if nothing has changed. */
-function convert(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
+function convertAndStore(deps: RegistryDeps, call: Call, change: Change): Promise<KubernetesObject> {
   const { cache, conversion } = call.endpoint;
   const { existing, old } = change;
   call.note.validatedMs = deps.clock.elapsedMs();
@@ -81,6 +83,7 @@ function convert(deps: RegistryDeps, call: Call, change: Change): Promise<Kubern
     .then((stored) => store(deps, call, change, withFolders(stored, foldersOf(object)), removes));
 }
 
+/** The last step. removes: the object has lost its last finalizer, so its key is deleted. */
 function store(deps: RegistryDeps, call: Call, change: Change, object: KubernetesObject, removes: boolean) {
   const { endpoint, namespace } = call;
   const { cache, conversion } = endpoint;

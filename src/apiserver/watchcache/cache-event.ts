@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../api/index.ts';
 import type { WatchEvent, WatchEventType } from '../../client/index.ts';
 
-/** A class for the same reason as those in etcd/mvcc/history.ts. */
+/** A class, so that V8 does not create these in its old space. See etcd/mvcc/history.ts. */
 class PlainEvent implements WatchEvent {
   readonly type: WatchEventType;
   readonly object: KubernetesObject;

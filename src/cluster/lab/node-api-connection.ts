@@ -46,7 +46,7 @@ export class ControlWire implements Transport {
   }
 }
 
-/** A class needs less memory than closures. Every node has several of these. */
+/** A watch over the wire. Every node has several, so it is a class: closures need more memory. */
 class WireWatch implements WatchSink, Disposable {
   private readonly troubles: Troubles<Damage>;
   private readonly sink: WatchSink;

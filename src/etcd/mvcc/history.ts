@@ -1,6 +1,7 @@
 /*
- * What the history is made of. These are classes, because V8 puts all objects of a literal among the old ones once
- * most of them have lived long, as in a large rollout. Later they mostly live for minutes, and would fill the heap.
+ * What the history is made of. These are classes and not object literals, to keep the heap small. Once most objects of
+ * a literal have lived long, as in a large rollout, V8 creates all later ones in its old space, which it seldom
+ * collects. It does not do that for instances of a class.
  */
 import type { Change, KeyValue, StoredValue, StoreEvent } from '../store.ts';
 

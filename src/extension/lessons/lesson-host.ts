@@ -212,7 +212,7 @@ export class LessonHost {
     else this.hide(undefined, []);
   }
 
-  /** Keeps the answer of the open step out of all views, and out of the editor. So too the buttons that undo it. */
+  /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
   private hide(riddle: Riddle | undefined, keptDown: readonly string[]): void {
     this.tools.reasons.hide(riddle, keptDown);
     this.tools.language.hide(riddle);

@@ -5,7 +5,7 @@ import type { Clock } from '../../world/index.ts';
 const periodMs = 10_000;
 /** A node may share the timer of those that started at most this much earlier. */
 const joinMs = 100;
-/** So many nodes keep the process busy for a millisecond or two. */
+/** The most nodes on one timer. Their beats keep the process busy for a millisecond or two. */
 const nodesMax = 100;
 
 interface Beating {

@@ -36,7 +36,7 @@ export class NodeManager implements Disposable {
   private factsVersion = 0;
   /** The last version of the Node whose status agreed with the facts. Undefined if these may have changed since. */
   private agreed: Node | undefined;
-  /** While it waits for the API server, the status misses its turn. */
+  /** The running sync of the status. Until it ends, a beat starts no other. */
   private syncing: Promise<void> | undefined;
   private isDeleted = false;
   private extraReport: Disposable | undefined;
@@ -84,6 +84,7 @@ export class NodeManager implements Disposable {
     });
   }
 
+  /** The heartbeat calls this every 10 s. Renews the Lease, and writes the status if it is due. */
   beat(): void {
     void this.lease.renew();
     try {

@@ -126,7 +126,7 @@ function checkSecrets(pod: Pod, account: ServiceAccount, refuse: Refuse): void {
   if (why !== undefined) throw refuse(why);
 }
 
-/** It uses concat, because a list made by a spread has room for 16 more items, and each pod would keep that. */
+/** Adds the token's volume and mounts. Uses concat: a spread leaves room for 16 more items in each pod's lists. */
 function withToken(spec: PodSpec, random: Random): PodSpec {
   const containers = spec.containers ?? [];
   const initContainers = spec.initContainers ?? [];

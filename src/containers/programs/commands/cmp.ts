@@ -18,7 +18,7 @@ export const cmp: Program = async (process) => {
   return 1;
 };
 
-/** The offset and the line of the first byte that differs, or of the end of the shorter bytes. */
+/** The offset and the line of the first byte that differs, or of the end of the shorter input. */
 export function* firstDifference(a: Uint8Array, b: Uint8Array): Work<{ readonly at: number; readonly line: number }> {
   let line = 1;
   for (let at = 0; ; at++) {

@@ -8,7 +8,7 @@ let collect: (() => void) | undefined;
 
 /**
  * Keeps this process from hanging in `process.exit`. Node.js waits there for the threads of V8's compiler. If the heap
- * is over its limit, such a thread waits for a garbage collection, which then never comes. So one runs before.
+ * is over its limit, such a thread waits for a garbage collection, which then never comes. So this collects first.
  */
 export function collectGarbageAtExit(): void {
   const { memoryUsage } = process; // a learner's test may replace it
