@@ -342,3 +342,10 @@ it('refuses to show the changes of files that would take diff too long', async (
     code: 2,
   });
 });
+
+it('says that two texts differ if they are not UTF-8', async () => {
+  const lab = createLab();
+  const { id } = await lab.run({ image: 'busybox', command: ['sleep', '100000'] });
+  const script = "cd /tmp; printf '\\260\\241\\n' > a; printf '\\260\\242\\n' > b; diff a b";
+  expect(await lab.exec(id, ['sh', '-c', script])).toEqual({ stdout: 'Files a and b differ\n', stderr: '', code: 1 });
+});

@@ -3,7 +3,7 @@ import type { Clock } from '../../world/index.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
 import type { ClusterChange, ClusterEvent, SchedulerPlugin } from '../framework/interface.ts';
 
-/** A pod that waits for a node. */
+/** A pod that waits for a node, or for its binding. */
 export interface QueuedPod {
   info: PodInfo;
   /** How often the scheduler has tried to place it. */
@@ -126,7 +126,7 @@ export class SchedulingQueue implements Disposable {
     return queued;
   }
 
-  /** Takes the next pod. Call delete, fail or retry for it afterwards. */
+  /** Takes the next pod. Afterwards set its state to assumed, or call delete, fail or retry. */
   pop(): QueuedPod | undefined {
     this.carryOutMoves();
     for (let ticket = this.active.pop(); ticket !== undefined; ticket = this.active.pop()) {

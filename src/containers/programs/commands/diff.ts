@@ -74,8 +74,7 @@ async function compareFiles(
   const { at } = await doWork(process, firstDifference(a, b));
   if (at === a.length && at === b.length)
     return options.has('s') ? printResult(process, `Files ${left} and ${right} are identical`) : 0;
-  const isBinary = [a, b].some((bytes) => bytes.subarray(0, textBytesMax).includes(0));
-  if (options.has('q') || isBinary) {
+  if (options.has('q') || isBinary(a) || isBinary(b)) {
     await printResult(
       process,
       `${options.has('q') || isBusybox ? 'Files' : 'Binary files'} ${left} and ${right} differ`,
@@ -97,6 +96,10 @@ async function compareFiles(
     await printText(process, isUnified ? unifiedHunk(hunk) : normalHunk(hunk));
   return 1;
 }
+
+/** A text that is not UTF-8 counts too, because its different bytes would be read as the same character. */
+const isBinary = (bytes: Uint8Array) =>
+  bytes.subarray(0, textBytesMax).includes(0) || (bytes.length <= textBytesMax && decodeText(bytes).includes('\ufffd'));
 
 /** Reports a file that can't be read. */
 async function read(process: Process, path: string): Promise<Uint8Array | undefined> {

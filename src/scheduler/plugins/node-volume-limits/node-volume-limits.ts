@@ -22,11 +22,11 @@ export function createNodeVolumeLimits(cache: VolumeCache): SchedulerPlugin {
       const wanted = disksOf(pod);
       if (wanted.length === 0) return undefined;
       return eachRow((row) => {
-        const others = table.podsOn(row);
         for (const { name, allocatable } of cache.csiNode(table.node(row).metadata.name)?.spec.drivers ?? []) {
           const countMax = allocatable?.count;
           const mine = wanted.filter(({ driver }) => driver === name);
           if (countMax === undefined || mine.length === 0) continue;
+          const others = table.podsOn(row);
           // Counting all volumes of the node's pods is cheap, and mostly enough.
           let countAtMost = mine.length;
           for (const other of others) countAtMost += other.pod.spec.volumes?.length ?? 0;

@@ -59,7 +59,7 @@ export function systemDefaultConstraints(selector: Selector): readonly SpreadCon
   return [by(labelHostname, 3), by(labelZone, 5)];
 }
 
-/** The pods of a workload come one after another, and a Map finds the very same string fastest. */
+/** The key of the last counter. The pods of a workload come one after another, so it is rarely built again. */
 let last: { readonly selector?: Selector; readonly namespace?: string | undefined; readonly key: string } = { key: '' };
 
 /** Counts the pods of a pod's group. Terminating pods don't count, and an empty selector counts none. */

@@ -89,14 +89,14 @@ function scoresByKind(rows: Numbers, [host, zone, third]: readonly Term[]): Numb
   const zoneCount = zone.counts.length + 1;
   const kinds = newNumbers(rows.length);
   const sums = newNumbers(kindsMax).fill(absent);
-  const kindMax = markKinds(rows, host, zone.domains.ofRow, zoneCount, kinds, sums);
-  if (kindMax >= kindsMax) return undefined;
-  for (let kind = 0; kind <= kindMax; kind++) {
+  const kindBound = markKinds(rows, host, zone.domains.ofRow, zoneCount, kinds, sums);
+  if (kindBound >= kindsMax) return undefined;
+  for (let kind = 0; kind <= kindBound; kind++) {
     if (sums[kind] === absent) continue;
     const hostPoints = Math.floor(kind / zoneCount) * host.weight + host.base;
     sums[kind] = hostPoints + pointsIn(zone, (kind % zoneCount) - 1) + 0.5;
   }
-  return replaceEach(kinds, toScores(sums.subarray(0, kindMax + 1)));
+  return replaceEach(kinds, toScores(sums.subarray(0, kindBound + 1)));
 }
 
 /** Writes the kind of each row, and 0 as the sum of that kind. Returns a number that no kind exceeds. */
