@@ -2,6 +2,8 @@ import { type Mount, resolvePath } from '../../containers/index.ts';
 import type { StoredVolume } from './stored-volumes.ts';
 
 const logFolders = ['pods', 'containers'];
+/** The log folders, and what the kubelet puts there: those names have a `_` between pod and namespace. */
+const logPath = /^\/var\/log\/(?:pods|containers)(?:$|\/[^/]*_)/;
 
 /** The runtime's mounts for a stored volume. Where it covers the node's log folders, they show the containers' logs. */
 export function storedMounts(
@@ -19,8 +21,7 @@ export function storedMounts(
     isNodeLogs: true,
     subPath: folder,
   });
-  if (logFolders.some((name) => `${path}/`.startsWith(`/var/log/${name}/`)))
-    return [logs(containerPath, path.slice('/var/log/'.length))];
+  if (logPath.test(path)) return [logs(containerPath, path.slice('/var/log/'.length))];
   if (!['/', '/var', '/var/log'].includes(path)) return [own];
   const below = resolvePath(containerPath, `.${'/var/log'.slice(path === '/' ? 0 : path.length)}`);
   return [own, ...logFolders.map((name) => logs(`${below}/${name}`, name))];
