@@ -26,7 +26,13 @@ export const cp: Program = (process) => {
     const to = targetFor(process, options, source, target);
     if (files.find(to)?.node === node && node.kind === 'file')
       return process.complain(`cp: '${source}' and '${target}' are the same file`);
-    await copyTree(process, path, to, options.has('p', 'a'), mayWrite);
+    try {
+      await copyTree(process, path, to, options.has('p', 'a'), mayWrite);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      const shown = to === process.path(target) ? target : joinPath(target, baseName(source));
+      return process.complain(`cp: ${copyFailure(process, error, node.kind === 'folder', shown)}: ${error.message}`);
+    }
     if (options.has('v')) await printText(process, `'${source}' -> '${to}'\n`);
     return 0;
   };
@@ -107,6 +113,13 @@ function targetFor(process: Process, options: Options, source: string, target: s
   if (!target.endsWith('/') || isFolder(source)) return absolute;
   process.system.files.get(process.path(source), false); // a missing source is reported first
   throw new FileError('ENOTDIR');
+}
+
+/** What cp says about a target that it could not write. */
+function copyFailure(process: Process, { code }: FileError, isFolder: boolean, target: string): string {
+  if (code === 'ENOSPC') return hasBusybox(process) ? 'write error' : `error writing '${target}'`;
+  const kind = isFolder ? 'directory ' : hasBusybox(process) ? '' : 'regular file ';
+  return `${cannot(process)} create ${kind}'${target}'`;
 }
 
 /** The questions of -i. Undefined without it. */
