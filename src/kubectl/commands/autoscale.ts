@@ -14,7 +14,11 @@ const autoscaleFlags = {
   ...sendFlags('autoscale'),
   cpu: text('The target for the pods’ average CPU use: a share of their request (70%), or an amount (500m)'),
   memory: text('The target for the pods’ average memory use: a share of their request (60%), or an amount (200Mi)'),
-  'cpu-percent': integer('The target for the pods’ CPU use, in percent of the CPU that they request', { default: -1 }),
+  'cpu-percent': integer('The target for the pods’ CPU use, in percent of the CPU that they request', {
+    default: -1,
+    deprecated:
+      "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
+  }),
   max: integer('The largest number of pods', { default: -1 }),
   min: integer('The smallest number of pods', { default: -1 }),
   name: text('The autoscaler’s name; by default the object’s name'),
