@@ -19,11 +19,11 @@ export interface RaftStory {
 }
 
 /** Tells what the members do. wanted: how many control planes the user has asked for. */
-export function tellRaft(members: readonly MemberState[], wanted: number): RaftStory {
+export function tellRaft(members: readonly MemberState[], wanted: number, hidesRepair = false): RaftStory {
   const count = members.length;
   const reason = quorumReason(members);
   if (reason?.health === 'error') {
-    const [fix] = reason.fixes;
+    const [fix] = hidesRepair ? [] : reason.fixes;
     const more = reason.more === undefined ? [] : [reason.more];
     return {
       health: 'error',

@@ -7,6 +7,8 @@ export interface GraphMembers {
   readonly members: readonly MemberState[];
   /** How many control planes the user has asked for. */
   readonly wanted: number;
+  /** A lesson's step needs the members as they are, so no button offers to repair them. */
+  readonly hidesRepair?: boolean;
 }
 
 /** What the members do. Sent only while the Raft view is open, and when it has drawn the one before. */

@@ -55,6 +55,10 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
     await page.locator('.tabs .tab').first().click();
     await page.locator('.planes .story.error').waitFor();
     await page.screenshot({ path: path.join(screens, 'raft', `graph-${look.theme}.png`) });
+    const lost = membersWith({}, { state: 'Stopped' }, { state: 'Stopped' });
+    await page.locator('.planes .story button').waitFor();
+    await post({ type: 'members', members: lost, wanted: 3, hidesRepair: true });
+    await page.locator('.planes .story button').waitFor({ state: 'detached' });
     const all = await sent();
     assert.ok(all.some(({ type }) => type === 'raftDrawn'));
     assert.deepEqual(all.filter(({ type }) => type !== 'raftDrawn').slice(1), [

@@ -71,6 +71,7 @@ export class GraphHost {
   /** The cluster that the page shows. Undefined: the lab. */
   private choice: Choice | undefined;
   private lookCount = 0;
+  private hidesRepair = false;
   /** The lessons that explain reasons. Read when there is the first reason. */
   private lessons: Course['explanations'] | undefined;
 
@@ -252,7 +253,14 @@ export class GraphHost {
 
   private sendMembers(): void {
     const { members, wanted } = this.tools.planes;
-    this.post({ type: 'members', members, wanted });
+    this.hidesRepair = this.isRepairHidden();
+    this.post({ type: 'members', members, wanted, hidesRepair: this.hidesRepair });
+  }
+
+  /** True if a lesson has taken the fix from the reason of the members. */
+  private isRepairHidden(): boolean {
+    const { planes, reasons } = this.tools;
+    return planes.reason !== undefined && reasons.of(planes.reason.object)?.fixes.length === 0;
   }
 
   private followCpu(isWanted = this.wantsCpu): void {
@@ -278,6 +286,7 @@ export class GraphHost {
     if (!this.page.isReady) return;
     const { reasons, places, library } = this.tools;
     const { current, isRunning } = reasons;
+    if (this.hidesRepair !== this.isRepairHidden()) this.sendMembers();
     if (current.length > 0 && this.lessons === undefined) {
       this.lessons = new Map();
       void library.course().then(({ explanations }) => {

@@ -42,7 +42,7 @@ import {
   terminalPlaceOf,
   type Workplace,
 } from './lesson-workplace.ts';
-import { nodesKeptDown, type Riddle, riddleOf } from './riddle.ts';
+import { keptDownBy, type Riddle, riddleOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 
 /** The parts of the extension that a lesson uses. */
@@ -208,7 +208,7 @@ export class LessonHost {
     this.page.post({ type: 'lesson', lesson: view });
     this.point(view.step);
     const { step } = this.state();
-    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), nodesKeptDown(step));
+    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step));
     else this.hide(undefined, []);
   }
 

@@ -64,23 +64,28 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
   };
 }
 
-/** The nodes that a step needs to be down: its checks want them not to be ready. */
-export function nodesKeptDown({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
-  return [...checks, ...keeps].flatMap((check) =>
-    check.kind === 'condition' &&
-    check.resource.resource === 'nodes' &&
-    check.condition === 'Ready' &&
-    check.status !== 'True'
-      ? (check.resource.name ?? [])
-      : [],
-  );
+/** Among the names of what is kept down, this stands for the quorum of etcd. No object can have this name. */
+const quorum = '(quorum)';
+
+/** What the checks of a step need to be down: nodes and members of etcd by their names, and the quorum. */
+export function keptDownBy({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
+  return [...checks, ...keeps].flatMap((check) => {
+    if (check.kind !== 'condition' && check.kind !== 'object') return [];
+    const { resource, name = [] } = check.resource;
+    if (check.kind === 'condition')
+      return resource === 'nodes' && check.condition === 'Ready' && check.status !== 'True' ? name : [];
+    if (resource === 'raftmembers' && check.equals.get('spec.state') === 'Stopped') return name;
+    return resource === 'controlplanes' && check.equals.get('status.hasQuorum') === false ? quorum : [];
+  });
 }
 
-/** The reason without the buttons that repair one of these nodes, because they would undo the step. */
+/** The reason without the buttons that repair what is kept down, because they would undo the step. */
 export function withoutRepair(reason: Reason, keptDown: readonly string[]): Reason {
-  const { object, fixes } = reason;
-  if (object.kind !== 'Node' || !keptDown.includes(object.name)) return reason;
-  return { ...reason, fixes: fixes.filter(({ kind }) => kind !== 'endFaults') };
+  const { id, object, fixes } = reason;
+  if (object.kind !== 'Node' && object.kind !== 'RaftMember') return reason;
+  // Who loses the quorum by mistake needs the way back, whichever member it starts.
+  if (!keptDown.includes(id === 'no-quorum' ? quorum : object.name)) return reason;
+  return { ...reason, fixes: fixes.filter(({ kind }) => kind !== 'endFaults' && kind !== 'repair') };
 }
 
 /** Problems of meaning. Wrong YAML and misspelt fields are always shown, because the learner types them, too. */

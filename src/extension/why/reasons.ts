@@ -26,7 +26,7 @@ export interface Reasons extends Disposable {
   isRunning(fix: Fix): boolean;
   /**
    * From now on, all parts say that something is wrong with the objects of the riddle, but not what. Without a riddle
-   * they say it all. They offer no repair for the nodes in keptDown.
+   * they say it all. They offer no repair for what is in keptDown.
    */
   hide(riddle: Riddle | undefined, keptDown: readonly string[]): void;
 }

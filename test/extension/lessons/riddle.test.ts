@@ -2,12 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import {
   givesAnswer,
-  nodesKeptDown,
+  keptDownBy,
   riddleOf,
   withoutAnswer,
   withoutRepair,
 } from '../../../src/extension/lessons/riddle.ts';
-import { message, type Reason } from '../../../src/health/index.ts';
+import { message, quorumReason, type Reason } from '../../../src/health/index.ts';
+import { membersWith } from '../../graph/members.ts';
 
 const shop = { id: 'shop', namespace: 'quiet-shop', resources: [] };
 const step = { type: 'repair' as const, isDone: false, hints: [], questions: [] };
@@ -85,7 +86,7 @@ describe('while a lesson asks the learner to find a mistake', () => {
 describe('while a step needs a node to be down', () => {
   it('its checks say so', async () => {
     const { steps = [] } = (await readLessons('en')).find(({ id }) => id === 'node-down') ?? {};
-    expect(steps.map(nodesKeptDown)).toEqual([[], ['node-9'], ['node-9'], [], [], [], []]);
+    expect(steps.map(keptDownBy)).toEqual([[], ['node-9'], ['node-9'], [], [], [], []]);
   });
 
   it('no button repairs this node, but other nodes keep theirs', () => {
@@ -95,5 +96,20 @@ describe('while a step needs a node to be down', () => {
     const silent: Reason = { ...reason, object, fixes: [repair, describing] };
     expect(withoutRepair(silent, ['node-9']).fixes).toEqual([describing]);
     expect(withoutRepair(silent, ['node-1'])).toBe(silent);
+  });
+});
+
+describe('while a step needs members of etcd to be stopped', () => {
+  const stopped = { state: 'Stopped' } as const;
+
+  it.each([
+    ['the third one', [{}, {}, stopped], ['one-down', 'two-down']],
+    ['the quorum', [{}, stopped, stopped], ['two-down']],
+    ['a wrong one', [{}, stopped, {}], []],
+  ] as const)('a button brings back %s, but not if that undoes the step', async (_, changes, without) => {
+    const { steps = [] } = (await readLessons('en')).find(({ id }) => id === 'quorum') ?? {};
+    const out = quorumReason(membersWith(...changes)) ?? reason;
+    const hasNoButton = steps.filter((each) => withoutRepair(out, keptDownBy(each)).fixes.length === 0);
+    expect(hasNoButton.map(({ id }) => id)).toEqual(without);
   });
 });

@@ -15,10 +15,10 @@ export function createPlanes({ post, show }: PanelContext): PanelPart {
     root,
     receive(message) {
       if (message.type !== 'members') return;
-      const { members, wanted } = message;
+      const { members, wanted, hidesRepair } = message;
       root.hidden = members.length < 2;
       if (root.hidden) return;
-      const story = tellRaft(members, wanted);
+      const story = tellRaft(members, wanted, hidesRepair);
       sentence.root.hidden = story.health !== 'error';
       sentence.show(story);
       if (seen === members.map(roleWord).join()) return;

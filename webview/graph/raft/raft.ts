@@ -39,7 +39,7 @@ export function createRaft({ post }: PanelContext): RaftPart {
     const shown = open.replay.membersAt(performance.now());
     root.style.setProperty('--members', String(shown.length));
     root.classList.toggle('many', shown.length > 3);
-    sentence.show(tellRaft(shown, known.wanted));
+    sentence.show(tellRaft(shown, known.wanted, known.hidesRepair));
     members.show(shown);
     wires.show(shown);
     log.root.hidden = shown.length === 1; // one member needs no Raft
