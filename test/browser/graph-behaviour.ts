@@ -292,5 +292,10 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await page.locator('.text', { hasText: /updating to nginx:2$/ }).waitFor();
   await panel.show({ items: [...nodes, pod('once', { node: 'node-1', state: 'done' })] });
   await page.locator('.summary', { hasText: 'No running pods' }).waitFor();
+  assert.equal(await page.locator('.head').first().innerText(), 'node-1\n1 finished');
+  await panel.show(graphScenes['faults']?.() ?? { items: [] });
+  await page.locator('.head', { hasText: /\d+ s of silence/ }).waitFor();
+  await page.setViewportSize({ width: 300, height: 500 });
+  await page.locator('.head', { hasText: /✕ \d+ s$/ }).waitFor();
   await page.context().close();
 }

@@ -3,13 +3,15 @@ import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
 import { progressText } from './state-words.ts';
 
-/** How many pods some apps have on each node. */
-export function podsByNode(apps: Iterable<App>): (node: string) => number {
+/** How many pods some apps have on each node. Those that have finished, well or not, are counted apart. */
+export function podsByNode(apps: Iterable<App>, which: 'living' | 'finished' = 'living'): (node: string) => number {
   const counts = new Map<string, number>();
   for (const app of apps)
     for (const { pods } of app.sets)
-      for (const [node, cell] of pods.cells)
-        counts.set(node, (counts.get(node) ?? 0) + cell.count - cell.leaving - cell.done - cell.failedTries);
+      for (const [node, { count, leaving, done, failedTries }] of pods.cells) {
+        const finished = done + failedTries;
+        counts.set(node, (counts.get(node) ?? 0) + (which === 'finished' ? finished : count - leaving - finished));
+      }
   return (node) => counts.get(node) ?? 0;
 }
 

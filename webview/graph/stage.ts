@@ -245,7 +245,7 @@ export class Stage {
     const shown =
       packet === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
     const system = census.apps.filter((app) => isSystem(app) && !this.isShown(app));
-    this.heads.update(scene, podsByNode(shown), podsByNode(system));
+    this.heads.update(scene, podsByNode(shown), podsByNode(system), podsByNode(shown, 'finished'));
     this.empty.hidden = plan.rows.length > 0 || !this.isRunning || packet !== undefined;
     this.tools.update({
       ...countAll(packet === undefined ? plan.rows : shown.map((app) => ({ count: countApp(app, census.isLost) }))),

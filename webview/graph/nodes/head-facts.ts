@@ -14,11 +14,15 @@ export interface Head {
   readonly pods: number;
   /** Pods of Kubernetes itself that are hidden. */
   readonly system: number;
+  /** Pods that have finished. They are drawn, but do not count as `pods`. */
+  readonly finished: number;
   /** How much of the node's CPU and memory its pods ask for, from 0 to 1. */
   readonly cpu: number;
   readonly memory: number;
   /** What is wrong with the node, in a few words. */
   readonly trouble: string;
+  /** For how long the node has been silent, if it is and that is known. */
+  readonly silentMs: number | undefined;
   readonly canHurry: boolean;
 }
 
@@ -26,7 +30,12 @@ export interface Head {
 export type CountOn = (node: string) => number;
 
 /** One head for each column. podsOf counts the pods that are shown, and systemOf the hidden ones of Kubernetes itself. */
-export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, systemOf: CountOn): readonly Head[] {
+export function describeHeads(
+  { census, plan, can }: Scene,
+  podsOf: CountOn,
+  systemOf: CountOn,
+  finishedOf: CountOn,
+): readonly Head[] {
   const nodes = new Map(census.nodes.map((node) => [node.name, node]));
   return plan.grid.columns.map((column, index) => {
     const sumOf = (count: CountOn) => namesOf(column).reduce((sum, name) => sum + count(name), 0);
@@ -36,6 +45,7 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
     };
     const node = nodes.get(column.nodes[0] ?? '');
     const isSilent = column.nodes.some(census.isSilent);
+    const silentMs = isSilent && node !== undefined ? census.silentMs(node.name, Date.now()) : undefined;
     return {
       column,
       index,
@@ -43,18 +53,20 @@ export function describeHeads({ census, plan, can }: Scene, podsOf: CountOn, sys
       name: columnName(column),
       pods: sumOf(podsOf),
       system: sumOf(systemOf),
+      finished: sumOf(finishedOf),
       cpu: shareOf('cpuMilli'),
       memory: shareOf('memoryBytes'),
-      trouble: node === undefined ? '' : troubleOf(node, census, isSilent),
+      trouble: node === undefined ? '' : troubleOf(node, census, isSilent, silentMs),
+      silentMs,
       canHurry: isSilent && can.hurry && census.all('Clock')[0]?.speed === 1,
     };
   });
 }
 
 /** What is wrong with a node, the worst first. */
-function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean): string {
-  const silent = census.silentMs(name, Date.now());
-  if (isSilent) return silent === undefined ? translate('stopped') : translate('{0} of silence', durationText(silent));
+function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean, silentMs: number | undefined): string {
+  if (isSilent)
+    return silentMs === undefined ? translate('stopped') : translate('{0} of silence', durationText(silentMs));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
   return state === 'notReady' ? translate('not ready') : '';
@@ -64,6 +76,7 @@ function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean)
 export const countsText = ({ pods, system }: Head): string =>
   system === 0 ? podsText(pods) : `${podsText(pods)} ${translate('+{0} for Kubernetes', system)}`;
 
+export const finishedText = ({ finished }: Head): string => translate('{0} finished', finished);
 export const cpuText = ({ cpu }: Head): string => `CPU ${Math.round(cpu * 100)}%`;
 export const memoryText = ({ memory }: Head): string => `${translate('Memory')} ${Math.round(memory * 100)}%`;
 /** The scarcer resource decides if another pod fits. */
@@ -84,6 +97,7 @@ export function taintsText({ node }: Head, isShort: boolean): string {
 export function headText(head: Head): string {
   const { name, trouble, node } = head;
   const parts = [countsText(head)];
+  if (head.finished > 0) parts.push(finishedText(head));
   if (hasLoad(head)) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
   if (node?.isCordoned) parts.push(translate('takes no new pods'));

@@ -3,13 +3,14 @@ import { button, type Child, element, setPixels, svg } from '../../shared/dom.ts
 import { translate } from '../../shared/translate.ts';
 import { bolt, opensChoices } from '../break-menu.ts';
 import type { Scene } from '../scene.ts';
-import { podsText } from '../state-words.ts';
+import { durationText, podsText } from '../state-words.ts';
 import { drawBars } from './head-bars.ts';
 import {
   type CountOn,
   countsText,
   cpuText,
   describeHeads,
+  finishedText,
   fullness,
   hasLoad,
   type Head,
@@ -24,6 +25,8 @@ const smallMax = 96;
 const numberMax = 76;
 /** Below this width, there is not even room for what is wrong. */
 const crossMax = 58;
+/** Below this width, a silent node says only for how long. */
+const silenceMin = 104;
 /** From this width on, `Break…` is a word and not a bolt. */
 const wordMin = 200;
 /** From this width on, the load fits beside the number of pods. */
@@ -38,7 +41,7 @@ const fullMin = 0.5;
 export interface Heads {
   readonly root: HTMLElement;
   /** podsOf: how many pods of the apps that are shown are on a node. systemOf: how many of Kubernetes itself are hidden. */
-  update(scene: Scene, podsOf: CountOn, systemOf: CountOn): void;
+  update(scene: Scene, podsOf: CountOn, systemOf: CountOn, finishedOf: CountOn): void;
   /** The element of a head, by its column. */
   spot(column: number): HTMLElement | undefined;
   /** Opens the menu of a node. */
@@ -54,18 +57,18 @@ export function createHeads(corner: HTMLElement): Heads {
     root,
     spot: (column) => spots[column],
     openMenu: (column) => spots[column]?.querySelector<HTMLElement>('.break')?.click(),
-    update(scene, podsOf, systemOf) {
+    update(scene, podsOf, systemOf, finishedOf) {
       const { grid, level } = scene.plan;
       const loads = scene.census.nodes.map(({ name }) => {
         const silent = scene.census.silentMs(name, Date.now());
         const seconds = silent === undefined ? '' : Math.round(silent / 1000);
         const { cpuMilli, memoryBytes } = scene.census.load(name);
-        return `${podsOf(name)} ${systemOf(name)} ${cpuMilli} ${memoryBytes} ${seconds}`;
+        return `${podsOf(name)} ${systemOf(name)} ${finishedOf(name)} ${cpuMilli} ${memoryBytes} ${seconds}`;
       });
       const now = [scene.version, podsOf(''), ...loads].join();
       if (now === seen) return;
       seen = now;
-      const heads = describeHeads(scene, podsOf, systemOf);
+      const heads = describeHeads(scene, podsOf, systemOf, finishedOf);
       // On narrow panels, nothing stands beside the heads.
       const above = grid.isWide ? [corner] : [];
       const held = spots.findIndex((spot) => spot.contains(document.activeElement));
@@ -79,12 +82,15 @@ export function createHeads(corner: HTMLElement): Heads {
 
 /** The line below the name of a node. */
 function stateText(head: Head): string {
-  const { node, trouble, pods } = head;
+  const { node, trouble, pods, silentMs } = head;
   const { width } = head.column;
-  if (trouble !== '') return width < crossMax ? '✕' : trouble;
+  if (trouble !== '' && width < crossMax) return '✕';
+  if (silentMs !== undefined && width < silenceMin) return `✕ ${durationText(silentMs)}`;
+  if (trouble !== '') return trouble;
   if (node?.isCordoned) return translate('takes no new pods');
   if (width < numberMax) return String(pods);
   if (node?.taints !== undefined) return taintsText(head, width < systemMin);
+  if (pods === 0 && head.finished > 0) return finishedText(head);
   if (width < smallMax) return podsText(pods);
   if (node === undefined) return translate('no node yet');
   const counts = width < systemMin ? podsText(pods) : countsText(head);
