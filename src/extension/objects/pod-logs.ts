@@ -65,7 +65,12 @@ async function openAsText(session: ClusterSession, target: PodContainer, texts: 
   let isRefreshDue = false;
   const uri = texts.showLive(`${terminalName(session, target)}.log`.replaceAll('/', '\u2215'), async () => log);
   const id = uri.toString();
-  const editor = await vscode.window.showTextDocument(uri, { preview: true, viewColumn: editorColumn() });
+  // This language wraps lines. Without it, VS Code also draws a warning frame around each Korean word.
+  const opened = await vscode.languages.setTextDocumentLanguage(
+    await vscode.workspace.openTextDocument(uri),
+    'drydock-log',
+  );
+  const editor = await vscode.window.showTextDocument(opened, { preview: true, viewColumn: editorColumn() });
   const add = (text: string) => {
     log = (log + text).slice(-textLengthMax);
     if (isRefreshDue) return;
