@@ -290,9 +290,12 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   ]);
   await panel.show({ items: [...nodes, web, ...versions('nginx:2')] });
   await page.locator('.text', { hasText: /updating to nginx:2$/ }).waitFor();
-  await panel.show({ items: [...nodes, pod('once', { node: 'node-1', state: 'done' })] });
+  const labels = { 'job-name': 'once', 'controller-uid': '51de', 'batch.kubernetes.io/controller-uid': '51de' };
+  await panel.show({ items: [...nodes, pod('once', { node: 'node-1', state: 'done', labels })] });
   await page.locator('.summary', { hasText: 'No running pods' }).waitFor();
   assert.equal(await page.locator('.head').first().innerText(), 'node-1\n1 finished');
+  await page.locator('.pod.done').click();
+  assert.doesNotMatch(await page.locator('.box', { hasText: 'job-name=once' }).innerText(), /51de/);
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
   await page.locator('.head', { hasText: /\d+ s of silence/ }).waitFor();
   await page.setViewportSize({ width: 300, height: 500 });

@@ -208,8 +208,9 @@ function aboutApp(app: App, scene: Scene): BoxContent {
   };
 }
 
+/** Without the long ids that controllers add. */
 const labelText = (labels: Readonly<Record<string, string>>): string =>
   Object.entries(labels)
-    .filter(([key]) => key !== 'pod-template-hash')
+    .filter(([key]) => !/^(pod-template-hash|(batch\.kubernetes\.io\/)?controller-uid)$/.test(key))
     .map(([key, value]) => `${key}=${value}`)
     .join('  ');
