@@ -84,27 +84,17 @@ export function runAdmit(
     if (next instanceof Promise) {
       const before = current;
       return next.then((admitted) => {
-        noteChange(steps, index, call, before, admitted);
+        call.note.addAdmission(steps.admitNames[index] ?? '', before, admitted);
         return runAdmit(steps, call, admitted, old, index + 1);
       });
     }
-    if (next !== current) noteChange(steps, index, call, current, next);
+    call.note.addAdmission(steps.admitNames[index] ?? '', current, next);
     current = next;
   }
   const { reinvocation } = call;
   if (reinvocation === undefined || !reinvocation.wanted || reinvocation.again) return current;
   reinvocation.again = true;
   return runAdmit(steps, call, current, old);
-}
-
-function noteChange(
-  { admitNames }: AdmissionSteps,
-  index: number,
-  { note }: AdmissionCall,
-  before: KubernetesObject,
-  after: KubernetesObject,
-): void {
-  if (before !== after) (note.admissions ??= []).push({ plugin: admitNames[index] ?? '', before, after });
 }
 
 /** Runs the plugins that only check, one by one. Returns undefined if no plugin had to wait. */

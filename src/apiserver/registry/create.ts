@@ -68,7 +68,7 @@ function completed(deps: RegistryDeps, call: Call, body: KubernetesObject): Kube
   // Fields that admission adds later (a default service account, tolerations) have no manager.
   const given = { ...body, metadata: metadataForCreate(call, body.metadata) };
   const whole = strategy.defaults(given);
-  if (call.untrusted && whole !== given) call.note.admissions = [{ plugin: defaultsStep, before: given, after: whole }];
+  if (call.untrusted) call.note.addAdmission(defaultsStep, given, whole);
   return noteCreate(deps, call, whole);
 }
 

@@ -5,12 +5,23 @@ import type { RequestInfo, UserInfo } from '../attributes.ts';
 /** Stands in the list of admission plugins for the defaults, which are filled in before them. */
 export const defaultsStep = 'Defaults';
 
-/** An object before and after an admission plugin. */
-export interface NotedAdmission {
+/**
+ * An object before and after an admission plugin. It is a class, because V8 would soon put such literals among the old
+ * objects. Then every stage of every new pod would stay until the next full garbage collection.
+ */
+export class NotedAdmission {
   readonly plugin: string;
   readonly before: KubernetesObject;
   readonly after: KubernetesObject;
+
+  constructor(plugin: string, before: KubernetesObject, after: KubernetesObject) {
+    this.plugin = plugin;
+    this.before = before;
+    this.after = after;
+  }
 }
+
+const noAdmissions: readonly NotedAdmission[] = [];
 
 /** The part of a request's record that is noted. */
 interface Noted extends RequestInfo {
@@ -56,7 +67,7 @@ export class RequestNote {
   storedMs = 0;
   endedMs = 0;
   authorization = '';
-  admissions: NotedAdmission[] | undefined = undefined;
+  admissions: readonly NotedAdmission[] | undefined = undefined;
   /** The approximate length of the object's JSON. 0 if a component of this process wrote it. */
   objectBytes = 0;
   /** 0 if the request wrote nothing. */
@@ -80,5 +91,11 @@ export class RequestNote {
     this.command = possibleName(request.command);
     this.startedMs = startedMs;
     this.isTimed = isTimed;
+  }
+
+  /** Notes what an admission plugin has made of an object, if it has changed it. */
+  addAdmission(plugin: string, before: KubernetesObject, after: KubernetesObject): void {
+    if (before !== after)
+      this.admissions = (this.admissions ?? noAdmissions).concat(new NotedAdmission(plugin, before, after));
   }
 }
