@@ -33,6 +33,11 @@ describe('the images of courses', () => {
       'Version : v2\nHostname : pod-x\n22\n',
     ],
     ['ahmet/app-on-two-ports', 'curl -s localhost:8000 localhost:5000/metrics', 'Hello from pod-x\nlab_up 1\n'],
+    [
+      'registry.k8s.io/test-webserver',
+      `mkdir /cache; echo hi > /cache/a; curl -s localhost/cache/a; curl -s localhost/cache/ | grep -c '"a"'`,
+      'hi\n1\n',
+    ],
     ['registry.k8s.io/goproxy:0.1', 'nc -z localhost 8080; echo $?', '0\n'],
     ['wbitt/network-multitool', 'curl -s localhost; which dig', 'Network MultiTool - pod-x - HTTP: 80\n/usr/bin/dig\n'],
     ['bmuschko/nodejs-hello-world:1.0.0', 'curl -s localhost:3000', 'Hello World\n'],

@@ -67,7 +67,10 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
 /** Among the names of what is kept down, this stands for the quorum of etcd. No object can have this name. */
 const quorum = '(quorum)';
 
-/** What the checks of a step need to be down: nodes and members of etcd by their names, and the quorum. */
+/**
+ * What the checks of a step need to be down: nodes and members of etcd by their names, and the quorum.
+ * Also a quorum that the learner must bring back, because the button may start another member than the step names.
+ */
 export function keptDownBy({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
   return [...checks, ...keeps].flatMap((check) => {
     if (check.kind !== 'condition' && check.kind !== 'object') return [];
@@ -75,7 +78,7 @@ export function keptDownBy({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps
     if (check.kind === 'condition')
       return resource === 'nodes' && check.condition === 'Ready' && check.status !== 'True' ? name : [];
     if (resource === 'raftmembers' && check.equals.get('spec.state') === 'Stopped') return name;
-    return resource === 'controlplanes' && check.equals.get('status.hasQuorum') === false ? quorum : [];
+    return resource === 'controlplanes' && check.equals.has('status.hasQuorum') ? quorum : [];
   });
 }
 

@@ -92,6 +92,7 @@ export const courseImages: readonly ImageSpec[] = [
     `upstream Backend {\n    server hello;\n}\n${server(80, 'proxy_pass http://Backend')}`,
   ),
   nginxWith('bprashanth/nginxhttps:1.0', httpsServer),
+  nginxWith('registry.k8s.io/test-webserver', server(80, 'root /', 'autoindex on')),
   placeholder('registry.k8s.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080),
   page('registry.k8s.io/serve_hostname', 9376, '{hostname}'),
   app('registry.k8s.io/hpa-example', 'hpa-example', 80),
