@@ -134,7 +134,8 @@ function existingOf(cache: ResourceCache, keyValue: KeyValue | undefined): Exist
   return { key: keyValue.key, object, modRevision: keyValue.modRevision };
 }
 
-function newExpired(): StatusError {
+/** The answer to a request whose deadline has passed. */
+export function newExpired(): StatusError {
   return newStatusError(504, 'Timeout', 'request did not complete within the allotted timeout');
 }
 

@@ -11,7 +11,7 @@ import type { Call } from '../call.ts';
 import { newConflict, newNotFound, newPreconditionFailed, optimisticLockText } from '../errors.ts';
 import { admitted } from './admit.ts';
 import { checkName, checkNamespace, objectFromBody } from './body.ts';
-import type { Existing } from './commit.ts';
+import { type Existing, newExpired } from './commit.ts';
 import { createNamed } from './create.ts';
 import type { RegistryDeps } from './deps.ts';
 import { present } from './endpoint.ts';
@@ -94,13 +94,12 @@ export function guaranteedUpdate(
   deps: RegistryDeps,
   call: Call,
   name: string,
-  { key, object, modRevision }: Existing,
+  { key, object, modRevision }: Existing, // read now: the cache's entry changes while a webhook is asked
   transform: Transform,
   rules = ownRules(call),
   attempts = attemptsMax,
 ): Promise<KubernetesObject> {
   const { endpoint } = call;
-  const existing = { key, object, modRevision }; // a copy, because the cache's entry changes while a webhook is asked
   const old = present(endpoint, object);
   const wanted = transform(old);
   if (wanted === old) return Promise.resolve(old);
@@ -111,16 +110,20 @@ export function guaranteedUpdate(
   const writeNext = (mutated: KubernetesObject) =>
     write(deps, call, {
       object: rules.prepare(mutated, old, deps.clock.nowMs()),
-      existing,
+      existing: { key, object, modRevision },
       old,
       validate: (hooked) => rules.validate(hooked, old),
       admissionDone: rules.admissionDone === true,
       onConflict(current) {
         if (current === undefined) throw newNotFound(call.definition, name);
         if (attempts <= 1) throw newConflict(call.definition, name, optimisticLockText);
-        const again = () =>
-          guaranteedUpdate(deps, call, name, newest(call, name, current), transform, rules, attempts - 1);
-        return attempts === attemptsMax ? deps.retryInTurn(key, again) : again();
+        const again = () => {
+          if (call.deadline?.expired === true) throw newExpired();
+          return guaranteedUpdate(deps, call, name, newest(call, name, current), transform, rules, attempts - 1);
+        };
+        // An update that names a version needs no turn to get its Conflict.
+        const isStale = call.verb === 'update' && Boolean(wanted.metadata.resourceVersion);
+        return attempts === attemptsMax && !isStale ? deps.retryInTurn(key, again) : again();
       },
     });
   if (!(next instanceof Promise)) return writeNext(next);
