@@ -1,9 +1,8 @@
-import { encodeText, toByteString } from '../base/index.ts';
+import { decodeExactText, encodeText, toByteString } from '../base/index.ts';
 
 // A string of Go may hold any bytes, such as those of a picture. Here a byte that is not UTF-8 is a lone surrogate,
 // U+DC80 to U+DCFF. So `.Files.Get "logo.png" | b64enc` loses nothing.
 
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const loneByte = /[\udc80-\udcff]/u;
 /** One character of UTF-8 that is longer than a byte, or else one byte that is not ASCII. */
 const sequences =
@@ -11,11 +10,7 @@ const sequences =
 
 /** The string of Go with these bytes. */
 export function textOf(bytes: Uint8Array): string {
-  try {
-    return strict.decode(bytes);
-  } catch {
-    return gather(toByteString(bytes));
-  }
+  return decodeExactText(bytes) ?? gather(toByteString(bytes));
 }
 
 /** The bytes of a string of Go. */

@@ -349,3 +349,25 @@ it('says that two texts differ if they are not UTF-8', async () => {
   const script = "cd /tmp; printf '\\260\\241\\n' > a; printf '\\260\\242\\n' > b; diff a b";
   expect(await lab.exec(id, ['sh', '-c', script])).toEqual({ stdout: 'Files a and b differ\n', stderr: '', code: 1 });
 });
+
+it.each([
+  [
+    'diff shows a text with the replacement character',
+    "printf '\\357\\277\\275\\n1\\n' > a; sed s/1/2/ a > b; diff a b",
+    '2c2\n< 1\n---\n> 2\n',
+  ],
+  [
+    'cp names the file inside a folder that it could not write',
+    'mkdir -p d/s e/d; echo a > d/s/f; echo a > e/d/s; cp -r d e',
+    "cp: cannot create regular file 'e/d/s/f': Not a directory\n",
+  ],
+  [
+    'a script that runs itself without end is stopped before it fills the memory',
+    'echo "#!$(which nohup)" > x; chmod +x x; ./x; echo $?',
+    'nohup: the lab lets a process become another program only 1000 times\n126\n',
+  ],
+])('%s', async (_, script, expected) => {
+  const lab = createLab();
+  const { id } = await lab.run({ image: 'debian', command: ['sleep', '100000'] });
+  expect((await lab.exec(id, ['sh', '-c', `cd /tmp; exec 2>&1; ${script}`])).stdout).toBe(expected);
+});

@@ -1,5 +1,5 @@
 import { parseDurationNanos } from '../../api/index.ts';
-import { encodeText, parseBool } from '../../base/index.ts';
+import { decodeExactText, encodeText, parseBool } from '../../base/index.ts';
 import { formatDurationSeconds, formatTimestamp, newDuration, newTimestamp, parseTimestamp } from './time.ts';
 import {
   CelDuration,
@@ -110,11 +110,7 @@ export function toText(value: Value): Value | undefined {
       if (value instanceof CelDuration) return formatDurationSeconds(value);
       if (value instanceof CelTimestamp) return formatTimestamp(value);
       if (!(value instanceof Uint8Array)) return undefined;
-      try {
-        return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(value);
-      } catch {
-        return new CelError('invalid UTF-8 in bytes, cannot convert to string');
-      }
+      return decodeExactText(value) ?? new CelError('invalid UTF-8 in bytes, cannot convert to string');
   }
 }
 

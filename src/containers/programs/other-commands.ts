@@ -19,8 +19,19 @@ export function execCommand(
   return becomeProgram(process, found);
 }
 
-/** Lets a process go on as another program. That counts as a step, because a program may become itself without end. */
+/** A program may become itself without end, and each time keeps some memory until the process ends. */
+const changesMax = 1000;
+const changesOf = new WeakMap<Process, number>();
+
+/** Lets a process go on as another program. That counts as a step. */
 export function becomeProgram(process: Process, { program, args }: Executable): ReturnType<Program> {
+  const changes = changesOf.get(process) ?? 0;
+  if (changes === changesMax)
+    return process.complain(
+      `${programName(process)}: the lab lets a process become another program only ${changesMax} times`,
+      126,
+    );
+  changesOf.set(process, changes + 1);
   process.args = args;
   const pause = takeStep(process);
   if (pause === undefined) return program(process);

@@ -26,12 +26,17 @@ export const cp: Program = (process) => {
     const to = targetFor(process, options, source, target);
     if (files.find(to)?.node === node && node.kind === 'file')
       return process.complain(`cp: '${source}' and '${target}' are the same file`);
+    let last = { path: to, isFolder: node.kind === 'folder' };
     try {
-      await copyTree(process, path, to, options.has('p', 'a'), mayWrite);
+      await copyTree(process, path, to, options.has('p', 'a'), (next, isFolder) => {
+        last = { path: next, isFolder };
+        return isFolder || mayWrite(next);
+      });
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      const shown = to === process.path(target) ? target : joinPath(target, baseName(source));
-      return process.complain(`cp: ${copyFailure(process, error, node.kind === 'folder', shown)}: ${error.message}`);
+      const top = to === process.path(target) ? target : joinPath(target, baseName(source));
+      const shown = last.path === to ? top : joinPath(top, last.path.slice(joinPath(to, '').length));
+      return process.complain(`cp: ${copyFailure(process, error, last.isFolder, shown)}: ${error.message}`);
     }
     if (options.has('v')) await printText(process, `'${source}' -> '${to}'\n`);
     return 0;
@@ -144,13 +149,13 @@ async function copyTree(
   from: string,
   to: string,
   keepsTimes: boolean,
-  mayWrite?: (path: string) => Promise<boolean>,
+  mayWrite?: (path: string, isFolder: boolean) => boolean | Promise<boolean>,
 ): Promise<void> {
   const { files } = process.system;
   const pause = process.step();
   if (pause !== undefined) await pause;
   const { node, path } = files.get(from, false);
-  if (node.kind !== 'folder' && mayWrite !== undefined && !(await mayWrite(to))) return;
+  if (mayWrite !== undefined && !(await mayWrite(to, node.kind === 'folder'))) return;
   if (node.kind === 'link') {
     if (files.find(to, false) !== undefined) files.remove(to);
     files.makeLink(node.target, to);

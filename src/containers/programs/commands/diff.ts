@@ -1,4 +1,12 @@
-import { decodeText, type Hunk, hunksOf, type LineRange, stepsBetween, unifiedHunk } from '../../../base/index.ts';
+import {
+  decodeExactText,
+  decodeText,
+  type Hunk,
+  hunksOf,
+  type LineRange,
+  stepsBetween,
+  unifiedHunk,
+} from '../../../base/index.ts';
 import { FileError } from '../../files/inodes.ts';
 import { baseName, joinPath, withoutEndSlashes } from '../../files/path.ts';
 import type { Process, Program } from '../../process/process.ts';
@@ -99,7 +107,7 @@ async function compareFiles(
 
 /** A text that is not UTF-8 counts too, because its different bytes would be read as the same character. */
 const isBinary = (bytes: Uint8Array) =>
-  bytes.subarray(0, textBytesMax).includes(0) || (bytes.length <= textBytesMax && decodeText(bytes).includes('\ufffd'));
+  bytes.subarray(0, textBytesMax).includes(0) || (bytes.length <= textBytesMax && decodeExactText(bytes) === undefined);
 
 /** Reports a file that can't be read. */
 async function read(process: Process, path: string): Promise<Uint8Array | undefined> {

@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../../base/index.ts';
+import { decodeExactText, encodeBase64 } from '../../../base/index.ts';
 import { boolean } from '../../command-line/flag.ts';
 import { fail } from '../../errors.ts';
 import { withHash } from '../../resources/name-hash.ts';
@@ -29,11 +29,9 @@ export const configmap = generator({
         fail(
           `cannot add key ${JSON.stringify(key)}, another key by that name already exists in ${field} for ConfigMap ${JSON.stringify(name)}`,
         );
-      try {
-        texts.set(key, new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(value));
-      } catch {
-        bytes.set(key, encodeBase64(value));
-      }
+      const text = decodeExactText(value);
+      if (text === undefined) bytes.set(key, encodeBase64(value));
+      else texts.set(key, text);
     });
     const data = Object.fromEntries(texts);
     const binary = bytes.size === 0 ? {} : { binaryData: Object.fromEntries(bytes) };

@@ -99,7 +99,10 @@ function scoresByKind(rows: Numbers, [host, zone, third]: readonly Term[]): Numb
   return replaceEach(kinds, toScores(sums.subarray(0, kindBound + 1)));
 }
 
-/** Writes the kind of each row, and 0 as the sum of that kind. Returns a number that no kind exceeds. */
+/**
+ * Writes the kind of each row, and 0 as the sum of that kind. Returns a number that no kind exceeds. If that is kindsMax
+ * or more, the sums are wrong.
+ */
 function markKinds(rows: Numbers, host: Term, zoneOf: Numbers, zoneCount: number, kinds: Int32Array, sums: Int32Array) {
   const [hostOf, counts] = [host.domains.ofRow, host.counts];
   let bits = 0;
