@@ -1,4 +1,13 @@
-import { controllerOf, isJobFinished, type Job, jobs, type KubernetesObject, type Pod, pods } from '../../api/index.ts';
+import {
+  controllerOf,
+  isJobFinished,
+  type Job,
+  jobs,
+  type KubernetesObject,
+  namespaces,
+  type Pod,
+  pods,
+} from '../../api/index.ts';
 import { reconciled, type ResourceClient, ignoring, unlessGone } from '../../client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
@@ -34,12 +43,15 @@ export async function untrack(
 /**
  * Removes the tracking finalizer from pods that no Job will count: their Job is gone or finished, or has released
  * them. Kubernetes: job controller, syncOrphanPod.
+ * A Job with backoffLimitPerIndex keeps a failed pod until it has made the next one. A namespace that is being deleted
+ * takes no new pod, and deletes its Jobs only after its pods. So such pods are freed too.
  */
 export const startFinalizerCleaner: StartController = (context) => {
   const { client, informers } = context;
   const loop = new ControlLoop(context);
   const jobInformer = informers.informer(jobs);
   const podInformer = informers.informer(pods);
+  const namespaceInformer = informers.informer(namespaces);
   podInformer.addIndex(byTrackingJob, (pod) => (isTracked(pod) ? controllerOf(pod)?.uid : undefined));
 
   const onPod = (pod: Pod) => {
@@ -50,7 +62,14 @@ export const startFinalizerCleaner: StartController = (context) => {
   };
   loop.onWrite(podInformer, onPod);
   loop.on(jobInformer, { onUpdate: (_old, job) => isJobFinished(job) && onJobEnd(job), onDelete: onJobEnd });
+  loop.onWrite(namespaceInformer, ({ metadata: { name } }) => {
+    if (isEnding(name)) for (const job of jobInformer.lister.listNamespace(name)) onJobEnd(job);
+  });
   return loop.run(reconcile, { concurrency: 5 });
+
+  function isEnding(namespace = ''): boolean {
+    return namespaceInformer.lister.getByKey(namespace)?.metadata.deletionTimestamp !== undefined;
+  }
 
   function isForgotten(pod: Pod): boolean {
     if (!isTracked(pod)) return false;
@@ -58,7 +77,9 @@ export const startFinalizerCleaner: StartController = (context) => {
     if (owner === undefined) return true;
     if (owner.kind !== jobs.kind) return false;
     const job = jobInformer.lister.get(pod.metadata.namespace, owner.name);
-    return job?.metadata.uid !== owner.uid || (isOurs(job) && isJobFinished(job));
+    if (job?.metadata.uid !== owner.uid) return true;
+    const cannotReplace = job.spec.backoffLimitPerIndex !== undefined && isEnding(job.metadata.namespace);
+    return isOurs(job) && (isJobFinished(job) || cannotReplace);
   }
 
   async function reconcile(key: string) {
