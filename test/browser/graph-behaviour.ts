@@ -300,5 +300,8 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await page.locator('.head', { hasText: /\d+ s of silence/ }).waitFor();
   await page.setViewportSize({ width: 300, height: 500 });
   await page.locator('.head', { hasText: /✕ \d+ s$/ }).waitFor();
+  await panel.change({ width: 300, height: 500, language: 'ko' });
+  await panel.show(graphScenes['faults']?.() ?? { items: [] });
+  await page.locator('.faults button', { hasText: '다시 켜기' }).waitFor();
   await page.context().close();
 }

@@ -41,7 +41,7 @@ let raft: RaftPart | undefined;
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
   stage.build();
-  for (const box of [docker, applications]) delete box.dataset['shown'];
+  for (const box of [faults, docker, applications]) delete box.dataset['shown'];
   showOwnApplications();
   showFirstSteps(stage.empty, isGuided, post);
   const context: PanelContext = {

@@ -27,8 +27,8 @@ export function showFirstSteps(root: HTMLElement, isGuided: boolean, post: Post)
 export function showFaults(root: HTMLElement, faults: readonly FaultItem[], post: Post): void {
   const stopped = faults.filter(({ type, node }) => type === 'ComponentStopped' && node === undefined);
   const now = stopped.map(({ name }) => name).join();
-  if (root.dataset['faults'] === now) return;
-  root.dataset['faults'] = now;
+  if (root.dataset['shown'] === now) return;
+  root.dataset['shown'] = now;
   root.hidden = stopped.length === 0;
   root.replaceChildren(
     ...stopped.flatMap(({ component = '' }) => [
