@@ -47,3 +47,18 @@ it('curl counts --connect-timeout only until it is connected, and --max-time to 
       .join(''),
   );
 });
+
+it('a shell that is killed just before it starts a command leaves no process behind', async () => {
+  const world = createSimulatedWorld(1);
+  const lab = createLab({ world });
+  for (let turns = 0; turns < 60; turns++) {
+    const { id, sandbox } = await lab.run({ image: 'busybox', command: ['sleep', '1000'] });
+    await world.clock.advance(0);
+    const ended = lab.exec(id, ['sh', '-c', 'sleep 20; true']);
+    for (let turn = 0; turn < turns; turn++) await Promise.resolve();
+    await lab.runtime.stopPodSandbox(sandbox.id);
+    await world.clock.advance(0);
+    await ended;
+    expect(world.clock.pendingCount, `after ${turns} turns`).toBe(0);
+  }
+});

@@ -19,7 +19,7 @@ export const slicePauseMs = 5;
 export const processesMax = 1024;
 
 /** Thrown inside a killed program to stop it. Only the process itself may catch it. */
-class ProcessKilled extends Error {
+export class ProcessKilled extends Error {
   constructor() {
     super('killed');
     this.name = 'ProcessKilled';

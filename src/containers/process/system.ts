@@ -12,6 +12,7 @@ import {
   type ProcessSpec,
   type Program,
   bytesPerSlice,
+  ProcessKilled,
   processesMax,
   slicePauseMs,
   stepsPerSlice,
@@ -221,6 +222,11 @@ export class System {
 
   /** Creates a process without starting it. */
   createProcess(spec: ProcessSpec): Process {
+    // A killed program runs on until it waits. A child that it made now could outlive the container.
+    if (spec.parent?.exitCode !== undefined) {
+      for (const file of spec.files) file?.release();
+      throw new ProcessKilled();
+    }
     if (this.processCount >= processesMax) {
       this.noteLimit('processes');
       for (const file of spec.files) file?.release();
