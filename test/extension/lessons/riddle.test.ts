@@ -106,10 +106,13 @@ describe('while a step needs members of etcd to be stopped', () => {
     ['the third one', [{}, {}, stopped], ['one-down', 'two-down']],
     ['the quorum', [{}, stopped, stopped], ['two-down', 'heal']],
     ['a wrong one', [{}, stopped, {}], []],
-  ] as const)('a button brings back %s, but not if that undoes the step or is its task', async (_, changes, without) => {
-    const { steps = [] } = (await readLessons('en')).find(({ id }) => id === 'quorum') ?? {};
-    const out = quorumReason(membersWith(...changes)) ?? reason;
-    const hasNoButton = steps.filter((each) => withoutRepair(out, keptDownBy(each)).fixes.length === 0);
-    expect(hasNoButton.map(({ id }) => id)).toEqual(without);
-  });
+  ] as const)(
+    'a button brings back %s, but not if that undoes the step or is its task',
+    async (_, changes, without) => {
+      const { steps = [] } = (await readLessons('en')).find(({ id }) => id === 'quorum') ?? {};
+      const out = quorumReason(membersWith(...changes)) ?? reason;
+      const hasNoButton = steps.filter((each) => withoutRepair(out, keptDownBy(each)).fixes.length === 0);
+      expect(hasNoButton.map(({ id }) => id)).toEqual(without);
+    },
+  );
 });
