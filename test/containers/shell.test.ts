@@ -364,7 +364,7 @@ it.each([
   [
     'a script that runs itself without end is stopped before it fills the memory',
     'echo "#!$(which nohup)" > x; chmod +x x; ./x; echo $?',
-    'nohup: the lab lets a process become another program only 1000 times\n126\n',
+    'nohup: the lab has stopped a chain of 1000 commands. Does a script start itself?\n126\n',
   ],
 ])('%s', async (_, script, expected) => {
   const lab = createLab();

@@ -28,7 +28,7 @@ export function becomeProgram(process: Process, { program, args }: Executable): 
   const changes = changesOf.get(process) ?? 0;
   if (changes === changesMax)
     return process.complain(
-      `${programName(process)}: the lab lets a process become another program only ${changesMax} times`,
+      `${programName(process)}: the lab has stopped a chain of ${changesMax} commands. Does a script start itself?`,
       126,
     );
   changesOf.set(process, changes + 1);
