@@ -14,7 +14,6 @@ export { FlagError, parseFlags } from './command-line/parse-flags.ts';
 export { loadKubeconfig } from './config/load-kubeconfig.ts';
 export * from './machine.ts';
 export { createNodeMachine, toByteStream } from './node/node-machine.ts';
-export { toYaml } from './printers/go-yaml.ts';
 export { TabWriter } from './printers/tab-writer.ts';
 export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from './tar.ts';
 export { yamlProblem } from './manifests/yaml-problem.ts';

@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../src/api/index.ts';
 import { createApiServer, type TokenSigner } from '../../src/apiserver/index.ts';
 import { openMemoryStore, type StoreEvent } from '../../src/etcd/index.ts';
-import { toYaml } from '../../src/kubectl/printers/go-yaml.ts';
+import { toYaml } from '../../src/formats/index.ts';
 import { openDoor, world } from '../apiserver/http/harness.ts';
 import { normalise } from './transcript.ts';
 

@@ -5,9 +5,10 @@ import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
 import { readSourceFiles, type SourceFile } from './source-files.ts';
 
-/** Who may import whom. A folder may always import itself. */
+/** Who may import whom. A folder may always import itself, and all but `base` may import `formats`. */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   base: [],
+  formats: ['base'],
   world: ['base'],
   api: ['base'],
   etcd: ['base', 'world'],
@@ -143,7 +144,10 @@ describe('the code keeps to its own rules', () => {
         if (target === undefined || target.endsWith('.json') || target.endsWith('.css')) continue;
         const from = folderOf(source.path);
         const to = target.startsWith('src/') || target.startsWith('webview/') ? folderOf(target) : undefined;
-        if (to === undefined || (to !== from && !(mayImport[from] ?? []).includes(to)))
+        if (
+          to === undefined ||
+          (to !== from && (to !== 'formats' || from === 'base') && !(mayImport[from] ?? []).includes(to))
+        )
           wrong.push(`${source.path} imports ${target}`);
       }
     }

@@ -1,8 +1,8 @@
 import { jsonKind } from '../../base/index.ts';
+import { float32Text } from '../../formats/index.ts';
 import type { GoValue } from '../../template/index.ts';
 import type { Values } from './chart.ts';
 import { ChartError } from './chart-error.ts';
-import { scalarText } from './yaml/scalars.ts';
 import { isTable, put, toPlain } from './tables.ts';
 
 /** A type of Go that YAML or JSON is decoded into. Its name appears in error messages. */
@@ -31,7 +31,8 @@ export function decode(value: GoValue, shape: Shape): GoValue {
 
 function decodeAt(value: GoValue, shape: Shape, owner: string, path: readonly string[]): GoValue {
   if (value === null || shape === 'any') return shape === 'string' ? '' : toPlain(value);
-  if (shape === 'string' && typeof value !== 'object') return scalarText(value);
+  if (shape === 'string' && typeof value !== 'object')
+    return typeof value === 'number' ? float32Text(value) : String(value);
   if (shape === 'bool' && typeof value === 'boolean') return value;
   if (typeof shape === 'object') {
     if ('items' in shape && Array.isArray(value)) return value.map((item) => decodeAt(item, shape.items, owner, path));

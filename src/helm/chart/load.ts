@@ -7,7 +7,7 @@ import { ChartError, explained } from './chart-error.ts';
 import type { ChartHost } from './host.ts';
 import { parseIgnore } from './ignore.ts';
 import { metadataProblem, readMetadata } from './metadata.ts';
-import { readYaml } from './yaml/read-yaml.ts';
+import { readChartYaml } from './read-chart-yaml.ts';
 import { parseValues } from './user-values.ts';
 
 const subchartsMax = 500;
@@ -65,7 +65,7 @@ function loadFiles(raw: readonly ChartFile[], folder: string, loading: Loading):
     return data && explained(`cannot load ${name}: `, () => parse(decodeText(data)), folder + name);
   };
   const readLock = (text: string) =>
-    (decode(readYaml(text, loading.spend), shapes.table) ?? undefined) as Values | undefined;
+    (decode(readChartYaml(text, loading.spend), shapes.table) ?? undefined) as Values | undefined;
   const fields = read('Chart.yaml', readMetadata);
   const lock = read('Chart.lock', readLock) ?? read('requirements.lock', readLock);
   const values = read('values.yaml', (text) => parseValues(text, loading.spend)) ?? {};

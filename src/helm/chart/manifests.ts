@@ -5,7 +5,7 @@ import type { Values, Warn } from './chart.ts';
 import { decode, type Shape, shapes } from './decode.ts';
 import type { RenderedFile } from './engine.ts';
 import { ChartError } from './chart-error.ts';
-import { readYaml } from './yaml/read-yaml.ts';
+import { readChartYaml } from './read-chart-yaml.ts';
 import { toPlain } from './tables.ts';
 
 /** One YAML document of a rendered file. */
@@ -117,7 +117,7 @@ function readDocument(
 ): { head: Head; object: Values | undefined } {
   try {
     spend(200);
-    const value = readYaml(text, spend);
+    const value = readChartYaml(text, spend);
     return {
       head: (decode(value, headShape) ?? {}) as Head,
       object: (toPlain(value) ?? undefined) as Values | undefined,

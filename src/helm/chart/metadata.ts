@@ -1,7 +1,7 @@
 import { type GoValue, mapOf } from '../../template/index.ts';
 import type { Metadata, Values } from './chart.ts';
 import { decode, type Shape, shapes } from './decode.ts';
-import { readYaml } from './yaml/read-yaml.ts';
+import { readChartYaml } from './read-chart-yaml.ts';
 import { parseVersion } from './semver.ts';
 
 const maintainer = { name: 'v2.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } } as const;
@@ -46,7 +46,7 @@ export const metadataShape = {
 
 /** Reads the fields that a Chart.yaml has, without checking them. Throws a ChartError. */
 export function readMetadata(text: string): Partial<Metadata> {
-  const fields = (decode(readYaml(text), metadataShape) ?? {}) as Values;
+  const fields = (decode(readChartYaml(text), metadataShape) ?? {}) as Values;
   for (const [name, value] of Object.entries(fields)) if (name !== 'annotations') fields[name] = oneLine(value);
   const { dependencies } = fields;
   if (Array.isArray(dependencies))

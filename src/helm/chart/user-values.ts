@@ -3,7 +3,7 @@ import { createMeter, type Spend } from './work-limit.ts';
 import type { Values } from './chart.ts';
 import { decode, shapes } from './decode.ts';
 import { ChartError, explained } from './chart-error.ts';
-import { readYaml } from './yaml/read-yaml.ts';
+import { readChartYaml } from './read-chart-yaml.ts';
 import { setValues } from './set-values.ts';
 import { mergeValues } from './tables.ts';
 
@@ -27,7 +27,7 @@ export function parseValues(text: string, spend: Spend = createMeter()): Values 
   for (const document of text.split(/^---[ \t]*(?:#.*)?(?:\r?\n|$)/m)) {
     try {
       spend(linesBefore * 4); // a merge copies what came before
-      values = mergeValues(values, (decode(readYaml(document, spend), shapes.table) ?? {}) as Values);
+      values = mergeValues(values, (decode(readChartYaml(document, spend), shapes.table) ?? {}) as Values);
     } catch (error) {
       const [place] = error instanceof ChartError ? error.places : [];
       const moved = place === undefined ? [] : [{ ...place, line: linesBefore + (place.line ?? 1) }];

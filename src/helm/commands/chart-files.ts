@@ -1,6 +1,7 @@
 /** Charts on the disk: as folders, and as archives. */
 import { concatBytes, decodeText, encodeText } from '../../base/index.ts';
-import { type Files, tarEnd, toYaml, writeEntry } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
+import { type Files, tarEnd, writeEntry } from '../../kubectl/index.ts';
 import { chartLimits } from '../chart/archive.ts';
 import type { Chart, ChartFiles } from '../chart/chart.ts';
 import { parseIgnore } from '../chart/ignore.ts';

@@ -1,6 +1,7 @@
 /** Helm: pkg/downloader/manager.go, internal/resolver. */
 import { encodeText, sha256 } from '../../base/index.ts';
-import { flag, type Machine, toYaml } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
+import { flag, type Machine } from '../../kubectl/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { loadChart } from '../chart/load.ts';
 import { isInRange } from '../chart/semver.ts';

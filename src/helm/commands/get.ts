@@ -1,4 +1,5 @@
-import { flag, type Flags, toYaml } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
+import { flag, type Flags } from '../../kubectl/index.ts';
 import type { Release } from '../release/release.ts';
 import { revisionOf } from '../release/secret-storage.ts';
 import { computedValues } from '../release/content.ts';

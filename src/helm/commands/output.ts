@@ -1,5 +1,6 @@
 /** Tables, times and data as Helm prints them. */
-import { flag, toYaml } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
+import { flag } from '../../kubectl/index.ts';
 import { fail } from '../errors.ts';
 import type { Call } from './command.ts';
 

@@ -1,6 +1,7 @@
 import type { KubernetesList } from '../../api/index.ts';
 import { addTo } from '../../base/index.ts';
-import { acceptTable, flag, pathOf, placePath, TablePrinter, toTable, toYaml } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
+import { acceptTable, flag, pathOf, placePath, TablePrinter, toTable } from '../../kubectl/index.ts';
 import { manifestText } from '../chart/manifests.ts';
 import { type Item, itemsOf } from '../release/objects.ts';
 import type { Cluster, Release, StoredHook } from '../release/release.ts';

@@ -2,7 +2,7 @@ import { parse as parseToml } from 'smol-toml';
 import { describeJsonError, jsonKind, messageOf } from '../../base/index.ts';
 import { type GoValue, goFunction } from '../../template/index.ts';
 import { decode, shapes } from '../chart/decode.ts';
-import { readYaml } from '../chart/yaml/read-yaml.ts';
+import { readChartYaml } from '../chart/read-chart-yaml.ts';
 import { isTable } from '../chart/tables.ts';
 import { decodeBase, encodeBase } from './base-n.ts';
 import { type Functions, nilList } from './go-types.ts';
@@ -37,8 +37,8 @@ export function encodingFunctions(spend: Spend): Functions {
     toRawJson: writer((value) => jsonText(value, { isRaw: true })),
     toToml: writer(tomlText, String),
     mustToToml: writer(tomlText),
-    fromYaml: reader((text) => decode(readYaml(text, spend), shapes.table) ?? {}, inMap),
-    fromYamlArray: reader((text) => decode(readYaml(text, spend), shapes.list) ?? [], inList),
+    fromYaml: reader((text) => decode(readChartYaml(text, spend), shapes.table) ?? {}, inMap),
+    fromYamlArray: reader((text) => decode(readChartYaml(text, spend), shapes.list) ?? [], inList),
     fromJson: reader((text) => readJson(text, shapes.table.name, isTable) ?? {}, inMap),
     fromJsonArray: reader((text) => readJson(text, shapes.list.name, Array.isArray) ?? nilList(), inList),
     mustFromJson: reader((text) => readJson(text, '', () => true)),

@@ -1,5 +1,5 @@
 import { encodeBase64 } from '../../base/index.ts';
-import { toYaml } from '../../kubectl/index.ts';
+import { toYaml } from '../../formats/index.ts';
 import { GoObject, type GoValue, printText, sortedKeys, typeOf, wholeNumberOf } from '../../template/index.ts';
 import { bytesIn, Struct } from './go-types.ts';
 

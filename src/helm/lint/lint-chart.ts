@@ -7,7 +7,7 @@ import type { RenderedFile } from '../chart/engine.ts';
 import { loadChart } from '../chart/load.ts';
 import { type Manifest, sortManifests } from '../chart/manifests.ts';
 import { metadataShape, readMetadata } from '../chart/metadata.ts';
-import { readYaml } from '../chart/yaml/read-yaml.ts';
+import { readChartYaml } from '../chart/read-chart-yaml.ts';
 import { type RenderOptions, renderFiles } from '../chart/render.ts';
 import { isInRange } from '../chart/semver.ts';
 
@@ -24,7 +24,7 @@ type Rule = readonly [Finding['severity'], string | false | undefined];
 export function lintChart(files: ChartFiles, folder: string, options: RenderOptions): readonly Finding[] {
   const textOf = (name: string) => decodeText(files.get(name) ?? new Uint8Array());
   const chart = attempt(() => loadChart(files, options.host));
-  const valuesProblem = attempt(() => void readYaml(textOf('values.yaml')));
+  const valuesProblem = attempt(() => void readChartYaml(textOf('values.yaml')));
   const hasTemplates = [...files.keys()].some((name) => name.startsWith('templates/'));
   return [
     ...found('Chart.yaml', metadataRules(textOf('Chart.yaml'))),
@@ -58,7 +58,7 @@ function metadataRules(text: string): readonly Rule[] {
   const metadata = attempt<Partial<Metadata>>(() => readMetadata(text));
   if (typeof metadata === 'string') return [['ERROR', `unable to parse YAML\n\t${metadata}`]];
   const { name = '', apiVersion, version = '', maintainers = [], icon, type, dependencies } = metadata;
-  const written = (readYaml(text) ?? {}) as Values;
+  const written = (readChartYaml(text) ?? {}) as Values;
   const unknown = Object.keys(written).find((key) => !Object.hasOwn(metadataShape.fields, key));
   const asText = (key: string) =>
     ['number', 'bigint'].includes(typeof written[key]) && `${key} should be of type string but it's of type float64`;

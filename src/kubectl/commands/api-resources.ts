@@ -3,7 +3,7 @@ import { command } from '../command-line/command.ts';
 import { boolean, list, text } from '../command-line/flag.ts';
 import { fail, usageError } from '../errors.ts';
 import { toJson } from '../printers/go-json.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 import { alignRows } from '../printers/tab-writer.ts';
 import { groupResource, type Mapping, preferredVersions } from '../server/mapping.ts';
 

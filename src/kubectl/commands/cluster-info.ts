@@ -3,7 +3,7 @@ import { command } from '../command-line/command.ts';
 import { boolean, duration, list, text } from '../command-line/flag.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { toJson } from '../printers/go-json.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 
 const dump = command({
   name: 'dump',

@@ -2,7 +2,7 @@ import { command } from '../command-line/command.ts';
 import { boolean, text } from '../command-line/flag.ts';
 import { fail } from '../errors.ts';
 import { kubectlVersion } from '../kubectl.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 
 interface VersionInfo {
   readonly major: string;

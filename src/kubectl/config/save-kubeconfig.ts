@@ -1,6 +1,6 @@
 import type { Kubectl } from '../kubectl.ts';
 import type { Files } from '../machine.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 import { emptyKubeconfig, type Kubeconfig } from './kubeconfig.ts';
 import type { KubeconfigFile, LoadedKubeconfig } from './load-kubeconfig.ts';
 

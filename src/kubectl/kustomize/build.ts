@@ -1,7 +1,7 @@
 import { decodeText, messageOf } from '../../base/index.ts';
 import { splitApiVersion, type KubernetesObject } from '../../api/index.ts';
 import { withHash } from '../resources/name-hash.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 import { readDocuments, SyntaxProblem } from '../manifests/documents.ts';
 import { generate } from './generators.ts';
 import { type Kustomization, readKustomization } from './kustomization.ts';

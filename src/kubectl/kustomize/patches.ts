@@ -11,7 +11,7 @@ import {
   parseLabelSelector,
   type Schema,
 } from '../../api/index.ts';
-import { toYaml } from '../printers/go-yaml.ts';
+import { toYaml } from '../../formats/index.ts';
 import { readDocuments } from '../manifests/documents.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import type { Kustomization, PatchEntry } from './kustomization.ts';

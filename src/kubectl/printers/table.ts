@@ -1,6 +1,6 @@
 import { formatAge, parseTime } from '../../api/index.ts';
 import { ownValue } from '../../base/index.ts';
-import { writeNumber } from './yaml/scalar.ts';
+import { writeNumber } from '../../formats/index.ts';
 import { escapeTerminal, tableColumns, TabWriter } from './tab-writer.ts';
 
 /** The server's answer to `kubectl get`: a `meta.k8s.io/v1` Table. */

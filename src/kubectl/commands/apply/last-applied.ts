@@ -5,7 +5,7 @@ import { fileFlags, selectorFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail, usageError, withSource } from '../../errors.ts';
 import { toCompactJson } from '../../printers/go-json.ts';
-import { toYaml } from '../../printers/go-yaml.ts';
+import { toYaml } from '../../../formats/index.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
 import { type LoadedTarget, selectByFlags, selectTargets } from '../../resources/select.ts';
 import { patchObject, patchTypes, placePath } from '../../server/write-objects.ts';

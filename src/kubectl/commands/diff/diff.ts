@@ -5,7 +5,7 @@ import { fieldManagerFlag, fileFlags, requireFiles, selectorFlag } from '../../c
 import { allowNotFound, CommandError, describeError, fail, usageError } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { toCompactJson } from '../../printers/go-json.ts';
-import { toYaml } from '../../printers/go-yaml.ts';
+import { toYaml } from '../../../formats/index.ts';
 import { configurationOf } from '../../resources/last-applied.ts';
 import { type LoadedTarget, selectByFlags } from '../../resources/select.ts';
 import { type ChangeOptions, createObject, patchObject, placePath } from '../../server/write-objects.ts';

@@ -1,4 +1,4 @@
-import { daysOfDate } from '../../../base/index.ts';
+import { daysOfDate } from '../../base/index.ts';
 
 const words = /^(|~|null|Null|NULL|y|Y|yes|Yes|YES|n|N|no|No|NO|true|True|TRUE|false|False|FALSE)$/;
 const moreWords = /^(on|On|ON|off|Off|OFF|\.(nan|NaN|NAN)|[-+]?\.(inf|Inf|INF))$/;

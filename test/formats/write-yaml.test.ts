@@ -1,18 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { toJson } from '../../../src/kubectl/printers/go-json.ts';
-import { toYaml } from '../../../src/kubectl/printers/go-yaml.ts';
+import { toJson } from '../../src/kubectl/printers/go-json.ts';
+import { toYaml } from '../../src/formats/index.ts';
 
 /** Pairs of a value and what Go's `sigs.k8s.io/yaml` 1.4.0 or `encoding/json` printed for it. */
 function recorded(name: string): readonly (readonly [unknown, string])[] {
-  return JSON.parse(readFileSync(new URL(`../testdata/${name}.json`, import.meta.url), 'utf8'));
+  return JSON.parse(readFileSync(new URL(`../kubectl/testdata/${name}.json`, import.meta.url), 'utf8'));
 }
 
 describe('toYaml', () => {
   it('prints every recorded value as the Go library does, byte for byte', () => {
     const cases = recorded('yaml');
     expect(cases.length).toBeGreaterThan(900);
-    expect(cases.map(([value]) => toYaml(value))).toEqual(cases.map(([, yaml]) => yaml));
+    // The one difference is in the next test.
+    expect(cases.map(([value]) => toYaml(value).replace('"<<":', '<<:'))).toEqual(cases.map(([, yaml]) => yaml));
+  });
+
+  it('quotes the key <<, which Go would read back as a merge', () => {
+    expect(toYaml({ '<<': 1 })).toBe('"<<": 1\n');
   });
 
   it('escapes control characters that upstream refuses to print', () => {

@@ -1,4 +1,4 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText } from '../../base/index.ts';
 import { readsAsText } from './reads-as-text.ts';
 
 /** Texts are folded at the first space after this column. */
@@ -32,7 +32,8 @@ export function needsOwnLine(key: string): boolean {
 
 /** A key that is followed by a colon on the same line. It is never folded. */
 export function writeKey(key: string): string {
-  return writeQuotedOrPlain(key, undefined, 0);
+  // Go leaves the quotes out, and then reads the key as a merge.
+  return key === '<<' ? '"<<"' : writeQuotedOrPlain(key, undefined, 0);
 }
 
 /** A text as a value. column: where its first line starts; indent: where its other lines start. */

@@ -1,5 +1,7 @@
-import { Cursor, type Mark } from './cursor.ts';
-import { scanBlock, scanPlain, scanQuoted } from './scan-text.ts';
+import { Cursor } from './cursor.ts';
+import { scanDirective, scanTag } from './tags.ts';
+import { scanBlock, scanPlain, scanQuoted, skipComment } from './scan-text.ts';
+import type { Mark } from './yaml-error.ts';
 
 /** `list` and `map` start an indented block, and `close` ends it. `?` stands before every key. */
 export type TokenKind =
@@ -8,11 +10,21 @@ export type TokenKind =
 
 export interface Token extends Mark {
   readonly kind: TokenKind;
-  readonly text: string;
+  text: string;
+  /** The level of brackets in which the token may still turn out to be a key, or -1. */
+  keyLevel: number;
 }
 
+const tokenAt = (kind: TokenKind, { line, column }: Mark, text = ''): Token => ({
+  kind,
+  text,
+  line,
+  column,
+  keyLevel: -1,
+});
+
 /** A token that turns out to be a key if a colon follows it on its line. */
-interface Candidate extends Mark {
+interface Candidate {
   readonly token: Token;
   readonly at: number;
   /** True if nothing but a key can stand there. */
@@ -34,9 +46,8 @@ export class Scanner {
 
   peek(): Token {
     for (;;) {
-      const [first] = this.tokens;
-      const level = this.candidates.findIndex((candidate) => candidate !== undefined && candidate.token === first);
-      if (first !== undefined && (level < 0 || this.liveCandidate(level) === undefined)) return first;
+      const first = this.tokens[0];
+      if (first !== undefined && (first.keyLevel < 0 || this.liveCandidate(first.keyLevel) === undefined)) return first;
       this.scan();
     }
   }
@@ -57,13 +68,14 @@ export class Scanner {
   private scan(): void {
     const { cursor } = this;
     for (;;) {
-      cursor.take(this.level > 0 || !this.mayStartKey ? /[ \t]*(?:#[^\n]*)?/y : / *(?:#[^\n]*)?/y);
+      cursor.skipBlanks(this.level > 0 || !this.mayStartKey);
+      skipComment(cursor);
       if (!cursor.takeBreak()) break;
       if (this.level === 0) this.mayStartKey = true;
     }
     this.closeBlocks(cursor.column);
     const { next } = cursor;
-    const isAlone = /^[ \t\n]?$/.test(cursor.text.charAt(cursor.at + 1));
+    const isAlone = cursor.isBlank(1);
     if (next === '' || cursor.isAtDocumentMark || (next === '%' && cursor.column === 0)) this.scanBorder();
     else if (next === '[' || next === '{') this.scanOpening(next);
     else if (next === ']' || next === '}' || next === ',') this.scanSign(next, next === ',');
@@ -73,7 +85,7 @@ export class Scanner {
     else if ((next === '|' || next === '>') && this.level === 0) {
       this.dropCandidate();
       this.mayStartKey = true;
-      this.tokens.push({ kind: 'quoted', ...cursor.mark, text: scanBlock(cursor, this.indent) });
+      this.tokens.push(tokenAt('quoted', cursor.mark, scanBlock(cursor, this.indent)));
     } else if ('\t|>%@`'.includes(next)) cursor.fail('found character that cannot start any token');
     else this.scanValue(next);
   }
@@ -86,9 +98,8 @@ export class Scanner {
     this.dropCandidate();
     this.mayStartKey = false;
     const { mark, next } = cursor;
-    const text = cursor.take(next === '%' ? /%(YAML|TAG) [^\n]*/y : /.../y);
-    if (next === '%' && text === '') cursor.fail('found unknown directive name');
-    this.tokens.push({ kind: next === '%' ? next : ((text || 'end') as TokenKind), text, ...mark });
+    const text = next === '%' ? scanDirective(cursor) : cursor.take(/.../y);
+    this.tokens.push(tokenAt(next === '%' ? next : ((text || 'end') as TokenKind), mark, text));
   }
 
   private scanOpening(kind: '[' | '{'): void {
@@ -102,13 +113,13 @@ export class Scanner {
     this.dropCandidate();
     if ((kind === ']' || kind === '}') && this.level > 0) this.candidates.pop();
     this.mayStartKey = mayStartKey;
-    this.tokens.push({ kind, text: '', ...this.cursor.mark });
+    this.tokens.push(tokenAt(kind, this.cursor));
     this.cursor.at++;
   }
 
   private scanEntry(kind: '-' | '?' | ':', block: 'list' | 'map', what: string): void {
     if (this.level === 0 && !this.mayStartKey) this.cursor.fail(`${what} are not allowed in this context`);
-    this.openBlock(block, this.cursor.mark, this.tokens.length);
+    this.openBlock(block, this.cursor, this.tokens.length);
     this.scanSign(kind, kind === '-' || this.level === 0);
   }
 
@@ -116,8 +127,9 @@ export class Scanner {
     const key = this.liveCandidate(this.level);
     if (key === undefined) return this.scanEntry(':', 'map', 'mapping values');
     const place = this.tokens.lastIndexOf(key.token);
-    this.tokens.splice(place, 0, { kind: '?', text: '', line: key.line, column: key.column });
-    this.openBlock('map', key, place);
+    this.tokens.splice(place, 0, tokenAt('?', key.token));
+    this.openBlock('map', key.token, place);
+    key.token.keyLevel = -1;
     this.candidates[this.level] = undefined;
     this.scanSign(':', false);
   }
@@ -132,22 +144,22 @@ export class Scanner {
     else if (kind === 'plain')
       ({ text: token.text, endsLine: this.mayStartKey } = scanPlain(cursor, this.indent + 1, this.level > 0));
     else if (kind === '!') {
-      token.text = cursor.take(/!<[^>\s]*>|[-\w;/?:@&=+$,.!~*'()[\]%]*/y);
-      if (!/^[ \t\n]?$/.test(cursor.next)) cursor.fail('did not find expected whitespace or line break');
+      token.text = scanTag(cursor);
     } else {
       token.text = cursor.take(/.[\w-]*/y).slice(1);
-      if (token.text === '' || !/^[ \t\n?:,\]}%@`]?$/.test(cursor.next))
+      if (token.text === '' || !(cursor.isBlank(0) || '?:,]}%@`'.includes(cursor.next)))
         cursor.fail('did not find expected alphabetic or numeric character');
     }
   }
 
   /** Adds a token that may be the start of a key. */
-  private addCandidate(kind: TokenKind): { text: string } {
-    const { line, column, at } = this.cursor;
-    const token = { kind, text: '', line, column };
+  private addCandidate(kind: TokenKind): Token {
+    const { cursor, level } = this;
+    const token = tokenAt(kind, cursor);
     if (this.mayStartKey) {
       this.dropCandidate();
-      this.candidates[this.level] = { token, line, column, at, isRequired: this.level === 0 && this.indent === column };
+      token.keyLevel = level;
+      this.candidates[level] = { token, at: cursor.at, isRequired: level === 0 && this.indent === token.column };
     }
     this.tokens.push(token);
     return token;
@@ -156,25 +168,27 @@ export class Scanner {
   /** A key ends on its own line, within 1,024 characters. */
   private liveCandidate(level: number): Candidate | undefined {
     const candidate = this.candidates[level];
-    if (candidate && (candidate.line < this.cursor.line || candidate.at + 1024 < this.cursor.at))
+    if (candidate && (candidate.token.line < this.cursor.line || candidate.at + 1024 < this.cursor.at))
       this.dropCandidate(level);
     return this.candidates[level];
   }
 
   private dropCandidate(level = this.level): void {
     const candidate = this.candidates[level];
-    if (candidate?.isRequired) this.cursor.fail("could not find expected ':'", candidate);
+    if (candidate === undefined) return;
+    if (candidate.isRequired) this.cursor.fail("could not find expected ':'", candidate.token);
+    candidate.token.keyLevel = -1;
     this.candidates[level] = undefined;
   }
 
-  private openBlock(kind: 'list' | 'map', { line, column }: Mark, place: number): void {
-    if (this.level > 0 || this.indent >= column) return;
-    this.indents.push(column);
-    this.tokens.splice(place, 0, { kind, text: '', line, column });
+  private openBlock(kind: 'list' | 'map', mark: Mark, place: number): void {
+    if (this.level > 0 || this.indent >= mark.column) return;
+    this.indents.push(mark.column);
+    this.tokens.splice(place, 0, tokenAt(kind, mark));
   }
 
   private closeBlocks(column: number): void {
     for (; this.level === 0 && this.indent > column; this.indents.pop())
-      this.tokens.push({ kind: 'close', text: '', ...this.cursor.mark });
+      this.tokens.push(tokenAt('close', this.cursor));
   }
 }

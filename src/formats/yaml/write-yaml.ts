@@ -1,5 +1,5 @@
-import { byYamlOrder } from './yaml/key-order.ts';
-import { needsOwnLine, writeFloat, writeKey, writeNumber, writeText } from './yaml/scalar.ts';
+import { byYamlOrder } from './key-order.ts';
+import { needsOwnLine, writeFloat, writeKey, writeNumber, writeText } from './write-scalar.ts';
 
 /**
  * YAML as kubectl prints it: keys are sorted, lists are not indented below their key, long texts are folded after column

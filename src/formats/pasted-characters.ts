@@ -1,0 +1,93 @@
+/** The kinds of characters that blogs, PDFs and word processors put in place of plain ones. */
+export type PastedKind =
+  | 'no-break space'
+  | 'full-width space'
+  | 'typographic space'
+  | 'zero-width space'
+  | 'invisible character'
+  | 'line separator'
+  | 'curly quote'
+  | 'long dash'
+  | 'full-width colon';
+
+/** A character that looks like a plain one, or like nothing. */
+export interface PastedCharacter {
+  readonly offset: number;
+  readonly character: string;
+  readonly kind: PastedKind;
+  /** What was meant. Empty for a character without width. */
+  readonly plain: string;
+}
+
+const kinds: readonly (readonly [pattern: RegExp, kind: PastedKind, plain: string])[] = [
+  [/[\u00a0\u2007\u202f]/, 'no-break space', ' '],
+  [/[\u3000\u3164]/, 'full-width space', ' '],
+  [/[\u2000-\u2006\u2008-\u200a\u205f]/, 'typographic space', ' '],
+  [/[\u200b\u2060\ufeff]/, 'zero-width space', ''],
+  [/[\u00ad\u200c-\u200f\u202a-\u202e\u2066-\u2069]/, 'invisible character', ''],
+  [/[\u2028\u2029]/, 'line separator', '\n'],
+  [/[\u201c-\u201f\u2033\uff02]/, 'curly quote', '"'],
+  [/[\u2018-\u201b\u2032\uff07]/, 'curly quote', "'"],
+  [/[\u2010-\u2015\u2212\uff0d]/, 'long dash', '-'],
+  [/\uff1a/, 'full-width colon', ':'],
+];
+const anyKind = new RegExp(kinds.map(([pattern]) => pattern.source).join('|'), 'g');
+
+/** All such characters of a text, in order. Whether one is a mistake depends on its place: prose may have them. */
+export function* findPastedCharacters(text: string): Generator<PastedCharacter> {
+  for (const { 0: character, index: offset } of text.matchAll(anyKind))
+    for (const [pattern, kind, plain] of kinds) if (pattern.test(character)) yield { offset, character, kind, plain };
+}
+
+/** A character as Go's `%q` writes what it can't print: `\u00a0`. */
+export function unicodeEscape(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+}
+
+/** Writes the characters that can't be seen, or told from a space, as `\u00a0`. For messages. */
+export function showInvisible(text: string): string {
+  return text.replace(anyKind, (character) => (/\p{P}|\p{S}/u.test(character) ? character : unicodeEscape(character)));
+}
+
+/** The line that a tool adds to an error. place: where the character is, such as `line 3 of a.yaml`. */
+export function pastedHint({ character, kind, plain }: PastedCharacter, place: string): string {
+  const meant =
+    { ' ': 'a plain space', '\n': 'a line break', '-': 'a plain "-" (or "--")' }[plain] ?? `a plain ${plain}`;
+  const remedy = plain === '' ? 'Delete it' : `Type ${meant} in its place`;
+  const article = kind.startsWith('i') ? 'an' : 'a';
+  return `hint: ${place} has ${article} ${kind} (${unicodeEscape(character)}), as text from a web page or PDF often does. ${remedy}.`;
+}
+
+/**
+ * The hint for a command that has failed, if one of its arguments has a pasted character where prose would not: a dash
+ * at its start, a quote at its start or end or after `=`, or any strange space.
+ */
+export function argumentsHint(args: readonly string[]): string | undefined {
+  for (const arg of args)
+    for (const found of findPastedCharacters(arg)) {
+      const { offset, kind } = found;
+      const isAtEdge = offset === 0 || offset === arg.length - 1 || /[-={[:,]/.test(arg.charAt(offset - 1));
+      const isProse = kind === 'long dash' ? arg.includes(' ') && offset > 1 : kind === 'curly quote' && !isAtEdge;
+      if (!isProse) return pastedHint(found, `the argument "${showInvisible(arg.slice(0, 60))}"`);
+    }
+  return undefined;
+}
+
+/**
+ * The hint for a file that a tool has refused, if it has a pasted character outside of comments after `#` and of
+ * quoted strings. A quote or dash counts only at the start of a key, a value or a word of a command.
+ */
+export function fileHint(text: string, name: string): string | undefined {
+  if (text.search(anyKind) < 0) return undefined;
+  for (const [index, line] of text.split('\n').entries()) {
+    const code = line.replace(/"[^"]*"|'[^']*'|(?:^|[ \t])#.*/g, (skipped) => 'x'.repeat(skipped.length));
+    for (const found of findPastedCharacters(code)) {
+      const isVisible = found.kind === 'curly quote' || found.kind === 'long dash';
+      const around = code.slice(Math.max(0, found.offset - 2), found.offset + 2);
+      const isAtStart =
+        found.offset < 2 || /^(?:[-: ] |.[=[{,]|, )/.test(around) || /^. [\u2010-\u2015]\w/.test(around);
+      if (!isVisible || isAtStart) return pastedHint(found, `line ${index + 1} of ${name}`);
+    }
+  }
+  return undefined;
+}
