@@ -90,6 +90,8 @@ export interface ManifestsParams {
   readonly text: string;
   /** False: leave out the objects themselves. */
   readonly bodies: boolean;
+  /** The file that has the text. With it, a chart's template can be told from a manifest. */
+  readonly uri?: string;
 }
 
 /** A range as lines and UTF-16 columns, both from 0. */
@@ -105,6 +107,16 @@ export interface PlacedManifest extends Omit<Manifest, 'range' | 'titleRange'> {
 
 export interface ManifestsResult {
   readonly manifests: readonly PlacedManifest[];
+  /** Everything else that has content. Apply does not send it, and must say so. */
+  readonly skipped: readonly SkippedDocument[];
+}
+
+/** A document, or an item of a List, that is no manifest. */
+export interface SkippedDocument {
+  /** Its first line with content, from 1. */
+  readonly line: number;
+  /** One sentence, in the user's language. */
+  readonly reason: string;
 }
 
 /** Asks what the API server's errors about one document mean, and where their places are. */

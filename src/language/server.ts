@@ -279,6 +279,7 @@ connection.onRequest(requests.manifests, ({ text, bodies }: ManifestsParams): Ma
       titleRange: file.rangeAt(manifest.titleRange),
       ...(bodies && body !== undefined ? { body } : {}),
     })),
+    skipped: [],
   };
 });
 
