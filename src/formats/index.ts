@@ -1,3 +1,4 @@
+export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './text-file.ts';
 export { type ReadOptions, yamlDepthMax } from './yaml/parser.ts';

@@ -22,6 +22,8 @@ export interface ReadOptions {
   readonly onAlias?: (values: number) => void;
   /** Is told each key that its map has already. The last value counts. */
   readonly onDuplicateKey?: (key: string, mark: Mark) => void;
+  /** Is told where Go stops reading without a word: at a line that is indented less than the first, or after `...`. */
+  readonly onLeftover?: (mark: Mark) => void;
   /** Replaces a value that has a tag such as `!reset`. */
   readonly onTag?: (tag: string, value: YamlValue) => YamlValue;
 }
@@ -86,11 +88,16 @@ export class Parser {
     return value;
   }
 
-  /** The place of what follows a document in place of the next one, if something does. Go ignores it. */
+  /** The place of what follows the document that was read, if something does. */
   findLeftover(): Mark | undefined {
-    while (this.tokens.take('...'));
-    const next = this.tokens.peek();
-    return next.kind === 'end' ? undefined : next;
+    try {
+      while (this.tokens.take('...'));
+      const next = this.tokens.peek();
+      return next.kind === 'end' ? undefined : next;
+    } catch (error) {
+      if (error instanceof YamlError) return error.mark;
+      throw error;
+    }
   }
 
   /** Reads a value, or gives null if one of these tokens comes next. */

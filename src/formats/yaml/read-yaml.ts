@@ -1,10 +1,14 @@
 import { Parser, type ReadOptions } from './parser.ts';
 import type { YamlValue } from './values.ts';
-import { yamlError } from './yaml-error.ts';
+import { type Mark, yamlError } from './yaml-error.ts';
 
 /** Reads the first document of a text; null if there is none. Throws a YamlError. Go: sigs.k8s.io/yaml. */
 export function readYaml(text: string, options: ReadOptions = {}): YamlValue {
-  return createParser(text, options).readDocument() ?? null;
+  const parser = createParser(text, options);
+  const value = parser.readDocument() ?? null;
+  const leftover = options.onLeftover && parser.findLeftover();
+  if (leftover !== undefined) options.onLeftover?.(leftover);
+  return value;
 }
 
 /**
@@ -12,11 +16,10 @@ export function readYaml(text: string, options: ReadOptions = {}): YamlValue {
  * or after `...`. This throws a YamlError there, so that no line is lost.
  */
 export function readWholeYaml(text: string, options: ReadOptions = {}): YamlValue {
-  const parser = createParser(text, options);
-  const value = parser.readDocument() ?? null;
-  const leftover = parser.findLeftover();
-  if (leftover !== undefined) throw yamlError('did not find expected <document start>', leftover, leftover.line + 1);
-  return value;
+  const onLeftover = (mark: Mark): never => {
+    throw yamlError('did not find expected <document start>', mark, mark.line + 1);
+  };
+  return readYaml(text, { ...options, onLeftover });
 }
 
 /** Reads all documents of a text, as Compose does. Throws a YamlError at the first one with a mistake. */

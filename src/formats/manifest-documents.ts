@@ -1,0 +1,95 @@
+import { describeJsonError } from '../base/index.ts';
+import { type ReadOptions, yamlDepthMax } from './yaml/parser.ts';
+import { readYaml } from './yaml/read-yaml.ts';
+import type { YamlValue } from './yaml/values.ts';
+import { type Mark, YamlError } from './yaml/yaml-error.ts';
+
+/**
+ * Reads the documents of a file of manifests one by one, as kubectl does: JSON objects in a row, or YAML that is split
+ * at its `---` lines. An empty document is null. Throws a YamlError at the first document with a mistake. Its message
+ * counts lines from the start of that document, as Go's does, while all marks count from the start of the text.
+ * Kubernetes: apimachinery/pkg/util/yaml, YAMLOrJSONDecoder.
+ */
+export function* readManifestDocuments(text: string, options: ReadOptions = {}): Generator<YamlValue> {
+  if (!/^\s*\{/.test(text)) return yield* readYamlDocuments(text, 0, options);
+  let [end, count] = [0, 0];
+  for (const object of jsonObjects(text)) {
+    yield object.value;
+    [end, count] = [object.end, count + 1];
+  }
+  const rest = text.slice(end);
+  if (rest.trim() === '') return;
+  const line = text.slice(0, end).split('\n').length - 1;
+  const notJson = () => new YamlError(`json: ${describeJsonError(rest)}`, { line, column: 0 });
+  if (count > 1) throw notJson();
+  let isYaml = false;
+  try {
+    for (const value of readYamlDocuments(rest, line, options)) {
+      isYaml ||= value !== null;
+      yield value;
+    }
+  } catch (error) {
+    throw isYaml || !(error instanceof YamlError) ? error : new YamlError(notJson().message, error.mark);
+  }
+}
+
+function* readYamlDocuments(text: string, firstLine: number, options: ReadOptions): Generator<YamlValue> {
+  const lines = text.split('\n');
+  let start = 0;
+  for (let at = 0; at <= lines.length; at++) {
+    const line = lines[at];
+    if (line !== undefined && !line.startsWith('---')) continue;
+    const after = line?.slice(3).trim() ?? '';
+    if (after !== '' && !after.startsWith('#'))
+      throw new YamlError(`invalid Yaml document separator: ${after}`, { line: firstLine + at, column: 3 });
+    // Upstream keeps a separator that has no document before it.
+    if (at === start && line !== undefined) continue;
+    const document = lines.slice(start, at).join('\n');
+    const isEnded = line === undefined && lines[at - 1] === '';
+    if (at > start && !(isEnded && document === ''))
+      yield readPart(isEnded ? document : `${document}\n`, firstLine + start, options);
+    start = at + 1;
+  }
+}
+
+function readPart(document: string, linesBefore: number, options: ReadOptions): YamlValue {
+  const moved = ({ line, column }: Mark): Mark => ({ line: line + linesBefore, column });
+  const { onDuplicateKey, onLeftover } = options;
+  try {
+    return readYaml(document, {
+      ...options,
+      ...(onDuplicateKey && { onDuplicateKey: (key, mark) => onDuplicateKey(key, moved(mark)) }),
+      ...(onLeftover && { onLeftover: (mark) => onLeftover(moved(mark)) }),
+    });
+  } catch (error) {
+    throw error instanceof YamlError ? new YamlError(error.message, moved(error.mark)) : error;
+  }
+}
+
+/** The JSON objects at the start of a text, each with the offset after it. */
+function* jsonObjects(text: string): Generator<{ readonly value: YamlValue; readonly end: number }> {
+  let [start, depth, isInString] = [0, 0, false];
+  for (let at = 0; at < text.length; at++) {
+    const next = text[at];
+    if (isInString) {
+      if (next === '\\') at++;
+      else if (next === '"') isInString = false;
+    } else if (next === '"') isInString = true;
+    else if (next === '{' || next === '[') {
+      if (++depth > yamlDepthMax) throw new YamlError('json: exceeded max depth', { line: 0, column: 0 });
+    } else if ((next === '}' || next === ']') && --depth === 0) {
+      const value = parseJson(text.slice(start, at + 1));
+      if (value === undefined) return;
+      start = at + 1;
+      yield { value, end: start };
+    }
+  }
+}
+
+function parseJson(text: string): YamlValue | undefined {
+  try {
+    return JSON.parse(text) as YamlValue;
+  } catch {
+    return undefined;
+  }
+}
