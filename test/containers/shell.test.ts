@@ -29,6 +29,14 @@ const rows: readonly Row[] = [
     script: 'case abc in x|a*) echo first;; *) echo other;; esac; case q in [a-f]) echo no;; ?) echo one;; esac',
     stdout: 'first\none\n',
   },
+  { script: 'echo a\u00a0b\u3000c \ufeff\f\u2028', stdout: 'a\u00a0b\u3000c \ufeff\f\u2028\n' },
+  { script: 'echo\u00a0hi 2>/dev/null; echo $?; eval \u00a0 2>/dev/null; echo $?', stdout: '127\n127\n' },
+  { script: 'echo a\u00a0b c\u3000 | xargs -n1 echo', stdout: 'a\u00a0b\nc\u3000\n' },
+  { script: 'case \u00a0 in [[:space:]]) echo blank;; *) echo letter;; esac', stdout: 'letter\n' },
+  {
+    script: '[ 1\u00a0 -eq 1 ] 2>/dev/null; echo $?; (echo $((1\u00a0+ 1))) 2>/dev/null || echo no',
+    stdout: '2\nno\n',
+  },
   { script: 'time() { echo "own $1"; }; time a', stdout: 'own a\n' },
   { script: 'f() { local a=in; echo "$1 $a $#"; return 3; }; a=out; f x y; echo "$? $a"', stdout: 'x in 2\n3 out\n' },
   {

@@ -1,8 +1,9 @@
 import { UsageError } from './parse-options.ts';
+import { trimSpace } from '../white-space.ts';
 
 /** Parses a size such as 10, 4k, 2M or 1G. Returns bytes. */
 export function parseSize(text: string): number {
-  const match = /^(\d+)\s*([kKmMgG]?)[iI]?[bB]?$/.exec(text.trim());
+  const match = /^(\d+) *([kKmMgG]?)[iI]?[bB]?$/.exec(trimSpace(text));
   return match === null ? 0 : Number(match[1]) * 1024 ** ['', 'k', 'm', 'g'].indexOf((match[2] ?? '').toLowerCase());
 }
 

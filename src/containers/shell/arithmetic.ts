@@ -1,3 +1,5 @@
+import { trimSpace } from '../white-space.ts';
+
 /** The variables of an arithmetic expression. Their values are texts that contain numbers or expressions. */
 export interface ArithmeticScope {
   get(name: string): string | undefined;
@@ -35,7 +37,7 @@ function evaluate(text: string, scope: ArithmeticScope, depth: number, used: { t
   if (text.length > tokensMax * 10) throw new ArithmeticError('expression too long');
   const tokens =
     text.match(
-      /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|\S/g,
+      /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|[^ \t-\r]/g,
     ) ?? [];
   used.tokens += tokens.length;
   if (used.tokens > tokensMax) throw new ArithmeticError('expression too long');
@@ -206,7 +208,7 @@ class Evaluator {
   }
 
   private variable(name: string): bigint {
-    const text = this.scope.get(name)?.trim() ?? '';
+    const text = trimSpace(this.scope.get(name) ?? '');
     if (text === '') return 0n;
     return /^-?\d+$/.test(text) && !/^-?0\d/.test(text)
       ? wrap(BigInt(text))

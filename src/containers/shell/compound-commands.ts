@@ -5,6 +5,7 @@ import { ShellJump } from './errors.ts';
 import { expandPattern, expandText, expandWords } from './expand.ts';
 import { matchesPattern } from './glob-pattern.ts';
 import type { Shell } from './shell.ts';
+import { trimSpace } from '../white-space.ts';
 
 /** Runs commands that are joined by && and ||. */
 export async function runAndOr(shell: Shell, command: Extract<Command, { kind: 'and-or' }>): Promise<void> {
@@ -77,7 +78,7 @@ export async function runCompound(shell: Shell, command: CompoundCommand): Promi
           isFirst = false;
           if (!isStart) shell.evaluate(await expandText(shell, command.update));
           const condition = await expandText(shell, command.condition);
-          const goesOn = condition.trim() === '' || shell.evaluate(condition) !== 0n;
+          const goesOn = trimSpace(condition) === '' || shell.evaluate(condition) !== 0n;
           if (isStart && !goesOn) shell.status = 0;
           return goesOn;
         },

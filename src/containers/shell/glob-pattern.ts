@@ -14,7 +14,7 @@ const classes: Readonly<Record<string, string>> = {
   alnum: 'a-zA-Z0-9',
   upper: 'A-Z',
   lower: 'a-z',
-  space: '\\s',
+  space: ' \\t-\\r',
   blank: ' \\t',
   punct: '!-\\/:-@\\[-`\\{-~',
   xdigit: '0-9a-fA-F',

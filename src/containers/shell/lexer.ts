@@ -93,7 +93,7 @@ export class Lexer {
       this.position += number[0].length;
       return { kind: 'descriptor', number: Number(number[0]), line };
     }
-    const word = this.readWord((at) => /[\s|&;<>()]/.test(at));
+    const word = this.readWord((at) => /[ \t\r\n|&;<>()]/.test(at));
     const only = word.parts.length === 1 ? word.parts[0] : undefined;
     return { kind: 'word', word, text: only?.kind === 'text' && !only.quoted ? only.text : undefined, line };
   }

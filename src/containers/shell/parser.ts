@@ -1,5 +1,6 @@
 import type { Assignment, CaseItem, Command, List, Redirection, Word } from './ast.ts';
 import { Lexer, ShellSyntaxError, type Token, nestingMax } from './lexer.ts';
+import { trimSpace } from '../white-space.ts';
 
 /** Parses a whole script. Throws ShellSyntaxError. POSIX: Shell Command Language, 2.10. */
 export function parseScript(source: string): List {
@@ -221,7 +222,7 @@ class Parser {
       const [initial = '', condition = '', update = ''] = this.lexer.readArithmeticText().split(';');
       this.skipSeparators();
       const body = this.doGroup();
-      const word = (text: string) => this.lexer.quotedWord(text.trim());
+      const word = (text: string) => this.lexer.quotedWord(trimSpace(text));
       return {
         kind: 'for-arithmetic',
         initial: word(initial),
@@ -290,7 +291,7 @@ class Parser {
     let depth = 0;
     while (this.lexer.position < source.length) {
       const letter = source[this.lexer.position] as string;
-      if (depth === 0 && /\s/.test(letter)) break;
+      if (depth === 0 && /[ \t\r\n]/.test(letter)) break;
       if (letter === '(' || letter === '[') depth++;
       if (letter === ')' || letter === ']') depth--;
       this.lexer.position++;

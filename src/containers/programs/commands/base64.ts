@@ -52,7 +52,7 @@ async function decode(process: Process, path: string): Promise<number> {
   };
   for await (const line of linesOf(process, path)) {
     for (let from = 0; from < line.length; from += 64 * 1024) {
-      rest += line.slice(from, from + 64 * 1024).replace(/[\s=]/g, '');
+      rest += line.slice(from, from + 64 * 1024).replace(/[ \t-\r=]/g, '');
       const whole = rest.length - (rest.length % 4);
       if (!(await write(rest.slice(0, whole)))) return process.complain('base64: truncated input');
       rest = rest.slice(whole);

@@ -3,6 +3,7 @@ import { forEachLine } from '../input.ts';
 import { printText } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
 import { giveWay } from '../cpu-and-memory.ts';
+import { trimSpace } from '../../white-space.ts';
 
 /** The most characters of a table. */
 const lengthMax = 256 * 1024;
@@ -17,8 +18,8 @@ export const column: Program = async (process) => {
   let length = 0;
   const status = await forEachLine(process, options.operands, async (line) => {
     length += line.length + 1;
-    if (length > lengthMax || line.trim() === '') return length <= lengthMax;
-    const cells = separator === undefined ? line.trim().split(/\s+/) : line.split(separator);
+    if (length > lengthMax || trimSpace(line) === '') return length <= lengthMax;
+    const cells = separator === undefined ? trimSpace(line).split(/[ \t-\r]+/) : line.split(separator);
     for (const [at, cell] of cells.entries()) widths[at] = Math.max(widths[at] ?? 0, cell.length);
     rows.push(cells);
     return true;

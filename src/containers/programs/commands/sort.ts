@@ -5,6 +5,7 @@ import { numberLengthMax } from '../long-text.ts';
 import { printLines } from '../output.ts';
 import { type Options, optionsOf } from '../parse-options.ts';
 import { type Work, doWork } from '../cpu-and-memory.ts';
+import { trimSpaceStart } from '../../white-space.ts';
 
 /** A line with its sort keys, which are computed only once. */
 interface Row {
@@ -76,7 +77,7 @@ function* rowsOf(lines: readonly string[], keys: readonly Key[], separator: stri
   const rows: Row[] = [];
   for (const line of lines) {
     const fields =
-      keys[0]?.from === 0 ? [] : separator === undefined ? line.trimStart().split(/[ \t]+/) : line.split(separator);
+      keys[0]?.from === 0 ? [] : separator === undefined ? trimSpaceStart(line).split(/[ \t]+/) : line.split(separator);
     rows.push({
       line,
       keys: keys.map(({ from, to, valueOf }) =>
@@ -121,7 +122,7 @@ function* sorted<T>(making: Work<readonly T[]>, compare: (a: T, b: T) => number)
 }
 
 function sizeIn(text: string): number {
-  const match = /^\s*(-?[\d.]+)\s*([kKMGTP]?)/.exec(text);
+  const match = /^[ \t]*(-?[\d.]+)[ \t]*([kKMGTP]?)/.exec(text);
   return match === null
     ? 0
     : Number(match[1]) * 1024 ** ['', 'K', 'M', 'G', 'T', 'P'].indexOf((match[2] ?? '').toUpperCase());

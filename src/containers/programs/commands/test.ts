@@ -1,5 +1,6 @@
 import { FileError, fileBytes } from '../../files/inodes.ts';
 import type { Process, Program } from '../../process/process.ts';
+import { trimSpace } from '../../white-space.ts';
 
 export const test: Program = (process) => runTest(process, process.args, (message) => process.complain(message, 2));
 
@@ -167,7 +168,7 @@ export function compareIntegers(operator: string, left: bigint, right: bigint): 
 }
 
 function toInteger(text: string): bigint {
-  const trimmed = text.trim();
+  const trimmed = trimSpace(text);
   if (!/^[+-]?\d+$/.test(trimmed)) throw new TestError(`${text}: bad number`);
   return BigInt(trimmed.replace(/^\+/, ''));
 }

@@ -5,6 +5,7 @@ import { runCommand } from '../other-commands.ts';
 import { UsageError, optionsOf } from '../parse-options.ts';
 import { parseCount } from '../units.ts';
 import { type Work, doWork } from '../cpu-and-memory.ts';
+import { trimSpace } from '../../white-space.ts';
 
 /** The maximum length of a command that xargs runs. Each word counts one more character. GNU: 128 KiB. */
 const commandLengthMax = 128 * 1024;
@@ -24,7 +25,7 @@ export const xargs: Program = async (process) => {
   for await (const line of linesOf(process, '-', separator ?? '\n')) {
     if (separator !== undefined) add(line);
     else if (replace !== undefined || options.has('L')) {
-      if (line.trim() !== '') add(line.trim());
+      if (trimSpace(line) !== '') add(trimSpace(line));
     } else await doWork(process, splitQuoted(line, add));
   }
   let status = 0;
@@ -57,7 +58,7 @@ function* splitQuoted(line: string, add: (item: string) => void): Work<void> {
   let item: string | undefined;
   let count = 0;
   for (const [whole, quoted, single, escaped, plain] of line.matchAll(
-    /"([^"]*)"|'([^']*)'|\\(.)|([^\s"'\\]+)|\s+|./g,
+    /"([^"]*)"|'([^']*)'|\\(.)|([^ \t-\r"'\\]+)|[ \t-\r]+|./gs,
   )) {
     if (whole === '"' || whole === "'")
       throw new UsageError(

@@ -2,6 +2,7 @@ import { decodeText } from '../../../base/index.ts';
 import { FileError } from '../../files/inodes.ts';
 import { ShellError, ShellExit, ShellJump } from '../errors.ts';
 import type { Builtin } from '../shell.ts';
+import { trimSpace } from '../../white-space.ts';
 
 export const source: Builtin = async (shell, args) => {
   const path = args[1];
@@ -29,7 +30,7 @@ export const source: Builtin = async (shell, args) => {
 };
 
 export const runWords: Builtin = async (shell, args) => {
-  if (args.slice(1).join('').trim() === '') return 0;
+  if (trimSpace(args.slice(1).join('')) === '') return 0;
   await shell.runText(args.slice(1).join(' '));
   return shell.status;
 };

@@ -26,7 +26,7 @@ export function tokenize(source: string): readonly Token[] {
     } else if (letter === '\\' && source[index + 1] === '\n') {
       line++;
       index += 2;
-    } else if (/\s/.test(letter)) index++;
+    } else if (/[ \t-\r]/.test(letter)) index++;
     else if (letter === '#') while (index < source.length && source[index] !== '\n') index++;
     else if (letter === '"' || (letter === '/' && !endsOperand(tokens.at(-1)))) {
       const kind = letter === '"' ? 'string' : 'regex';

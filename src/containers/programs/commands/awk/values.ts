@@ -11,7 +11,7 @@ export class StrNum {
   }
 }
 
-const numberPattern = /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/;
+const numberPattern = /^[ \t-\r]*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?[ \t-\r]*$/;
 
 function looksLikeNumber(text: string): boolean {
   return text.length <= numberLengthMax && numberPattern.test(text);
@@ -25,7 +25,7 @@ function isNumeric(value: Value): boolean {
 export function toNumber(value: Value): number {
   if (typeof value === 'number') return value;
   return Number(
-    /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?/.exec(toText(value).slice(0, numberLengthMax))?.[0] ?? '0',
+    /^[ \t-\r]*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?/.exec(toText(value).slice(0, numberLengthMax))?.[0] ?? '0',
   );
 }
 

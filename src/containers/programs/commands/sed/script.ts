@@ -1,6 +1,7 @@
 import type { Process } from '../../../process/process.ts';
 import { type Expression, PatternMemory, compileExpression } from '../../regex/expression.ts';
 import { giveWay } from '../../cpu-and-memory.ts';
+import { trimSpace } from '../../../white-space.ts';
 
 export type Address =
   | { readonly kind: 'line'; readonly line: number }
@@ -55,7 +56,7 @@ export class ScriptReader {
     while (true) {
       const pause = giveWay(this.process);
       if (pause !== undefined) await pause;
-      while (/[\s;]/.test(this.text[this.position] ?? '')) this.position++;
+      while (/[ \t-\r;]/.test(this.text[this.position] ?? '')) this.position++;
       const letter = this.text[this.position];
       if (letter === undefined) break;
       if (letter === '}') {
@@ -125,7 +126,7 @@ export class ScriptReader {
       case 't':
       case 'T':
         this.skipSpaces();
-        return { ...base, text: this.take(name === ':' ? /[^\n;]*/y : /[^\n;}]*/y).trim() };
+        return { ...base, text: trimSpace(this.take(name === ':' ? /[^\n;]*/y : /[^\n;}]*/y)) };
       case '{':
       case 'd':
       case 'D':
