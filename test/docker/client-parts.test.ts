@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { compileRegex, variableLines } from '../../src/base/index.ts';
 import { humanDuration } from '../../src/docker/api-values.ts';
-import { interpolate, readDotenv } from '../../src/docker/cli/compose/interpolation.ts';
+import { readDotenv } from '../../src/docker/cli/compose/dotenv.ts';
+import { interpolate } from '../../src/docker/cli/compose/interpolation.ts';
 import { readPorts, splitVolume } from '../../src/docker/cli/input/parse-flag-values.ts';
 import { readDockerignore } from '../../src/docker/dockerignore.ts';
 
@@ -34,8 +35,8 @@ describe('what our docker reads', () => {
     });
   });
 
-  it('fills in variables from a .env that was written on Windows', () => {
-    const values = readDotenv(`export A=1 # one\r\nE=\r\nB='$A'\r\nC="$A\\n"\r\n`, {
+  it('fills in variables from a .env', () => {
+    const values = readDotenv(`export A=1 # one\nE=\nB='$A'\nC="$A\\n"\n`, '.env', {
       valueOf: () => undefined,
       onMissing() {},
     });

@@ -90,11 +90,12 @@ async function freePort(): Promise<string> {
   return String(port);
 }
 
-/** Replaces what differs from run to run, or with the lab's images, and the notes about BuildKit. */
+/** Replaces what differs from run to run, or with the lab's images, and our hints and the notes about BuildKit. */
 function withoutChance(text: string): string {
   const plain = stripVTControlCharacters(text)
     .replaceAll(process.versions.node, '<version>')
     .replace(/^.*configured to build using Bake.*\n/gm, '')
+    .replace(/^hint: .*\n/gm, '')
     .replace(/^DEPRECATED: The legacy builder.*\n.*\n.*\n\n/gm, '')
     .replace(/^time=".*?" level=warning msg=(".*")$/gm, (_, quoted: string) => `WARN[0000] ${JSON.parse(quoted)}`)
     .replace(/(Sending build context to Docker daemon)[^\n]*/g, '$1');

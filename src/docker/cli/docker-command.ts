@@ -1,11 +1,13 @@
 import { messageOf } from '../../base/index.ts';
 import { FlagError, type Flags, type FlagValues } from '../../kubectl/index.ts';
 import type { DockerMachine, EngineClient } from './engine-client.ts';
+import type { UserFiles } from './input/user-files.ts';
 
 /** What a command works with. */
 export interface Docker {
   readonly machine: DockerMachine;
   readonly engine: EngineClient;
+  readonly userFiles: UserFiles;
   /** The flags that the user has typed. */
   readonly given: ReadonlySet<string>;
   /** The values of the flags before the command, as in `compose -f x up`. */
@@ -40,12 +42,14 @@ export interface CommandGroup {
   readonly lacks?: string;
 }
 
-/** Ends docker with an exit code, and with a message if it has one. */
+/** Ends docker with an exit code, and with a message and a hint if it has them. */
 export class DockerExit extends Error {
   readonly exitCode: number;
-  constructor(exitCode: number, message = '') {
+  readonly hint: string;
+  constructor(exitCode: number, message = '', hint = '') {
     super(message);
     this.exitCode = exitCode;
+    this.hint = hint;
   }
 }
 

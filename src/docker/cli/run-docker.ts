@@ -1,9 +1,11 @@
 import { messageOf, ownValue } from '../../base/index.ts';
+import { showInvisible } from '../../formats/index.ts';
 import { flag, FlagError, type Flags, parseFlags } from '../../kubectl/index.ts';
 import { allCommands } from './command-tree.ts';
 import { type CommandGroup, type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
 import { countProblem, dockerHelp, withUsage } from './docker-help.ts';
 import { type DockerMachine, EngineClient } from './engine-client.ts';
+import { UserFiles } from './input/user-files.ts';
 import { runInstalledDocker } from './installed-docker.ts';
 import { findEngine } from './lab-engine.ts';
 
@@ -16,6 +18,7 @@ export async function runDocker(machine: DockerMachine, args: readonly string[])
   const docker: Docker = {
     machine,
     engine: new EngineClient(machine, () => findEngine(machine)),
+    userFiles: new UserFiles(machine.files),
     given: new Set(),
     groupFlags: {},
     print: (...lines) => machine.output.write(textOf(lines)),
@@ -27,8 +30,10 @@ export async function runDocker(machine: DockerMachine, args: readonly string[])
     await dispatch(docker, 'docker', allCommands, args[0] === 'help' ? [...args.slice(1), '--help'] : args);
     return 0;
   } catch (error) {
-    if (!(error instanceof DockerExit) || error.message !== '') await docker.warn(messageOf(error));
-    return error instanceof DockerExit ? error.exitCode : 1;
+    const { exitCode, message, hint } = error instanceof DockerExit ? error : new DockerExit(1, messageOf(error));
+    const hintLine = (await docker.userFiles.hintLine({ args, message, hint })) ?? '';
+    await docker.warn(...[message, hintLine].filter(Boolean).map(showInvisible));
+    return exitCode;
   }
 }
 

@@ -51,7 +51,7 @@ export async function startEngineLab() {
       const lastLine = async (sent: ReturnType<typeof send>) => JSON.parse((await sent).text.split('\n').at(-1) ?? '');
       return {
         send,
-        build: async (name: string, files: Readonly<Record<string, string>>) =>
+        build: async (name: string, files: Readonly<Record<string, string | Buffer>>) =>
           lastLine(send(`POST /build?t=${name}`, await tarOf(files))),
         push: (name: string) =>
           lastLine(send(`POST /images/${name}/push`, {}, { 'x-registry-auth': btoa('{"username":"me"}') })),
@@ -79,10 +79,11 @@ export async function startEngineLab() {
 }
 
 /** An archive of these files. */
-export function tarOf(files: Readonly<Record<string, string | { linkname: string }>>): Promise<Buffer> {
+export function tarOf(files: Readonly<Record<string, string | Buffer | { linkname: string }>>): Promise<Buffer> {
   const archive = pack();
   for (const [name, content] of Object.entries(files))
-    if (typeof content === 'string') archive.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, content);
+    if (typeof content === 'string' || Buffer.isBuffer(content))
+      archive.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, content);
     else archive.entry({ name, type: 'symlink', ...content });
   archive.finalize();
   return buffer(archive as AsyncIterable<Uint8Array>);

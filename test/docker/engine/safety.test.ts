@@ -15,6 +15,7 @@ import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { dockerContainers, folderGroup, folders, pods } from '../../../src/api/index.ts';
 import { untrustedText } from '../../../src/containers/index.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
 
 const lab = await startEngineLab();
@@ -363,5 +364,20 @@ it('answers nonsense with a cause, and never with a 500', async () => {
       if (status >= 400) expect(text).toMatch(/"message":"[^"]/);
     }),
     { numRuns: 300 },
+  );
+});
+
+it('builds the same image from a Dockerfile however it was saved, and copies bytes as they are', async () => {
+  const text = 'FROM alpine\nENV A=가게 \\\n  B=2\nCOPY <<END /a\n1\nEND\nCOPY . /c\n';
+  for (const save of Object.values(savedForms)) {
+    const [Dockerfile, ignore] = [save(text), save('x\nDockerfile\n')].map((bytes) => Buffer.from(bytes));
+    await docker.build('saved', { Dockerfile: Dockerfile ?? '', '.dockerignore': ignore ?? '' });
+    expect(
+      await docker.run({ Image: 'saved', Cmd: ['sh', '-c', 'echo $A$B; wc -c </a; ls -A /c; cat /c/.d* | wc -c'] }),
+    ).toBe(`가게2\n2\n.dockerignore\n${ignore?.length}`);
+    await docker.send('DELETE /images/saved?force=1');
+  }
+  expect(JSON.stringify(await docker.build('saved', { Dockerfile: Buffer.from(asCp949(text)) }))).toMatch(
+    'the Dockerfile is not UTF-8: line 2 looks like CP949',
   );
 });

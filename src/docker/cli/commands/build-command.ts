@@ -29,7 +29,7 @@ export const buildCommand = dockerCommand({
   },
   async run(docker, flags, [folder = '']) {
     for (const tag of flags.tag) flagValue('-t, --tag', tag, readImageName);
-    const context = await packContext(docker.machine, folder, flags.file);
+    const context = await packContext(docker, folder, flags.file);
     const query = {
       t: flags.tag,
       buildargs: JSON.stringify(await readBuildArguments(docker, flags['build-arg'])),

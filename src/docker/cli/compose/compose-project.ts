@@ -1,11 +1,12 @@
-import { decodeText, ownValue } from '../../../base/index.ts';
+import { ownValue } from '../../../base/index.ts';
 import { flag, type FlagValues } from '../../../kubectl/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { findComposeFiles, readComposeFiles } from './compose-files.ts';
 import { composeWarning } from './compose-reports.ts';
 import { type ComposeService, invalidProject, readService, type SharedResource } from './compose-service.ts';
 import { ComposeFormError, type ComposeValue, isMapping } from './compose-value.ts';
-import { readDotenv, type VariableSource } from './interpolation.ts';
+import { readDotenv } from './dotenv.ts';
+import type { VariableSource } from './interpolation.ts';
 
 /** What the Compose files of a folder ask for. */
 export interface ComposeProject {
@@ -38,13 +39,10 @@ export async function loadProject(docker: Docker, needs: 'file' | 'name'): Promi
     flags.file.length > 0
       ? flags.file.map((file) => machine.files.resolve(file))
       : await findComposeFiles({ ...machine, workingFolder });
-  if (files[0] === undefined) throw new Error('no configuration file provided: not found');
-  const folder = flags['project-directory'] === '' ? machine.files.resolve(files[0], '..') : workingFolder;
+  const folder = flags['project-directory'] === '' ? machine.files.resolve(files[0] as string, '..') : workingFolder;
   const variables = await variablesOf(docker, folder, flags['env-file']);
   try {
-    const top = (await readComposeFiles(machine, files, variables)).only(
-      'configs include name networks secrets services version volumes',
-    );
+    const top = await readComposeFiles(docker, files, variables);
     if (top.at('include').raw !== undefined)
       throw new Error("Drydock's built-in Compose does not have include. Name each file with -f.");
     if (top.at('version').raw !== undefined)
@@ -58,6 +56,7 @@ export async function loadProject(docker: Docker, needs: 'file' | 'name'): Promi
     );
     const surroundings = {
       machine,
+      userFiles: docker.userFiles,
       projectName: name,
       folder,
       variables,
@@ -68,7 +67,9 @@ export async function loadProject(docker: Docker, needs: 'file' | 'name'): Promi
       services.push(await readService(key, top.at('services').at(key), surroundings));
     const profiles =
       flags.profile.length > 0 ? flags.profile : (variables.valueOf('COMPOSE_PROFILES')?.split(',') ?? []);
-    return { name, folder, files, profiles, services: withDependencies(services, services) };
+    const project = { name, folder, files, profiles, services: withDependencies(services, services) };
+    for (const service of chooseServices(project, [])) checkGrants(top, service.name);
+    return project;
   } catch (error) {
     throw error instanceof ComposeFormError ? new Error(`validating ${files.join(', ')}: ${error.message}`) : error;
   }
@@ -109,6 +110,16 @@ export function withDependencies(
   return [...ordered];
 }
 
+/** Secrets and configs have no effect here, but a wrong name should fail as it does with the real Compose. */
+function checkGrants(top: ComposeValue, service: string): void {
+  for (const kind of ['secret', 'config'])
+    for (const item of top.at('services').at(service).at(`${kind}s`).items()) {
+      const source = (isMapping(item.raw) ? item.at('source') : item).text() ?? '';
+      if (top.at(`${kind}s`).at(source).raw === undefined)
+        throw invalidProject(`service "${service}" refers to undefined ${kind} ${source}`);
+    }
+}
+
 /** The shell's variables count before those of .env. */
 async function variablesOf(docker: Docker, folder: string, envFiles: readonly string[]): Promise<VariableSource> {
   const { files, environment } = docker.machine;
@@ -119,9 +130,10 @@ async function variablesOf(docker: Docker, folder: string, envFiles: readonly st
       void composeWarning(docker, `The "${name}" variable is not set. Defaulting to a blank string.`),
   };
   for (const file of envFiles.length > 0 ? envFiles : [files.join(folder, '.env')]) {
-    if ((await files.stat(file))?.isFolder === false)
-      for (const [name, value] of readDotenv(decodeText(await files.read(file)), variables)) ofFiles.set(name, value);
-    else if (envFiles.length > 0) throw new Error(`couldn't find env file: ${files.resolve(file)}`);
+    if ((await files.stat(file))?.isFolder === false) {
+      const text = await docker.userFiles.read(file);
+      for (const [name, value] of readDotenv(text, file, variables)) ofFiles.set(name, value);
+    } else if (envFiles.length > 0) throw new Error(`couldn't find env file: ${files.resolve(file)}`);
   }
   return variables;
 }
@@ -145,7 +157,7 @@ function projectName(given: string | undefined, otherwise: string): string {
 function resourcesOf(top: ComposeValue, kind: SharedResource['kind'], project: string): readonly SharedResource[] {
   const section = top.at(`${kind}s`);
   return [...new Set([...section.keys(), ...(kind === 'network' ? ['default'] : [])])].map((key) => {
-    const entry = section.at(key).only('attachable driver driver_opts enable_ipv6 external internal ipam labels name');
+    const entry = section.at(key);
     const external = entry.at('external');
     const isExternal = isMapping(external.raw) || external.isTrue();
     const name =

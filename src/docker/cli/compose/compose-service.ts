@@ -1,4 +1,3 @@
-import { decodeText } from '../../../base/index.ts';
 import type { Machine } from '../../../kubectl/index.ts';
 import { keySet } from '../../api-values.ts';
 import type { TextMap } from '../engine-answers.ts';
@@ -9,8 +8,10 @@ import {
   readRestartPolicy,
   splitVolume,
 } from '../input/parse-flag-values.ts';
+import type { UserFiles } from '../input/user-files.ts';
 import { ComposeValue, isMapping } from './compose-value.ts';
-import { readDotenv, type VariableSource } from './interpolation.ts';
+import { readDotenv, readRawEnv } from './dotenv.ts';
+import type { VariableSource } from './interpolation.ts';
 
 /** A network or a volume of a project. */
 export interface SharedResource {
@@ -28,6 +29,7 @@ export interface SharedResource {
 /** What a service needs to know of its project. */
 export interface ServiceSurroundings {
   readonly machine: Machine;
+  readonly userFiles: UserFiles;
   readonly projectName: string;
   readonly folder: string;
   readonly variables: VariableSource;
@@ -36,19 +38,15 @@ export interface ServiceSurroundings {
 
 export type ComposeService = Awaited<ReturnType<typeof readService>>;
 
+/** The other keys of a service have no effect here. The user gets a warning. */
 const usedKeys = `build command container_name cpus depends_on deploy entrypoint env_file environment expose extra_hosts
   healthcheck hostname image init labels links mem_limit network_mode networks platform ports privileged profiles
-  pull_policy read_only restart scale stdin_open stop_grace_period stop_signal tmpfs tty user volumes working_dir`;
-/** Valid in a Compose file, but without effect here. The user gets a warning. */
-const ignoredKeys = `annotations attach cap_add cap_drop cgroup cgroup_parent configs cpu_count cpu_quota cpu_shares cpuset
-  develop devices dns dns_opt dns_search domainname extends external_links gpus group_add ipc label_file logging
-  mac_address mem_reservation memswap_limit oom_kill_disable pid pids_limit post_start pre_stop runtime secrets
-  security_opt shm_size sysctls ulimits userns_mode uts volumes_from`;
-const conditions = ['service_started', 'service_healthy', 'service_completed_successfully'];
+  pull_policy read_only restart scale stdin_open stop_grace_period stop_signal tmpfs tty user volumes working_dir`.split(
+  /\s+/,
+);
 
 /** Reads one service of a Compose file. `config` and `hostConfig` are parts of POST /containers/create. */
 export async function readService(name: string, service: ComposeValue, project: ServiceSurroundings) {
-  service.only(`${usedKeys} ${ignoredKeys}`);
   const resourceOf = (kind: string, key: string) => {
     const found = project.resources.find((resource) => resource.kind === kind && resource.key === key);
     if (found === undefined) throw invalidProject(`service "${name}" refers to undefined ${kind} ${key}`);
@@ -88,7 +86,7 @@ export async function readService(name: string, service: ComposeValue, project: 
     networks,
     resources: [...networks.map(({ resource }) => resource), ...mounts.volumes],
     labels: service.at('labels').pairs(),
-    ignored: service.keys().filter((key) => ignoredKeys.split(/\s+/).includes(key)),
+    ignored: service.keys().filter((key) => !usedKeys.includes(key) && !key.startsWith('x-')),
     config: {
       ...processOf(service),
       Env: await environmentOf(service, project),
@@ -101,7 +99,7 @@ export async function readService(name: string, service: ComposeValue, project: 
       Tmpfs: mounts.tmpfs,
       PortBindings: readPorts(ports),
       NetworkMode: service.at('network_mode').text() ?? networks[0]?.resource.name,
-      ExtraHosts: Object.entries(service.at('extra_hosts').pairs()).map((pair) => pair.filter(Boolean).join(':')),
+      ExtraHosts: extraHostsOf(service.at('extra_hosts')),
     },
   };
 }
@@ -158,25 +156,32 @@ function buildOf(value: ComposeValue, { machine, folder, variables }: ServiceSur
   };
 }
 
-function dependenciesOf(value: ComposeValue) {
-  return value.named().map(([other, options]) => {
-    const condition = options.only('condition required restart').at('condition');
-    const text = condition.text() ?? 'service_started';
-    if (!conditions.includes(text)) throw condition.wrong(`value must be one of '${conditions.join("', '")}'`);
-    return [other, text] as const;
+/** Each as `name:address`. */
+function extraHostsOf(hosts: ComposeValue): readonly string[] {
+  return hosts.named().flatMap(([name, addresses]) => {
+    if (addresses.raw !== undefined) return addresses.oneOrMore().map((address) => `${name}:${address.text()}`);
+    if (!name.includes(':')) throw new Error(`invalid additional host, missing IP: ${name}`);
+    return name;
   });
+}
+
+function dependenciesOf(value: ComposeValue) {
+  return value.named().map(([other, options]) => [other, options.at('condition').text() ?? 'service_started'] as const);
 }
 
 async function environmentOf(
   service: ComposeValue,
-  { machine: { files }, folder, variables }: ServiceSurroundings,
+  { machine: { files }, userFiles, folder, variables }: ServiceSurroundings,
 ): Promise<readonly string[]> {
   const pairs: (readonly [string, string])[] = [];
   for (const item of service.at('env_file').oneOrMore()) {
     const entry = isMapping(item.raw) ? item : new ComposeValue({ path: item.text() });
     const path = files.resolve(folder, entry.at('path').text() ?? '');
-    if (await files.stat(path)) pairs.push(...readDotenv(decodeText(await files.read(path)), variables));
-    else if (entry.at('required').text() !== 'false')
+    if (await files.stat(path)) {
+      const text = await userFiles.read(path);
+      const isRaw = entry.at('format').text() === 'raw';
+      for (const pair of isRaw ? readRawEnv(text, variables) : readDotenv(text, path, variables)) pairs.push(pair);
+    } else if (entry.at('required').text() !== 'false')
       throw new Error(`env file ${path} not found: stat ${path}: no such file or directory`);
   }
   return [...new Map([...pairs, ...Object.entries(service.at('environment').pairs(variables.valueOf))])].map((pair) =>
@@ -186,7 +191,6 @@ async function environmentOf(
 
 function portText(port: ComposeValue): string {
   if (!isMapping(port.raw)) return port.text() ?? '';
-  port.only('app_protocol host_ip mode name protocol published target');
   return `${['host_ip', 'published', 'target'].map((key) => port.at(key).text() ?? '').join(':')}/${port.at('protocol').text() ?? 'tcp'}`;
 }
 
@@ -228,7 +232,6 @@ function mountOf(item: ComposeValue) {
 
 function healthcheckOf(check: ComposeValue): object | undefined {
   if (check.raw === undefined) return undefined;
-  check.only('disable interval retries start_interval start_period test timeout');
   if (check.at('disable').isTrue()) return { Test: ['NONE'] };
   const { raw } = check.at('test');
   const test = typeof raw === 'string' ? ['CMD-SHELL', raw] : check.at('test').words();

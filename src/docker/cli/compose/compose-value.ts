@@ -1,5 +1,6 @@
 import { durationProblem, parseDuration } from '../../../api/index.ts';
 import { ownValue } from '../../../base/index.ts';
+import { writeFloat } from '../../../formats/index.ts';
 import { splitPair } from '../input/parse-flag-values.ts';
 
 /** A value of a Compose file has the wrong form. */
@@ -29,13 +30,6 @@ export class ComposeValue {
     return Object.keys(this.mapping());
   }
 
-  /** Refuses keys other than these (with spaces between them) and extensions. */
-  only(allowed: string): this {
-    const others = this.keys().filter((key) => !key.startsWith('x-') && !allowed.split(/\s+/).includes(key));
-    if (others.length > 0) throw this.wrong(`additional properties '${others.join("', '")}' not allowed`);
-    return this;
-  }
-
   items(): readonly ComposeValue[] {
     const items = this.raw ?? [];
     if (!Array.isArray(items)) throw this.wrong('must be a array');
@@ -49,6 +43,7 @@ export class ComposeValue {
 
   text(): string | undefined {
     if (typeof this.raw === 'object') throw this.wrong('must be a string');
+    if (typeof this.raw === 'number') return writeFloat(this.raw);
     return this.raw === undefined ? undefined : String(this.raw);
   }
 
@@ -57,7 +52,7 @@ export class ComposeValue {
   }
 
   isTrue(): boolean {
-    return /^(true|yes|on)$/i.test(this.text() ?? '');
+    return /^(true|y|yes|on)$/i.test(this.text() ?? '');
   }
 
   count(): number | undefined {
@@ -92,7 +87,7 @@ export class ComposeValue {
   /** A command: a list of words, or a line with quotes as in a shell. */
   words(): readonly string[] | undefined {
     if (typeof this.raw !== 'string') return this.raw === undefined ? undefined : this.texts();
-    const word = /(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^\s'"\\])+/gs;
+    const word = /(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^ \t\r\n'"\\])+/gs;
     if (this.raw.replace(word, '').trim() !== '') throw this.wrong('invalid command line string');
     const unquoted = (_: string, single?: string, double?: string, escaped = '') =>
       single ?? double?.replace(/\\(.)/gs, '$1') ?? escaped;

@@ -35,8 +35,7 @@ export async function buildService(
     pull,
   };
   const output = quiet ? noProgress : docker.machine.output;
-  const send = async () =>
-    sendBuild(docker, await packContext(docker.machine, build.context, build.dockerfile), query, output);
+  const send = async () => sendBuild(docker, await packContext(docker, build.context, build.dockerfile), query, output);
   await (quiet ? send() : reportStep(docker, `Service ${name}`, ['Building', 'Built'], send));
   if (!quiet) await reportState(docker, name, 'Built');
 }

@@ -23,22 +23,6 @@ export function interpolate(text: string, source: VariableSource): string {
   return result + text.slice(done);
 }
 
-/** Reads a file such as .env. Values may have quotes and comments, and may use earlier variables. */
-export function readDotenv(text: string, outer: VariableSource): ReadonlyMap<string, string> {
-  const values = new Map<string, string>();
-  const source = { ...outer, valueOf: (name: string) => outer.valueOf(name) ?? values.get(name) };
-  const entry = /^[ \t]*(?:export +)?([\w.-]+)[ \t]*(?:$|[=:][ \t]*(?:'([^']*)'|"((?:[^"\\]|\\.)*)"|(.*)))/gm;
-  const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $: '$$', '"': '"', '\\': '\\' };
-  for (const [, name = '', single, double, bare] of text.replaceAll('\r\n', '\n').matchAll(entry)) {
-    const written =
-      double?.replace(/\\(.)/g, (whole, letter: string) => escapes[letter] ?? whole) ??
-      bare?.replace(/ #.*/, '').trim();
-    const value = single ?? (written === undefined ? outer.valueOf(name) : interpolate(written, source));
-    if (value !== undefined) values.set(name, value);
-  }
-  return values;
-}
-
 function expand(inner: string, source: VariableSource): string {
   const [, name, colon, operator, word = ''] = /^([a-z_]\w*)(?:(:?)([-+?])(.*))?$/is.exec(inner) ?? [];
   if (name === undefined) throw invalidFormat();

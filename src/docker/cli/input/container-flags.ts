@@ -1,4 +1,5 @@
-import { decodeText, ownValue } from '../../../base/index.ts';
+import { ownValue } from '../../../base/index.ts';
+import { showInvisible } from '../../../formats/index.ts';
 import { flag, type FlagValues } from '../../../kubectl/index.ts';
 import { keySet } from '../../api-values.ts';
 import { type Docker, flagValue } from '../docker-command.ts';
@@ -114,7 +115,7 @@ export function streamFields({
 
 /** The variables of --env-file and -e. A name alone takes its value from this shell. Quotes are part of a value. */
 export async function readVariables(
-  { machine }: Docker,
+  { machine, userFiles, warn }: Docker,
   texts: readonly string[],
   files: readonly string[] = [],
 ): Promise<readonly string[]> {
@@ -125,11 +126,14 @@ export async function readVariables(
   };
   const ofFiles: string[] = [];
   for (const file of files) {
-    const lines = decodeText(await machine.files.read(file)).split(/\r?\n/);
+    const lines = (await userFiles.read(file)).split('\n');
     for (const line of lines.map((text) => text.trimStart())) {
       if (line === '' || line.startsWith('#')) continue;
       const [name] = splitPair(line);
-      if (/\s/.test(name)) throw new Error(`invalid env file (${file}): variable '${name}' contains whitespaces`);
+      if (/[ \t]/.test(name)) throw new Error(`invalid env file (${file}): variable '${name}' contains whitespaces`);
+      // Docker accepts such a name, and the program then misses its variable.
+      if (showInvisible(name) !== name)
+        await warn(`WARNING: in ${file}, the name '${showInvisible(name)}' has an invisible character. Delete it.`);
       ofFiles.push(withValue(line));
     }
   }

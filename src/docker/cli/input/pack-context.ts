@@ -1,6 +1,8 @@
 import { decodeText, encodeText, messageOf } from '../../../base/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
 import type { Machine, TarEntry } from '../../../kubectl/index.ts';
 import { readDockerignore } from '../../dockerignore.ts';
+import type { Docker } from '../docker-command.ts';
 import { packEntries, readTree } from './pack-files.ts';
 
 /** What a build sends: a tar archive, and the path of the Dockerfile in it. */
@@ -13,13 +15,17 @@ export interface PackedContext {
 const addedName = '.dockerfile.added';
 
 /** Packs a folder for a build. `-` as folder or as file is the standard input; an empty file is the usual one. */
-export async function packContext(machine: Machine, folder: string, file: string): Promise<PackedContext> {
+export async function packContext(
+  { machine, userFiles }: Docker,
+  folder: string,
+  file: string,
+): Promise<PackedContext> {
   const { files, input } = machine;
   if (folder === '-') {
     const data = await input.readAll();
     const isArchive = data[0] === 0x1f || decodeText(data.subarray(257, 262)) === 'ustar';
     return {
-      archive: isArchive ? data : packEntries([fileEntry('Dockerfile', data)]),
+      archive: isArchive ? data : packEntries([fileEntry('Dockerfile', userFiles.remember(data, 'the Dockerfile'))]),
       dockerfile: file || 'Dockerfile',
     };
   }
@@ -28,7 +34,10 @@ export async function packContext(machine: Machine, folder: string, file: string
   if ((await files.stat(folder))?.isFolder !== true) throw unprepared(`path "${folder}" not found`);
   const root = await files.realPath(folder);
   const path = file === '-' ? file : await findDockerfile(machine, root, file);
-  const ignored = await files.read(files.join(root, '.dockerignore')).then(decodeText, () => undefined);
+  const content = path === '-' ? await input.readAll() : await files.read(path);
+  userFiles.remember(content, path === '-' ? 'the Dockerfile' : path);
+  const rules = await files.read(files.join(root, '.dockerignore')).catch(() => undefined);
+  const ignored = rules && decodeTextFile(rules, '.dockerignore');
   const inside = files.join(root, '/');
   if (path.startsWith(inside)) {
     const dockerfile = path.slice(inside.length).replaceAll('\\', '/');
@@ -38,7 +47,7 @@ export async function packContext(machine: Machine, folder: string, file: string
   }
   const entries = [
     ...(await readTree(machine, root, '', readDockerignore(`${ignored ?? ''}\n.dockerignore`))),
-    fileEntry(addedName, path === '-' ? await input.readAll() : await files.read(path)),
+    fileEntry(addedName, content),
     fileEntry('.dockerignore', encodeText(`${ignored ?? '.dockerignore'}\n${addedName}\n`)),
   ];
   return { archive: packEntries(entries), dockerfile: addedName };

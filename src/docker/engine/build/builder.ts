@@ -1,4 +1,4 @@
-import { compileRegex, decodeText } from '../../../base/index.ts';
+import { compileRegex, messageOf } from '../../../base/index.ts';
 import {
   containerUser,
   familiarName,
@@ -7,6 +7,7 @@ import {
   parseImageReference,
   resolvePath,
 } from '../../../containers/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
 import { shortId } from '../../api-values.ts';
 import { readDockerignore } from '../../dockerignore.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
@@ -21,12 +22,13 @@ import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '..
 import { allFolders } from '../engine-options.ts';
 import { commandOfRun, configure } from './config-instructions.ts';
 import { planCopy } from './copy-instruction.ts';
-import { dockerfileBytesMax, type Instruction, parseDockerfile, wordsOf } from './parse-dockerfile.ts';
+import { dockerfileBytesMax, type Instruction, pairWordsOf, parseDockerfile, wordsOf } from './parse-dockerfile.ts';
 import { neededFor } from './needed-stages.ts';
 import { mountOptionsOf, planMount } from './run-mounts.ts';
 
 /** So much of a .dockerignore is searched for the Dockerfile's name. */
 const ignoreBytesMax = 4096;
+const userFileBytesMax = 1024 * 1024;
 
 /** The ARGs that BuildKit declares by itself. */
 const platformArgs = ['BUILD', 'TARGET'].flatMap((side) =>
@@ -90,7 +92,7 @@ export class Builder {
       const stage = this.stages.at(-1);
       if (instruction.name === 'FROM') await this.beginStage(instruction);
       else if (stage !== undefined) await this.step(stage, instruction);
-      else if (instruction.name === 'ARG') this.declare(wordsOf(instruction.rest, this.firstArgs), this.firstArgs);
+      else if (instruction.name === 'ARG') this.declare(pairWordsOf(instruction.rest, this.firstArgs), this.firstArgs);
       else refuse(400, 'no build stage in current context');
       if (this.stages.length > 0) await this.say(` ---> ${shortId(this.stages.at(-1)?.image?.id ?? '')}`);
     }
@@ -138,7 +140,7 @@ export class Builder {
     const base = stage.image;
     const before = base?.config ?? runConfig(null, '');
     const variables = new Map([...stage.args, ...variablesOf(before.Env)]);
-    if (name === 'ARG') this.declare(wordsOf(rest, variables), stage.args);
+    if (name === 'ARG') this.declare(pairWordsOf(rest, variables), stage.args);
     const config = { ...before, ...configure(instruction, before, variables, stage.hasCmd) };
     stage.hasCmd ||= name === 'CMD';
     const treeOf = (image: LocalImage | undefined) => format.treeOf(image ?? { layers: [] });
@@ -220,10 +222,19 @@ export class Builder {
 function removeIgnored({ context, dockerfile }: BuildRequest): void {
   const isFile = (name: string) => context.find(resolvePath('/', name))?.node.kind === 'file';
   if (!isFile('.dockerignore')) return;
-  const text = decodeText(context.readFile('/.dockerignore').subarray(-ignoreBytesMax));
+  const text = decodeUserFile(context.readFile('/.dockerignore'), '.dockerignore').slice(-ignoreBytesMax);
   const { isIgnored } = readDockerignore(text, compileRegex);
   for (const name of ['.dockerignore', dockerfile])
     if (isFile(name) && isIgnored(name)) context.remove(resolvePath('/', name));
+}
+
+function decodeUserFile(bytes: Uint8Array, name: string): string {
+  if (bytes.length > userFileBytesMax) refuse(413, `${name} is larger than ${userFileBytesMax / 1024} KiB`);
+  try {
+    return decodeTextFile(bytes, name);
+  } catch (error) {
+    return refuse(400, messageOf(error));
+  }
 }
 
 /** The instructions that the target needs, and one for each label of the request. */
@@ -233,7 +244,7 @@ function instructionsOf({ context, dockerfile, target, labels }: BuildRequest): 
   const path = [dockerfile, ...similar].map((name) => resolvePath('/', name)).find((one) => context.find(one));
   const bytes = context.readFile(path ?? refuse(400, `Cannot locate specified Dockerfile: ${dockerfile}`));
   if (bytes.length > dockerfileBytesMax) refuse(413, `the Dockerfile is larger than ${dockerfileBytesMax / 1024} KiB`);
-  const all = parseDockerfile(decodeText(bytes));
+  const all = parseDockerfile(decodeUserFile(bytes, 'the Dockerfile'));
   if (all.length === 0) refuse(400, `the Dockerfile (${dockerfile}) cannot be empty`);
   const { instructions, skipped } = neededFor(all, target);
   const escaped = (pair: string) =>

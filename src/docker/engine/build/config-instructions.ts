@@ -3,7 +3,7 @@ import { resolvePath } from '../../../containers/index.ts';
 import { keySet } from '../../api-values.ts';
 import { refuse } from '../docker-error.ts';
 import { type RunConfig, toEnv, variablesOf } from '../run-config.ts';
-import { firstWord, type Instruction, jsonForm, wordsOf } from './parse-dockerfile.ts';
+import { firstWord, type Instruction, jsonForm, pairWordsOf, wordsOf } from './parse-dockerfile.ts';
 
 /** The command of CMD or ENTRYPOINT. */
 const commandIn = (rest: string, { Shell }: RunConfig): readonly string[] =>
@@ -28,11 +28,12 @@ export function configure(
 ): Partial<RunConfig> {
   const { name, rest } = instruction;
   const words = () => wordsOf(rest, variables);
+  const pairs = () => pairsOf(name, pairWordsOf(rest, variables));
   switch (name) {
     case 'ENV':
-      return { Env: toEnv(variablesOf([...config.Env, ...pairsOf(name, words())])) };
+      return { Env: toEnv(variablesOf([...config.Env, ...pairs()])) };
     case 'LABEL':
-      return { Labels: { ...config.Labels, ...Object.fromEntries(variablesOf(pairsOf(name, words()))) } };
+      return { Labels: { ...config.Labels, ...Object.fromEntries(variablesOf(pairs())) } };
     case 'WORKDIR':
       return { WorkingDir: resolvePath(config.WorkingDir || '/', words().join(' ')) };
     case 'USER':

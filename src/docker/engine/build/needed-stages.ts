@@ -11,7 +11,7 @@ export function neededFor(
 ): { readonly instructions: readonly Instruction[]; readonly skipped: ReadonlySet<Instruction> } {
   const starts = all.flatMap(({ name }, index) => (name === 'FROM' ? index : []));
   const stages = starts.map((start, index) => all.slice(start, starts[index + 1]));
-  const names = stages.map(([from]) => from?.rest.toLowerCase().split(/\s+/)[2]);
+  const names = stages.map(([from]) => from?.rest.toLowerCase().split(/[ \t]+/)[2]);
   const last = target === '' ? stages.length - 1 : names.indexOf(target.toLowerCase());
   if (target !== '' && last < 0) refuse(400, `target stage "${target}" could not be found`);
   const needed = new Set([last]);
@@ -30,6 +30,6 @@ export function neededFor(
 /** The stages or images that an instruction reads. */
 function sourcesOf({ name, rest, flags, mounts }: Instruction): readonly string[] {
   const ofMounts = mounts.map((text) => /(?:^|,)from=([^,]*)/.exec(text)?.[1]);
-  const sources = name === 'FROM' ? rest.split(/\s/, 1) : [flags.get('from'), ...ofMounts];
+  const sources = name === 'FROM' ? rest.split(/[ \t]/, 1) : [flags.get('from'), ...ofMounts];
   return sources.flatMap((source) => source?.toLowerCase().replace(/["']/g, '') ?? []);
 }

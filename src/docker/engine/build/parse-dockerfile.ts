@@ -41,18 +41,20 @@ export interface Instruction {
   readonly text: string;
 }
 
-/** Reads a Dockerfile. Throws DockerError with the number of the line. */
+/** Reads a Dockerfile whose lines end with \n. Throws DockerError with the number of the line. */
 export function parseDockerfile(source: string): readonly Instruction[] {
   if (source.includes('\0')) refuse(400, 'the Dockerfile is not plain text. Save it with the encoding UTF-8');
   const instructions: Instruction[] = [];
   let [text, firstLine] = ['', 0];
-  const lines = source.split(/\r?\n/).entries();
+  const lines = source.split('\n').entries();
   for (const [index, whole] of lines) {
     const line = whole.trimEnd();
     if (line === '' || line.trimStart().startsWith('#')) continue;
     if (text === '') firstLine = index + 1;
-    text += line.endsWith('\\') ? line.slice(0, -1) : line;
-    if (line.endsWith('\\')) continue;
+    // A no-break space after the backslash ends the instruction.
+    const goesOn = line.endsWith('\\') && !/[^ \t]/.test(whole.slice(line.length));
+    text += goesOn ? line.slice(0, -1) : line;
+    if (goesOn) continue;
     if (instructions.push(parseInstruction(text.trim(), firstLine, lines)) > instructionsMax)
       refuse(400, `a Dockerfile may have at most ${instructionsMax} instructions in the lab`);
     text = '';
@@ -102,7 +104,7 @@ function parseInstruction(text: string, line: number, following: Lines): Instruc
 
 /** Splits a text after its first word. */
 export function firstWord(text: string): [string, string] {
-  const end = text.search(/\s|$/);
+  const end = text.search(/[ \t\v\f]|$/);
   return [text.slice(0, end), text.slice(end).trimStart()];
 }
 
@@ -124,8 +126,17 @@ export function withVariables(text: string, variables: ReadonlyMap<string, strin
   ).join('');
 }
 
+/** The words of ENV, LABEL or ARG. Only between `name=value` pairs does Docker take a no-break space as a blank. */
+export function pairWordsOf(text: string, variables: ReadonlyMap<string, string>): readonly string[] {
+  return wordsOf(text, variables, firstWord(text)[0].includes('=') ? /^\p{White_Space}$/u : undefined);
+}
+
 /** Splits a text into words, removes quotes, and replaces $NAME, ${NAME}, ${NAME:-default} and ${NAME:+other}. */
-export function wordsOf(text: string, variables: ReadonlyMap<string, string>): readonly string[] {
+export function wordsOf(
+  text: string,
+  variables: ReadonlyMap<string, string>,
+  blank = /^[ \t\v\f]$/,
+): readonly string[] {
   const words: string[] = [];
   let word: string | undefined;
   let [quote, length] = ['', 0];
@@ -133,7 +144,7 @@ export function wordsOf(text: string, variables: ReadonlyMap<string, string>): r
   for (const [piece, plain, braced, operator = '', other = ''] of text.matchAll(pieces)) {
     const name = plain ?? braced;
     let value = piece;
-    if (quote === '' && piece.trim() === '') {
+    if (quote === '' && blank.test(piece)) {
       if (word !== undefined) words.push(word);
       word = undefined;
       continue;
