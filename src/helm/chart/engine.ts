@@ -1,4 +1,4 @@
-import { baseName, compareText, decodeText, messageOf } from '../../base/index.ts';
+import { baseName, compareText, messageOf } from '../../base/index.ts';
 import { type GoValue, type Piece, TemplateError, Templates } from '../../template/index.ts';
 import { type ChartFunctionOptions, chartFunctions } from '../functions/chart-functions.ts';
 import { createMeter, type Spend } from './work-limit.ts';
@@ -9,6 +9,7 @@ import { ChartError, type Place } from './chart-error.ts';
 import { chartObject, filesObject, type ReleaseInfo, releaseObject } from './built-in-objects.ts';
 import { isTable } from './tables.ts';
 import { executionError, type FileOf, parseError } from './template-error.ts';
+import { decodeTemplate } from './decode-file.ts';
 
 /** The output of one template. */
 export interface RenderedFile {
@@ -94,7 +95,8 @@ function sourcesOf(chart: Chart, values: Values, options: EngineOptions, spend: 
       if (part.metadata.type === 'library' && !isPartial(file)) continue;
       const name = `${path}/${file}`;
       spend(data.length);
-      sources.set(name, { name, file: part.folder + file, text: decodeText(data), basePath: `${path}/templates`, top });
+      const text = decodeTemplate(data, part.folder + file);
+      sources.set(name, { name, file: part.folder + file, text, basePath: `${path}/templates`, top });
     }
     return top;
   };

@@ -1,4 +1,4 @@
-import { baseName, compareText, decodeText } from '../../base/index.ts';
+import { baseName, compareText } from '../../base/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import { chartLimits, readArchive } from './archive.ts';
 import type { Chart, ChartFile, ChartFiles, Metadata, Values } from './chart.ts';
@@ -9,6 +9,7 @@ import { parseIgnore } from './ignore.ts';
 import { metadataProblem, readMetadata } from './metadata.ts';
 import { readChartYaml } from './read-chart-yaml.ts';
 import { parseValues } from './user-values.ts';
+import { decodeChartFile } from './decode-file.ts';
 
 const subchartsMax = 500;
 
@@ -41,7 +42,7 @@ function toFile([name, data]: readonly [string, Uint8Array]): ChartFile {
 
 /** The files that .helmignore leaves, in the order of a walk through the folder. */
 function keptFiles(all: ChartFiles): ChartFile[] {
-  const ignore = parseIgnore(decodeText(all.get('.helmignore') ?? new Uint8Array()));
+  const ignore = parseIgnore(decodeChartFile(all.get('.helmignore'), '.helmignore'));
   const folders = new Map<string, boolean>();
   const isInIgnored = (path: string): boolean => {
     const folder = path.slice(0, Math.max(0, path.lastIndexOf('/')));
@@ -62,7 +63,7 @@ function loadFiles(raw: readonly ChartFile[], folder: string, loading: Loading):
   const find = (name: string) => raw.find((file) => file.name === name)?.data;
   const read = <T>(name: string, parse: (text: string) => T): T | undefined => {
     const data = find(name);
-    return data && explained(`cannot load ${name}: `, () => parse(decodeText(data)), folder + name);
+    return data && explained(`cannot load ${name}: `, () => parse(decodeChartFile(data, folder + name)), folder + name);
   };
   const readLock = (text: string) =>
     (decode(readChartYaml(text, loading.spend), shapes.table) ?? undefined) as Values | undefined;

@@ -1,4 +1,3 @@
-import { decodeText } from '../../base/index.ts';
 import { createMeter } from './work-limit.ts';
 import { type Capabilities, defaultCapabilities, plainKubeVersion } from './capabilities.ts';
 import type { Chart, Values } from './chart.ts';
@@ -10,6 +9,7 @@ import { type Hook, type Manifest, sortManifests } from './manifests.ts';
 import { checkValues } from './values-schema.ts';
 import { isInRange } from './semver.ts';
 import { copyValues } from './tables.ts';
+import { decodeChartFile } from './decode-file.ts';
 
 export interface RenderOptions extends Omit<EngineOptions, 'capabilities'> {
   /** What the user gave: see `userValues`. */
@@ -77,11 +77,15 @@ export function renderFiles(loaded: Chart, options: RenderOptions): RenderedFile
 }
 
 /** The files in `crds/` of a chart and its subcharts. Their sources begin with the path. */
-export function crdsOf({ files, subcharts }: Chart, path: string, spend = createMeter()): RenderedFiles['crds'] {
+export function crdsOf(
+  { files, subcharts, folder }: Chart,
+  path: string,
+  spend = createMeter(),
+): RenderedFiles['crds'] {
   const own = files.filter(({ name }) => name.startsWith('crds/') && /\.(ya?ml|json)$/i.test(name));
   for (const { data } of own) spend(data.length / 2);
   return [
-    ...own.map(({ name, data }) => ({ source: `${path}/${name}`, text: decodeText(data) })),
+    ...own.map(({ name, data }) => ({ source: `${path}/${name}`, text: decodeChartFile(data, folder + name) })),
     ...subcharts.flatMap((subchart) => crdsOf(subchart, `${path}/charts/${subchart.metadata.name}`, spend)),
   ];
 }

@@ -1,4 +1,4 @@
-import { decodeText, describeJsonError, messageOf, ownValue } from '../../base/index.ts';
+import { describeJsonError, messageOf, ownValue } from '../../base/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import type { Chart, Values } from './chart.ts';
 import { ChartError, type Place } from './chart-error.ts';
@@ -12,13 +12,15 @@ import {
   type Schema,
 } from './schema-keywords.ts';
 import { isTable, toPlain } from './tables.ts';
+import { decodeChartFile } from './decode-file.ts';
 
 /** Checks the final values against the values.schema.json of a chart and its subcharts. Throws a ChartError. */
 export function checkValues(top: Chart, all: Values): void {
   const spend = createMeter();
   const places: Place[] = [];
   const reportOf = (chart: Chart, values: Values): string => {
-    const own = chart.schema === undefined ? '' : report(decodeText(chart.schema), toPlain(values), spend);
+    const source = decodeChartFile(chart.schema, `${chart.folder}values.schema.json`);
+    const own = chart.schema === undefined ? '' : report(source, toPlain(values), spend);
     if (own !== '') places.push({ file: `${chart.folder}values.yaml` });
     const below = chart.subcharts.map((subchart) => {
       const inner = ownValue(values, subchart.metadata.name);

@@ -1,5 +1,5 @@
 /** Charts on the disk: as folders, and as archives. */
-import { concatBytes, decodeText, encodeText } from '../../base/index.ts';
+import { concatBytes, encodeText } from '../../base/index.ts';
 import { toYaml } from '../../formats/index.ts';
 import { type Files, tarEnd, writeEntry } from '../../kubectl/index.ts';
 import { chartLimits } from '../chart/archive.ts';
@@ -10,6 +10,7 @@ import { fail } from '../errors.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
 import { gzip } from '../node/gzip.ts';
 import { storedChart } from '../release/content.ts';
+import { decodeChartFile } from '../chart/decode-file.ts';
 
 const entriesMax = 20_000;
 
@@ -36,7 +37,9 @@ export async function readFolder(files: Files, folder: string): Promise<ChartFil
     );
   };
   const hasRules = (await files.stat(files.join(root, '.helmignore'))) !== undefined;
-  const ignore = parseIgnore(hasRules ? decodeText(await files.read(await inside('.helmignore'))) : '');
+  const ignore = parseIgnore(
+    hasRules ? decodeChartFile(await files.read(await inside('.helmignore')), '.helmignore') : '',
+  );
   const found = new Map<string, Uint8Array>();
   const left = { entries: entriesMax, bytes: chartLimits.chartBytes as number };
   const walk = async (above: string): Promise<void> => {

@@ -1,5 +1,5 @@
 /** Commands that pack charts and move them to and from the lab's registry. */
-import { decodeText, encodeBase64, encodeText } from '../../base/index.ts';
+import { encodeBase64, encodeText } from '../../base/index.ts';
 import { changeClientSettings, loginKey } from '../../docker/cli/index.ts';
 import { flag } from '../../kubectl/index.ts';
 import { readArchive } from '../chart/archive.ts';
@@ -12,6 +12,7 @@ import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts
 import { command } from './command.ts';
 import { updateDependencies } from './dependency.ts';
 import { checkDependencies, download, registryFlags, sourceFlags } from './find-chart.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 
 const destinationFlag = { destination: flag.text('the folder to write to', { short: 'd', default: '.' }) };
 
@@ -101,7 +102,9 @@ export const registryLogin = command({
     username: flag.text('any name', { short: 'u' }),
   },
   async run({ args: [host], flags, machine, tell }) {
-    const password = flags['password-stdin'] ? decodeText(await machine.input.readAll()).trim() : flags.password;
+    const password = flags['password-stdin']
+      ? decodeTextFile(await machine.input.readAll(), 'the password').trim()
+      : flags.password;
     if (flags.username === '' || password === '')
       fail('a name and a password are needed', `The lab takes any: helm registry login ${host} -u me -p secret`);
     // The lab's docker uses the same file.

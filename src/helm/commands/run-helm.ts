@@ -1,4 +1,6 @@
 import { closest, ownValue } from '../../base/index.ts';
+import { UserFiles } from '../../docker/cli/index.ts';
+import { showInvisible } from '../../formats/index.ts';
 import { FlagError, type Flags, type Machine, parseFlags, textInside } from '../../kubectl/index.ts';
 import { fail, hintOf, lacking } from '../errors.ts';
 import { type Call, type Command, globalFlags } from './command.ts';
@@ -10,16 +12,29 @@ import { needsOurs, runInstalledHelm } from './installed-helm.ts';
 
 /** Runs one command line. Never rejects; returns the exit code. */
 export async function runHelm(machine: Machine, args: readonly string[]): Promise<number> {
+  const userFiles = new UserFiles(machine.files);
   try {
     const installed = machine.environment['DRYDOCK_HELM'];
     if (installed && !(await needsOurs(machine, args))) return await runInstalledHelm(machine, installed, args);
-    await dispatch(machine, args[0] === 'help' ? [...args.slice(1), '--help'] : args);
+    await dispatch(rememberingReads(machine, userFiles), args[0] === 'help' ? [...args.slice(1), '--help'] : args);
     return 0;
   } catch (error) {
-    const hint = hintOf(error);
-    await machine.errors.write(`Error: ${textInside(error)}\n${hint && `Hint: ${hint}\n`}`);
+    const message = textInside(error);
+    const hint = await userFiles.hintLine({ args, message, hint: hintOf(error) });
+    await machine.errors.write(showInvisible(`Error: ${message}\n${hint ? `${hint.replace(/^h/, 'H')}\n` : ''}`));
     return 1;
   }
+}
+
+/** The same machine, which remembers the values and templates that it reads. Other files of a chart may be prose. */
+function rememberingReads(machine: Machine, userFiles: UserFiles): Machine {
+  const { files, input } = machine;
+  const read = async (path: string) => {
+    const bytes = await files.read(path);
+    return /\.(ya?ml|tpl|json|helmignore)$/i.test(path) ? userFiles.remember(bytes, path) : bytes;
+  };
+  const readAll = async () => userFiles.remember(await input.readAll(), 'stdin');
+  return { ...machine, files: { ...files, read }, input: Object.assign(Object.create(input), { readAll }) };
 }
 
 async function dispatch(machine: Machine, args: readonly string[]): Promise<void> {

@@ -1,9 +1,9 @@
-import { decodeText } from '../../base/index.ts';
 import type { Chart } from '../chart/chart.ts';
 import { crdsOf } from '../chart/render.ts';
 import { metadataText } from './chart-files.ts';
 import { command } from './command.ts';
 import { findChart, sourceFlags } from './find-chart.ts';
+import { decodeChartFile } from '../chart/decode-file.ts';
 
 /** A command that prints parts of a chart, with `---` between those that it has. */
 const shower = (summary: string, ...parts: readonly ((chart: Chart) => string)[]) =>
@@ -19,13 +19,15 @@ const shower = (summary: string, ...parts: readonly ((chart: Chart) => string)[]
     },
   });
 
-const fileText = (pattern: RegExp) => (chart: Chart) =>
-  decodeText(chart.raw.find(({ name }) => pattern.test(name))?.data ?? new Uint8Array());
+const fileText = (pattern: RegExp) => (chart: Chart) => {
+  const file = chart.raw.find(({ name }) => pattern.test(name));
+  return file === undefined ? '' : decodeChartFile(file.data, file.name);
+};
 const values = fileText(/^values\.yaml$/);
 const readme = fileText(/^readme(\.md|\.txt)?$/i);
 const crds = (chart: Chart) =>
   crdsOf(chart, '')
-    .map(({ text }) => text.replace(/^---\r?\n/, ''))
+    .map(({ text }) => text.replace(/^---\n/, ''))
     .join('\n---\n');
 
 export const showAll = shower(

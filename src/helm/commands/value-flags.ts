@@ -1,5 +1,6 @@
-import { decodeText } from '../../base/index.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 import { flag } from '../../kubectl/index.ts';
+import { textOf } from '../../template/index.ts';
 import type { Values } from '../chart/chart.ts';
 import { userValues } from '../chart/user-values.ts';
 import type { Call } from './command.ts';
@@ -16,15 +17,15 @@ export const valueFlags = {
 
 /** The values of -f and of all the --set flags. */
 export async function givenValues({ machine, flags }: Call<typeof valueFlags>): Promise<Values> {
-  const read = async (name: string) =>
-    textOf(await (name === '-' ? machine.input.readAll() : machine.files.read(name)));
+  const read = (name: string) => (name === '-' ? machine.input.readAll() : machine.files.read(name));
   const files = [];
-  for (const name of flags.values) files.push({ name, text: await read(name) });
+  for (const name of flags.values)
+    files.push({ name, text: decodeTextFile(await read(name), name === '-' ? 'stdin' : name) });
   // Reading values can't wait for a file. So a first round only finds the paths that --set-file names.
   const paths: string[] = [];
   userValues({ setFile: flags['set-file'], readFile: (path) => String(paths.push(path)) });
   const texts = new Map<string, string>();
-  for (const path of paths) texts.set(path, await read(path));
+  for (const path of paths) texts.set(path, textOf(await read(path))); // data keeps its bytes
   return userValues({
     files,
     set: flags.set,
@@ -35,7 +36,3 @@ export async function givenValues({ machine, flags }: Call<typeof valueFlags>): 
     readFile: (path) => texts.get(path) ?? '',
   });
 }
-
-/** Windows PowerShell writes UTF-16 for `helm show values > mine.yaml`. */
-const textOf = (bytes: Uint8Array) =>
-  bytes[0] === 0xff && bytes[1] === 0xfe ? new TextDecoder('utf-16le').decode(bytes) : decodeText(bytes);

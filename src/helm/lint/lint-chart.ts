@@ -1,6 +1,6 @@
 /** The rules of `helm lint`. Pure. Helm: pkg/chart/v2/lint/rules. */
 import { dns1035LabelErrors, dns1123SubdomainErrors } from '../../api/index.ts';
-import { decodeText, messageOf } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import type { Chart, ChartFiles, Metadata, Values } from '../chart/chart.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import type { RenderedFile } from '../chart/engine.ts';
@@ -10,6 +10,7 @@ import { metadataShape, readMetadata } from '../chart/metadata.ts';
 import { readChartYaml } from '../chart/read-chart-yaml.ts';
 import { type RenderOptions, renderFiles } from '../chart/render.ts';
 import { isInRange } from '../chart/semver.ts';
+import { decodeChartFile } from '../chart/decode-file.ts';
 
 export interface Finding {
   readonly severity: 'INFO' | 'WARNING' | 'ERROR';
@@ -22,12 +23,15 @@ type Rule = readonly [Finding['severity'], string | false | undefined];
 
 /** Checks the files of a chart. `folder` names it in findings about the whole. */
 export function lintChart(files: ChartFiles, folder: string, options: RenderOptions): readonly Finding[] {
-  const textOf = (name: string) => decodeText(files.get(name) ?? new Uint8Array());
+  const textOf = (name: string) => decodeChartFile(files.get(name), name);
   const chart = attempt(() => loadChart(files, options.host));
   const valuesProblem = attempt(() => void readChartYaml(textOf('values.yaml')));
   const hasTemplates = [...files.keys()].some((name) => name.startsWith('templates/'));
   return [
-    ...found('Chart.yaml', metadataRules(textOf('Chart.yaml'))),
+    ...found(
+      'Chart.yaml',
+      metadataRules(() => textOf('Chart.yaml')),
+    ),
     ...found('values.yaml', [
       ['INFO', !files.has('values.yaml') && 'file does not exist'],
       ['ERROR', valuesProblem && `unable to parse YAML: ${valuesProblem}`],
@@ -54,11 +58,11 @@ function attempt<T extends object | undefined>(step: () => T): T | string {
   }
 }
 
-function metadataRules(text: string): readonly Rule[] {
-  const metadata = attempt<Partial<Metadata>>(() => readMetadata(text));
+function metadataRules(readText: () => string): readonly Rule[] {
+  const metadata = attempt<Partial<Metadata>>(() => readMetadata(readText()));
   if (typeof metadata === 'string') return [['ERROR', `unable to parse YAML\n\t${metadata}`]];
   const { name = '', apiVersion, version = '', maintainers = [], icon, type, dependencies } = metadata;
-  const written = (readChartYaml(text) ?? {}) as Values;
+  const written = (readChartYaml(readText()) ?? {}) as Values;
   const unknown = Object.keys(written).find((key) => !Object.hasOwn(metadataShape.fields, key));
   const asText = (key: string) =>
     ['number', 'bigint'].includes(typeof written[key]) && `${key} should be of type string but it's of type float64`;

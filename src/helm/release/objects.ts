@@ -1,7 +1,8 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
 import { isJsonObject, type KubernetesObject } from '../../api/index.ts';
 import { aggregateText, builtInAddOnOf, messageOf } from '../../base/index.ts';
-import { CommandError, type Place, placePath, readDocuments } from '../../kubectl/index.ts';
+import { readManifestDocuments } from '../../formats/index.ts';
+import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
 import { fail, failWith } from '../errors.ts';
 import { unlessGone } from '../../client/index.ts';
 import type { Cluster, Release } from './release.ts';
@@ -14,10 +15,10 @@ export interface Item extends Place {
 /** Reads a manifest. Rejects if the server does not know one of its kinds. */
 export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly Item[]> {
   const items: Item[] = [];
-  for await (const document of readDocuments(manifest)) {
+  for (const document of readManifestDocuments(manifest)) {
     if (!isJsonObject(document)) continue;
     const isList = String(document['kind']).endsWith('List') && Array.isArray(document['items']);
-    for (const object of (isList ? document['items'] : [document]) as readonly KubernetesObject[])
+    for (const object of (isList ? document['items'] : [document]) as unknown as readonly KubernetesObject[])
       items.push(await itemOf(cluster, object));
   }
   return items;
