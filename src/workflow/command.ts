@@ -1,5 +1,6 @@
-import { decodeText, messageOf } from '../base/index.ts';
-import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../docker/cli/index.ts';
+import { messageOf } from '../base/index.ts';
+import { type DockerMachine, EngineClient, findEngine, findLabAccess, UserFiles } from '../docker/cli/index.ts';
+import { showInvisible } from '../formats/index.ts';
 import { type Files, flag, type FlagValues, parseFlags } from '../kubectl/index.ts';
 import { eventText, type WorkflowResult } from '../protocol/index.ts';
 import { checkTrust } from './check-trust.ts';
@@ -32,28 +33,38 @@ ${Object.entries(flags)
 
 /** `drydock workflow …`. Never rejects. Returns the exit code: 1 if the workflow fails, 2 if the command line is wrong. */
 export async function runWorkflowCommand(machine: DockerMachine, args: readonly string[]): Promise<number> {
+  const userFiles = new UserFiles(machine.files);
+  let [exitCode, message] = [2, ''];
   try {
-    const { values, positional } = parseFlags(flags, args);
-    const options = values as FlagValues<typeof flags>;
-    const [verb, name, ...more] = positional;
-    if (options.help) return await machine.output.write(usage).then(() => 0);
-    if (verb !== 'run' || more.length > 0) return await machine.errors.write(usage).then(() => 2);
-    const result = await runFile(machine, await findFile(machine.files, name), options);
-    return result === 'success' ? 0 : result === 'cancelled' ? 130 : 1;
+    exitCode = await dispatch(machine, args, userFiles);
   } catch (error) {
-    await machine.errors.write(`${messageOf(error)}\n`);
-    return 2;
+    message = messageOf(error);
+    await machine.errors.write(`${showInvisible(message)}\n`);
   }
+  const hint = exitCode === 1 || exitCode === 2 ? await userFiles.hintLine({ args, message }) : undefined;
+  if (hint !== undefined) await machine.errors.write(`${hint}\n`);
+  return exitCode;
+}
+
+async function dispatch(machine: DockerMachine, args: readonly string[], userFiles: UserFiles): Promise<number> {
+  const { values, positional } = parseFlags(flags, args);
+  const options = values as FlagValues<typeof flags>;
+  const [verb, name, ...more] = positional;
+  if (options.help) return await machine.output.write(usage).then(() => 0);
+  if (verb !== 'run' || more.length > 0) return await machine.errors.write(usage).then(() => 2);
+  const path = await findFile(machine.files, name);
+  const result = await runFile(machine, path, await userFiles.read(path), options);
+  return result === 'success' ? 0 : result === 'cancelled' ? 130 : 1;
 }
 
 async function runFile(
   machine: DockerMachine,
   path: string,
+  text: string,
   options: FlagValues<typeof flags>,
 ): Promise<WorkflowResult> {
   const { files, clock, output } = machine;
   const given = { secrets: pairsOf(options.secret), vars: pairsOf(options.var), inputs: pairsOf(options.input) };
-  const text = decodeText(await files.read(path));
   const file = /\.github[\\/]workflows[\\/][^\\/]+$/.exec(path)?.[0].replaceAll('\\', '/');
   const folder = file === undefined ? machine.workingFolder : files.resolve(path, '../../..');
   const look = { file: file ?? path, hasColors: output.isTerminal && !machine.environment['NO_COLOR'] };
@@ -72,7 +83,8 @@ async function runFile(
   let result: WorkflowResult = 'failure';
   log.tell({ type: 'start', name });
   try {
-    if ('problems' in read) for (const { line, message } of read.problems) log.of({}, line).annotate('error', message);
+    if ('problems' in read)
+      for (const { line, message } of read.problems) log.of({}, line).annotate('error', showInvisible(message));
     else {
       const request = { ...given, text, file: look.file, folder, event: options.event };
       result = await runWorkflow(await prepareRun(machine, read.workflow, request, log, cancel.signal));
@@ -116,9 +128,11 @@ async function findFile(files: Files, name: string | undefined): Promise<string>
   const all = children.filter((child) => /\.ya?ml$/.test(child));
   const found = all.filter((child) => name === undefined || [child, child.replace(/\.ya?ml$/, '')].includes(name));
   if (found.length === 1) return files.join(folder, found[0] as string);
+  const misnamed = children.find((child) => /\.ya?ml\.txt$/i.test(child));
+  const advice = misnamed === undefined ? '' : ` Remove ".txt" from the name of ${misnamed}.`;
   if (all.length === 0)
     throw new Error(
-      `${name === undefined ? 'There is no workflow' : `There is no file ${name}`}. Workflows are files such as .github/workflows/ci.yml.`,
+      `${name === undefined ? 'There is no workflow' : `There is no file ${name}`}. Workflows are files such as .github/workflows/ci.yml.${advice}`,
     );
   throw new Error(`Name one of these workflows:\n${all.map((child) => `  drydock workflow run ${child}`).join('\n')}`);
 }

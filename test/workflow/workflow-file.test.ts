@@ -43,7 +43,7 @@ describe('a workflow file', () => {
         "8: A step needs either 'run' or 'uses'",
         "9: The expression is not closed. An unescaped \${{ sequence was found, but the closing }} sequence was not found.",
         "10: Unexpected end of expression: '=='. Located within expression: 1 ==",
-        "11: A mapping was expected",
+        "11: A sequence was not expected",
       ]
     `);
   });

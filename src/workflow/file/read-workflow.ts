@@ -1,5 +1,7 @@
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
-import { closest, messageOf } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
+import { isYamlMap } from '../../formats/index.ts';
+import { checkForms } from './check-forms.ts';
 import { expressionProblem } from './expressions.ts';
 import type { Job, Step, Workflow } from './workflow.ts';
 
@@ -17,14 +19,6 @@ interface Reader {
   lineOf(path: Path): number;
   complain(path: Path, message: string): void;
 }
-
-const shared = 'name if env continue-on-error timeout-minutes';
-const keysOf = {
-  workflow: 'name run-name on permissions env defaults concurrency jobs',
-  job: `${shared} needs runs-on container services environment permissions concurrency strategy outputs defaults steps uses with secrets`,
-  step: `${shared} id uses with run shell working-directory`,
-  strategy: 'matrix fail-fast max-parallel',
-};
 
 /** Reads and checks a workflow file. The messages are GitHub's where it has one. Never throws. */
 export function readWorkflow(
@@ -53,9 +47,19 @@ export function readWorkflow(
     const node = isSeq(parent) ? parent.items[Number(last)] : key;
     return node ? lineAt(node) : lineOf(path.slice(0, -1));
   };
-  const complain = (path: Path, message: string) => void problems.push({ line: lineOf(path), message });
+  const refused = new Set<string>();
+  // One problem for each value is enough.
+  const complain = (path: Path, message: string): void => {
+    if (!refused.has(path.join('\n'))) problems.push({ line: lineOf(path), message });
+  };
+  const refuse = (path: Path, message: string): void => {
+    complain(path, message);
+    refused.add(path.join('\n'));
+  };
   try {
-    const workflow = readTop(document.toJS(), { lineOf, complain });
+    const content: unknown = document.toJS();
+    checkForms(content, refuse);
+    const workflow = readTop(content, { lineOf, complain });
     return problems.length === 0 ? { workflow } : { problems: problems.sort((a, b) => a.line - b.line) };
   } catch (thrown) {
     return { problems: [{ line: 1, message: `Invalid YAML: ${messageOf(thrown)}` }] }; // too many aliases
@@ -63,10 +67,10 @@ export function readWorkflow(
 }
 
 function readTop(value: unknown, reader: Reader): Workflow {
-  const top = fieldsOf(value, [], reader, 'workflow');
+  const top = filledFieldsOf(value);
   const { on, name } = top;
   if (on == null) reader.complain([], 'Required property is missing: on');
-  const jobs = Object.entries(fieldsOf(top['jobs'], ['jobs'], reader)).map(([id, job]) => readJob(id, job, reader));
+  const jobs = Object.entries(fieldsOf(top['jobs'])).map(([id, job]) => readJob(id, job, reader));
   if (jobs.length === 0) reader.complain(['jobs'], 'The workflow must contain at least one job.');
   const isNames = typeof on !== 'object' || Array.isArray(on);
   return {
@@ -79,51 +83,41 @@ function readTop(value: unknown, reader: Reader): Workflow {
 
 function readJob(id: string, value: unknown, reader: Reader): Job {
   const path = ['jobs', id];
-  const job = fieldsOf(value, path, reader, 'job');
+  const job = filledFieldsOf(value);
   const steps = Array.isArray(job['steps']) ? job['steps'] : [];
-  fieldsOf(job['strategy'], [...path, 'strategy'], reader, 'strategy');
-  if (job['uses'] == null && job['runs-on'] == null) reader.complain(path, 'Required property is missing: runs-on');
+  if (job['uses'] == null && !Object.hasOwn(fieldsOf(value), 'runs-on'))
+    reader.complain(path, 'Required property is missing: runs-on');
   if (job['uses'] == null && steps.length === 0) reader.complain([...path, 'steps'], 'A job needs a list of steps');
   return {
     ...job,
     id,
     line: reader.lineOf(path),
-    needs: [job['needs'] ?? []].flat().map(String),
+    needs: [job['needs'] ?? []]
+      .flat()
+      .filter((need) => typeof need !== 'object')
+      .map(String),
     steps: steps.map((step, index) => readStep(step, [...path, 'steps', index], reader)),
   };
 }
 
 function readStep(value: unknown, path: Path, reader: Reader): Step {
-  const step = fieldsOf(value, path, reader, 'step');
+  const step = filledFieldsOf(value);
   const { run, uses } = step;
-  if ((run == null) === (uses == null)) reader.complain(path, "A step needs either 'run' or 'uses'");
-  else if (typeof run === 'object' && run !== null)
-    reader.complain(
-      [...path, 'run'],
-      "'run' must be a text. If the command has a colon in it, write 'run: |' and put it on the next line",
-    );
+  if (Object.hasOwn(fieldsOf(value), 'run') === (uses != null))
+    reader.complain(path, "A step needs either 'run' or 'uses'");
   else if (uses != null && (typeof uses !== 'string' || !/^(\.\/|docker:\/\/|[^/@]+\/[^@]+@.)/.test(uses)))
     reader.complain([...path, 'uses'], `Expected format {org}/{repo}[/path]@ref. Actual '${String(uses)}'`);
-  return { ...step, line: reader.lineOf(path) };
+  return { ...step, ...(uses == null && { run: run ?? '' }), line: reader.lineOf(path) };
 }
 
-/** The fields of a mapping, without the empty ones. With a kind, it complains about keys that this kind lacks. */
-function fieldsOf(value: unknown, path: Path, reader: Reader, kind?: keyof typeof keysOf): Fields {
-  if (value != null && (typeof value !== 'object' || Array.isArray(value))) {
-    reader.complain(path, 'A mapping was expected');
-    return {};
-  }
-  const pairs = Object.entries(value ?? {});
-  if (kind === undefined) return Object.fromEntries(pairs);
-  const known = keysOf[kind].split(' ');
-  for (const [key, item] of pairs) {
-    const meant = closest(key, known);
-    if (!known.includes(key))
-      reader.complain([...path, key], `Unexpected value '${key}'${meant ? `. Did you mean '${meant}'?` : ''}`);
-    else if (['env', 'with', 'outputs'].includes(key) && !(typeof item === 'string' && item.startsWith('${{')))
-      fieldsOf(item, [...path, key], reader);
-  }
-  return Object.fromEntries(pairs.filter(([, item]) => item !== null));
+/** The fields of a mapping. Any other value has none: `checkForms` has refused it. */
+function fieldsOf(value: unknown): Fields {
+  return isYamlMap(value) ? value : {};
+}
+
+/** The same, without the empty ones. */
+function filledFieldsOf(value: unknown): Fields {
+  return Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, item]) => item !== null));
 }
 
 /** The order of the file, except that a job waits for those that it needs. */

@@ -6,7 +6,7 @@ export function readVariableFile(text: string, command: 'env' | 'output'): Reado
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] as string;
     if (line === '') continue;
-    const [, name, sign, rest = ''] = /^(.+?)(=|<<)(.*)$/.exec(line) ?? [];
+    const [, name, sign, rest = ''] = /^(.+?)(=|<<)(.*)$/s.exec(line) ?? [];
     if (name === undefined) throw refuse(`Invalid format '${line}'`);
     const end = sign === '=' ? at : lines.indexOf(rest, at + 1);
     if (end < 0) throw refuse(`Invalid value. Matching delimiter not found '${rest}'`);
