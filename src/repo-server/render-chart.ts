@@ -1,5 +1,5 @@
 import type { RenderRequest } from '../api/index.ts';
-import { decodeText } from '../base/index.ts';
+import { decodeTextFile } from '../formats/index.ts';
 import * as helm from '../helm/index.ts';
 import type { CommitFiles } from './commit-files.ts';
 
@@ -14,7 +14,7 @@ export async function renderChart(files: CommitFiles, folder: string, request: R
   for (const name of valueFiles) {
     const path = files.resolve(folder, name);
     if (!flags.ignoreMissingValueFiles || (await files.stat(path)))
-      given.push({ name, text: decodeText(await files.read(path)) });
+      given.push({ name, text: decodeTextFile(await files.read(path), name) });
   }
   const settings = (isText: boolean) =>
     parameters

@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import type { ApplicationSource, KubernetesObject, RenderRequest } from '../api/index.ts';
-import { decodeText, messageOf } from '../base/index.ts';
-import { buildKustomization, readDocuments } from '../kubectl/index.ts';
+import { jsonKind, messageOf } from '../base/index.ts';
+import { decodeTextFile, isYamlMap, readManifestDocuments, readYaml } from '../formats/index.ts';
+import { buildKustomization } from '../kubectl/index.ts';
 import type { CommitFiles } from './commit-files.ts';
 import { renderChart } from './render-chart.ts';
 
@@ -26,7 +27,7 @@ export async function render(files: CommitFiles, request: RenderRequest) {
     Directory: () => readFolder(files, folder, source.directory),
   }[sourceType]();
   const objects: KubernetesObject[] = [];
-  for (const [name, text] of texts) objects.push(...(await objectsOf(name, text)));
+  for (const [name, text] of texts) objects.push(...objectsOf(name, text));
   if (objects.length > objectsMax) throw new Error(`An Application may have ${objectsMax} objects at most.`);
   return { sourceType, objects } as const;
 }
@@ -43,7 +44,7 @@ async function readFolder(files: CommitFiles, folder: string, options: Applicati
   const jsonnet = names.find((name) => name.endsWith('.jsonnet'));
   if (jsonnet) throw new Error(`${jsonnet}: the lab has no Jsonnet. Commit the YAML that it gives.`);
   const texts = await Promise.all(
-    names.map(async (name) => [name, decodeText(await files.read(`${folder}/${name}`))] as const),
+    names.map(async (name) => [name, decodeTextFile(await files.read(`${folder}/${name}`), name)] as const),
   );
   return texts.filter(([, text]) => !text.includes('+argocd:skip-file-rendering'));
 }
@@ -63,14 +64,17 @@ async function kustomize(
 ): Promise<Texts> {
   if (name !== undefined && settings !== undefined) {
     const path = files.join(folder, name);
-    const [written] = await documentsOf(name, decodeText(await files.read(path)));
-    const edited: Record<string, unknown> = { ...(written as object) };
+    const text = decodeTextFile(await files.read(path), name);
+    const written = unmarshal(name, () => readYaml(text));
+    const edited: Record<string, unknown> = isYamlMap(written) ? written : {};
     for (const [field, value] of Object.entries({ ...settings, images: settings.images?.map(imageOf) ?? [] })) {
       const old = edited[field];
+      // A value of the wrong kind stays, so that kustomize refuses it.
+      if (old != null && typeof value === 'object' && jsonKind(old) !== jsonKind(value)) continue;
       if (Array.isArray(value)) edited[field] = [...withoutNamesOf(value, old), ...value];
       else edited[field] = typeof value === 'object' ? { ...(old as object), ...(value as object) } : value;
     }
-    files.replace(path, JSON.stringify(edited));
+    if (written === null || isYamlMap(written)) files.replace(path, JSON.stringify(edited));
   }
   return [['kustomize build', await buildKustomization({ files, errors: { write: async () => undefined } }, folder)]];
 }
@@ -85,36 +89,47 @@ function imageOf(text: string): object {
   return old === undefined ? { name: newName, newTag, digest } : { name: old, newName, newTag, digest };
 }
 
-async function documentsOf(name: string, text: string): Promise<readonly unknown[]> {
-  const documents: unknown[] = [];
+function unmarshal<T>(name: string, read: () => T): T {
   try {
-    for await (const document of readDocuments(text)) if (document) documents.push(document);
+    return read();
   } catch (error) {
     throw new Error(`Failed to unmarshal ${JSON.stringify(name)}: ${messageOf(error)}`);
   }
-  return documents;
 }
 
 /** A document without apiVersion, kind and metadata is no manifest, e.g. package.json. It is left out. */
-async function objectsOf(name: string, text: string): Promise<readonly KubernetesObject[]> {
-  const documents = (await documentsOf(name, text)) as readonly (KubernetesObject & { readonly items?: unknown })[];
-  return documents
-    .flatMap((each) => (/List$/.test(each.kind ?? '') && Array.isArray(each.items) ? each.items : [each]))
-    .filter((each) => (each?.apiVersion ?? each?.kind ?? each?.metadata) !== undefined)
-    .map(withHookName)
-    .map((object) => {
-      const { apiVersion, kind, metadata } = object;
-      const needed = {
-        apiVersion,
-        kind,
-        'metadata.name': metadata?.name,
-        'metadata.namespace': metadata?.namespace ?? '-',
-      };
-      const missing = Object.entries(needed).find(([, value]) => typeof value !== 'string');
-      if (missing)
-        throw new Error(`Failed to unmarshal ${JSON.stringify(name)}: an object has no text as ${missing[0]}`);
-      return object;
-    });
+function objectsOf(name: string, text: string): readonly KubernetesObject[] {
+  return unmarshal(name, () =>
+    [...readManifestDocuments(text)]
+      .filter(isYamlMap)
+      .filter(({ apiVersion, kind, metadata }) => (apiVersion ?? kind ?? metadata ?? null) !== null)
+      .flatMap((each) =>
+        /List$/.test(typeof each['kind'] === 'string' ? each['kind'] : '') && Array.isArray(each['items'])
+          ? each['items']
+          : [each],
+      )
+      .map((each) => checked(withHookName((isYamlMap(each) ? each : {}) as unknown as KubernetesObject))),
+  );
+}
+
+/** The controller adds its own labels and annotations, so it needs their form. The API server checks the rest. */
+function checked(object: KubernetesObject): KubernetesObject {
+  const { apiVersion, kind, metadata } = object;
+  const needed = {
+    apiVersion,
+    kind,
+    'metadata.name': metadata?.name,
+    'metadata.namespace': metadata?.namespace ?? '-',
+  };
+  for (const field of ['labels', 'annotations'] as const)
+    if (!isYamlMap(metadata?.[field] ?? {})) throw new Error(`an object has no map as metadata.${field}`);
+  const annotations = Object.entries(metadata?.annotations ?? {}).map(([key, value]) => [
+    `the annotation ${key}`,
+    value ?? '',
+  ]);
+  const missing = [...Object.entries(needed), ...annotations].find(([, value]) => typeof value !== 'string');
+  if (missing) throw new Error(`an object has no text as ${missing[0]}`);
+  return object;
 }
 
 /** A hook may have only generateName. That is no mistake in the file: the controller says what it does with hooks. */
