@@ -1,4 +1,5 @@
 import { closest, concatBytes, encodeText, ownValue } from '../base/index.ts';
+import { argumentsHint, showInvisible } from '../formats/index.ts';
 import { FlagError, type Machine, type Output, parseFlags } from '../kubectl/index.ts';
 import type { Call, Lines } from './command.ts';
 import { allCommands, lackingCommands, lackingFlags, wordPlaces } from './command-list.ts';
@@ -19,7 +20,10 @@ export async function runEtcdctl(machine: Machine, args: readonly string[]): Pro
   } catch (error) {
     const { exitCode, hint } = error instanceof EtcdctlExit ? error : { exitCode: 1, hint: '' };
     const message = problemOf(error);
-    await writeLines(machine.errors, [message && `Error: ${message}`, hint].filter(Boolean));
+    await writeLines(
+      machine.errors,
+      [message && `Error: ${message}`, hint, argumentsHint(args) ?? ''].filter(Boolean).map(showInvisible),
+    );
     return exitCode;
   }
 }

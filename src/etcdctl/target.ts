@@ -1,5 +1,6 @@
-import { decodeText, etcdVariables } from '../base/index.ts';
+import { etcdVariables } from '../base/index.ts';
 import type { EtcdAddress } from '../etcd/wire/index.ts';
+import { decodeTextFile } from '../formats/index.ts';
 import type { Machine } from '../kubectl/index.ts';
 import { readEtcdEndpoints } from '../world/real/index.ts';
 import { badArguments, problemOf } from './exit.ts';
@@ -46,7 +47,7 @@ export async function findTarget(machine: Machine, given: TargetValues): Promise
     throw badArguments(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
   const read = async (file: string) => {
     try {
-      return file === '' ? undefined : decodeText(await machine.files.read(file));
+      return file === '' ? undefined : decodeTextFile(await machine.files.read(file), file);
     } catch (error) {
       throw badArguments(problemOf(error), labHint);
     }

@@ -3,7 +3,11 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { rowsOf, sizeText } from '../../src/etcdctl/output.ts';
 import { openMembers } from '../../src/etcd/raft/index.ts';
+import { runEtcdctl } from '../../src/etcdctl/run-etcdctl.ts';
+import { createNodeMachine } from '../../src/kubectl/index.ts';
 import { realClock, realRandom } from '../../src/world/real/index.ts';
+import { machineWith } from '../docker/machine-with.ts';
+import { asCp949, savedForms } from '../docker/saved-forms.ts';
 import { eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { ours, play, type Start, transcripts } from './play.ts';
@@ -33,6 +37,25 @@ describe('our etcdctl on our etcd', () => {
     const { folder, env } = await openLab();
     const printed = formatTranscript('', await play(ours, exchanges, { cwd: folder, env }));
     expect(printed.replaceAll('etcd-1', 'default')).toBe(formatTranscript('', exchanges));
+  });
+
+  it('reads a transaction however it was saved, and names pasted characters', async () => {
+    const { folder, env, run } = await openLab();
+    const txn = async (input: Uint8Array) => {
+      const machine = machineWith({ '-': input });
+      const { files, connect, clock } = createNodeMachine();
+      await runEtcdctl({ ...machine, files, connect, clock, environment: env, workingFolder: folder }, ['txn']);
+      return machine.printed.output + machine.printed.errors;
+    };
+    for (const save of Object.values(savedForms))
+      expect(await txn(save('\nput a 가게\u00a01\nget a\n\n\n'))).toBe('SUCCESS\n\nOK\n\na\n가게\u00a01\n');
+    expect(await txn(asCp949('\nput a 가게\n\n\n'))).toMatch(/^Error: the input is not UTF-8: line 2 /);
+    expect(await txn(Buffer.from('\nput\u00a0a 1\n\n\n'))).toMatch(
+      /^Error: invalid txn request: put\\u00a0a 1\nhint: line 2 of the input has a no-break space.*\n$/,
+    );
+    expect(await run('get a b \u2013prefix --nothing')).toMatch(
+      /\nhint: the argument "–prefix" has a long dash.*\n\[exit 1]$/,
+    );
   });
 
   it('draws tables and sizes as the real one does', () => {

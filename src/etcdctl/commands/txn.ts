@@ -1,5 +1,6 @@
-import { encodeText } from '../../base/index.ts';
+import { concatBytes, encodeText } from '../../base/index.ts';
 import { enums, type Received, type Sent } from '../../etcd/wire/index.ts';
+import { decodeTextFile, fileHint } from '../../formats/index.ts';
 import { type Flags, type FlagValues, flag, type Input, parseFlags } from '../../kubectl/index.ts';
 import { unescapeText } from '../../template/index.ts';
 import { command, numberOf } from '../command.ts';
@@ -23,14 +24,24 @@ export const txn = command({
   async run(call) {
     if (call.args.length > 0) throw badArguments('txn command does not accept argument');
     const lines = linesOf(call.machine.input);
+    const seen: string[] = [];
+    const parseLine = <T>(line: string, parse: (line: string) => T): T => {
+      try {
+        return parse(line);
+      } catch (error) {
+        const hint = fileHint(seen.join('\n'), 'the input');
+        throw hint && error instanceof EtcdctlExit ? new EtcdctlExit('invalidInput', error.message, hint) : error;
+      }
+    };
     const readPart = async <T>(title: string, parse: (line: string) => T) => {
       if (call.flags.interactive) await call.print(title);
       const parsed: T[] = [];
       for (;;) {
         const { done, value } = await lines.next();
         if (done) throw invalid('EOF');
+        seen.push(value);
         if (value === '') return parsed;
-        parsed.push(parse(value));
+        parsed.push(parseLine(value, parse));
       }
     };
     const request = {
@@ -52,13 +63,24 @@ const invalid = (message: string) => new EtcdctlExit('invalidInput', message);
 
 /** The finished lines, without the spaces around them. */
 async function* linesOf(input: Input): AsyncGenerator<string, undefined> {
-  const decoder = new TextDecoder();
-  let rest = '';
+  const linesIn = (parts: readonly Uint8Array[]) =>
+    decodeTextFile(concatBytes(parts), 'the input')
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => line.trim());
+  let waiting: Uint8Array[] = [];
+  let isUtf16: boolean | undefined;
   for await (const chunk of input.chunks()) {
-    const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
-    rest = lines.pop() ?? '';
-    for (const line of lines) yield line.trim();
+    // Nobody types UTF-16, so it is read to its end.
+    isUtf16 ??= chunk.includes(0);
+    const end = isUtf16 ? 0 : chunk.lastIndexOf(0x0a) + 1;
+    if (end > 0) {
+      yield* linesIn([...waiting, chunk.subarray(0, end)]);
+      waiting = [];
+    }
+    waiting.push(chunk.subarray(end));
   }
+  if (isUtf16) yield* linesIn(waiting);
 }
 
 const targets = new Map<string, (typeof enums.compareTarget)[number]>([
@@ -101,7 +123,7 @@ function parseCompare(line: string): Sent<'Compare'> {
 /** Reads a line such as put key "a value". */
 function parseRequest(line: string): Sent<'RequestOp'> {
   const [name, ...words] = Array.from(
-    line.matchAll(new RegExp(`${quoted}|'([^']*)'|\\S+`, 'g')),
+    line.matchAll(new RegExp(`${quoted}|'([^']*)'|[^ \\t]+`, 'g')),
     ([word, inDouble, inSingle]) => (inDouble === undefined ? (inSingle ?? word) : unescaped(inDouble)),
   );
   if (words.length === 0) throw invalid(`invalid txn compare request: ${line}`);
