@@ -4,6 +4,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from '../../src/client/index.ts';
 import { setSpeed } from '../../src/extension/break/break-choices.ts';
+import { decodeTextFile } from '../../src/formats/index.ts';
 import { objectsOf } from '../../src/lessons/cluster-view.ts';
 import { fillIn } from '../../src/lessons/fill-in.ts';
 import { wordsOfFound } from '../../src/lessons/found-object.ts';
@@ -131,7 +132,10 @@ async function act(desk: Desk, actions: readonly Action[], expected: readonly st
       );
     else {
       const file = path.join(desk.folder, action.file);
-      await writeFile(file, (await readFile(file, 'utf8')).replaceAll(action.edit.replace, action.edit.with));
+      await writeFile(
+        file,
+        decodeTextFile(await readFile(file), action.file).replaceAll(action.edit.replace, action.edit.with),
+      );
     }
   }
 }

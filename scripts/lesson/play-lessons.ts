@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
@@ -10,6 +10,7 @@ import { copyLessonFiles, lessonKubeconfig, terminalFolderOf } from '../../src/e
 import { createLessonReach } from '../../src/extension/lessons/lesson-reach.ts';
 import { createLessonScene } from '../../src/extension/lessons/lesson-scene.ts';
 import { type LabSession, connectSession } from '../../src/extension/connection/session.ts';
+import { decodeTextFile } from '../../src/formats/index.ts';
 import { isBrokenCluster, type Lesson, noProgress, startLessonSession, valueAt } from '../../src/lessons/index.ts';
 import { realClock } from '../../src/world/real/index.ts';
 import { type Program, startCluster } from '../../test/kubectl/cluster.ts';
@@ -96,7 +97,7 @@ async function playLesson(
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
-  const scripts = parseLearnerScript(await readFile(path.join(source, 'learner.yaml'), 'utf8').catch(() => ''), lesson);
+  const scripts = parseLearnerScript(readLearnerScript(source), lesson);
   await copyLessonFiles(source, folder, true, lesson.repository);
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
@@ -164,8 +165,13 @@ async function labFolderIn(home: string): Promise<string> {
 }
 
 function killsTheCluster(source: string): boolean {
+  return readLearnerScript(source).includes('kill: true');
+}
+
+/** Empty for a lesson that has none. */
+function readLearnerScript(source: string): string {
   const script = path.join(source, 'learner.yaml');
-  return existsSync(script) && readFileSync(script, 'utf8').includes('kill: true');
+  return existsSync(script) ? decodeTextFile(readFileSync(script), script) : '';
 }
 
 /** Every object of a cluster, with its labels and its spec. */

@@ -26,6 +26,7 @@ export {
   mergeProgress,
   parseProgressFile,
 } from './progress.ts';
+export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
 export { withRecall } from './recap.ts';
 export {
   type LessonScene,

@@ -1,3 +1,4 @@
+import { cleanText } from '../formats/index.ts';
 import { LessonError } from './place.ts';
 
 /** The texts of a lesson in one language. */
@@ -34,10 +35,7 @@ const almost = /^- (?:check|keep|mistake|option|reply|question|ask|hint|solution
  * …` and `- hint: …`. Several lines `- result:` or `- compare:` are paragraphs.
  */
 export function parseWords(source: string): Words {
-  const lines = source
-    .replace(/^\uFEFF/, '')
-    .replaceAll('\r\n', '\n')
-    .split('\n'); // for files that were saved by an editor on Windows
+  const lines = cleanText(source).split('\n');
   const firstSection = lines.findIndex((line) => line.startsWith('## '));
   const head = (firstSection === -1 ? lines : lines.slice(0, firstSection)).join('\n');
   const title = /^# (.+)$/m.exec(head)?.[1];

@@ -1,4 +1,6 @@
 import { type Document, isNode, LineCounter, parseDocument } from 'yaml';
+import { messageOf } from '../base/index.ts';
+import { readLessonYaml } from './yaml-12.ts';
 
 /** The error for a mistake in a lesson's files. The message says where it is. */
 export class LessonError extends Error {
@@ -129,8 +131,12 @@ export class Place {
 /** Reads a YAML file of the lessons. */
 export function parsePlaces(source: string, file = 'lesson.yaml'): Place {
   const lines = new LineCounter();
-  const document = parseDocument(source, { lineCounter: lines, prettyErrors: false });
+  const document = parseDocument(source, { lineCounter: lines, prettyErrors: false, merge: true });
   const [error] = document.errors;
   if (error !== undefined) throw new LessonError(file, lines.linePos(error.pos[0]).line, error.message);
-  return new Place(file, document, lines, [], document.toJS());
+  try {
+    return new Place(file, document, lines, [], readLessonYaml(source, document));
+  } catch (cause) {
+    throw new LessonError(file, 1, messageOf(cause)); // an alias without its anchor, or too many aliases
+  }
 }

@@ -1,5 +1,6 @@
-import { parse } from 'yaml';
+import { readFile } from 'node:fs/promises';
 import { isJsonObject } from '../../api/index.ts';
+import { decodeTextFile, readYaml } from '../../formats/index.ts';
 
 /** The server and certificates of a kubeconfig's current context, for a TLS connection. */
 export interface ClusterCredentials {
@@ -17,12 +18,17 @@ export interface ClusterCredentials {
   readonly context: string;
 }
 
+/** The text of a kubeconfig, which the user may have saved anew in an editor. */
+export async function readKubeconfigText(file: string): Promise<string> {
+  return decodeTextFile(await readFile(file), file);
+}
+
 /**
  * Reads the current context of a kubeconfig. Its certificates must be in the file itself, as the cluster host writes
  * them. Throws if the context is incomplete.
  */
 export function parseKubeconfig(text: string): ClusterCredentials {
-  const config: unknown = parse(text);
+  const config: unknown = readYaml(text);
   const contextName = textOf(config, 'current-context') ?? '';
   const context = named(config, 'contexts', contextName, 'context');
   const cluster = named(config, 'clusters', textOf(context, 'cluster') ?? '', 'cluster');
@@ -49,7 +55,7 @@ export function parseKubeconfig(text: string): ClusterCredentials {
  * It has no credentials. `kubectl config set-context` writes its changes there.
  */
 export function inNamespace(text: string, namespace: string): string {
-  const config: unknown = parse(text);
+  const config: unknown = readYaml(text);
 
   return JSON.stringify({
     apiVersion: 'v1',
@@ -64,12 +70,13 @@ export function inNamespace(text: string, namespace: string): string {
 
 /** Gives the only cluster, user and context of a kubeconfig another name, so that it can stand beside the lab's. */
 export function withName(text: string, name: string): string {
-  const { clusters, users } = parse(text) as Readonly<Record<'clusters' | 'users', readonly object[]>>;
+  const config: unknown = readYaml(text);
+  const first = (list: string) => ({ ...(listOf(config, list)[0] as object | undefined), name });
   return JSON.stringify({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ ...clusters[0], name }],
-    users: [{ ...users[0], name }],
+    clusters: [first('clusters')],
+    users: [first('users')],
     contexts: [{ name, context: { cluster: name, user: name } }],
   });
 }

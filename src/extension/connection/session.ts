@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import {
   controlPlaneName,
   splitApiVersion,
@@ -14,7 +13,7 @@ import type { BoundedWatches } from '../other-cluster/bounded-watches.ts';
 import type { Action } from '../ui/ask.ts';
 import { discover, type Discovery, type ServedResource } from './discovery.ts';
 import { createHttpsTransport, type HttpsTransport } from './https-transport.ts';
-import { type ClusterCredentials, parseKubeconfig } from './kubeconfig.ts';
+import { type ClusterCredentials, parseKubeconfig, readKubeconfigText } from './kubeconfig.ts';
 import { createObjectStore, type ObjectStore } from './object-store.ts';
 
 /** A connection to a running cluster. */
@@ -77,7 +76,7 @@ export async function connectSession(
   waitMsMax: number,
   log: (line: string) => void,
 ): Promise<LabSession> {
-  const credentials = parseKubeconfig(await readFile(kubeconfigPath, 'utf8'));
+  const credentials = parseKubeconfig(await readKubeconfigText(kubeconfigPath));
   const transport = createHttpsTransport(credentials);
   try {
     await waitUntilReady(transport, waitMsMax);

@@ -1,8 +1,8 @@
-import { cp, mkdir, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { Lesson } from '../../lessons/index.ts';
-import { inNamespace } from '../connection/kubeconfig.ts';
+import { inNamespace, readKubeconfigText } from '../connection/kubeconfig.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
 
 /**
@@ -33,7 +33,7 @@ export const terminalFolderOf = ({ repository }: Pick<Lesson, 'repository'>, fol
  */
 export async function lessonKubeconfig(folder: string, namespace: string, labKubeconfig: string): Promise<string> {
   const own = path.join(folder, `.kubeconfig-${namespace}`);
-  if (!existsSync(own)) await writeFile(own, inNamespace(await readFile(labKubeconfig, 'utf8'), namespace));
+  if (!existsSync(own)) await writeFile(own, inNamespace(await readKubeconfigText(labKubeconfig), namespace));
   return [own, labKubeconfig, secondKubeconfigIn(folder)].join(path.delimiter); // kubectl skips files that are missing
 }
 

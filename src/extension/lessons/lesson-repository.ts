@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { sharedRepositorySetting } from '../../base/index.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 
 /** In a lesson's application.yaml, this stands for the repository. */
 const ownPath = '/path/of/this/folder';
@@ -29,7 +30,7 @@ const settings = `[core]
 export async function makeLessonRepository(folder: string): Promise<void> {
   const git = (...names: readonly string[]) => path.join(folder, '.git', ...names);
   const application = path.join(folder, 'application.yaml');
-  const text = await readFile(application, 'utf8').catch(() => ''); // a lesson need not have one
+  const text = existsSync(application) ? decodeTextFile(await readFile(application), 'application.yaml') : '';
   if (text.includes(ownPath))
     await writeFile(application, text.split(ownPath).join(JSON.stringify(folder.split(path.sep).join('/'))));
   if (existsSync(git('HEAD'))) return;

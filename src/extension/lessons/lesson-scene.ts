@@ -1,6 +1,5 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { parseAllDocuments } from 'yaml';
 import {
   applications,
   isPodReady,
@@ -9,11 +8,19 @@ import {
   type Node,
   type Pod,
   resourceRefs,
+  StatusError,
 } from '../../api/index.ts';
 import { argoCdLabel, type Disposable } from '../../base/index.ts';
 import { type Client, createClient, unlessGone } from '../../client/index.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 import { withLastApplied } from '../../kubectl/index.ts';
-import { type Lesson, type LessonResource, type LessonScene, valueAt } from '../../lessons/index.ts';
+import {
+  type Lesson,
+  type LessonResource,
+  type LessonScene,
+  readSceneManifests,
+  valueAt,
+} from '../../lessons/index.ts';
 import { realClock } from '../../world/real/index.ts';
 import { repairAll } from '../break/break-choices.ts';
 import { repairMembers } from '../break/etcd-members.ts';
@@ -154,14 +161,15 @@ async function setScene(session: ClusterSession, lesson: Lesson, source: string)
   );
   for (const file of [...lesson.start, ...lesson.broken]) {
     const applied: KubernetesObject[] = [];
-    for (const document of parseAllDocuments(await readFile(path.join(source, file), 'utf8'))) {
-      if (document.errors[0] !== undefined) throw new Error(`${file}: ${document.errors[0].message}`);
-      const body = document.toJS() as KubernetesObject | null;
-      if (body !== null)
-        applied.push(
-          await apply(isAppliedAgain ? withLastApplied(body) : body, `kubectl apply -f ${path.basename(file)}`),
-        );
-    }
+    const text = decodeTextFile(await readFile(path.join(source, file)), file);
+    const send = (body: KubernetesObject) =>
+      apply(isAppliedAgain ? withLastApplied(body) : body, `kubectl apply -f ${path.basename(file)}`);
+    for (const { body, withStrings } of readSceneManifests(text, file))
+      applied.push(
+        await send(body).catch((error: unknown) =>
+          withStrings !== undefined && error instanceof StatusError ? send(withStrings) : Promise.reject(error),
+        ),
+      );
     if (lesson.start.includes(file))
       for (const object of applied)
         await until(() => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);

@@ -1,5 +1,5 @@
-import { parseAllDocuments, stringify } from 'yaml';
 import type { KubernetesObject } from '../../api/index.ts';
+import { readManifestDocuments, toYaml } from '../../formats/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { sendManifest, targetIn } from '../manifests/send-manifest.ts';
 import { proxyPath } from './prometheus-services.ts';
@@ -24,9 +24,9 @@ export async function grantAccess(
   manifests: string,
 ): Promise<OutsideAccess> {
   const name = `outside-${program}`;
-  for (const document of parseAllDocuments(manifests)) {
-    const body = document.toJS() as Required<KubernetesObject>;
-    if ([namespace, name].includes(body.metadata.name))
+  for (const document of readManifestDocuments(manifests)) {
+    const body = document as unknown as Required<KubernetesObject> | null;
+    if (body !== null && [namespace, name].includes(body.metadata.name))
       await sendManifest(
         session,
         targetIn(session, await session.resourceOf(body), body),
@@ -88,7 +88,7 @@ export function prometheusLines({ server, token }: OutsideAccess, caFile: string
       copy('pod_name', 'pod'),
     ]),
   ];
-  return stringify({ global: { scrape_interval: '15s' }, scrape_configs: jobs }, { lineWidth: 0, anchorPrefix: 'lab' });
+  return toConfigFile({ global: { scrape_interval: '15s' }, scrape_configs: jobs });
 }
 
 /** A whole prometheus.yml that needs no discovery: it takes all series from the lab's own Prometheus. */
@@ -103,7 +103,7 @@ export function federateLines({ server, token }: OutsideAccess, caFile: string):
     params: { 'match[]': ['{job=~".+"}'] },
     honor_labels: true,
   };
-  return stringify({ global: { scrape_interval: '15s' }, scrape_configs: [job] }, { lineWidth: 0 });
+  return toConfigFile({ global: { scrape_interval: '15s' }, scrape_configs: [job] });
 }
 
 /** A file for Grafana's provisioning/datasources, which makes the lab's Prometheus a data source. */
@@ -116,5 +116,7 @@ export function grafanaLines({ server, token }: OutsideAccess, certificateAuthor
     jsonData: { httpMethod: 'GET', tlsAuthWithCACert: true, httpHeaderName1: 'Authorization' },
     secureJsonData: { httpHeaderValue1: `Bearer ${token}`, tlsCACert: certificateAuthority },
   };
-  return stringify({ apiVersion: 1, datasources: [source] }, { lineWidth: 0 });
+  return toConfigFile({ apiVersion: 1, datasources: [source] });
 }
+
+const toConfigFile = (config: object): string => toYaml(config, 2, { keepsOrder: true, folds: false });

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { parse } from 'yaml';
 import { isPodReady, isSystemNamespace, type KubernetesObject, resourceRefs } from '../../api/index.ts';
+import { readYaml } from '../../formats/index.ts';
 import type { WelcomeApp } from '../../protocol/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { sendManifest } from '../manifests/send-manifest.ts';
@@ -19,7 +19,7 @@ export async function startFirstApp(session: Pick<LabSession, 'transport'>, mani
   const target = {
     resource: resourceRefs[kind],
     namespace: place.namespace,
-    body: parse(await readFile(manifest, 'utf8')) as KubernetesObject,
+    body: readYaml(await readFile(manifest, 'utf8')) as unknown as KubernetesObject,
   };
   await sendManifest(session, target, { force: true }, `kubectl apply -f ${path.basename(manifest)}`);
 }

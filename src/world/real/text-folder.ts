@@ -1,5 +1,6 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { decodeTextFile } from '../../formats/index.ts';
 
 /** Texts that people write by hand are smaller. Parsing a larger one would block the process. */
 const textBytesMax = 64 * 1024;
@@ -10,7 +11,7 @@ export interface TextFolder {
   readonly name: string;
   /** Its files, with `/` on every system. Links are left out, because they may lead anywhere. */
   readonly paths: readonly string[];
-  /** Rejects if the file is too large. */
+  /** Rejects if the file is too large, or is neither UTF-8 nor UTF-16. */
   read(path: string): Promise<string>;
 }
 
@@ -29,8 +30,11 @@ export async function openTextFolder(folder: string): Promise<TextFolder> {
     paths,
     async read(name) {
       const file = path.join(folder, name);
-      if ((await stat(file)).size > textBytesMax) throw new Error(`${name} is larger than ${textBytesMax / 1024} KiB.`);
-      return readFile(file, 'utf8');
+      // With CRLF and in UTF-16, a text has up to four times as many bytes.
+      const text = (await stat(file)).size > 4 * textBytesMax ? undefined : decodeTextFile(await readFile(file), name);
+      if (text === undefined || Buffer.byteLength(text) > textBytesMax)
+        throw new Error(`${name} is larger than ${textBytesMax / 1024} KiB.`);
+      return text;
     },
   };
 }
