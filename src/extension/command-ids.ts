@@ -17,6 +17,7 @@ export const commandIds = [
   'drydock.apply',
   'drydock.diff',
   'drydock.deleteManifests',
+  'drydock.fixAll',
   'drydock.showInGraph',
   'drydock.openGraph',
   'drydock.openDashboard',

@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import type { ObjectRef } from '../api/index.ts';
 import type { LanguageService } from './language/language-service.ts';
 import { refOfFile } from './manifests/manifest-in-file.ts';
-import { pickManifests } from './manifests/pick-manifests.ts';
+import { findPicked } from './manifests/pick-manifests.ts';
 import type { ChosenCluster } from './other-cluster/chosen-cluster.ts';
 
 /** The object of a tree line. Also accepts a plain ref, so that other code and tests can call commands. */
@@ -21,7 +21,7 @@ export async function refOfManifest(
   args: readonly unknown[],
 ): Promise<ObjectRef | undefined> {
   if (!(args[0] instanceof vscode.Uri)) return undefined;
-  const [first] = await pickManifests(language, args);
+  const [first] = (await findPicked(language, args)).manifests;
   const { apiVersion, kind, name } = first?.manifest.header ?? {};
   return first === undefined || [apiVersion, kind, name].includes(undefined)
     ? undefined

@@ -9,7 +9,9 @@ import { applyPlanesSetting } from './lab/control-planes-setting.ts';
 import { showMissingTrust } from './lab/folder-trust.ts';
 import { findPlaces } from './lab/window-lab.ts';
 import { followCustomKinds } from './language/custom-kinds.ts';
+import { offerLessHelp } from './language/other-extensions.ts';
 import { createGlossaryHover } from './lessons/glossary-hover.ts';
+import { offerFixAll } from './manifests/fix-all.ts';
 import { createManifestLenses } from './manifests/manifest-lenses.ts';
 import { createParts, type Parts, type Registered } from './parts.ts';
 import { onSettingChange, readSettings } from './settings.ts';
@@ -64,7 +66,11 @@ export function createMain(registered: Registered): Main {
     ...parts,
     answerQuestionsWith,
     startLanguage() {
-      if (!hasLenses) keep(createManifestLenses(chosen, language, reasons));
+      if (!hasLenses) {
+        keep(createManifestLenses(chosen, language, reasons));
+        keep(offerFixAll(language)); // the lens of a later provider comes first
+        keep(offerLessHelp(registered.context.globalState));
+      }
       hasLenses = true;
       void language.start().catch((error: unknown) => log.error(messageOf(error)));
     },

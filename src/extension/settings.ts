@@ -22,6 +22,8 @@ export interface Settings {
   readonly docker: 'builtin' | 'installed';
   /** `known`: lessons have a button only for commands that the learner knows. `all`: for all commands. */
   readonly lessonButtons: 'known' | 'all';
+  /** False: the editor shows none of our diagnostics, completions and hovers. */
+  readonly editorHelp: boolean;
   /** False if the lab starts only when the user asks for it. */
   readonly mayAutoStart: boolean;
 }
@@ -50,6 +52,7 @@ export function readSettings(): Settings {
     kubectl: oneOf('kubectl', ['auto', 'builtin', 'path']),
     docker: oneOf('docker', ['builtin', 'installed']),
     lessonButtons: oneOf('lessonButtons', ['known', 'all']),
+    editorHelp: oneOf('editorHelp', [true, false]),
     mayAutoStart: config.get('autoStart') !== 'never',
   };
 }

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { activeWebview, closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
+import { inKorean as t } from './korean.ts';
 import { partsOf, screens, startVsCode, type Walk } from './walk.ts';
 
 /** An app whose program stands in the manifest. */
@@ -30,12 +31,6 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
   const workspace = path.join(scratch, 'from-elsewhere');
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   writeFileSync(path.join(workspace, 'own.yaml'), own);
-  const korean = JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json'), 'utf8')) as Readonly<
-    Record<string, string>
-  >;
-  /** What stands on the screen for an English text; a text that is not translated is found nowhere. */
-  const t = (text: string, ...values: readonly (string | number)[]) =>
-    (korean[text] ?? `no translation of ${text}`).replace(/\{(\d)\}/g, (_, at: string) => String(values[Number(at)]));
   const code = await startVsCode(walk, 'restricted', {
     settings: {
       'drydock.language': 'ko',

@@ -24,6 +24,7 @@ import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { monitoringWalk } from './monitoring.ts';
+import { pastedWalk } from './pasted.ts';
 import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { reloadWalk } from './reload.ts';
@@ -31,6 +32,7 @@ import { restrictedWalk } from './restricted.ts';
 import { twoWindowsWalk } from './two-windows.ts';
 import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
 import { whyFiles, whyWalk } from './why.ts';
+import { whyFilesWalk } from './why-files.ts';
 import { workflowWalk } from './workflow.ts';
 import { root } from '../../scripts/root.ts';
 
@@ -62,6 +64,8 @@ const walks = {
   workflow: workflowWalk,
   chart: chartWalk,
   gitops: gitopsWalk,
+  pasted: pastedWalk,
+  'why-files': whyFilesWalk,
 };
 try {
   for (const [name, run] of Object.entries(walks))

@@ -94,8 +94,16 @@ export async function startVsCode(
 export const partsOf = (page: Page) => ({
   picture: (name: string) => page.screenshot({ path: path.join(screens, `${name}.png`) }),
   lens: (text: string | RegExp) => page.locator('.codelens-decoration a', { hasText: text }).first(),
+  toast: (text: string | RegExp) => page.locator('.notification-toast', { hasText: text }).first(),
   row: (text: string | RegExp) => page.locator('.pane-body .monaco-list-row', { hasText: text }).first(),
 });
+
+/** Applies a file or a folder with its context menu in the Explorer. It stays closed. */
+export async function applyInExplorer(page: Page, name: string): Promise<void> {
+  await page.locator(`.explorer-folders-view .monaco-list-row[aria-label="${name}"]`).click({ button: 'right' });
+  await page.locator('.monaco-menu .action-item', { hasText: 'Apply' }).hover();
+  await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
+}
 
 /** Counts the steps of a program. A step that fails leaves pictures of all windows. `end` prints the sum and exits. */
 export function countSteps(browser: Browser, program: string): { readonly step: Step; end(): never } {

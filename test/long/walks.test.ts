@@ -21,6 +21,8 @@ it.each([
   ['another cluster', ['test/browser/run.ts', 'clusters']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
   ['backup and restore', ['test/browser/run.ts', 'backup']],
+  ['a pasted manifest, skipped files, and another YAML extension', ['test/browser/run.ts', 'pasted']],
+  ['fixes from Why? while the files are closed', ['test/browser/run.ts', 'why-files']],
   ['npm start', ['test/browser/start.ts']],
 ])('walks through %s', async (_, args) => {
   const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');

@@ -17,7 +17,7 @@ import { namespaceOfFile } from '../manifests/file-namespace.ts';
 import { fieldsOf } from '../manifests/refused-fields.ts';
 import { sendManifest, targetIn } from '../manifests/send-manifest.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
-import { readSmallFile } from '../ui/documents.ts';
+import { readSmallFile } from '../ui/user-text.ts';
 
 /** Answers what the language server asks. That server has neither the cluster's credentials nor the workspace's files. */
 export interface LanguageAnswers {

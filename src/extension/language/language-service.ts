@@ -22,15 +22,18 @@ import {
 import { readChart } from '../helm-charts/chart-folder.ts';
 import { givesAnswer, type Riddle } from '../lessons/riddle.ts';
 import { currentLanguage } from '../ui/l10n.ts';
+import { editorText } from '../ui/user-text.ts';
+import { createEditorHelp } from './editor-help.ts';
 import type { LanguageAnswers } from './language-answers.ts';
 
 /** The connection to the language server. YAML is only parsed in that server's process. */
 export interface LanguageService extends Disposable {
   /** Starts the server. All other calls start it too. */
   start(): Promise<void>;
-  manifests(text: string): Promise<readonly PlacedManifest[]>;
-  /** The manifests of a text without their bodies, for code that only needs their positions and names. */
-  headers(text: string): Promise<readonly PlacedManifest[]>;
+  /** The manifests of a file's text, and its documents that are no manifests. */
+  manifests(text: string, uri: vscode.Uri): Promise<ManifestsResult>;
+  /** The manifests of a document without their bodies, for code that only needs their positions and names. */
+  headers(document: vscode.TextDocument): Promise<readonly PlacedManifest[]>;
   /** What errors of the API server about one document mean, and their places. */
   explain(text: string, index: number, problems: readonly FieldProblem[]): Promise<ExplainResult['problems']>;
   /** How a text changes if fields of one of its documents change. */
@@ -59,6 +62,7 @@ export function createLanguageService(
   let started: Promise<LanguageClient> | undefined;
   let customKinds: readonly CustomKind[] = [];
   let riddle: Riddle | undefined;
+  const help = createEditorHelp((uri, { code }) => !givesAnswer(riddle, uri.path, code));
 
   const start = (): Promise<LanguageClient> => {
     started ??= (async () => {
@@ -82,13 +86,7 @@ export function createLanguageService(
               '{**/*.yaml,**/*.yml,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
             ),
           },
-          middleware: {
-            handleDiagnostics: (uri, all, show) =>
-              show(
-                uri,
-                all.filter(({ code }) => !givesAnswer(riddle, uri.path, code)),
-              ),
-          },
+          middleware: help.middleware,
         },
       );
       client.onRequest(questions.dryRun, answers.dryRun);
@@ -107,15 +105,15 @@ export function createLanguageService(
     return started;
   };
   const request = async <Result>(method: string, params: object) => (await start()).sendRequest<Result>(method, params);
-  const list = async (params: ManifestsParams) =>
-    (await request<ManifestsResult>(requests.manifests, params)).manifests;
+  const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
   const stringify = (object: unknown) => request<string>(requests.stringify, { object });
   return {
     async start() {
       await start();
     },
-    manifests: (text) => list({ text, bodies: true }),
-    headers: (text) => list({ text, bodies: false }),
+    manifests: (text, uri) => list({ text, uri: uri.toString(), bodies: true }),
+    headers: async (document) =>
+      (await list({ text: editorText(document), uri: document.uri.toString(), bodies: false })).manifests,
     explain: async (text, index, problems) =>
       (await request<ExplainResult>(requests.explain, { text, index, problems })).problems,
     change: async (text, index, changes) =>
@@ -140,6 +138,7 @@ export function createLanguageService(
       await (await start()).sendNotification(requests.customKinds, { kinds });
     },
     dispose() {
+      help.dispose();
       void client?.stop().catch(() => undefined); // it ends together with the window anyway
     },
   };

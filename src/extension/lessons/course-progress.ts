@@ -1,7 +1,6 @@
 /** What a learner can do with the progress of the whole course: print, export, import, reset. */
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
-import { decodeText } from '../../base/index.ts';
 import { formatProgressFile, mergeProgress, noProgress, parseProgressFile } from '../../lessons/index.ts';
 import type { LessonRecord } from '../../protocol/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
@@ -9,6 +8,7 @@ import { agrees } from '../ui/ask.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { escapeHtml } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
+import { readUserText } from '../ui/user-text.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 import type { LessonPanel } from './lesson-panel.ts';
 
@@ -47,9 +47,8 @@ export async function exportProgress(library: LessonLibrary): Promise<void> {
 export async function importProgress(library: LessonLibrary, lessonPanel: LessonPanel): Promise<void> {
   const [uri] = (await vscode.window.showOpenDialog({ defaultUri: usualFolder(), filters: { JSON: ['json'] } })) ?? [];
   if (uri === undefined) return;
-  const { fs } = vscode.workspace;
   const imported =
-    (await fs.stat(uri)).size > fileBytesMax ? undefined : parseProgressFile(decodeText(await fs.readFile(uri)));
+    (await vscode.workspace.fs.stat(uri)).size > fileBytesMax ? undefined : parseProgressFile(await readUserText(uri));
   if (imported === undefined)
     throw new Error(t('This file has no progress of Drydock. Choose a file that “Export…” has saved.'));
   lessonPanel.close(); // it would write its own progress over the new one

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { Disposable } from '../../base/index.ts';
 import type { Term } from '../../lessons/index.ts';
 import { looksLikeManifest } from '../manifests/looks-like-manifest.ts';
+import { readSettings } from '../settings.ts';
 
 /** A manifest names its kind within so many lines. */
 const headLines = 200;
@@ -10,6 +11,7 @@ const headLines = 200;
 export function createGlossaryHover(glossary: () => Promise<readonly Term[]>): Disposable {
   return vscode.languages.registerHoverProvider('yaml', {
     async provideHover(document, position) {
+      if (!readSettings().editorHelp) return undefined;
       const range = document.getWordRangeAtPosition(position, /\w+/);
       if (range === undefined || !looksLikeManifest(document.getText(new vscode.Range(0, 0, headLines, 0))))
         return undefined;

@@ -22,6 +22,7 @@ import { openTextFolder } from '../../world/real/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
+import { sayReadError } from '../ui/user-text.ts';
 import { copyLessonFiles } from './lesson-files.ts';
 import { createLessonScene } from './lesson-scene.ts';
 import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
@@ -93,7 +94,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
           sources.set(name, folder);
         } catch (error) {
           log.error(`lesson ${name}: ${messageOf(error)}`);
-          problems.set(`${name}/`, messageOf(error));
+          problems.set(`${name}/`, sayReadError(error));
         }
       }
     }

@@ -17,6 +17,7 @@ import {
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
 import { t } from '../ui/l10n.ts';
 import { say } from '../ui/translate-health.ts';
+import { sayReadError } from '../ui/user-text.ts';
 import { SceneError } from './lesson-scene.ts';
 
 export interface LessonViewOptions {
@@ -56,7 +57,7 @@ function obstacleOf({ scene, step }: LessonState, lessons: readonly Lesson[]): L
   if (scene === 'lost')
     return { text: t('The cluster no longer has what you made in the earlier steps.'), button: t('Start over') };
   const button = t('Try again');
-  if (!(scene instanceof SceneError)) return { text: scene.message, button };
+  if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
   const { reason, subject } = scene;
   if (reason === 'not ready')
     return { text: t('This lesson needs {0}, which does not start. The graph shows why.', subject), button };

@@ -4,6 +4,7 @@ import type { Lesson } from '../../lessons/index.ts';
 import { ProtocolError } from '../../protocol/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { TerminalPlace } from '../terminal/user-terminal.ts';
+import { saveUnlessMisread } from '../ui/user-text.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
@@ -29,7 +30,7 @@ export async function terminalPlaceOf(
 export async function saveLessonFiles({ library }: Workplace, lesson: Lesson): Promise<void> {
   const own = await urisOf(library, lesson);
   for (const document of vscode.workspace.textDocuments)
-    if (document.isDirty && own.includes(document.uri.toString())) await document.save();
+    if (document.isDirty && own.includes(document.uri.toString())) await saveUnlessMisread(document);
 }
 
 /** Opens a file of the lesson, and marks a text in it. Refuses all other files. */

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { hasReason } from '../../api/index.ts';
 import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 import { type ServedResource, findResource } from '../connection/discovery.ts';
 import { followSession } from '../connection/follow-session.ts';
 import { resourceKey } from '../connection/object-store.ts';
@@ -148,7 +149,7 @@ export function createLiveFiles(
       const file = locate(uri);
       const { session, resource, name } = file;
       const action = { message: t('Change {0}?', `${resource.kind} ${name.name}`), ...placeOf(name), yes: t('Change') };
-      const text = Buffer.from(content).toString('utf8');
+      const text = decodeTextFile(content, name.name);
       const version = await session
         .asOneAction(action, (allowed) => saveLiveFile(tools, { ...file, session: allowed }, text))
         .catch((error: unknown) => {

@@ -30,8 +30,9 @@ export interface SaveTools {
  */
 export async function saveLiveFile(tools: SaveTools, file: LiveFile, text: string): Promise<string> {
   const { uri, session, resource, name } = file;
-  const [manifest, ...others] = await tools.language.manifests(text);
-  if (manifest?.body === undefined || others.length > 0)
+  const { manifests, skipped } = await tools.language.manifests(text, uri);
+  const [manifest] = manifests;
+  if (manifest?.body === undefined || manifests.length + skipped.length > 1)
     throw vscode.FileSystemError.Unavailable(manifest?.problem ?? t('The file must hold exactly one object.'));
   const body = manifest.body as unknown as KubernetesObject;
   if (body.metadata?.name !== name.name || body.metadata.namespace !== name.namespace)

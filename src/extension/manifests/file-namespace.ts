@@ -14,5 +14,10 @@ export function namespaceOfFile(uri: vscode.Uri | string): string | undefined {
   return undefined;
 }
 
+/** The learner's copies of the lessons that use a namespace. */
+export function foldersOfNamespace(namespace: string | undefined): readonly vscode.Uri[] {
+  return [...ofFolders].filter(([, used]) => used === namespace).map(([folder]) => vscode.Uri.parse(folder));
+}
+
 /** True for a file in the learner's copy of a lesson. */
 export const isOfLesson = (uri: vscode.Uri): boolean => namespaceOfFile(uri) !== undefined;

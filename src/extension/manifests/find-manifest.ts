@@ -2,11 +2,13 @@ import * as vscode from 'vscode';
 import { type ObjectRef, splitApiVersion } from '../../api/index.ts';
 import type { PlacedManifest } from '../../language/index.ts';
 import type { LanguageService } from '../language/language-service.ts';
-import { openDocumentOf, readSmallFile } from '../ui/documents.ts';
-import { namespaceOfFile } from './file-namespace.ts';
+import { openDocumentOf } from '../ui/documents.ts';
+import { editorText, readSmallFile } from '../ui/user-text.ts';
+import { appliedFileOf } from './applied-files.ts';
+import { foldersOfNamespace, namespaceOfFile } from './file-namespace.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';
 
-/** At most this many files are searched, and none that is longer. */
+/** At most this many files of a folder are searched, and none that is longer. */
 const filesMax = 500;
 const fileBytesMax = 256 * 1024;
 
@@ -19,26 +21,56 @@ export async function findManifest(
   ref: ObjectRef,
   defaultNamespace: string,
 ): Promise<ManifestInFile | undefined> {
-  const found: ManifestInFile[] = [];
-  for (const uri of await filesToSearch()) {
-    const text = openDocumentOf(uri)?.getText() ?? (await readSmallFile(uri, fileBytesMax));
-    // Only files that have both words are parsed.
-    if (text === undefined || !text.includes(ref.name) || !text.includes(ref.kind)) continue;
-    for (const manifest of await language.manifests(text))
-      if (isOf(manifest, ref, namespaceOfFile(uri) ?? defaultNamespace)) found.push({ uri, text, manifest });
-  }
+  const files = [...openFiles(), ...(await filesLike('**/*.{yaml,yml}'))];
+  const found = await search(language, files, ref, (uri) => namespaceOfFile(uri) ?? defaultNamespace);
   return found.length === 1 ? found[0] : undefined;
 }
 
-async function filesToSearch(): Promise<readonly vscode.Uri[]> {
-  const open = vscode.workspace.textDocuments
-    .filter(({ languageId, uri }) => languageId === 'yaml' && (uri.scheme === 'file' || uri.scheme === 'untitled'))
-    .map(({ uri }) => uri);
-  const files = await vscode.workspace.findFiles('**/*.{yaml,yml}', '**/node_modules/**', filesMax);
-  return [...new Map([...open, ...files].map((uri) => [uri.toString(), uri])).values()];
+/**
+ * Finds all manifests that an object may have come from, the likeliest first. Unlike `findManifest`, it also looks at the
+ * file that was last applied, at JSON, at the files of lessons, and at those that `kubectl -n` may have put in the namespace.
+ */
+export async function findPossibleManifests(
+  language: LanguageService,
+  ref: ObjectRef,
+): Promise<readonly ManifestInFile[]> {
+  const pattern = '**/*.{yaml,yml,json}';
+  const ofLessons = foldersOfNamespace(ref.namespace).map((folder) => new vscode.RelativePattern(folder, pattern));
+  const closed = await Promise.all([pattern, ...ofLessons].map(filesLike));
+  const files = [appliedFileOf(ref) ?? [], openFiles(), ...closed].flat();
+  return search(language, files, ref, (uri) => namespaceOfFile(uri) ?? ref.namespace);
 }
 
-function isOf({ header }: PlacedManifest, ref: ObjectRef, defaultNamespace: string): boolean {
+/** namespaceIn: the namespace of a file's manifests that name none. */
+async function search(
+  language: LanguageService,
+  files: readonly vscode.Uri[],
+  ref: ObjectRef,
+  namespaceIn: (uri: vscode.Uri) => string | undefined,
+): Promise<readonly ManifestInFile[]> {
+  const found: ManifestInFile[] = [];
+  for (const uri of new Map(files.map((file) => [file.toString(), file])).values()) {
+    const document = openDocumentOf(uri);
+    const text = document === undefined ? await readSmallFile(uri, fileBytesMax) : editorText(document);
+    // Only files that have both words are parsed.
+    if (text === undefined || !text.includes(ref.name) || !text.includes(ref.kind)) continue;
+    for (const manifest of (await language.manifests(text, uri)).manifests)
+      if (isOf(manifest, ref, namespaceIn(uri))) found.push({ uri, text, manifest });
+  }
+  return found;
+}
+
+const openFiles = (): readonly vscode.Uri[] =>
+  vscode.workspace.textDocuments
+    .filter(({ languageId, uri }) => languageId === 'yaml' && (uri.scheme === 'file' || uri.scheme === 'untitled'))
+    .map(({ uri }) => uri);
+
+async function filesLike(pattern: vscode.GlobPattern): Promise<readonly vscode.Uri[]> {
+  const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax);
+  return files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+function isOf({ header }: PlacedManifest, ref: ObjectRef, defaultNamespace: string | undefined): boolean {
   return (
     header.name === ref.name &&
     header.kind === ref.kind &&

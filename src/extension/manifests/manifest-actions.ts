@@ -13,6 +13,8 @@ import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { OnlyInLab } from '../ui/report-errors.ts';
 import { tell } from '../ui/short-notices.ts';
+import { withoutLinks } from '../ui/without-links.ts';
+import { rememberAppliedFile } from './applied-files.ts';
 import { type ApplyOutcome, tellOutcomes } from './apply-outcomes.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import { isOfLesson, namespaceOfFile } from './file-namespace.ts';
@@ -69,7 +71,7 @@ export function createManifestActions(
     options: ApplyOptions,
   ): Promise<ApplyOutcome> => {
     const { kind = '?', name = '?' } = file.manifest.header;
-    const failed = { name: `${kind}/${name}`, result: 'failed' } as const;
+    const failed = { name: `${kind}/${name}`, result: 'failed', uri: file.uri } as const;
     try {
       const target = await targetOf(session, file);
       const before = await live(session, target);
@@ -85,6 +87,7 @@ export function createManifestActions(
             ? 'unchanged'
             : 'configured';
       refused.remove(refOfFile(file, session));
+      rememberAppliedFile(refOfFile(file, session), file.uri);
       return { name: target.name, result };
     } catch (error) {
       if (error instanceof vscode.CancellationError) return { ...failed, message: t('cancelled') };
@@ -151,7 +154,7 @@ export function createManifestActions(
         await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: true });
       } catch (error) {
         await problems.report(file.uri, file.text, file.manifest.index, error);
-        void vscode.window.showErrorMessage(messageOf(error));
+        void vscode.window.showErrorMessage(withoutLinks(messageOf(error)));
       }
     },
     async remove(asking, manifests) {
@@ -167,7 +170,7 @@ export function createManifestActions(
             await session.client.resource(resource).delete(place, { propagationPolicy: 'Background' });
             done.push(name);
           } catch (error) {
-            void vscode.window.showErrorMessage(messageOf(error));
+            void vscode.window.showErrorMessage(withoutLinks(`${titleOf(file)}: ${messageOf(error)}`));
           }
         }
       });

@@ -81,7 +81,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
         async provideCodeLenses(document, token) {
           // These documents are live objects already.
           if (document.uri.scheme === 'drydock' || document.uri.scheme === 'drydock-text') return [];
-          const manifests = await language.headers(document.getText());
+          const manifests = await language.headers(document);
           if (token.isCancellationRequested) return [];
           const states = statesOf({ uri: document.uri, manifests });
           said.set(document.uri.toString(), { uri: document.uri, manifests, states: fingerprint(states) });

@@ -4,22 +4,45 @@ import { openDocumentOf } from '../ui/documents.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';
+import { type FoundManifests, readManifests, type Skipped } from './read-manifests.ts';
+import { tellSkipped } from './skipped-notice.ts';
 
 /** The maximum number of files in a folder to apply. With more files, the user probably chose the wrong folder. */
 const filesMax = 500;
+/** kubectl reads the first three kinds of a folder. The others are found only to say that they are skipped. */
+const filesInFolder = '**/*.{yaml,yml,json,YAML,YML,JSON,Yaml,Yml,yaml.txt,yml.txt}';
 
 /**
  * Finds the manifests for a command: the one of a lens (uri and position), files and folders selected in the explorer,
- * or else the active editor's selection or text. If there are none, tells the user and returns an empty list.
+ * or else the active editor's selection or text. Tells the user what it skips, and if there is nothing.
  */
 export async function pickManifests(
   language: LanguageService,
   args: readonly unknown[],
 ): Promise<readonly ManifestInFile[]> {
+  return report(await findPicked(language, args));
+}
+
+/** Like `pickManifests`, for Diff, which shows one object. The others count as skipped. */
+export async function pickOneManifest(
+  language: LanguageService,
+  args: readonly unknown[],
+): Promise<ManifestInFile | undefined> {
+  const { manifests, skipped } = await findPicked(language, args);
+  const reason = t('Diff shows one object at a time. Click Diff above this one.');
+  const others = manifests
+    .slice(1)
+    .map(({ uri, manifest }) => ({ uri, line: manifest.titleRange.start.line + 1, reason }));
+  return report({ manifests, skipped: [...skipped, ...others] })[0];
+}
+
+/** Like `pickManifests`, but tells the user nothing. */
+export async function findPicked(language: LanguageService, args: readonly unknown[]): Promise<FoundManifests> {
   const [first, second] = args;
   if (first instanceof vscode.Uri && typeof second === 'number') {
-    const inFile = await manifestsOf(language, first);
-    return inFile.slice(second, second + 1);
+    const { manifests, skipped } = await readManifests(language, first);
+    // A lens stands for its own document only.
+    return { manifests: manifests.slice(second, second + 1), skipped: second < manifests.length ? [] : skipped };
   }
   const uris =
     Array.isArray(second) && second.every((item) => item instanceof vscode.Uri)
@@ -27,21 +50,23 @@ export async function pickManifests(
       : first instanceof vscode.Uri
         ? [first]
         : [];
-  const found =
-    uris.length > 0
-      ? (await Promise.all((await filesBelow(uris)).map((uri) => manifestsOf(language, uri)))).flat()
-      : await inEditor(language);
-  if (found.length === 0) tell(t('There are no Kubernetes manifests here.'));
-  return found;
+  if (uris.length === 0) return inEditor(language);
+  return joined(await Promise.all(uris.map((uri) => inFileOrFolder(language, uri))));
 }
 
-async function inEditor(language: LanguageService): Promise<readonly ManifestInFile[]> {
+function report({ manifests, skipped }: FoundManifests): readonly ManifestInFile[] {
+  if (manifests.length === 0) tell(t('There are no Kubernetes manifests here.'));
+  void tellSkipped(skipped);
+  return manifests;
+}
+
+async function inEditor(language: LanguageService): Promise<FoundManifests> {
   const editor = vscode.window.activeTextEditor;
-  if (editor === undefined) return [];
-  const all = await manifestsOf(language, editor.document.uri);
+  if (editor === undefined) return joined([]);
+  const all = await readManifests(language, editor.document.uri);
   if (editor.selections.every((selection) => selection.isEmpty)) return all;
   // a selection stands for all documents that it touches
-  return all.filter(({ manifest }) =>
+  const manifests = all.manifests.filter(({ manifest }) =>
     editor.selections.some(
       (selection) =>
         selection.start.line <= manifest.range.end.line &&
@@ -49,27 +74,44 @@ async function inEditor(language: LanguageService): Promise<readonly ManifestInF
         !(selection.start.line === manifest.range.end.line && manifest.range.end.character === 0),
     ),
   );
+  return { manifests, skipped: all.skipped.filter(({ line }) => line === undefined || isSelected(editor, line - 1)) };
 }
 
-async function manifestsOf(language: LanguageService, uri: vscode.Uri): Promise<readonly ManifestInFile[]> {
-  const document = await vscode.workspace.openTextDocument(uri);
-  const text = document.getText();
-  return (await language.manifests(text)).map((manifest) => ({ uri, text, manifest }));
+/** True if a selection touches the YAML document that has this line. */
+function isSelected({ document, selections }: vscode.TextEditor, line: number): boolean {
+  const isSeparator = (at: number): boolean => document.lineAt(at).text.startsWith('---');
+  let first = Math.min(line, document.lineCount - 1);
+  let last = first;
+  while (first > 0 && !isSeparator(first)) first--;
+  while (last + 1 < document.lineCount && !isSeparator(last + 1)) last++;
+  return selections.some(({ start, end }) => start.line <= last && end.line >= first);
 }
 
-async function filesBelow(uris: readonly vscode.Uri[]): Promise<readonly vscode.Uri[]> {
-  const files: vscode.Uri[] = [];
-  for (const uri of uris) {
-    // A document in an editor may not exist on a disk.
-    const isFolder =
-      !openDocumentOf(uri) && ((await vscode.workspace.fs.stat(uri)).type & vscode.FileType.Directory) !== 0;
-    files.push(...(isFolder ? await filesInFolder(uri) : [uri]));
-  }
-  return files;
+async function inFileOrFolder(language: LanguageService, uri: vscode.Uri): Promise<FoundManifests> {
+  // A document in an editor may not exist on a disk.
+  const isFolder =
+    !openDocumentOf(uri) &&
+    (await vscode.workspace.fs.stat(uri).then(
+      ({ type }) => (type & vscode.FileType.Directory) !== 0,
+      () => false, // reading it says why
+    ));
+  if (!isFolder) return readManifests(language, uri);
+  const pattern = new vscode.RelativePattern(uri, filesInFolder);
+  const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax + 1);
+  // The search finds files in no fixed order, so a part of them would be another part each time.
+  if (files.length > filesMax)
+    return skip({ uri, reason: t('It has more than {0} files of YAML or JSON. Choose a smaller folder.', filesMax) });
+  if (files.length === 0) return skip({ uri, reason: t('It has no Kubernetes manifest.') });
+  const read = async (file: vscode.Uri): Promise<FoundManifests> =>
+    /\.(ya?ml|json)$/.test(file.path)
+      ? readManifests(language, file)
+      : skip({ uri: file, reason: t('Its name has to end with `.yaml`, `.yml` or `.json`.') });
+  return joined(await Promise.all(files.toSorted((a, b) => (a.path < b.path ? -1 : 1)).map(read)));
 }
 
-async function filesInFolder(folder: vscode.Uri): Promise<readonly vscode.Uri[]> {
-  const pattern = new vscode.RelativePattern(folder, '**/*.{yaml,yml,json}');
-  const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax);
-  return files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
-}
+const skip = (skipped: Skipped): FoundManifests => ({ manifests: [], skipped: [skipped] });
+
+const joined = (all: readonly FoundManifests[]): FoundManifests => ({
+  manifests: all.flatMap(({ manifests }) => manifests),
+  skipped: all.flatMap(({ skipped }) => skipped),
+});

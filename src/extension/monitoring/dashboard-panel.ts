@@ -24,6 +24,7 @@ import {
   uncoverPanel,
 } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
+import { readUserText } from '../ui/user-text.ts';
 import { askPrometheus, findPrometheus } from './prometheus-services.ts';
 
 /** A file is drawn again when the user has not typed for so long. */
@@ -192,7 +193,7 @@ class DashboardHost {
   private async postFile(type: 'open' | 'fileChanged', uri: vscode.Uri | undefined): Promise<void> {
     if (uri === undefined) return this.page.post({ type });
     if (uri.scheme === 'untitled' && openDocumentOf(uri) === undefined) return; // opening it would make an empty one
-    const text = (await vscode.workspace.openTextDocument(uri)).getText();
+    const text = await readUserText(uri);
     this.page.post({ type, file: { name: path.posix.basename(uri.path), text } });
   }
 }

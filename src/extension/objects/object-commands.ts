@@ -3,7 +3,8 @@ import type { Fix } from '../../health/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { refOfEntry, refOfManifest } from '../command-target.ts';
 import { lastChange } from '../graph/graph-time-line.ts';
-import { pickManifests } from '../manifests/pick-manifests.ts';
+import { fixAll } from '../manifests/fix-all.ts';
+import { pickManifests, pickOneManifest } from '../manifests/pick-manifests.ts';
 import type { Parts } from '../parts.ts';
 
 /** The commands for manifests and for the objects of a cluster. */
@@ -15,12 +16,16 @@ export function objectCommands(parts: Parts) {
       return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
     },
     'drydock.diff': async (args) => {
-      const [first] = await pickManifests(language, args);
+      const first = await pickOneManifest(language, args);
       return first === undefined ? undefined : withSession((session) => manifests.diff(session, first));
     },
     'drydock.deleteManifests': async (args) => {
       const picked = await pickManifests(language, args);
       return picked.length === 0 ? undefined : withSession((session) => manifests.remove(session, picked));
+    },
+    'drydock.fixAll': ([given]) => {
+      const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
+      return uri && fixAll(uri);
     },
     'drydock.showInGraph': async (args) => graph.show(refOfEntry(args[0]) ?? (await refOfManifest(parts, args))),
     'drydock.follow': async (args) => {

@@ -4,6 +4,7 @@ import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { t } from '../ui/l10n.ts';
 import { tell, tellUntilDisposed } from '../ui/short-notices.ts';
+import { withoutLinks } from '../ui/without-links.ts';
 
 /** Tells the user when the lab has crashed, and when it is back. */
 export function tellOfLab(cluster: Cluster): Disposable {
@@ -39,6 +40,3 @@ export function tellOfOtherCluster(chosen: ChosenCluster): Disposable {
       .then((way) => way && vscode.commands.executeCommand(ways.get(way) ?? ''));
   });
 }
-
-/** A notification makes links of Markdown, also to commands. A server's words must not have any. */
-const withoutLinks = (text: string) => text.replaceAll('](', '] (');

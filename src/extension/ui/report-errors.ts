@@ -1,7 +1,8 @@
 import * as vscode from 'vscode';
-import { messageOf } from '../../base/index.ts';
 import { outageAfterMs } from '../lab/quorum-warning.ts';
 import { t } from './l10n.ts';
+import { sayReadError } from './user-text.ts';
+import { withoutLinks } from './without-links.ts';
 
 /** The user has asked for something of the lab while another cluster is chosen. */
 export class OnlyInLab extends Error {}
@@ -24,7 +25,7 @@ export function createReporter(log: vscode.LogOutputChannel, warnOfOutage: () =>
         .then((choice) => choice && vscode.commands.executeCommand('drydock.chooseLab'));
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const showLog = t('Show Log');
-    void vscode.window.showErrorMessage(messageOf(error), showLog).then((choice) => {
+    void vscode.window.showErrorMessage(withoutLinks(sayReadError(error)), showLog).then((choice) => {
       if (choice === showLog) log.show();
     });
   };

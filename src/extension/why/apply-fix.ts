@@ -1,7 +1,6 @@
 import * as vscode from 'vscode';
 import { hasReason, type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../api/index.ts';
 import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../../health/index.ts';
-import type { LineEdit } from '../../language/index.ts';
 import { realClock } from '../../world/real/index.ts';
 import { repairMembers } from '../break/etcd-members.ts';
 import type { ClusterSession } from '../connection/session.ts';
@@ -10,14 +9,16 @@ import { type LanguageService, toVsCodeRange } from '../language/language-servic
 import { findManifest } from '../manifests/find-manifest.ts';
 import { installKind } from '../manifests/install-kind.ts';
 import { keepLessonsInLab, type ManifestActions } from '../manifests/manifest-actions.ts';
-import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
+import { readManifests } from '../manifests/read-manifests.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
+import { tellSkipped } from '../manifests/skipped-notice.ts';
 import type { ObjectActions } from '../objects/object-actions.ts';
 import { placeOf } from '../other-cluster/confirm.ts';
 import { ask, type Action } from '../ui/ask.ts';
-import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { say } from '../ui/translate-health.ts';
+import { changeFile, editDocument, planFileChange, showDocument } from './change-file.ts';
+import { tellOfOldValue } from './old-value-notice.ts';
 
 export interface FixTools {
   readonly language: LanguageService;
@@ -40,7 +41,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       return changeUnlessManaged(session, tools, fix);
     case 'create':
       // The user fills in the values, and applies it with the line above it.
-      return show(
+      return showDocument(
         await vscode.workspace.openTextDocument({ language: 'yaml', content: await language.stringify(fix.manifest) }),
       );
     case 'refused':
@@ -65,7 +66,10 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
         case 'manifest': {
           const file = await findManifest(language, fix.object, session.credentials.namespace);
           if (file === undefined) return objects.openYaml(session, fix.object);
-          return show(await vscode.workspace.openTextDocument(file.uri), toVsCodeRange(file.manifest.titleRange));
+          return showDocument(
+            await vscode.workspace.openTextDocument(file.uri),
+            toVsCodeRange(file.manifest.titleRange),
+          );
         }
       }
   }
@@ -84,7 +88,8 @@ async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix
   if (manager === undefined)
     return session.asOneAction(actionOf(fix), (allowed) => change(allowed, tools, ref, changes));
   const { language } = tools;
-  const file = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const found = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const file = found && (await planFileChange(language, found, changes)) ? found : undefined;
   const inFile = t('Change only the file');
   const anyway = t('Change the live object anyway');
   const fields = changes.map(({ path, value }) => `${path.join('.')}: ${JSON.stringify(value ?? null)}`);
@@ -93,8 +98,10 @@ async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix
     detail: [manager.where, '', say(fix.title, t), ...fields].join('\n'),
     choices: file === undefined ? [anyway] : [inFile, anyway],
   });
-  if (choice === anyway) await session.asOneAction(actionOf(fix), (allowed) => changeLive(allowed, ref, changes));
-  else if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
+  if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
+  if (choice !== anyway) return;
+  await session.asOneAction(actionOf(fix), (allowed) => changeLive(allowed, ref, changes));
+  if (manager.readsFiles) await tellOfOldValue(language, ref, changes);
 }
 
 /** Says who manages an object, and where a change of it belongs. */
@@ -136,15 +143,16 @@ async function forRefused(
   if (found === undefined || what === 'dismiss') return refused.remove(ref);
   const { uri, manifest, problem } = found;
   const document = await vscode.workspace.openTextDocument(uri);
-  if (what === 'open') return show(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
-  if (what === 'mend' && problem?.fix !== undefined) await edit(document, problem.fix.edit);
+  if (what === 'open') return showDocument(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
+  if (what === 'mend' && problem?.fix !== undefined) await editDocument(document, problem.fix.edit);
   if (what === 'install') await installKind(session, ref);
-  const text = document.getText();
-  const next = (await language.manifests(text))[manifest.index];
-  if (next !== undefined) await manifests.apply(session, [{ uri, text, manifest: next }]);
+  const now = await readManifests(language, uri);
+  const next = now.manifests.filter((file) => file.manifest.index === manifest.index);
+  if (next.length > 0) await manifests.apply(session, next);
+  else void tellSkipped(now.skipped);
 }
 
-/** Changes the file, and applies it. Changes the live object if no file has it. */
+/** Changes the file, and applies it. Without exactly one file that it can change, it changes the live object. */
 async function change(
   session: ClusterSession,
   { language, manifests }: FixTools,
@@ -154,7 +162,11 @@ async function change(
   const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
   if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
   const changed = file && (await changeFile(language, file, changes));
-  if (changed === undefined) return changeLive(session, ref, changes);
+  if (changed === undefined) {
+    await changeLive(session, ref, changes);
+    if (isWritten(changes)) await tellOfOldValue(language, ref, changes);
+    return;
+  }
   const isNew = needsNewObject(ref, changes);
   if (isNew) await removeAndWait(session, ref);
   // The user has just asked for this change, also if kubectl owns the field.
@@ -162,43 +174,6 @@ async function change(
   // Server-side apply keeps a removed field if another manager has set it.
   const removed = changes.filter(({ value }) => value === undefined);
   if (outcome?.result !== 'failed' && removed.length > 0 && !isNew) await changeLive(session, ref, removed);
-}
-
-/** Changes the file and shows the change. Returns the manifest as it is now, or undefined if nothing had to change. */
-async function changeFile(
-  language: LanguageService,
-  { uri, text, manifest }: ManifestInFile,
-  changes: readonly FieldChange[],
-): Promise<ManifestInFile | undefined> {
-  const change = await language.change(text, manifest.index, changes);
-  if (change === undefined) return undefined;
-  const document = await vscode.workspace.openTextDocument(uri);
-  if (!(await edit(document, change))) return undefined;
-  const changed = document.getText();
-  const next = (await language.manifests(changed)).find(
-    ({ index, header }) => index === manifest.index && header.name === manifest.header.name,
-  );
-  return next === undefined ? undefined : { uri, text: changed, manifest: next };
-}
-
-/** Changes a document, shows the change, and saves it. Returns false if VS Code did not change it. */
-async function edit(document: vscode.TextDocument, { range: lines, newText }: LineEdit): Promise<boolean> {
-  const { uri, isDirty: wasDirty } = document;
-  const range = toVsCodeRange(lines);
-  const workspaceEdit = new vscode.WorkspaceEdit();
-  workspaceEdit.replace(uri, range, newText);
-  if (!(await vscode.workspace.applyEdit(workspaceEdit))) return false;
-  const start = document.offsetAt(range.start);
-  await show(document, new vscode.Range(range.start, document.positionAt(start + newText.length)));
-  if (!wasDirty && uri.scheme === 'file') await document.save(); // other changes of the user are not saved with it
-  return true;
-}
-
-async function show(document: vscode.TextDocument, selection?: vscode.Range): Promise<void> {
-  await vscode.window.showTextDocument(document, {
-    viewColumn: editorColumn(),
-    ...(selection === undefined ? {} : { selection }),
-  });
 }
 
 /** How often a change is tried if somebody else changes the object at the same time. */

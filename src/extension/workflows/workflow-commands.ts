@@ -2,7 +2,9 @@ import * as vscode from 'vscode';
 import type { Disposable } from '../../base/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
+import { openDocumentOf } from '../ui/documents.ts';
 import { t } from '../ui/l10n.ts';
+import { readUserText, saveUnlessMisread } from '../ui/user-text.ts';
 import { runWorkflowProgram } from './workflow-process.ts';
 import { createWorkflowView, type WorkflowView } from './workflow-view.ts';
 
@@ -32,8 +34,9 @@ export function workflowCommands({ context, keep, ready, report }: Parts): Pick<
     if (!vscode.workspace.isTrusted) return askForTrust();
     const uri = given instanceof vscode.Uri ? given : await pickWorkflow();
     if (uri === undefined) return;
-    const document = await vscode.workspace.openTextDocument(uri);
-    if (document.isDirty && !(await document.save())) return;
+    const document = openDocumentOf(uri);
+    if (document?.isDirty && !(await saveUnlessMisread(document))) return;
+    await readUserText(uri); // refuses another encoding in the user's language, before the lab starts
     const { kubeconfigPath } = await ready();
     view ??= keep(createWorkflowView((again) => report(() => run(again))));
     return view.show(uri, (onEvent, token) =>

@@ -7,6 +7,7 @@ export async function run(): Promise<void> {
   await import('./drydock.ts');
   await import('./actions.ts');
   await import('./editor.ts');
+  await import('./user-files.ts');
   await import('./event-loop.ts');
   await new Promise<void>((resolve, reject) => {
     const runner = mocha.run((failures) => {

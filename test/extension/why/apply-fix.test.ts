@@ -17,8 +17,15 @@ vi.mock('vscode', () => ({
     onDidChangeTextDocument: () => ({ dispose: () => undefined }),
     openTextDocument: async () => ({ getText: () => '' }),
   },
+  window: { showInformationMessage: () => undefined },
 }));
-vi.mock('../../../src/extension/manifests/find-manifest.ts', () => ({ findManifest: async () => undefined }));
+vi.mock('../../../src/extension/manifests/find-manifest.ts', () => ({
+  findManifest: async () => undefined,
+  findPossibleManifests: async () => [],
+}));
+vi.mock('../../../src/extension/manifests/read-manifests.ts', () => ({
+  readManifests: async () => ({ manifests: [{ manifest: { index: 0 } }] }),
+}));
 afterEach(() => answerQuestionsWith(undefined));
 
 /** A cluster that has the kind Application once it has the namespace argocd. */
@@ -96,7 +103,7 @@ describe('a first Application that was refused', () => {
     expect(fix.title).toEqual(message('Install {0} and apply', 'Argo CD'));
     let namespaces: readonly KubernetesObject[] = [];
     const manifests = { apply: async () => (namespaces = api.all(resourceRefs.Namespace)) };
-    await applyFix(session, { refused, manifests, language: { manifests: async () => [{}] } } as never, fix);
+    await applyFix(session, { refused, manifests } as never, fix);
     expect(namespaces.map(({ metadata }) => metadata.name)).toEqual(['argocd']);
   });
 

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from 'playwright-core';
+import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
+import { inCp949 } from '../extension/saved-forms.ts';
+import { inKorean as t } from './korean.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk } from './walk.ts';
+
+const deployment = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: blog
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: "blog"
+  template:
+    metadata:
+      labels:
+        app: "blog"
+    spec:
+      containers:
+      - name: web
+        image: "nginx:1.25"
+        ports:
+        - containerPort: 80
+`;
+/** As a blog shows it. */
+const pasted = deployment.replaceAll(' ', '\u00a0').replace(/"(.*)"/g, '“$1”');
+const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: words\ndata:\n  word: 한글\n';
+
+/** A beginner who reads Korean, on a small screen and without kubectl, pastes from a blog and saves as Windows does. */
+export async function pastedWalk(walk: Walk): Promise<void> {
+  const { step } = walk;
+  // A folder of its own, because this walk adds an extension.
+  const scratch = path.join(walk.scratch, 'pasted');
+  const workspace = path.join(scratch, 'workspace');
+  mkdirSync(path.join(workspace, 'mixed'), { recursive: true });
+  const files = {
+    'blog.yaml': '',
+    'ansi.yaml': inCp949(configMap),
+    'mixed/words.yaml': `${configMap}---\nname: forgotten\n`,
+    'mixed/service.yaml.txt': '',
+  };
+  for (const [name, content] of Object.entries(files)) writeFileSync(path.join(workspace, name), content);
+  const folders = (process.env['PATH'] ?? '').split(path.delimiter);
+  const code = await startVsCode({ ...walk, scratch }, 'profile', {
+    settings: { 'drydock.language': 'ko' },
+    environment: { PATH: folders.filter((folder) => !existsSync(path.join(folder, 'kubectl'))).join(path.delimiter) },
+  });
+  try {
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await fixAndApply(page, walk);
+    await applyWithSkips(page, walk);
+    const { picture, lens, toast } = partsOf(page);
+    const offer = toast('YAML (Red Hat)');
+    await step('beside another YAML extension, the setting is offered once', async () => {
+      assert.equal(await offer.count(), 0);
+      addStandIn(path.join(scratch, 'extensions'));
+      await page.reload({ waitUntil: 'commit' });
+      await offer.waitFor();
+      await picture('pasted-7-offer');
+      await offer.getByText(t('Keep both')).click();
+      await page.waitForTimeout(2000); // the browser stores the state after a moment
+      await page.reload({ waitUntil: 'commit' });
+      await lens(t('Diff')).waitFor();
+      await page.waitForTimeout(4000);
+      assert.equal(await offer.count(), 0);
+    });
+  } finally {
+    await code.stop();
+  }
+}
+
+async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
+  const { picture, lens } = partsOf(page);
+  const fixAll = t('Fix all problems');
+  await step('a pasted Deployment has Fix all above it, and in the light bulb', async () => {
+    await closeWelcome(page);
+    await openFile(page, 'blog.yaml');
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(pasted)})`);
+    await page.locator('.view-lines').first().click();
+    await page.keyboard.press('Control+V');
+    await lens(fixAll).waitFor();
+    await picture('pasted-1-problems');
+    await page.keyboard.press('Control+Home');
+    await page.keyboard.press('F8');
+    await page.keyboard.press('Control+.');
+    await page.locator('.action-widget .monaco-list-row', { hasText: fixAll }).waitFor();
+    await picture('pasted-2-light-bulb');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+  });
+  await step('an Apply that comes too early offers Fix all too', async () => {
+    await runCommand(page, 'Drydock: Apply');
+    await page.locator('.notification-toast .monaco-button', { hasText: fixAll }).waitFor();
+    await picture('pasted-3-refused');
+    await runCommand(page, 'Notifications: Clear All Notifications');
+  });
+  await step('it is running after one Fix all and one Apply', async () => {
+    await lens(fixAll).click();
+    await lens(fixAll).waitFor({ state: 'detached' });
+    await lens(new RegExp(`^${t('Apply')}$`)).click();
+    await lens('2/2 ready').waitFor();
+    await picture('pasted-4-running');
+  });
+}
+
+async function applyWithSkips(page: Page, { step }: Walk): Promise<void> {
+  const { picture, lens, toast } = partsOf(page);
+  await step('Apply of a folder names the document and the file that it skips', async () => {
+    await applyInExplorer(page, 'mixed');
+    await toast(t('{0}, line {1}', 'mixed/words.yaml', 8))
+      .filter({ hasText: 'service.yaml.txt' })
+      .waitFor();
+    await picture('pasted-5-skipped');
+    await toast('words.yaml').getByText(t('Show all')).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'words.yaml' }).click();
+    await page.locator('.tab.active', { hasText: 'words.yaml' }).waitFor();
+  });
+  await step('Apply refuses an open file in CP949, and says how to save it', async () => {
+    await openFile(page, 'ansi.yaml');
+    await page.locator('.view-line', { hasText: '\ufffd' }).waitFor();
+    await lens(new RegExp(`^${t('Apply')}$`)).click();
+    await toast('CP949').waitFor();
+    await picture('pasted-6-cp949');
+  });
+}
+
+/** Installs an extension that has the id of Red Hat's, becomes active with YAML, and does nothing. */
+function addStandIn(extensions: string): void {
+  const [id, version] = ['redhat.vscode-yaml', '0.0.1'];
+  const folder = path.join(extensions, `${id}-${version}`);
+  const manifest = { publisher: 'redhat', name: 'vscode-yaml', version, engines: { vscode: '^1.100.0' } };
+  mkdirSync(folder);
+  writeFileSync(
+    path.join(folder, 'package.json'),
+    JSON.stringify({ ...manifest, main: 'main.js', activationEvents: ['onLanguage:yaml'] }),
+  );
+  writeFileSync(path.join(folder, 'main.js'), 'exports.activate = () => undefined;');
+  const list = path.join(extensions, 'extensions.json');
+  const location = { $mid: 1, scheme: 'file', path: folder };
+  const entry = { identifier: { id }, version, location, relativeLocation: path.basename(folder) };
+  writeFileSync(list, JSON.stringify([...(JSON.parse(readFileSync(list, 'utf8')) as unknown[]), entry]));
+}
