@@ -144,7 +144,8 @@ async function forRefused(
   const { uri, manifest, problem } = found;
   const document = await vscode.workspace.openTextDocument(uri);
   if (what === 'open') return showDocument(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
-  if (what === 'mend' && problem?.fix !== undefined) await editDocument(document, problem.fix.edit);
+  if (what === 'mend' && problem?.fix !== undefined && !(await editDocument(document, problem.fix.edit)))
+    return showDocument(document, toVsCodeRange(problem.range));
   if (what === 'install') await installKind(session, ref);
   const now = await readManifests(language, uri);
   const next = now.manifests.filter((file) => file.manifest.index === manifest.index);

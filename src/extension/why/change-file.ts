@@ -1,3 +1,4 @@
+import path from 'node:path';
 import * as vscode from 'vscode';
 import { jsonEqual } from '../../base/index.ts';
 import type { FieldChange } from '../../health/index.ts';
@@ -5,7 +6,9 @@ import type { LineEdit, PlacedManifest } from '../../language/index.ts';
 import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
 import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import { editorColumn } from '../ui/editor-column.ts';
-import { isMisread, replacementCharacter, saveUnlessMisread } from '../ui/user-text.ts';
+import { t } from '../ui/l10n.ts';
+import { isMisread, replacementCharacter } from '../ui/user-text.ts';
+import { withoutLinks } from '../ui/without-links.ts';
 
 /** An edit of a document, and the manifest after it. */
 interface FileChange {
@@ -16,9 +19,9 @@ interface FileChange {
 
 /** True if a manifest has the values of the changes already. */
 export function hasChanges({ body }: PlacedManifest, changes: readonly FieldChange[]): boolean {
-  const valueAt = (path: FieldChange['path']): unknown =>
-    path.reduce<unknown>((value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key], body);
-  return body !== undefined && changes.every(({ path, value }) => jsonEqual(valueAt(path), value));
+  const valueAt = (keys: FieldChange['path']): unknown =>
+    keys.reduce<unknown>((value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key], body);
+  return body !== undefined && changes.every((change) => jsonEqual(valueAt(change.path), change.value));
 }
 
 /**
@@ -62,6 +65,8 @@ export async function editDocument(
   { range: lines, newText }: LineEdit,
 ): Promise<boolean> {
   const { uri, isDirty: wasDirty } = document;
+  // With auto save, any edit would destroy the letters that VS Code has misread.
+  if (await isMisread(document)) return false;
   const range = toVsCodeRange(lines);
   const workspaceEdit = new vscode.WorkspaceEdit();
   workspaceEdit.replace(uri, range, newText);
@@ -69,8 +74,18 @@ export async function editDocument(
   const start = document.offsetAt(range.start);
   await showDocument(document, new vscode.Range(range.start, document.positionAt(start + newText.length)));
   // Other changes of the user are not saved with it.
-  if (!wasDirty && uri.scheme === 'file') await saveUnlessMisread(document);
+  if (!wasDirty && uri.scheme === 'file') await saveOrWarn(document);
   return true;
+}
+
+/** VS Code may give up a save without a message, so it is tried twice. */
+async function saveOrWarn(document: vscode.TextDocument): Promise<void> {
+  const save = async (): Promise<boolean> => (await document.save()) || !document.isDirty;
+  if ((await save()) || (await save())) return;
+  const name = path.posix.basename(document.uri.path);
+  void vscode.window.showWarningMessage(
+    withoutLinks(t('{0} could not be saved. On the disk, it still has the old value.', name)),
+  );
 }
 
 /** Shows a document in a column that has no panel, if there is one. */
