@@ -14,7 +14,7 @@ import {
   type TextEdit,
 } from 'vscode-languageserver/node';
 import type { Completion } from './completion/completion.ts';
-import type { Problem } from './problem.ts';
+import type { Fix, Problem } from './problem.ts';
 import type { TextFile } from './text-file.ts';
 
 const severities: Readonly<Record<Problem['severity'], DiagnosticSeverity>> = {
@@ -38,17 +38,24 @@ interface FixData {
   readonly edits: readonly (TextEdit & { readonly uri: string | undefined })[];
 }
 
+/** A shared fix is too large for each diagnostic to carry it. This stands for it. */
+const sharedFix = 'shared';
+
+/** True if the fix of a diagnostic has to be looked up. */
+export const hasSharedFix = ({ data }: Diagnostic): boolean => data === sharedFix;
+
+/** A fix for the file with this URI, as the data of a diagnostic. */
+export function toFixData({ title, edits }: Fix, uri: string, textOf: (uri: string) => TextFile): FixData {
+  return {
+    title,
+    edits: edits.map(({ range, newText, file }) => ({ range: textOf(file ?? uri).rangeAt(range), newText, uri: file })),
+  };
+}
+
 /** A problem of the file with this URI. Its fix may change other files too. */
 export function toDiagnostic(problem: Problem, uri: string, textOf: (uri: string) => TextFile): Diagnostic {
   const { range, message, code, severity, fix } = problem;
-  const data: FixData | undefined = fix && {
-    title: fix.title,
-    edits: fix.edits.map(({ range, newText, file }) => ({
-      range: textOf(file ?? uri).rangeAt(range),
-      newText,
-      uri: file,
-    })),
-  };
+  const data = fix?.isShared === true ? sharedFix : fix && toFixData(fix, uri, textOf);
   return {
     range: textOf(uri).rangeAt(range),
     message,

@@ -4,9 +4,10 @@ import type { ChartFeatures, openChart } from './chart/main.ts';
 import { complete, type Completion } from './completion/completion.ts';
 import { findProblems } from './checks/diagnostics.ts';
 import { parseManifestFile } from './documents/document.ts';
+import { mayBeOfChart } from './documents/purpose.ts';
 import { hover, type Hover } from './hover.ts';
 import type { Problem, TextRange, Translate } from './problem.ts';
-import { type ChartResult, isChartPreview, mayBeOfChart, type RenderedResult } from './requests.ts';
+import { type ChartResult, isChartPreview, type RenderedResult } from './requests.ts';
 import type { SchemaSource } from './schema/schema.ts';
 
 /** What the charts need from the language server. Files are named by their URIs. */
@@ -48,6 +49,12 @@ export class OpenCharts {
   /** True if a file must not be checked as a manifest. */
   has(uri: string): boolean {
     return this.members.has(uri) || isChartPreview(uri);
+  }
+
+  /** True if a file belongs to a chart. It does not have to be open. */
+  async includes(uri: string): Promise<boolean> {
+    if (this.members.get(uri) !== undefined) return true;
+    return mayBeOfChart(uri) && (await this.around.ask(uri).catch((): ChartResult => ({}))).chart !== undefined;
   }
 
   /** Call it when a file is opened, and when files on the disk have changed. */

@@ -17,6 +17,8 @@ export interface Problem {
   /** Does not change between versions. Tests and code actions use it. */
   readonly code: ProblemCode;
   readonly message: string;
+  /** True if the fields below the marked one could not be checked. */
+  readonly hidesFields?: boolean;
   /** Solves the problem with one click, if there is an obvious way. */
   readonly fix?: Fix | undefined;
 }
@@ -34,13 +36,22 @@ export interface Fix {
   /** What the user clicks: `Change to apps/v1`. */
   readonly title: string;
   readonly edits: readonly TextEdit[];
+  /** True if it drops something that the user wrote, as its title says, or is a risky guess. "Fix all" leaves it out. */
+  readonly isManual?: boolean;
+  /** True if many problems share it. It then has the edits for all of them in the file. */
+  readonly isShared?: boolean;
 }
 
 /** The text after some edits that don't overlap. */
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
-  return [...edits]
-    .sort((a, b) => b.range.start - a.range.start)
-    .reduce((result, { range, newText }) => result.slice(0, range.start) + newText + result.slice(range.end), text);
+  let result = '';
+  let done = 0;
+  // Of two edits at the same place, the later one comes first in the result.
+  for (const { range, newText } of edits.toReversed().sort((a, b) => a.range.start - b.range.start)) {
+    result += text.slice(done, range.start) + newText;
+    done = Math.max(done, range.end);
+  }
+  return result + text.slice(done);
 }
 
 /** The one edit that makes a text from another one. It leaves the same start and end alone. */
@@ -79,6 +90,10 @@ export const insertion = (at: number, newText: string): TextEdit => ({ range: { 
 
 export type ProblemCode =
   | 'yaml-syntax'
+  | 'pasted-character'
+  | 'not-yaml'
+  | 'not-a-manifest'
+  | 'missing-separator'
   | 'duplicate-key'
   | 'unknown-kind'
   | 'unknown-api-version'

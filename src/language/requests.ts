@@ -78,9 +78,6 @@ export interface ChartResult {
 /** The output of a chart's template, or why it has none. */
 export type RenderedResult = { readonly text: string } | { readonly error: string };
 
-/** True for the URI of a file that belongs to a chart if there is a Chart.yaml at the right place. */
-export const mayBeOfChart = (uri: string): boolean => /^file:.*\/(templates\/|(values|Chart)\.yaml$)/.test(uri);
-
 /** The paths of read-only texts that show a template's output begin with this. The template has their problems. */
 export const chartPreviewFolder = 'rendered';
 export const isChartPreview = (uri: string): boolean => uri.startsWith(`drydock-text:/${chartPreviewFolder}/`);

@@ -15,14 +15,13 @@ import { createClusterChecks } from './checks/cluster-checks.ts';
 import { isLiveFile } from './checks/live-file.ts';
 import { inPlainWords } from './checks/plain-words.ts';
 import type { Completion } from './completion/completion.ts';
-import { parseManifestFile } from './documents/document.ts';
-import { listManifests } from './documents/list-manifests.ts';
+import { mayBeOfChart } from './documents/purpose.ts';
 import { splitDocuments } from './documents/split.ts';
 import { stringifyObject } from './documents/stringify.ts';
 import { changeFields } from './fixes/change-fields.ts';
 import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
 import type { SharedWord } from './links/navigate.ts';
-import { toCompletionItem, toDiagnostic, toMarkdown, toQuickFix } from './lsp-forms.ts';
+import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFix } from './lsp-forms.ts';
 import { OpenCharts } from './open-charts.ts';
 import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
 import {
@@ -41,7 +40,6 @@ import {
   type LiveObjectsResult,
   type ManifestsParams,
   type ManifestsResult,
-  mayBeOfChart,
   type NeighboursParams,
   type NeighboursResult,
   questions,
@@ -203,7 +201,17 @@ const textOf = (uri: string): TextFile => files.get(uri) ?? createTextFile(neigh
 
 connection.onCodeAction(({ textDocument: { uri }, context }): CodeAction[] => {
   if (context.only?.some((kind) => fixAllKind.startsWith(kind)) === true) return fixAllAction(uri);
-  return context.diagnostics.flatMap((diagnostic) => toQuickFix(uri, diagnostic) ?? []);
+  const sharing = context.diagnostics.filter(hasSharedFix).slice(0, 1);
+  const shared =
+    sharing.length === 0
+      ? undefined
+      : featuresOf(uri)
+          .problems(uri)
+          .find(({ fix }) => fix?.isShared)?.fix;
+  return [
+    ...sharing.map((diagnostic) => ({ ...diagnostic, data: shared && toFixData(shared, uri, textOf) })),
+    ...context.diagnostics.filter((diagnostic) => !hasSharedFix(diagnostic)),
+  ].flatMap((diagnostic) => toQuickFix(uri, diagnostic) ?? []);
 });
 
 function fixAllAction(uri: string): CodeAction[] {
@@ -268,10 +276,11 @@ connection.onHover(async ({ textDocument: { uri }, position }) => {
   return hover === undefined ? null : { range: file.rangeAt(hover.range), contents: toMarkdown(hover.markdown) };
 });
 
-connection.onRequest(requests.manifests, ({ text, bodies }: ManifestsParams): ManifestsResult => {
+connection.onRequest(requests.manifests, async ({ text, bodies, uri }: ManifestsParams): Promise<ManifestsResult> => {
   const file = createTextFile(text);
-  // What goes to the cluster is read as a whole, and not put together from edits.
-  const manifests = bodies ? listManifests(parseManifestFile(text)) : workspace.manifests(text);
+  const source = uri ?? [...files].find(([open, known]) => charts.has(open) && known.text === text)?.[0];
+  const isInChart = source !== undefined && text.includes('{{') && (await charts.includes(source));
+  const { manifests, skipped } = workspace.contents(text, { isInChart, isForApply: bodies });
   return {
     manifests: manifests.map(({ body, ...manifest }) => ({
       ...manifest,
@@ -279,7 +288,7 @@ connection.onRequest(requests.manifests, ({ text, bodies }: ManifestsParams): Ma
       titleRange: file.rangeAt(manifest.titleRange),
       ...(bodies && body !== undefined ? { body } : {}),
     })),
-    skipped: [],
+    skipped: skipped.map(({ offset, reason }) => ({ line: file.placeAt(offset).line + 1, reason })),
   };
 });
 

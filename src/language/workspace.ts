@@ -3,7 +3,7 @@ import { type Answers, type DryRun, findServerProblems, listDryRuns } from './ch
 import { fadeStatus, isLiveFile, withoutRules } from './checks/live-file.ts';
 import { complete, type Completion } from './completion/completion.ts';
 import { type ManifestDocument, parseManifestFile, type PlacedDocument } from './documents/document.ts';
-import { listManifests, type Manifest } from './documents/list-manifests.ts';
+import { type FileContents, listManifests, type Manifest } from './documents/list-manifests.ts';
 import { locateField } from './documents/locate-field.ts';
 import { editFile } from './documents/reparse-file.ts';
 import { fixAll } from './fixes/fix-all.ts';
@@ -40,6 +40,8 @@ export interface LanguageWorkspace {
   document(of: NonNullable<Completion['documents']>): Promise<string | undefined>;
   /** The manifests in a text. The text does not have to be an open file. */
   manifests(text: string): readonly Manifest[];
+  /** The manifests in a text, and what else it has. What goes to the cluster is read anew, and not put together from edits. */
+  contents(text: string, options: { readonly isInChart: boolean; readonly isForApply: boolean }): FileContents;
   /** The place of a field in one document of a text. */
   locate(text: string, index: number, field: string): TextRange;
   /** How a problem at a field of one document can be mended, if there is an obvious way. */
@@ -85,6 +87,11 @@ export function createLanguageWorkspace(schemaAtStart: SchemaSource, translate: 
     }
     return parseManifestFile(text);
   };
+  const explain = (document: ManifestDocument): string =>
+    problemsOf(document, schema, translate).find(({ severity }) => severity === 'error')?.message ??
+    translate('{0} is missing', 'apiVersion');
+  const listFile = (documents: readonly PlacedDocument[], isInChart: boolean) =>
+    listManifests(documents, { isInChart, translate, explain });
   return {
     setText(file, text) {
       files.set(file, parseManifestFile(text, files.get(file)));
@@ -123,20 +130,19 @@ export function createLanguageWorkspace(schemaAtStart: SchemaSource, translate: 
       if (documents.length <= comparedAtOnceMax) checkLinks(file);
       if (around?.isPatch(file) === true)
         return findProblems(documents, withoutRules(schema), translate).filter(({ code }) => code !== 'missing-field');
-      return documents.flatMap((placed) =>
-        [
-          ...problemsOf(placed.document, schema, translate),
-          ...findServerProblems(placed.document, answers, neighbourhood, translate),
-          ...(links.get(placed.document) ?? []),
-        ].map((problem) => shift(problem, placed.start)),
-      );
+      return findProblems(documents, schema, translate, (document) => [
+        ...findServerProblems(document, answers, neighbourhood, translate),
+        ...(links.get(document) ?? []),
+      ]);
     },
     checkLinks,
     wordAt: (file, offset) => wordAt(neighbourhood(), file, offset),
-    complete: (file, offset) => complete(documentsOf(file), offset, schema, translate),
+    complete: (file, offset) => complete(documentsOf(file), offset, schema, translate, file),
     hover: (file, offset) => hover(documentsOf(file), offset, schema, translate),
     document: ({ type, field }) => schema.description(type, field),
-    manifests: (text) => listManifests(parse(text)),
+    manifests: (text) => listFile(parse(text), false).manifests,
+    contents: (text, { isInChart, isForApply }) =>
+      listFile(isForApply ? parseManifestFile(text) : parse(text), isInChart),
     locate(text, index, field) {
       const placed = parse(text)[index];
       if (placed === undefined) return { start: 0, end: 0 };

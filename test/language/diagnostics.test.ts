@@ -26,8 +26,10 @@ describe('problems in manifests', () => {
     ));
 
   it('leaves YAML alone that is no manifest', () => check('version: "3"\nservices: {web: {image: [}\n', []));
-  it('leaves Helm templates alone', () =>
-    check('apiVersion: v1\nkind: Pod\nmetadata: {{ toYaml .Values.meta }}\n', []));
+  it('says that nobody fills in a template outside of a chart', () =>
+    check('apiVersion: v1\nkind: Pod\nmetadata: {{ toYaml .Values.meta }}\n', [
+      '<{ toYaml .Values.meta }}> Only Helm fills in {{ }}, in the templates of a chart. Write the value itself, or put the text in quotes.',
+    ]));
   it('leaves kinds of groups alone that a CustomResourceDefinition may bring', () =>
     check('apiVersion: example.com/v1\nkind: Widget\nspec: {a: 1}\n', []));
 

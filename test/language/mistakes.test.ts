@@ -147,8 +147,10 @@ it('aliases that multiply without end stop nothing', () => {
   );
   const text = `apiVersion: example.com/v1\nkind: Bomb\nmetadata:\n  name: a\nspec:\n${lines.join('\n')}\n`;
   const { workspace } = open(text, schema);
-  expect(workspace.problems('a.yaml')).toEqual([]);
-  expect(workspace.manifests(text).map(({ problem }) => problem)).toEqual(['too many aliases']);
+  expect(workspace.problems('a.yaml').map(({ code }) => code)).toEqual(['yaml-syntax']);
+  expect(workspace.manifests(text).map(({ problem }) => problem)).toEqual([
+    'YAML cannot read this document.\ndocument contains excessive aliasing',
+  ]);
   const schemas = Array.from(
     { length: 30 },
     (_, at) => `a${at}: &a${at} {allOf: [${at === 0 ? '' : `*a${at - 1}, *a${at - 1}`}]}`,

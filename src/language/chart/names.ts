@@ -3,7 +3,7 @@ import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import { ownValue, shortText } from '../../base/index.ts';
 import { chartFunctions, nodeChartHost } from '../../helm/index.ts';
 import { Templates } from '../../template/index.ts';
-import { parseYaml } from '../documents/document.ts';
+import { parseYaml } from '../documents/parse-yaml.ts';
 import type { TextRange, Translate } from '../problem.ts';
 import { actionsOf } from './actions.ts';
 import { functionWords, objectWords } from './hover-texts.ts';

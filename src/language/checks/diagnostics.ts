@@ -1,23 +1,53 @@
 import { type ManifestDocument, parseManifestDocument, type PlacedDocument } from '../documents/document.ts';
-import { explainMisplaced } from './indentation.ts';
-import { type Problem, problemsMax, shift, type Translate } from '../problem.ts';
-import { findRuleProblems } from './rules.ts';
+import { firstContentOf } from '../documents/lines.ts';
+import { whySkipped } from '../documents/list-manifests.ts';
+import { readDocument } from '../documents/read-document.ts';
+import { splitDocuments } from '../documents/split.ts';
+import { type CountProblems, hidingErrorCount } from '../fixes/best-repair.ts';
+import { keepingLineEnds } from '../fixes/line-ends.ts';
+import { type Fix, type Problem, problemsMax, shift, type Translate } from '../problem.ts';
 import type { SchemaSource } from '../schema/schema.ts';
-import { findSyntaxProblems } from './syntax.ts';
 import { validateManifest } from './fields.ts';
+import { findHeaderProblems } from './header.ts';
+import { explainMisplaced } from './indentation.ts';
+import { findLeftovers } from './leftovers.ts';
+import { findLineNumbers } from './line-numbers.ts';
+import { findPastedProblems } from './pasted-characters.ts';
+import { isAboutPlaceholder } from './placeholders.ts';
+import { findRuleProblems } from './rules.ts';
+import { findSeparatorProblems } from './separators.ts';
+import { findSyntaxProblems } from './syntax.ts';
+
+/** The lines of a longer document are searched for traces of pasting only if it cannot be read as a whole. */
+const searchedCharactersMax = 64 * 1024;
 
 /**
- * Finds the problems in a file's manifests, with offsets into the file. Does not check templates and documents without
- * apiVersion and kind: they are not Kubernetes manifests. Each document is checked only once.
+ * Finds the problems of a file, with offsets into the file. A file without a manifest has none: it is left to other
+ * extensions. Each document is checked only once. `moreOf` adds problems of a document that others have found.
  */
 export function findProblems(
   documents: readonly PlacedDocument[],
   schema: SchemaSource,
   translate: Translate,
+  moreOf: (document: ManifestDocument) => readonly Problem[] = () => [],
 ): readonly Problem[] {
-  return documents.flatMap(({ start, document }) =>
-    problemsOf(document, schema, translate).map((problem) => shift(problem, start)),
-  );
+  if (!documents.some(({ document }) => document.isManifest)) return [];
+  const problems: Problem[] = [];
+  for (const { start, document } of documents) {
+    for (const problem of problemsOf(document, schema, translate)) problems.push(shift(problem, start));
+    for (const problem of moreOf(document))
+      if (!isAboutPlaceholder(problem)) problems.push(shift(keepingLineEnds(document.text, problem), start));
+  }
+  return withOneSharedFix(problems);
+}
+
+/** Joins the shared fixes of the documents, so that one click mends the whole file. */
+function withOneSharedFix(problems: readonly Problem[]): readonly Problem[] {
+  const fixes = problems.flatMap(({ fix }) => (fix?.isShared === true ? [fix] : []));
+  if (fixes[0] === undefined) return problems;
+  const edits = new Map(fixes.flatMap((fix) => fix.edits).map((edit) => [edit.range.start, edit]));
+  const fix: Fix = { ...fixes[0], edits: [...edits.values()] };
+  return problems.map((problem) => (problem.fix?.isShared === true ? { ...problem, fix } : problem));
 }
 
 const found = new WeakMap<
@@ -25,31 +55,67 @@ const found = new WeakMap<
   { readonly schema: SchemaSource; readonly translate: Translate; readonly problems: readonly Problem[] }
 >();
 
-/** The problems of one document, with offsets into the document. Each step needs a document that passes the one before. */
+/** The problems of one document in a file of manifests, with offsets into the document. */
 export function problemsOf(document: ManifestDocument, schema: SchemaSource, translate: Translate): readonly Problem[] {
-  if (!document.isManifest) return [];
   const before = found.get(document);
   if (before !== undefined && before.schema === schema && before.translate === translate) return before.problems;
-  const problems = findInSteps(document, schema, translate).slice(0, problemsMax);
+  const problems = findInSteps(document, schema, translate)
+    .slice(0, problemsMax)
+    .map((problem) => keepingLineEnds(document.text, problem));
   found.set(document, { schema, translate, problems });
   return problems;
 }
 
+/** Each step needs a document in which the steps before it have found no error. */
 function findInSteps(document: ManifestDocument, schema: SchemaSource, translate: Translate): readonly Problem[] {
-  const countProblems = (text: string): number => {
-    const other = parseManifestDocument(text);
-    return other.yaml.errors.length + validateManifest(other, schema, translate).length;
+  const { text, yaml, unread, purpose } = document;
+  const countProblems = problemCounter(schema, translate);
+  const isSearched = text.length <= searchedCharactersMax || (yaml.errors.length > 0 && unread === undefined);
+  const ofPasting = [
+    () => findPastedProblems(text, countProblems, translate),
+    () => findLineNumbers(text, countProblems, translate),
+    () => findLeftovers(document, translate),
+    () => findSeparatorProblems(document, translate),
+  ];
+  const ofManifest = [
+    () => findSyntaxProblems(document, countProblems, translate),
+    () => findHeaderProblems(document, schema, translate, countProblems),
+    () => explainMisplaced(document, fieldProblems(document, schema, translate), schema, countProblems, translate),
+    () => findRuleProblems(document, schema, translate).filter((problem) => !isAboutPlaceholder(problem)),
+  ];
+  const steps = [
+    ...(isSearched && purpose !== 'tool' ? ofPasting : []),
+    ...(purpose === 'manifest' ? ofManifest : [() => notAManifest(document, translate)]),
+  ];
+  let problems: readonly Problem[] = [];
+  for (const step of steps) {
+    problems = problems.concat(step());
+    if (problems.some(({ severity, code }) => severity === 'error' && code !== 'duplicate-key')) break;
+  }
+  return problems;
+}
+
+function fieldProblems(document: ManifestDocument, schema: SchemaSource, translate: Translate): readonly Problem[] {
+  return validateManifest(document, schema, translate).filter((problem) => !isAboutPlaceholder(problem));
+}
+
+/** kubectl refuses a file in which one document is no manifest. Apply skips that document. */
+function notAManifest(document: ManifestDocument, translate: Translate): readonly Problem[] {
+  const line = firstContentOf(document.text);
+  if (line === undefined) return [];
+  const range = { start: line.start, end: line.end };
+  return [{ range, severity: 'error', code: 'not-a-manifest', message: whySkipped(document, translate) }];
+}
+
+function problemCounter(schema: SchemaSource, translate: Translate): CountProblems {
+  const countIn = (text: string): number => {
+    if ('error' in readDocument(text)) return Infinity; // much quicker than a tree
+    if (firstContentOf(text) === undefined) return 0;
+    const document = parseManifestDocument(text);
+    const ofHeader = findHeaderProblems(document, schema, translate).length;
+    const errors = fieldProblems(document, schema, translate).filter(({ severity }) => severity === 'error');
+    const hiding = errors.filter(({ hidesFields }) => hidesFields).length;
+    return document.yaml.errors.length + errors.length + (ofHeader + hiding) * hidingErrorCount;
   };
-  const inSyntax = findSyntaxProblems(document, countProblems, translate);
-  if (inSyntax.some((problem) => problem.code === 'yaml-syntax')) return inSyntax;
-  const inSchema = explainMisplaced(
-    document,
-    validateManifest(document, schema, translate),
-    schema,
-    countProblems,
-    translate,
-  );
-  return inSchema.length > 0
-    ? [...inSyntax, ...inSchema]
-    : [...inSyntax, ...findRuleProblems(document, schema, translate)];
+  return (text) => splitDocuments(text).reduce((sum, chunk) => sum + countIn(chunk.text), 0);
 }

@@ -1,8 +1,8 @@
-import { isMap } from 'yaml';
 import { problemsOf } from './diagnostics.ts';
 import { type ManifestDocument, type PlacedDocument, toObject } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
 import type { Neighbourhood } from '../links/neighbourhood.ts';
+import { hasPlaceholder } from './placeholders.ts';
 import { inPlainWords } from './plain-words.ts';
 import type { Problem, Translate } from '../problem.ts';
 import type { FieldProblem } from '../requests.ts';
@@ -36,7 +36,7 @@ export function listDryRuns(
   return documents
     .map(({ document }) => document)
     .filter((document) => document.isManifest && document.header.kind !== 'List' && !answers.current.has(document))
-    .filter((document) => document.text.length <= charactersMax && isMap(document.yaml.contents))
+    .filter((document) => document.text.length <= charactersMax && !hasPlaceholder(document.text))
     .filter((document) => problemsOf(document, schema, translate).every(({ severity }) => severity !== 'error'))
     .slice(0, manifestsMax)
     .map((document) => ({

@@ -1,13 +1,25 @@
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
 import { closest } from '../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
-import { errorAt, isMergeKey, keyOf, keyText, mapsAt, rangeOf, stringAt, valueOf } from '../documents/nodes.ts';
+import {
+  errorAt,
+  isMergeKey,
+  keyOf,
+  keyText,
+  mapsAt,
+  rangeOf,
+  resolved,
+  stringAt,
+  valueOf,
+} from '../documents/nodes.ts';
 import { fieldsBesidesText } from '../documents/reparse-document.ts';
 import { fillField, insertField } from '../fixes/field-edits.ts';
 import { newFieldValue } from '../fixes/new-field.ts';
 import { type Fix, type Problem, quote, shift, type TextRange, type Translate } from '../problem.ts';
 import { type FieldType, findKind, type SchemaField, type SchemaSource, shortName } from '../schema/schema.ts';
 import { mistyped } from '../fixes/mistyped.ts';
+import { fixOldBackend } from '../fixes/old-versions.ts';
+import { checkDoubtfulValue } from './doubtful-values.ts';
 import { unknownKind } from './unknown-kind.ts';
 import { checkValue } from './values.ts';
 
@@ -66,7 +78,6 @@ class Validation {
       for (const item of mapsAt(root, 'items')) this.remember(item, 'List', () => this.manifest(item));
       return;
     }
-    if (apiVersion === 'v1' && kind === 'Config') return; // a kubeconfig
     const known = findKind(this.schema, { apiVersion, kind });
     if (known === undefined) return this.add(unknownKind(this.document, root, this.schema, this.translate));
     const kindNode = valueOf(root, 'kind') as Scalar;
@@ -77,6 +88,7 @@ class Validation {
   private name(root: YAMLMap, kindNode: Scalar): void {
     if (findKind(this.schema, { apiVersion: 'v1', kind: 'Pod' }) === undefined) return; // a schema without the core kinds has no ObjectMeta
     const given = valueOf(root, 'metadata');
+    if ([root, given].some((map) => isMap(map) && map.items.some(({ key }) => isMergeKey(key)))) return; // it may bring the name
     const metadata = isScalar(given) && given.value === null ? undefined : given;
     if (metadata !== undefined && !isMap(metadata)) return; // this is reported as a wrong type already
     if (isMap(metadata) && (!isEmpty(valueOf(metadata, 'name')) || !isEmpty(valueOf(metadata, 'generateName')))) return;
@@ -124,17 +136,23 @@ class Validation {
     depth: number,
   ): void {
     if (isAlias(given) && ++this.aliasCount > aliasesMax) return;
-    const node = isAlias(given) ? given.resolve(this.document.yaml) : given;
-    if (node === null || node === undefined || depth > depthMax || (isScalar(node) && node.value === null)) return; // null is "not set"
+    const node = resolved(given);
+    if (node === null || depth > depthMax || (isScalar(node) && node.value === null)) return; // null is "not set"
     if (type.kind === 'object' && isMap(node)) {
       this.remember(node, type.type, () => this.fields(node, type.type, at, depth + 1));
     } else if (type.kind === 'map' && isMap(node)) {
-      for (const pair of type.values.kind === 'string' ? fieldsBesidesText(node) : node.items)
+      for (const pair of type.values.kind === 'string' ? fieldsBesidesText(node) : node.items) {
+        if (isMergeKey(pair.key)) continue; // the merged map is checked where it is written
         this.value(pair.value as Node | null, type.values, undefined, keyText(pair), keyRange(pair) ?? at, depth + 1);
+      }
     } else if (type.kind === 'array' && isSeq(node)) {
       for (const item of node.items as readonly (Node | null)[])
         this.value(item, type.items, field, name, isScalar(item) || isMap(item) ? firstOf(item, at) : at, depth + 1);
-    } else this.add(checkValue(node, type, field, name, this.translate));
+    } else {
+      const { document, translate } = this;
+      const doubt = isScalar(node) ? checkDoubtfulValue(node, type, name, document.text, translate) : undefined;
+      this.add(checkValue(node, type, field, name, translate) ?? doubt);
+    }
   }
 
   /** Checks a map. Takes the problems of a long one that has not changed from the last time. */
@@ -155,6 +173,17 @@ class Validation {
   private fields(map: YAMLMap, typeName: string, at: TextRange, depth: number): void {
     const type = this.schema.type(typeName);
     if (type === undefined || type.fields.size === 0) return; // a type without fields allows everything
+    const oldBackend = typeName.endsWith('.IngressBackend') ? keyOf(map, 'serviceName') : undefined;
+    if (oldBackend !== undefined) {
+      const message = this.translate(
+        'This is the old form of a backend. Now it is {0} and {1}.',
+        'service.name',
+        'service.port',
+      );
+      return this.add(
+        errorAt(oldBackend, 'unknown-field', message, fixOldBackend(this.document.text, map, this.translate)),
+      );
+    }
     const given = new Set<string>();
     let merged = false;
     /** The fields that the map does not have. An unknown field may mean one of them. */
@@ -190,7 +219,7 @@ class Validation {
 
   /** Returns the field that is probably meant. */
   private unknownField(key: Scalar, name: string, absent: readonly string[], typeName: string): string | undefined {
-    const meant = closest(name, absent);
+    const meant = name === 'backend' && absent.includes('defaultBackend') ? 'defaultBackend' : closest(name, absent);
     const message = this.translate('{0} has no field {1}', shortName(typeName), quote(name));
     this.add(mistyped(key, 'unknown-field', message, meant, this.translate));
     return meant;

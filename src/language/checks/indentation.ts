@@ -1,17 +1,17 @@
 import { type ManifestDocument, parseManifestDocument } from '../documents/document.ts';
-import { lineStartOf, reindentations } from '../documents/lines.ts';
+import { indentOf, lineStartOf } from '../documents/lines.ts';
 import { findTarget } from '../documents/nodes.ts';
-import { applyEdits, type Problem, type TextEdit, type Translate } from '../problem.ts';
+import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
+import { dashRepairs, indentationRepairs, signRepairs } from '../fixes/repairs.ts';
+import { applyEdits, type Problem, type Translate } from '../problem.ts';
 import { findKind, resolvePath, type SchemaSource } from '../schema/schema.ts';
-import type { CountProblems } from './syntax.ts';
 
-/** At most this many unknown fields of a document are tried at other places. */
+/** Repairs are tried for at most this many problems of a document. */
 const triedMax = 5;
-const charactersMax = 8 * 1024;
 
 /**
- * Finds out which unknown fields are only indented wrongly: with another indentation, they belong to a type that has
- * them. These problems then say so, and their fix moves the lines.
+ * Finds out which unknown fields and wrong types come from the layout of a line: its indentation, a missing dash or a
+ * missing space. These problems get the fix that mends the line.
  */
 export function explainMisplaced(
   document: ManifestDocument,
@@ -20,40 +20,71 @@ export function explainMisplaced(
   countProblems: CountProblems,
   translate: Translate,
 ): readonly Problem[] {
-  if (document.text.length > charactersMax) return problems;
+  const { text } = document;
+  if (text.length > repairCharactersMax) return problems;
+  let count: number | undefined;
+  const explained = [...problems];
   let tried = 0;
-  return problems.map((problem) => {
-    if (problem.code !== 'unknown-field' || tried >= triedMax) return problem;
-    tried++;
-    const { text } = document;
-    const name = text.slice(problem.range.start, problem.range.end);
-    let best: { readonly edit: TextEdit; readonly count: number } | undefined;
-    for (const edit of reindentations(text, problem.range.start)) {
-      const mended = applyEdits(text, [edit]);
-      const shift = indentOf(edit.newText) - indentOf(text.slice(edit.range.start, edit.range.end));
-      if (!isKnownField(mended, problem.range.start + shift, name, schema)) continue;
-      const count = countProblems(mended);
-      if (count < (best?.count ?? problems.length)) best = { edit, count };
-    }
-    if (best === undefined) return problem;
-    const { edit } = best;
-    const by = indentOf(edit.newText) - (problem.range.start - lineStartOf(text, problem.range.start));
-    return {
-      ...problem,
-      message:
-        by > 0
-          ? translate('{0} has too few spaces before it: {1} are missing', name, by)
-          : translate('{0} has too many spaces before it: {1} too many', name, -by),
-      fix: { title: translate('Fix the indentation'), edits: [edit] },
-    };
-  });
+  for (const [index, problem] of problems.entries()) {
+    const { code, fix, range } = problem;
+    if ((code !== 'unknown-field' && code !== 'wrong-type') || tried++ >= triedMax) continue;
+    const line = lineStartOf(text, range.start);
+    const moves =
+      code === 'unknown-field'
+        ? moveField(text, problem, schema, translate)
+        : indentationRepairs(text, line, translate);
+    const isFirstInLine = /^[ -]*$/.test(text.slice(line, range.start));
+    const others = isFirstInLine ? [...signRepairs(text, line, translate), ...dashRepairs(text, line, translate)] : [];
+    const repairs = code === 'unknown-field' ? [...moves, ...others] : [...others, ...(isFirstInLine ? moves : [])];
+    // The line above may be the one that has moved. That is believed only if it explains everything.
+    const above =
+      fix === undefined && isFirstInLine && line > 0
+        ? indentationRepairs(text, lineStartOf(text, line - 1), translate)
+        : [];
+    const unlikely = above.map((other): Repair => ({ ...other, countToBeat: 1 }));
+    const repair = bestRepair(text, [...repairs, ...unlikely], countProblems, (count ??= countProblems(text)));
+    if (repair === undefined) continue;
+    const message = code === 'unknown-field' ? repair.message : `${problem.message}\n${repair.message}`;
+    const isAbove = repair.range.end < line;
+    explained[index] = { ...problem, message, fix: repair.fix, ...(isAbove && repair) };
+    // The other errors follow from this one.
+    if (countProblems(applyEdits(text, repair.fix.edits)) === 0)
+      return explained.filter(({ severity }, at) => at === index || severity !== 'error');
+  }
+  return explained;
 }
 
-function isKnownField(text: string, offset: number, name: string, schema: SchemaSource): boolean {
+/** The indentations with which an unknown field belongs to a type that has it. */
+function moveField(
+  text: string,
+  { range, fix: spelling }: Problem,
+  schema: SchemaSource,
+  translate: Translate,
+): readonly Repair[] {
+  const name = text.slice(range.start, range.end);
+  const line = lineStartOf(text, range.start);
+  return indentationRepairs(text, line, translate)
+    .flatMap((repair) => {
+      const { edits } = repair.fix;
+      const by = indentOf(edits[0]?.newText ?? '') - indentOf(text.slice(line, range.start));
+      const role = roleOfKey(applyEdits(text, edits), range.start + by, schema);
+      // Labels take any key. That is a good guess only for a key that is no typo, right below `labels:`.
+      const isFirstBelow = text.slice(0, line).trimEnd().endsWith(':');
+      if (role === undefined || (role === 'free key' && spelling !== undefined && !isFirstBelow)) return [];
+      const fix = role === 'field' || isFirstBelow ? repair.fix : { ...repair.fix, isManual: true };
+      const message =
+        by > 0
+          ? translate('{0} has too few spaces before it: {1} are missing', name, by)
+          : translate('{0} has too many spaces before it: {1} too many', name, -by);
+      return [{ ...repair, message, fix }];
+    })
+    .sort((a, b) => Number(a.fix.isManual ?? false) - Number(b.fix.isManual ?? false));
+}
+
+function roleOfKey(text: string, offset: number, schema: SchemaSource): 'field' | 'free key' | undefined {
   const { yaml, header } = parseManifestDocument(text);
   const kind = findKind(schema, header);
   const path = yaml.errors.length > 0 ? undefined : findTarget(yaml.contents, offset)?.path;
-  return path !== undefined && kind !== undefined && resolvePath(schema, kind.type, path)?.field?.name === name;
+  if (path === undefined || kind === undefined || resolvePath(schema, kind.type, path) === undefined) return undefined;
+  return resolvePath(schema, kind.type, path.slice(0, -1))?.type.kind === 'map' ? 'free key' : 'field';
 }
-
-const indentOf = (text: string) => /^ */.exec(text)?.[0].length ?? 0;

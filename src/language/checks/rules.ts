@@ -1,4 +1,3 @@
-import { isMap, isSeq, type Node } from 'yaml';
 import { fieldErrorBody } from '../../api/index.ts';
 import { type ManifestDocument, toObject } from '../documents/document.ts';
 import { locateField } from '../documents/locate-field.ts';
@@ -16,9 +15,8 @@ export function findRuleProblems(
   schema: SchemaSource,
   translate: Translate,
 ): readonly Problem[] {
-  const root = document.yaml.contents;
   const { fieldErrors } = schema;
-  if (fieldErrors === undefined || document.text.length > charactersMax || !isMap(root)) return [];
+  if (fieldErrors === undefined || document.text.length > charactersMax) return [];
   return manifestsIn(document).flatMap(({ body, path }) =>
     fieldErrors(body).map((error): Problem => {
       const field = path + error.field;
@@ -37,8 +35,7 @@ function manifestsIn(document: ManifestDocument): readonly { readonly body: unkn
   const body = toObject(document);
   if (body === undefined) return [];
   if (document.header.kind !== 'List') return [{ body, path: '' }];
-  const items = (document.yaml.get('items') ?? null) as Node | null;
-  return isSeq(items) && Array.isArray(body['items'])
-    ? body['items'].map((item: unknown, index) => ({ body: item, path: `items[${index}].` }))
+  return Array.isArray(body['items'])
+    ? body['items'].map((item: unknown, index) => ({ body: item ?? {}, path: `items[${index}].` }))
     : [];
 }

@@ -1,30 +1,14 @@
 import type { YAMLParseError } from 'yaml';
-import { type ManifestDocument, parseYaml } from '../documents/document.ts';
-import { contentLineFrom, lineEndOf, lineStartOf, reindentations } from '../documents/lines.ts';
+import type { ManifestDocument } from '../documents/document.ts';
+import { contentLineFrom, lineEndOf, lineStartOf, linesOf } from '../documents/lines.ts';
+import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
+import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
 import { fixDuplicateKey } from '../fixes/duplicate-key.ts';
-import {
-  applyEdits,
-  type Fix,
-  insertion,
-  type Problem,
-  problemsMax,
-  type TextEdit,
-  type TextRange,
-  type Translate,
-} from '../problem.ts';
+import { dashRepairs, documentRepairs, indentationRepairs, signRepairs } from '../fixes/repairs.ts';
+import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
 
-/** In longer documents, no repair is searched for: each attempt parses the whole document. */
-const repairCharactersMax = 8 * 1024;
-const indentationCodes: ReadonlySet<string> = new Set([
-  'BAD_INDENT',
-  'BLOCK_AS_IMPLICIT_KEY',
-  'MULTILINE_IMPLICIT_KEY',
-  'MISSING_CHAR',
-  'UNEXPECTED_TOKEN',
-]);
-
-/** Counts the problems of a text. A repair must lead to fewer of them. */
-export type CountProblems = (text: string) => number;
+/** The reader may notice a mistake only many lines below it. So many lines above the error are tried. */
+const linesAboveMax = 12;
 
 /**
  * The mistakes that keep a document from being read, in plain words. Only the first one is reported, because the others
@@ -35,57 +19,95 @@ export function findSyntaxProblems(
   countProblems: CountProblems,
   translate: Translate,
 ): readonly Problem[] {
-  const { errors } = document.yaml;
-  const first = errors.find((error) => error.code !== 'DUPLICATE_KEY');
-  if (first !== undefined) return [syntaxProblem(document, first, countProblems, translate)];
-  return errors.slice(0, problemsMax).map((error) => {
+  const { text, yaml } = document;
+  const [first] = yaml.errors;
+  if (first === undefined) return [];
+  if (first.code !== 'DUPLICATE_KEY') return [syntaxProblem(document, first, countProblems, translate)];
+  const repair =
+    text.length > repairCharactersMax ? undefined : separateKeys(document, first, countProblems, translate);
+  if (repair !== undefined) return [{ ...repair, severity: 'error', code: 'yaml-syntax' }];
+  return yaml.errors.slice(0, problemsMax).map((error) => {
     const [start, end] = error.pos;
     return {
       range: { start, end },
       severity: 'error',
       code: 'duplicate-key',
-      message: translate('{0} is there twice', document.text.slice(start, end)),
+      message: translate('{0} is there twice', text.slice(start, end)),
       fix: fixDuplicateKey(document, start, translate),
     };
   });
 }
 
+/** A key may be there twice because a dash is missing, or because a line is indented wrongly. */
+function separateKeys(
+  document: ManifestDocument,
+  { pos: [at, end] }: YAMLParseError,
+  countProblems: CountProblems,
+  translate: Translate,
+): Repair | undefined {
+  const { text } = document;
+  const harmless = fixDuplicateKey(document, at, translate);
+  if (harmless && !harmless.isManual && countProblems(applyEdits(text, harmless.edits)) === 0) return undefined;
+  const line = lineStartOf(text, at);
+  const above = linesAbove(text, line);
+  // The same key in the next line is a repetition. Many maps have room for it, so moving it would hide the mistake.
+  const isRepeated = text.startsWith(text.slice(line, end), above[0]) && text[end] === ':';
+  const repairs = [line, ...above].flatMap((start) => [
+    ...(isRepeated ? [] : indentationRepairs(text, start, translate)),
+    ...dashRepairs(text, start, translate),
+  ]);
+  return bestRepair(text, repairs, countProblems, 1);
+}
+
 function syntaxProblem(
-  { text }: ManifestDocument,
+  { text, unread }: ManifestDocument,
   error: YAMLParseError,
   countProblems: CountProblems,
   translate: Translate,
 ): Problem {
-  const tabs = indentationTabs(text);
+  const kind = { severity: 'error', code: 'yaml-syntax' } as const;
+  const at = Math.min(error.pos[0], text.trimEnd().length);
+  const line = text.slice(lineStartOf(text, at), lineEndOf(text, at));
+  const range = { start: at, end: Math.max(at + 1, lineStartOf(text, at) + line.trimEnd().length) };
+  if (/(^|[\s[,])\{\{/.test(line))
+    return {
+      ...kind,
+      range,
+      message: translate(
+        'Only Helm fills in {{ }}, in the templates of a chart. Write the value itself, or put the text in quotes.',
+      ),
+    };
+  const tabs = unread === undefined || line.includes('\t') ? indentationTabs(text) : [];
   if (tabs[0] !== undefined)
     return {
+      ...kind,
       range: tabs[0].range,
-      severity: 'error',
-      code: 'yaml-syntax',
       message: translate('YAML does not allow tabs at the start of a line. Use spaces.'),
       fix: { title: translate('Replace the tabs by spaces'), edits: spacesFor(text, tabs, countProblems) },
     };
-  const at = Math.min(error.pos[0], text.length);
-  const repair = text.length > repairCharactersMax ? undefined : findRepair(text, at, countProblems, translate);
-  if (repair !== undefined)
-    return { range: repair.range, severity: 'error', code: 'yaml-syntax', message: repair.message, fix: repair.fix };
+  if (/excessive aliasing|exceeded max depth/.test(error.message))
+    return { ...kind, range, message: `${translate('YAML cannot read this document.')}\n${error.message}` };
+  const repair =
+    text.length > repairCharactersMax ? undefined : bestRepair(text, repairsAround(text, at, translate), countProblems);
+  if (repair !== undefined) return { ...kind, ...repair };
+  const words =
+    error.code === 'MULTIPLE_DOCS'
+      ? translate('The object ends above this line, so kubectl would drop everything from here on.')
+      : translate('YAML cannot read this line. Compare its spaces, ":" and quotes with the lines above it.');
   return {
-    range: { start: at, end: Math.max(error.pos[1], Math.min(at + 1, text.length)) },
-    severity: 'error',
-    code: 'yaml-syntax',
-    message: indentationCodes.has(error.code)
-      ? `${translate('YAML cannot read this line. Compare its spaces, ":" and quotes with the lines above it.')}\n${error.message}`
-      : error.message,
+    ...kind,
+    range: { start: at, end: Math.min(range.end, text.length) },
+    message: `${words}\n${error.message}`,
   };
 }
 
-/** The tabs in the indentation of lines, as one edit for each line. */
+/** The tabs in the indentation of lines, as one edit for each line. Strings and brackets may have tabs. */
 function indentationTabs(text: string): readonly TextEdit[] {
   if (!text.includes('\t')) return []; // much quicker than the pattern
-  return [...text.matchAll(/^[ ]*\t[ \t]*(?=\S)/gm)].map(({ 0: indent, index }) => ({
-    range: { start: index, end: index + indent.length },
-    newText: indent,
-  }));
+  const outline = outlineOf(text);
+  return [...text.matchAll(/^[ ]*\t[ \t]*/gm)]
+    .filter(({ 0: indent, index }) => !isInString(outline, index + indent.indexOf('\t')) && !isInFlow(outline, index))
+    .map(({ 0: indent, index }) => ({ range: { start: index, end: index + indent.length }, newText: indent }));
 }
 
 /** A tab stands for two, four or eight spaces: whatever makes the document right. */
@@ -98,65 +120,25 @@ function spacesFor(text: string, tabs: readonly TextEdit[], countProblems: Count
   return attempts.reduce((best, next) => (next.count < best.count ? next : best)).edits;
 }
 
-interface Repair {
-  readonly range: TextRange;
-  readonly message: string;
-  readonly fix: Fix;
-}
-
-/**
- * Tries what usually is the mistake, on the line of the error and on its neighbours, and returns the repair that leaves
- * the fewest problems.
- */
-function findRepair(text: string, at: number, countProblems: CountProblems, translate: Translate): Repair | undefined {
+/** What usually is the mistake, on the line of the error and on its neighbours. The likely ones come first. */
+function* repairsAround(text: string, at: number, translate: Translate): Generator<Repair> {
+  yield* documentRepairs(text, translate);
   const line = contentLineFrom(text, at) ?? lineStartOf(text, at);
   const below = contentLineFrom(text, lineEndOf(text, line) + 1);
-  const above = lineStartOf(text, Math.max(0, line - 1));
-  let best: { readonly repair: Repair; readonly count: number } | undefined;
-  const openQuote = /^[^"'#\n]*(?:"[^"\n]*|'[^'\n]*)$/m.exec(text)?.index; // its error is only at the end of the text
-  const starts = [line, below, above, openQuote].filter((start) => start !== undefined);
-  for (const start of new Set(starts)) {
-    for (const repair of repairsOf(text, start, translate)) {
-      const mended = applyEdits(text, repair.fix.edits);
-      if (parseYaml(mended).errors.length > 0) continue;
-      const count = countProblems(mended);
-      if (best === undefined || count < best.count) best = { repair, count };
-    }
+  const [above, ...further] = linesAbove(text, line);
+  const openQuote = /^[^"'#\n]*(?:"[^"\n]*|'[^'\n]*)$/m.exec(text)?.index; // a later quote may close it
+  for (const start of new Set([line, above, below, openQuote, ...further].filter((one) => one !== undefined))) {
+    yield* signRepairs(text, start, translate);
+    yield* indentationRepairs(text, start, translate);
+    yield* dashRepairs(text, start, translate);
   }
-  return best?.repair;
 }
 
-function repairsOf(text: string, start: number, translate: Translate): readonly Repair[] {
-  const end = lineEndOf(text, start);
-  const line = text.slice(start, end).replace(/\r$/, '');
-  const content = start + (/^\s*/.exec(line)?.[0].length ?? 0);
-  const range = { start: content, end: start + line.trimEnd().length };
-  const repairs: Repair[] = [];
-  const add = (message: string, title: string, edit: TextEdit) =>
-    repairs.push({ range, message, fix: { title, edits: [edit] } });
-  const insert = (column: number, newText: string) => insertion(start + column, newText);
-
-  const noSpace = /^\s*(?:- +)*["']?[\w./-]+["']?:(?=[^\s:/])/.exec(line)?.[0];
-  if (noSpace !== undefined)
-    add(translate('A space is missing after the ":".'), translate('Add a space'), insert(noSpace.length, ' '));
-  const noColon = /^\s*(?:- +)*[\w./-]+(?=\s*$)/.exec(line)?.[0];
-  if (noColon !== undefined)
-    add(translate('A ":" is missing after the name of the field.'), translate('Add ":"'), insert(noColon.length, ':'));
-  const open = /^[^"'#]*(["'])(?:(?!\1).)*$/.exec(line)?.[1];
-  if (open !== undefined)
-    add(translate('The closing quote is missing.'), translate('Add the quote'), insertion(range.end, open));
-  const special = /^\s*(?:- +)*(?:[\w./-]+: +)?([@`%*&!|>[{][^#]*|[^"'#\s][^#"]*: [^#"]*)$/.exec(line.trimEnd())?.[1];
-  if (special !== undefined)
-    add(
-      translate('This text has characters that mean something else in YAML. Put it in quotes.'),
-      translate('Put it in quotes'),
-      { range: { start: range.end - special.length, end: range.end }, newText: JSON.stringify(special) },
-    );
-  for (const edit of reindentations(text, start))
-    add(
-      translate('The indentation of this line does not fit the lines above it.'),
-      translate('Fix the indentation'),
-      edit,
-    );
-  return repairs;
+/** The starts of the lines above a line that are no comments, the nearest first. */
+function linesAbove(text: string, lineStart: number): readonly number[] {
+  const lines = [...linesOf(text.slice(0, lineStart))].filter(({ content }) => !content.startsWith('#'));
+  return lines
+    .slice(-linesAboveMax)
+    .map((line) => line.lineStart)
+    .reverse();
 }

@@ -47,6 +47,15 @@ export function unknownKind(
   // Kinds of CustomResourceDefinitions and configuration files of programs have groups that we don't know.
   const mayBeCustom = group.includes('.') && !groups.includes(group);
   if (mayBeCustom && (elsewhere === undefined || closest(group, groups) === undefined)) return undefined;
+  const isOfOtherTool = group !== '' && closest(group, groups) === undefined && group !== 'extensions';
+  if (
+    isOfOtherTool &&
+    closest(
+      kind,
+      kinds.map((known) => known.kind),
+    ) === undefined
+  )
+    return undefined;
   const meant = versionsOfKind.at(-1) ?? closest(apiVersion, new Set(kinds.map((known) => known.apiVersion)));
   const isOld = elsewhere !== undefined && /v\d+(alpha|beta)\d+$/.test(apiVersion);
   const message =

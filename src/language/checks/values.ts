@@ -24,7 +24,8 @@ export function checkValue(
       typeWords(type, translate),
       valueWords(node, translate),
     );
-    return errorAt(node, 'wrong-type', message, isScalar(node) ? fixQuotes(node, type, translate) : undefined);
+    if (isScalar(node)) return errorAt(node, 'wrong-type', message, fixType(node, type, translate));
+    return { ...errorAt(node, 'wrong-type', message), hidesFields: true };
   }
   const { value } = node;
   if (typeof value !== 'string' || type.kind === 'intOrString') return undefined;
@@ -53,10 +54,19 @@ function hasType(value: unknown, { kind }: FieldType): boolean {
   );
 }
 
-/** Adds or removes quotes, if that gives the value the right type. */
-function fixQuotes(node: Scalar, { kind }: FieldType, translate: Translate): Fix | undefined {
+/** Adds or removes quotes, or adds brackets, if that gives the value the right type. */
+function fixType(node: Scalar, fieldType: FieldType, translate: Translate): Fix | undefined {
+  const { kind } = fieldType;
   const { value, type, source } = node;
   const fix = (title: string, newText: string) => ({ title, edits: [{ range: rangeOf(node), newText }] });
+  // One word can only be one item. Several words could be one item or many.
+  if (
+    kind === 'array' &&
+    type === 'PLAIN' &&
+    fieldType.items.kind === 'string' &&
+    /^[A-Za-z/][\w./-]*$/.test(source ?? '')
+  )
+    return fix(translate('Make it a list'), `[${source}]`);
   if (kind === 'string' && type === 'PLAIN' && (typeof value === 'number' || typeof value === 'boolean'))
     return fix(translate('Put it in quotes'), JSON.stringify(source ?? String(value)));
   if ((type !== 'QUOTE_DOUBLE' && type !== 'QUOTE_SINGLE') || typeof value !== 'string') return undefined;

@@ -1,4 +1,6 @@
 import { documentAt, type PlacedDocument } from '../documents/document.ts';
+import { firstContentOf } from '../documents/lines.ts';
+import { isToolFile } from '../documents/purpose.ts';
 import { shiftRange, type TextRange, type Translate } from '../problem.ts';
 import {
   type FieldType,
@@ -38,11 +40,17 @@ export function complete(
   offset: number,
   schema: SchemaSource,
   translate: Translate,
+  file = '',
 ): readonly Completion[] {
   const placed = documentAt(documents, offset);
-  if (placed === undefined || placed.document.text.includes('{{')) return [];
+  if (placed === undefined || placed.document.purpose === 'tool') return [];
   const cursor = findCursor(placed.document.text, offset - placed.start);
   if (cursor === undefined) return [];
+  // An empty document gets manifests only in a file that may be for them.
+  const isOther = (other: PlacedDocument) => other !== placed && firstContentOf(other.document.text) !== undefined;
+  const mayHoldManifests =
+    documents.some(({ document }) => document.isManifest) || (!isToolFile(file) && !documents.some(isOther));
+  if (cursor.documentIsEmpty && !mayHoldManifests) return [];
   const replace = shiftRange(cursor.replace, placed.start);
   return completionsFor(cursor, schema, translate).map((item) => ({ ...item, replace }));
 }

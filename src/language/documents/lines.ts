@@ -22,13 +22,38 @@ export function contentLineFrom(text: string, offset: number): number | undefine
   return undefined;
 }
 
+/** One line of a text. Its range leaves out the blanks at both ends. */
+export interface Line extends TextRange {
+  readonly content: string;
+  readonly lineStart: number;
+  /** The start of the next line, or the end of the text. */
+  readonly next: number;
+}
+
+/** The lines of a text that are not blank. */
+export function* linesOf(text: string): Generator<Line> {
+  for (let lineStart = 0; lineStart < text.length; ) {
+    const next = Math.min(text.length, lineEndOf(text, lineStart) + 1);
+    const rest = text.slice(lineStart, next).trimStart();
+    const [start, content] = [next - rest.length, rest.trimEnd()];
+    if (content !== '') yield { start, end: start + content.length, content, lineStart, next };
+    lineStart = next;
+  }
+}
+
+/** The first line of a document that is more than a comment or a mark of its start or end. */
+export function firstContentOf(text: string): Line | undefined {
+  for (const line of linesOf(text)) if (!/^(?:(?:---|\.\.\.)\s*)?(?:#|$)/.test(line.content)) return line;
+  return undefined;
+}
+
 /**
  * The block that starts on an offset's line. It only looks at the indentation, so it also works in a text that is not
  * valid YAML.
  */
 export function blockAt(text: string, offset: number): Block {
   const start = lineStartOf(text, offset);
-  const first = text.slice(start, lineEndOf(text, start));
+  const first = text.slice(start, lineEndOf(text, start)).trimEnd();
   const column = indentOf(first);
   const ownsItems = /^\s*[^\s-][^#]*:\s*(#.*)?$/.test(first); // its list may have the same indentation
   let end = Math.min(text.length, lineEndOf(text, start) + 1);
@@ -44,7 +69,7 @@ export function blockAt(text: string, offset: number): Block {
   return { start, end, column };
 }
 
-/** The edits that could mend a block's indentation, for each place above that it could belong to. */
+/** The edits that could mend a block's indentation, for each place above that it could belong to, nearest first. */
 export function reindentations(text: string, offset: number): readonly TextEdit[] {
   const block = blockAt(text, offset);
   const body = text.slice(block.start, block.end);
@@ -53,6 +78,7 @@ export function reindentations(text: string, offset: number): readonly TextEdit[
     lines.replace(/^[ \t]*(?=\S)/gm, (indent) => ' '.repeat(Math.max(0, indent.length + column - block.column)));
   return openColumns(text, block.start)
     .filter((column) => column !== block.column)
+    .sort((a, b) => Math.abs(a - block.column) - Math.abs(b - block.column))
     .flatMap((column) => {
       const whole = { range: { start: block.start, end: block.end }, newText: moved(column, body) };
       if (firstEnd === 0 || firstEnd === body.length) return [whole];
@@ -69,10 +95,10 @@ function openColumns(text: string, lineStart: number): readonly number[] {
   const columns = new Set<number>();
   let least = Number.POSITIVE_INFINITY;
   for (let end = lineStart - 1; end > 0 && least > 0; end = lineStartOf(text, end) - 1) {
-    const line = text.slice(lineStartOf(text, end), end);
+    const line = text.slice(lineStartOf(text, end), end).replace(/\r$/, '');
     if (/^\s*(#|$)/.test(line)) continue;
     const dashes = /^ *(- +)*/.exec(line)?.[0] ?? '';
-    if (columns.size === 0 && /:\s*(#.*)?$/.test(line)) columns.add(dashes.length + 2);
+    if (columns.size === 0 && /(:|\s[|>][-+]?)\s*(#.*)?$/.test(line)) columns.add(dashes.length + 2);
     for (const column of [dashes.length, indentOf(line)]) {
       if (column >= least) continue;
       columns.add(column);
@@ -82,4 +108,5 @@ function openColumns(text: string, lineStart: number): readonly number[] {
   return [...columns];
 }
 
-const indentOf = (line: string): number => /^[ \t]*/.exec(line)?.[0].length ?? 0;
+/** The number of spaces and tabs at the start of a line. */
+export const indentOf = (line: string): number => /^[ \t]*/.exec(line)?.[0].length ?? 0;

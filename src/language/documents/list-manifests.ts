@@ -1,8 +1,16 @@
-import { isMap, isSeq, type YAMLMap } from 'yaml';
+import { isMap, isSeq, type Node } from 'yaml';
 import { isJsonObject } from '../../api/index.ts';
-import { shiftRange, type TextRange } from '../problem.ts';
-import { type ManifestHeader, type PlacedDocument, toObject } from './document.ts';
-import { keyOf, rangeOf } from './nodes.ts';
+import { shiftRange, type TextRange, type Translate } from '../problem.ts';
+import {
+  headerOf,
+  isList,
+  type ManifestDocument,
+  type ManifestHeader,
+  type PlacedDocument,
+  toObject,
+} from './document.ts';
+import { firstContentOf } from './lines.ts';
+import { keyOf, rangeOf, valueOf } from './nodes.ts';
 
 /** One manifest of a file, ready to be applied. */
 export interface Manifest {
@@ -13,52 +21,79 @@ export interface Manifest {
   readonly range: TextRange;
   /** Its first line. The code lenses are shown above it. */
   readonly titleRange: TextRange;
-  /** The object as JSON; undefined if the YAML has an error, which is then in `problem`. */
+  /** The object as JSON; undefined if the YAML or the header has an error, which is then in `problem`. */
   readonly body?: Readonly<Record<string, unknown>>;
   readonly problem?: string;
 }
 
-/**
- * Lists the manifests in a file, in order. Other documents are left out. A v1 List gives one manifest for each item.
- */
-export function listManifests(documents: readonly PlacedDocument[]): readonly Manifest[] {
-  return documents.flatMap(({ start, end, document }, index): readonly Manifest[] => {
-    if (!document.isManifest) return [];
-    const root = document.yaml.contents;
-    const titleNode = isMap(root) ? (keyOf(root, 'apiVersion') ?? keyOf(root, 'kind')) : undefined;
-    const title = titleNode === undefined ? { start: 0, end: 0 } : rangeOf(titleNode);
-    const place = { index, range: { start, end }, titleRange: shiftRange(title, start) };
-    const error = document.yaml.errors[0];
-    if (error !== undefined || !isMap(root))
-      return [{ ...place, header: document.header, problem: error?.message ?? 'not a map' }];
-    const body = toObject(document);
-    if (body === undefined) return [{ ...place, header: document.header, problem: 'too many aliases' }];
-    if (document.header.apiVersion === 'v1' && document.header.kind === 'List') return listItems(root, body, place);
-    return [{ ...place, header: document.header, body }];
-  });
+/** Content that is no manifest, with its offset in the file. */
+export interface Skipped {
+  readonly offset: number;
+  readonly reason: string;
 }
 
-function listItems(
-  root: YAMLMap,
-  body: Readonly<Record<string, unknown>>,
-  place: Pick<Manifest, 'index' | 'range' | 'titleRange'>,
-): readonly Manifest[] {
-  const items: unknown = body['items'];
-  if (!Array.isArray(items) || !isSeq(root.get('items'))) return [];
-  return items.flatMap((item: unknown): readonly Manifest[] =>
-    isJsonObject(item) ? [{ ...place, header: headerOf(item), body: item }] : [],
-  );
+/** All that a file has, each part in one of the two lists. */
+export interface FileContents {
+  readonly manifests: readonly Manifest[];
+  readonly skipped: readonly Skipped[];
 }
 
-/** apiVersion, kind, name and namespace of an object. */
-function headerOf(object: Readonly<Record<string, unknown>>): ManifestHeader {
-  const metadata = isJsonObject(object['metadata']) ? object['metadata'] : {};
-  const text = (value: unknown) => (typeof value === 'string' ? value : undefined);
+export interface ListOptions {
+  /** True for a file of a Helm chart. */
+  readonly isInChart: boolean;
+  readonly translate: Translate;
+  /** Says what is wrong with a manifest that has no object. */
+  explain(document: ManifestDocument): string;
+}
+
+/** Lists what Apply sends of a file and what it skips, in order. A v1 List gives one manifest for each item. */
+export function listManifests(documents: readonly PlacedDocument[], options: ListOptions): FileContents {
+  const parts = documents.flatMap((placed, index) => partsOf(placed, index, options));
   return {
-    apiVersion: text(object['apiVersion']),
-    kind: text(object['kind']),
-    name: text(metadata['name']),
-    generateName: text(metadata['generateName']),
-    namespace: text(metadata['namespace']),
+    manifests: parts.filter((part) => 'header' in part),
+    skipped: parts.filter((part) => 'reason' in part),
   };
+}
+
+/** Why Apply skips a document that has content and is no manifest. */
+export function whySkipped({ purpose, header }: ManifestDocument, translate: Translate): string {
+  return purpose === 'tool'
+    ? translate('This {0} configures a tool, and is no object for the cluster.', header.kind ?? 'YAML')
+    : translate('This is no manifest, because it has no apiVersion and kind.');
+}
+
+function partsOf(
+  { start, end, document }: PlacedDocument,
+  index: number,
+  { isInChart, translate, explain }: ListOptions,
+): readonly (Manifest | Skipped)[] {
+  const first = firstContentOf(document.text);
+  if (first === undefined) return [];
+  const offset = start + first.start;
+  if (isInChart && document.text.includes('{{'))
+    return [{ offset, reason: translate('This is a template of a Helm chart, so install the chart with Helm.') }];
+  if (!document.isManifest) return [{ offset, reason: whySkipped(document, translate) }];
+  const root = document.yaml.contents;
+  const titleNode = isMap(root) ? (keyOf(root, 'apiVersion') ?? keyOf(root, 'kind')) : undefined;
+  const titleRange = shiftRange(titleNode === undefined ? first : rangeOf(titleNode), start);
+  const place = { index, range: { start, end }, titleRange };
+  const manifestOf = (body: Readonly<Record<string, unknown>> | undefined): Manifest => {
+    const header = body === undefined ? document.header : headerOf(body);
+    return body === undefined || header.apiVersion === undefined || header.kind === undefined
+      ? { ...place, header, problem: explain(document) }
+      : { ...place, header, body };
+  };
+  const body = toObject(document);
+  if (body === undefined || !isList(document.header)) return [manifestOf(body)];
+  const items: unknown = body['items'];
+  if (!Array.isArray(items) || items.length === 0) return [{ offset, reason: translate('This List has no items.') }];
+  const nodes = valueOf(root, 'items');
+  return items.map((item: unknown, at): Manifest | Skipped => {
+    if (isJsonObject(item)) return manifestOf(item);
+    const node = isSeq(nodes) ? (nodes.items[at] as Node | null | undefined) : undefined;
+    return {
+      offset: start + (node?.range?.[0] ?? first.start),
+      reason: translate('This item of the List is no object.'),
+    };
+  });
 }

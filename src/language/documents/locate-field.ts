@@ -1,8 +1,8 @@
-import { isAlias, isMap, isScalar, isSeq, type Node } from 'yaml';
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
 import type { TextRange } from '../problem.ts';
 import type { ManifestDocument } from './document.ts';
 import { lineEndOf } from './lines.ts';
-import { rangeOf } from './nodes.ts';
+import { rangeOf, resolved } from './nodes.ts';
 
 /**
  * Finds the place of a field that the server's error names: its value, or else its key, or else the nearest parent that
@@ -11,7 +11,7 @@ import { rangeOf } from './nodes.ts';
  */
 export function locateField(document: ManifestDocument, field: string): TextRange {
   const start = /\S/.exec(document.text)?.index ?? 0;
-  const { node, parentKey } = walk(document, document.yaml.contents, pathOf(field), undefined);
+  const { node, parentKey } = walk(document.yaml.contents, pathOf(field), undefined);
   if (isScalar(node) && node.range !== null && node.range !== undefined && node.range[1] > node.range[0])
     return rangeOf(node);
   return parentKey === undefined
@@ -21,7 +21,7 @@ export function locateField(document: ManifestDocument, field: string): TextRang
 
 /** Finds the value of such a field. Returns undefined if it is not there. */
 export function nodeAt(document: ManifestDocument, field: string): Node | undefined {
-  const { node, rest } = walk(document, document.yaml.contents, pathOf(field), undefined);
+  const { node, rest } = walk(document.yaml.contents, pathOf(field), undefined);
   return rest === '' ? (node ?? undefined) : undefined;
 }
 
@@ -36,8 +36,8 @@ interface Place {
   readonly rest: string;
 }
 
-function walk(document: ManifestDocument, given: Node | null, rest: string, parentKey: Node | undefined): Place {
-  const node = isAlias(given) ? (given.resolve(document.yaml) ?? null) : given;
+function walk(given: Node | null, rest: string, parentKey: Node | undefined): Place {
+  const node = resolved(given);
   const here: Place = { node, parentKey, rest };
   if (rest === '' || node === null) return here;
   if (isMap(node)) {
@@ -48,14 +48,14 @@ function walk(document: ManifestDocument, given: Node | null, rest: string, pare
       if (after !== undefined && (best === undefined || after.length < best.rest.length))
         best = { key: pair.key, value: pair.value as Node | null, rest: after };
     }
-    return best === undefined ? here : walk(document, best.value, best.rest, best.key);
+    return best === undefined ? here : walk(best.value, best.rest, best.key);
   }
   if (isSeq(node)) {
     const match = /^\[([^\]]*)\]\.?/.exec(rest);
     const item = match === null ? undefined : findItem(node.items as readonly Node[], match[1] ?? '');
     if (match === null || item === undefined) return here;
     const firstKey = isMap(item) ? item.items[0]?.key : undefined;
-    return walk(document, item, rest.slice(match[0].length), isScalar(firstKey) ? firstKey : parentKey);
+    return walk(item, rest.slice(match[0].length), isScalar(firstKey) ? firstKey : parentKey);
   }
   return here;
 }

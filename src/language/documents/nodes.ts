@@ -1,4 +1,15 @@
-import { isMap, isScalar, isSeq, type Node, type Pair, type ParsedNode, type Scalar, type YAMLMap } from 'yaml';
+import {
+  type Alias,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  type Node,
+  type Pair,
+  type ParsedNode,
+  type Scalar,
+  type YAMLMap,
+} from 'yaml';
 import type { Fix, Problem, TextRange } from '../problem.ts';
 
 /** The key of a pair as text: the keys of JSON objects are strings, even if YAML reads a number. */
@@ -34,8 +45,33 @@ export function mapsAt(node: unknown, ...keys: readonly string[]): readonly YAML
   return isSeq(list) ? list.items.filter((item) => isMap(item)) : [];
 }
 
-/** True for `<<`, which takes the fields of another map. The parser makes a symbol of it. */
-export const isMergeKey = (key: Scalar): boolean => typeof key.value === 'symbol' || key.value === '<<';
+/** True for `<<`, which takes the fields of another map. */
+export const isMergeKey = (key: unknown): boolean => isScalar(key) && key.value === '<<' && key.type === 'PLAIN';
+
+/** The package's own `resolve` walks the whole document for each alias. */
+const anchored = new WeakMap<Alias, Node | undefined>();
+
+/** Notes which node an alias names. */
+export function linkAlias(alias: Alias, node: Node | undefined): void {
+  anchored.set(alias, node);
+}
+
+/** The node itself, or the one that an alias names. */
+export function resolved(node: unknown): Node | null {
+  return ((isAlias(node) ? anchored.get(node) : node) ?? null) as Node | null;
+}
+
+/** The pairs of a map, with those that `<<` adds in its place. Nothing for a node that is no map. */
+export function mergedPairs(given: unknown, seen = new Set<Node>()): readonly Pair[] {
+  const node = resolved(given);
+  if (!isMap(node) || seen.has(node)) return [];
+  seen.add(node);
+  return node.items.flatMap((pair): readonly Pair[] => {
+    if (!isMergeKey(pair.key)) return [pair];
+    const maps = isSeq(pair.value) ? pair.value.items.toReversed() : [pair.value];
+    return maps.flatMap((map) => mergedPairs(map, seen));
+  });
+}
 
 /** The key's own node in a map, or undefined. */
 export function keyOf(map: YAMLMap, key: string): Scalar | undefined {

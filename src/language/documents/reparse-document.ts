@@ -12,9 +12,10 @@ import {
   YAMLSeq,
 } from 'yaml';
 import type { TextEdit } from '../problem.ts';
-import { type ManifestDocument, parseManifestDocument, parseYaml, withTree } from './document.ts';
+import { type ManifestDocument, parseManifestDocument, withTree } from './document.ts';
 import { lineEndOf, lineStartOf } from './lines.ts';
 import { keyText } from './nodes.ts';
+import { parseYaml } from './parse-yaml.ts';
 
 /** Shorter documents are parsed as a whole, which is quick enough. */
 const charactersMin = 8 * 1024;
@@ -28,7 +29,7 @@ export function editDocument(document: ManifestDocument, { range, newText }: Tex
   const text = document.text.slice(0, range.start) + newText + document.text.slice(range.end);
   const by = newText.length - (range.end - range.start);
   const lines = text.slice(lineStartOf(text, range.start), lineEndOf(text, range.end + by));
-  const endsDocument = /^(\.\.\.|---)/m.test(lines);
+  const endsDocument = /^(\.\.\.|---|%)/m.test(lines);
   const { unread } = document;
   const hasOtherErrors = unread === undefined && document.yaml.errors.length > 0;
   if (text.length < charactersMin || endsDocument || hasOtherErrors || document.hasAnchors)

@@ -1,6 +1,7 @@
 import type { PlacedDocument } from './document.ts';
 import { editDocument } from './reparse-document.ts';
 import { lineEndOf, lineStartOf } from './lines.ts';
+import { startsWithJson } from './split.ts';
 import type { TextEdit } from '../problem.ts';
 
 /**
@@ -19,7 +20,10 @@ export function editFile(documents: readonly PlacedDocument[], edit: TextEdit): 
   const { text } = placed.document;
   const first = lineStartOf(text, start);
   const lines = text.slice(first, start) + newText + text.slice(end, lineEndOf(text, end));
-  if (/^---/m.test(lines) || /^---/m.test(text.slice(first, lineEndOf(text, end)))) return undefined;
+  if (/^\ufeff?---/m.test(lines) || /^\ufeff?---/m.test(text.slice(first, lineEndOf(text, end)))) return undefined;
+  // JSON objects follow each other without a line between them, and a kept `---` line may no longer be kept.
+  const mayBeJson = index === 0 && (startsWithJson(text) || startsWithJson(lines));
+  if (mayBeJson || documents[index - 1]?.end === placed.start) return undefined;
   const by = newText.length - (range.end - range.start);
   const document = editDocument(placed.document, { range: { start, end }, newText });
   return documents.map((other, at) =>

@@ -1,15 +1,6 @@
-import { Document, visit } from 'yaml';
+import { toYaml } from '../../formats/index.ts';
 
-/** Writes an object as YAML in kubectl's style: two spaces, lists not indented, long texts as block scalars. */
+/** Writes an object as kubectl does, but with its keys in their order, and with long strings on one line. */
 export function stringifyObject(object: unknown): string {
-  const document = new Document(object, { version: '1.1', aliasDuplicateObjects: false });
-  visit(document, {
-    Scalar(_, node) {
-      if (typeof node.value === 'string' && node.value.includes('\n')) node.type = 'BLOCK_LITERAL';
-    },
-    Collection(_, node) {
-      if (node.items.length === 0) node.flow = true;
-    },
-  });
-  return document.toString({ lineWidth: 0, indentSeq: false });
+  return toYaml(object, 2, { keepsOrder: true, folds: false });
 }

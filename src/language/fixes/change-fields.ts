@@ -1,10 +1,11 @@
 import { isMap, isScalar, isSeq, type Node, type Scalar } from 'yaml';
 import type { FieldChange } from '../../health/index.ts';
-import { parseYaml } from '../documents/document.ts';
 import { pairOf } from '../documents/nodes.ts';
+import { parseYaml } from '../documents/parse-yaml.ts';
 import { stringifyObject } from '../documents/stringify.ts';
 import { applyEdits, type TextEdit } from '../problem.ts';
 import { type FieldLines, fillField, insertField, removeField, replaceField, replaceValue } from './field-edits.ts';
+import { withLineEndsOf } from './line-ends.ts';
 
 /**
  * Changes fields in the text of one document. Comments and the layout of everything else stay as they are. A change
@@ -13,7 +14,7 @@ import { type FieldLines, fillField, insertField, removeField, replaceField, rep
 export function changeFields(text: string, changes: readonly FieldChange[]): string {
   return changes.reduce((before, { path, value }) => {
     const edit = editFor(before, parseYaml(before).contents, path, value);
-    return edit === undefined ? before : applyEdits(before, [edit]);
+    return edit === undefined ? before : applyEdits(before, [withLineEndsOf(before, edit)]);
   }, text);
 }
 

@@ -1,6 +1,6 @@
 import { isMap, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
-import { blockAt, lineEndOf } from '../documents/lines.ts';
+import { blockAt, lineEndOf, lineStartOf } from '../documents/lines.ts';
 import { keyText } from '../documents/nodes.ts';
 import { type Fix, insertion, type Translate } from '../problem.ts';
 import { removeField } from './field-edits.ts';
@@ -16,19 +16,26 @@ export function fixDuplicateKey(document: ManifestDocument, start: number, trans
   if (map === undefined || second === undefined || first === undefined || map.flow === true) return undefined;
   const { text } = document;
   const removal = removeField(text, second.key as Scalar);
-  if (!canMerge(first.value, second.value))
-    return { title: translate('Remove the second {0}', keyText(second)), edits: [removal] };
   const from = blockAt(text, start);
   const to = blockAt(text, startOf(first));
+  const columnOf = ({ value }: Pair): number => {
+    const at = (value as Node | null)?.range?.[0] ?? 0;
+    return at - lineStartOf(text, at);
+  };
+  const isAligned = from.column === to.column && columnOf(first) === columnOf(second);
+  if (!isAligned || !canMerge(first.value, second.value)) {
+    const isCopy = text.slice(from.start, from.end).trim() === text.slice(to.start, to.end).trim();
+    return { title: translate('Remove the second {0}', keyText(second)), edits: [removal], isManual: !isCopy };
+  }
   const below = text.slice(lineEndOf(text, start) + 1, from.end);
-  const newText = text[to.end - 1] === '\n' ? below : `\n${below}`;
+  const newText = below.endsWith('\n') ? below : `${below}\n`;
   return {
     title: translate('Move everything into the first {0}', keyText(second)),
     edits: [insertion(to.end, newText), removal],
   };
 }
 
-/** True for two lists, and for two maps without common keys, at the same indentation. */
+/** True for two lists, and for two maps without common keys. */
 function canMerge(first: unknown, second: unknown): boolean {
   if (isSeq(first) && isSeq(second)) return first.flow !== true && second.flow !== true;
   if (!isMap(first) || !isMap(second) || first.flow === true || second.flow === true) return false;

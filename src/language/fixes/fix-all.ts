@@ -1,25 +1,31 @@
-import { applyEdits, type Problem, type TextEdit } from '../problem.ts';
+import { applyEdits, type Fix, type Problem, type TextEdit } from '../problem.ts';
 
 /** One fix can uncover the next problem. More rounds than this hardly happen. */
-const roundsMax = 10;
+const roundsMax = 20;
 
 /**
  * Applies the fixes of all problems, and then those of the problems that are left. Returns the new text. Only errors
- * are mended: a warning may be on purpose, and its fix may change other files.
+ * are mended: a warning may be on purpose, and its fix may change other files. A fix that is `isManual` is never taken.
  */
 export function fixAll(text: string, problemsOf: (text: string) => readonly Problem[]): string {
   let result = text;
   for (let round = 0; round < roundsMax; round++) {
-    const edits: TextEdit[] = [];
-    for (const { fix, severity } of problemsOf(result)) {
-      if (severity !== 'error' || fix === undefined) continue;
-      if (fix.edits.every((edit) => edit.file === undefined && edits.every((other) => areApart(edit, other))))
-        edits.push(...fix.edits);
-    }
+    const fixes = problemsOf(result).flatMap(({ fix, severity }) => (severity === 'error' && fix ? [fix] : []));
+    const edits = editsThatFit(new Set(fixes), result.length);
     if (edits.length === 0) return result;
     result = applyEdits(result, edits);
   }
   return result;
 }
 
-const areApart = (a: TextEdit, b: TextEdit) => a.range.end < b.range.start || b.range.end < a.range.start;
+/** The edits of the fixes that touch no earlier fix. The others wait for the next round. */
+function editsThatFit(fixes: Iterable<Fix>, textLength: number): readonly TextEdit[] {
+  const taken = new Uint8Array(textLength + 1);
+  const isFree = ({ range, file }: TextEdit): boolean =>
+    file === undefined && !taken.subarray(range.start, range.end + 1).includes(1);
+  return [...fixes].flatMap(({ edits, isManual }) => {
+    if (isManual === true || !edits.every(isFree)) return [];
+    for (const { range } of edits) taken.fill(1, range.start, range.end + 1);
+    return edits;
+  });
+}

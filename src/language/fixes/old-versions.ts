@@ -1,9 +1,9 @@
-import { isMap, isScalar, type Pair, type YAMLMap } from 'yaml';
+import { isMap, isScalar, type Scalar, type YAMLMap } from 'yaml';
 import { ownValue } from '../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
-import { keyOf, mapsAt, pairOf, valueOf } from '../documents/nodes.ts';
-import type { TextEdit } from '../problem.ts';
-import { type FieldLines, insertField, removeField, replaceField } from './field-edits.ts';
+import { keyOf, mapsAt, pairOf, textAt, valueOf } from '../documents/nodes.ts';
+import type { Fix, TextEdit, Translate } from '../problem.ts';
+import { type FieldLines, insertField, removeField, replaceField, replaceValue } from './field-edits.ts';
 import { newFieldValue } from './new-field.ts';
 
 type Changes = (document: ManifestDocument, spec: YAMLMap) => readonly TextEdit[];
@@ -27,41 +27,47 @@ export function changesForNewVersion(document: ManifestDocument, root: YAMLMap, 
   return isMap(spec) && changes !== undefined ? changes(document, spec) : [];
 }
 
-/** The selector was optional, and a Deployment could name a revision to go back to. */
+/** The selector was optional. */
 function workload(document: ManifestDocument, spec: YAMLMap): readonly TextEdit[] {
   const selector = valueOf(spec, 'selector') === undefined ? newFieldValue('selector', spec, document) : undefined;
-  const oldField = keyOf(spec, 'rollbackTo');
-  return [
-    ...(selector === undefined ? [] : [insertField(document.text, spec, [`selector: ${selector}`])]),
-    ...(oldField === undefined ? [] : [removeField(document.text, oldField)]),
-  ];
+  return selector === undefined ? [] : [insertField(document.text, spec, [`selector: ${selector}`])];
 }
 
 /** A backend was {serviceName, servicePort}, and paths had no type. */
 function ingress({ text }: ManifestDocument, spec: YAMLMap): readonly TextEdit[] {
   const edits: TextEdit[] = [];
-  const backend = pairOf(spec, 'backend');
-  if (backend !== undefined) edits.push(...backendEdits(text, backend, 'defaultBackend'));
+  const key = keyOf(spec, 'backend');
+  if (key !== undefined)
+    edits.push(replaceValue(key, 'defaultBackend'), ...backendEdits(text, valueOf(spec, 'backend')));
   for (const rule of mapsAt(spec, 'rules')) {
     for (const path of mapsAt(rule, 'http', 'paths')) {
-      const pair = pairOf(path, 'backend');
-      if (pair !== undefined) edits.push(...backendEdits(text, pair, 'backend'));
+      edits.push(...backendEdits(text, valueOf(path, 'backend')));
       if (valueOf(path, 'pathType') === undefined) edits.push(insertField(text, path, ['pathType: Prefix']));
     }
   }
   return edits;
 }
 
-function backendEdits(text: string, pair: Pair, key: string): readonly TextEdit[] {
-  const backend = pair.value;
-  if (!isMap(backend) || valueOf(backend, 'serviceName') === undefined) return [];
-  const port = valueOf(backend, 'servicePort');
-  const portValue = isScalar(port) ? String(port.value) : '80';
-  const name = `name: ${scalarText(valueOf(backend, 'serviceName'))}`;
-  const portField = `${/^\d+$/.test(portValue) ? 'number' : 'name'}: ${portValue}`;
-  const lines: FieldLines = [`${key}:`, '  service:', `    ${name}`, '    port:', `      ${portField}`];
-  const oneLine = `${key}: {service: {${name}, port: {${portField}}}}`;
-  return [replaceField(text, pair, backend.flow === true ? [oneLine] : lines)];
+/** The fix for a backend with serviceName and servicePort in an Ingress of v1. */
+export function fixOldBackend(text: string, backend: YAMLMap, translate: Translate): Fix | undefined {
+  const edits = backendEdits(text, backend);
+  const title = translate('Change to {0}', 'service.name, service.port');
+  return edits.length === 0 ? undefined : { title, edits };
+}
+
+function backendEdits(text: string, backend: unknown): readonly TextEdit[] {
+  if (!isMap(backend) || keyOf(backend, 'service') !== undefined) return [];
+  const [namePair, portPair] = [pairOf(backend, 'serviceName'), pairOf(backend, 'servicePort')];
+  if (!isScalar(namePair?.value) || (portPair !== undefined && !isScalar(portPair.value))) return [];
+  const name = `name: ${text.slice(...(namePair.value.range?.slice(0, 2) ?? []))}`;
+  const portValue = textAt(backend, 'servicePort') ?? '80';
+  const port = `${/^\d+$/.test(portValue) ? 'number' : 'name'}: ${portValue}`;
+  if (backend.flow === true)
+    return backend.items.length > (portPair === undefined ? 1 : 2)
+      ? []
+      : [replaceValue(backend, `{service: {${name}, port: {${port}}}}`)];
+  const lines: FieldLines = ['service:', `  ${name}`, '  port:', `    ${port}`];
+  return [replaceField(text, namePair, lines), ...(portPair ? [removeField(text, portPair.key as Scalar)] : [])];
 }
 
 /** A metric's target was {targetAverageUtilization} or {targetAverageValue}. */

@@ -1,4 +1,5 @@
 import { isMap, isScalar, type Node, type YAMLMap } from 'yaml';
+import { closest } from '../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { nodeAt } from '../documents/locate-field.ts';
 import { keyOf, valueOf } from '../documents/nodes.ts';
@@ -16,7 +17,12 @@ export function changeSelectedLabels(document: ManifestDocument, field: string, 
   const wanted = valueOf(selector, 'matchLabels') ?? selector;
   if (!isMap(wanted) || wanted.items.length === 0) return undefined;
   const edits = labelEdits(document.text, template, wanted);
-  return edits.length === 0 ? undefined : { title: translate('Give the pods the labels of the selector'), edits };
+  // A label that is far from the selector's is no typo, and may be the right one.
+  const isManual = edits.some(({ range: { start, end }, newText }) => {
+    return end > start && closest(document.text.slice(start, end), [newText]) === undefined;
+  });
+  const title = translate('Give the pods the labels of the selector');
+  return edits.length === 0 ? undefined : { title, edits, isManual };
 }
 
 function labelEdits(text: string, template: YAMLMap, wanted: YAMLMap): readonly TextEdit[] {

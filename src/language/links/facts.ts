@@ -1,6 +1,6 @@
-import { isAlias, isMap, isScalar, isSeq, type Node, type YAMLMap } from 'yaml';
+import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
-import { mapsAt, rangeOf, textAt, valueOf } from '../documents/nodes.ts';
+import { mapsAt, rangeOf, textAt, valueOf, mergedPairs, resolved } from '../documents/nodes.ts';
 import type { TextRange } from '../problem.ts';
 import { type FieldType, findKind, type SchemaSource, shortName } from '../schema/schema.ts';
 
@@ -91,12 +91,12 @@ export function factsOf(document: ManifestDocument, schema: SchemaSource): reado
   const items = document.header.kind === 'List' ? valueOf(root, 'items') : undefined;
   const roots = isSeq(items) ? items.items : [root];
   const isReadable = document.text.length <= charactersMax && document.isManifest && document.yaml.errors.length === 0;
-  const facts = isReadable ? roots.flatMap((item) => (isMap(item) ? readFacts(document, item, schema) : [])) : [];
+  const facts = isReadable ? roots.flatMap((item) => (isMap(item) ? readFacts(item, schema) : [])) : [];
   known.set(document, { schema, facts });
   return facts;
 }
 
-function readFacts(document: ManifestDocument, root: YAMLMap, schema: SchemaSource): readonly Facts[] {
+function readFacts(root: YAMLMap, schema: SchemaSource): readonly Facts[] {
   const apiVersion = textAt(root, 'apiVersion') ?? '';
   const kind = textAt(root, 'kind') ?? '';
   const type = findKind(schema, { apiVersion, kind })?.type;
@@ -125,7 +125,7 @@ function readFacts(document: ManifestDocument, root: YAMLMap, schema: SchemaSour
       }
     }
     if ((place === 'ObjectMeta.labels' || selectorFields.has(place)) && isMap(value)) {
-      const found = labelsIn(value, selectorFields.has(place));
+      const found = labelsIn(value.items, selectorFields.has(place));
       labels.push(...found);
       if (place === 'ServiceSpec.selector') selector.push(...found);
     }
@@ -137,7 +137,7 @@ function readFacts(document: ManifestDocument, root: YAMLMap, schema: SchemaSour
   };
   const visit = (given: Node | null, fieldType: FieldType, depth: number): void => {
     if (isAlias(given) && ++aliasCount > aliasesMax) return;
-    const node = isAlias(given) ? (given.resolve(document.yaml) ?? null) : given;
+    const node = resolved(given);
     if (node === null || depth > depthMax) return;
     if (fieldType.kind === 'array' && isSeq(node))
       for (const item of node.items) visit(item as Node | null, fieldType.items, depth + 1);
@@ -163,15 +163,20 @@ function readFacts(document: ManifestDocument, root: YAMLMap, schema: SchemaSour
 /** The labels that a workload's pods should have. If they don't, this is a mistake of the workload only. */
 function labelsOfSelector(root: YAMLMap): ReadonlyMap<string, string> | undefined {
   const selector = valueOf(root, 'spec', 'selector');
-  const labels = valueOf(selector, 'matchLabels') ?? selector;
-  return isMap(labels) ? new Map(labelsIn(labels, true).map(({ key, text }) => [key, text])) : undefined;
+  const labels = resolved(valueOf(selector, 'matchLabels') ?? selector);
+  return isMap(labels) ? labelValues(labels) : undefined;
+}
+
+/** The labels of a map, also those that come from an alias or a merge. */
+function labelValues(labels: Node | undefined): ReadonlyMap<string, string> {
+  return new Map(labelsIn(mergedPairs(labels), false).map(({ key, text }) => [key, text]));
 }
 
 function podFacts(pod: YAMLMap): PodFacts {
   const labels = valueOf(pod, 'metadata', 'labels');
   const containers = mapsAt(pod, 'spec', 'containers');
   return {
-    labels: new Map(isMap(labels) ? labelsIn(labels, false).map(({ key, text }) => [key, text]) : []),
+    labels: labelValues(labels),
     portNames: containers.flatMap((container) =>
       mapsAt(container, 'ports').flatMap((port) => textAt(port, 'name') ?? []),
     ),
@@ -182,8 +187,8 @@ function podFacts(pod: YAMLMap): PodFacts {
   };
 }
 
-function labelsIn(map: YAMLMap, isSelector: boolean): readonly Label[] {
-  return map.items.flatMap(({ key, value }): readonly Label[] => {
+function labelsIn(pairs: readonly Pair[], isSelector: boolean): readonly Label[] {
+  return pairs.flatMap(({ key, value }): readonly Label[] => {
     const word = wordOf(value as Node | null);
     return isScalar(key) && word !== undefined
       ? [{ ...word, key: String(key.value), keyRange: rangeOf(key), isSelector }]

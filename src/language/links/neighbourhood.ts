@@ -1,6 +1,7 @@
 import type { ManifestDocument, PlacedDocument } from '../documents/document.ts';
 import { type Facts, factsOf, type PodFacts } from './facts.ts';
 import { readKustomization } from './kustomization.ts';
+import { mayBeOfChart } from '../documents/purpose.ts';
 import type { SchemaSource } from '../schema/schema.ts';
 
 /** An object of the running cluster, as far as manifests refer to it. */
@@ -54,10 +55,12 @@ export function createNeighbourhood(
   const patches = new Set<string>();
   const generated = new Set<string>();
   for (const [file, documents] of files) {
+    const mayBeTemplate = mayBeOfChart(file);
     const kustomization = readKustomization(file, documents);
     for (const patch of kustomization?.patches ?? []) patches.add(patch);
     for (const { kind, name } of kustomization?.generated ?? []) generated.add(`${kind}/${name}`);
     for (const { start, document } of documents) {
+      if (mayBeTemplate && document.text.includes('{{')) continue;
       if (document.isManifest && document.yaml.errors.length > 0) unreadable.add(file);
       for (const facts of factsOf(document, schema)) {
         const manifest = { file, start, facts, document };
