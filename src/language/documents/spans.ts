@@ -216,6 +216,7 @@ class SpanScanner implements Outline {
       if (!family.includes(character)) continue;
       valueEnd.lastIndex = at + 1;
       if (valueEnd.test(text)) return at;
+      if (this.depth > 0 && /[,[] ?$/.test(text.slice(at - 2, at))) return undefined; // the next item starts
       const isApostrophe = /^\p{L}\u2019\p{L}$/u.test(text.slice(at - 1, at + 2));
       if (character === family[0] || (!isApostrophe && (startsStraight || this.holds === 'prose'))) return undefined;
     }
