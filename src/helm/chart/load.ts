@@ -1,13 +1,11 @@
 import { baseName, compareText } from '../../base/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import { chartLimits, readArchive } from './archive.ts';
-import type { Chart, ChartFile, ChartFiles, Metadata, Values } from './chart.ts';
-import { decode, shapes } from './decode.ts';
+import type { Chart, ChartFile, ChartFiles, Metadata } from './chart.ts';
 import { ChartError, explained } from './chart-error.ts';
 import type { ChartHost } from './host.ts';
 import { parseIgnore } from './ignore.ts';
-import { metadataProblem, readMetadata } from './metadata.ts';
-import { readChartYaml } from './read-chart-yaml.ts';
+import { metadataProblem, readLock, readMetadata } from './metadata.ts';
 import { parseValues } from './user-values.ts';
 import { decodeChartFile } from './decode-file.ts';
 
@@ -65,8 +63,6 @@ function loadFiles(raw: readonly ChartFile[], folder: string, loading: Loading):
     const data = find(name);
     return data && explained(`cannot load ${name}: `, () => parse(decodeChartFile(data, folder + name)), folder + name);
   };
-  const readLock = (text: string) =>
-    (decode(readChartYaml(text, loading.spend), shapes.table) ?? undefined) as Values | undefined;
   const fields = read('Chart.yaml', readMetadata);
   const lock = read('Chart.lock', readLock) ?? read('requirements.lock', readLock);
   const values = read('values.yaml', (text) => parseValues(text, loading.spend)) ?? {};

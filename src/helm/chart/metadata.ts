@@ -1,5 +1,6 @@
 import { type GoValue, mapOf } from '../../template/index.ts';
 import type { Metadata, Values } from './chart.ts';
+import { ChartError } from './chart-error.ts';
 import { decode, type Shape, shapes } from './decode.ts';
 import { readChartYaml } from './read-chart-yaml.ts';
 import { parseVersion } from './semver.ts';
@@ -52,6 +53,28 @@ export function readMetadata(text: string): Partial<Metadata> {
   if (Array.isArray(dependencies))
     fields.dependencies = dependencies.map((item) => item && { name: '', repository: '', ...item });
   return fields;
+}
+
+const lockShape = {
+  name: 'v2.Lock',
+  fields: { digest: 'string', dependencies: metadataShape.fields.dependencies },
+} as const satisfies Shape;
+
+/** Reads a Chart.lock. Returns undefined if it is empty. Throws a ChartError. */
+export function readLock(text: string): Values | undefined {
+  const written = readChartYaml(text);
+  const fields = decode(written, lockShape) as Values | null;
+  if (fields === null) return undefined;
+  const { generated = null } = written as Values;
+  if (generated !== null && (typeof generated !== 'string' || !/^\d{4}-\d\d-\d\dT/.test(generated))) {
+    const problem =
+      typeof generated === 'string'
+        ? `parsing time "${generated}" as "2006-01-02T15:04:05Z07:00": cannot parse "${generated}" as "2006"`
+        : 'Time.UnmarshalJSON: input is not a JSON string';
+    throw new ChartError(`error unmarshaling JSON: while decoding JSON: ${problem}`);
+  }
+  const dependencies = (fields.dependencies ?? []) as readonly (Values | null)[];
+  return { generated, ...fields, dependencies: dependencies.map((item) => ({ name: '', repository: '', ...item })) };
 }
 
 /** Turns line breaks into spaces and removes characters that can't be printed. */

@@ -11,6 +11,7 @@ import {
   quoted,
   type Schema,
 } from './schema-keywords.ts';
+import { checkSchemaForm } from './schema-form.ts';
 import { isTable, toPlain } from './tables.ts';
 import { decodeChartFile } from './decode-file.ts';
 
@@ -38,7 +39,9 @@ export function checkValues(top: Chart, all: Values): void {
 
 function report(source: string, values: Values, spend: Spend): string {
   try {
-    const problems = problemsOf(values, JSON.parse(source), spend);
+    const schema: unknown = JSON.parse(source);
+    checkSchemaForm(schema);
+    const problems = problemsOf(values, schema as Schema | boolean, spend);
     return problems.map((problem) => lines(problem, '')).join('');
   } catch (error) {
     if (error instanceof RangeError) return 'the references of the schema form a cycle';
@@ -85,5 +88,6 @@ function resolve(root: Schema | boolean, reference: string): Schema | boolean {
   const found = keys.reduce<unknown>((at, key) => ownValue(Object(at), key), root);
   if (found === undefined || found === null)
     throw new Error(`json-pointer in "file:///values.schema.json${reference}" not found`);
+  if (typeof found !== 'boolean' && !isTable(found as Values)) throw new Error(`"${reference}" is not a schema`);
   return found as Schema | boolean;
 }

@@ -3,8 +3,9 @@ import { encodeText, sha256 } from '../../base/index.ts';
 import { toYaml } from '../../formats/index.ts';
 import { flag, type Machine } from '../../kubectl/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
+import { explained } from '../chart/chart-error.ts';
 import { loadChart } from '../chart/load.ts';
-import { isInRange } from '../chart/semver.ts';
+import { isInRange, parseRange } from '../chart/semver.ts';
 import { fail, failWith } from '../errors.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
 import { pullChart, referenceOf } from '../registry/registry.ts';
@@ -67,6 +68,10 @@ export async function updateDependencies(desk: Desk, folder: string): Promise<vo
   const { files } = desk.machine;
   const chart = await loadChartAt(files, folder);
   if (chart.metadata.dependencies === undefined) return;
+  // Without a version, the lab's registry gives the newest.
+  for (const { name, version = '', repository } of chart.metadata.dependencies)
+    if (version !== '' || !repository.startsWith('oci://'))
+      explained(`dependency "${name}" has an invalid version/constraint format: `, () => parseRange(version));
   const dependencies = await fetchAll(desk, folder, chart, chart.metadata.dependencies);
   const digest = digestOf(chart, dependencies);
   if (chart.lock?.['digest'] === digest) return;

@@ -51,6 +51,12 @@ export async function download({ machine, flags, tell }: Call<typeof sourceFlags
   return archive;
 }
 
+/** Throws if Chart.yaml is of a format that Helm does not know. */
+export function checkApiVersion({ metadata: { apiVersion } }: Chart): void {
+  if (apiVersion !== 'v1' && apiVersion !== 'v2')
+    fail('unsupported chart version', `Chart.yaml has "apiVersion: ${apiVersion}". Write "apiVersion: v2".`);
+}
+
 /** Throws if a dependency is not in charts/. `words` come before Helm's own. */
 export function checkDependencies(chart: Chart, words = ''): void {
   const missing = missingDependencies(chart);

@@ -1,6 +1,7 @@
 /** Commands that pack charts and move them to and from the lab's registry. */
 import { encodeBase64, encodeText } from '../../base/index.ts';
 import { changeClientSettings, loginKey } from '../../docker/cli/index.ts';
+import { decodeTextFile } from '../../formats/index.ts';
 import { flag } from '../../kubectl/index.ts';
 import { readArchive } from '../chart/archive.ts';
 import { loadChart } from '../chart/load.ts';
@@ -11,8 +12,7 @@ import { pushChart, referenceOf } from '../registry/registry.ts';
 import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
 import { command } from './command.ts';
 import { updateDependencies } from './dependency.ts';
-import { checkDependencies, download, registryFlags, sourceFlags } from './find-chart.ts';
-import { decodeTextFile } from '../../formats/index.ts';
+import { checkApiVersion, checkDependencies, download, registryFlags, sourceFlags } from './find-chart.ts';
 
 const destinationFlag = { destination: flag.text('the folder to write to', { short: 'd', default: '.' }) };
 
@@ -35,6 +35,7 @@ export const packageChart = command({
       if ((await files.stat(folder)) === undefined) fail(`stat ${folder}: no such file or directory`);
       if (call.flags['dependency-update']) await updateDependencies(call, folder);
       const loaded = await loadChartAt(files, folder);
+      checkApiVersion(loaded);
       checkDependencies(loaded);
       const metadata = { ...loaded.metadata, ...(version && { version }), ...(appVersion && { appVersion }) };
       const chart = { ...loaded, metadata };

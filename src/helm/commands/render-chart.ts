@@ -12,7 +12,7 @@ import { nodeChartHost } from '../node/chart-host.ts';
 import type { Cluster } from '../release/release.ts';
 import type { Call } from './command.ts';
 import { updateDependencies } from './dependency.ts';
-import { checkDependencies, findChart, sourceFlags } from './find-chart.ts';
+import { checkApiVersion, checkDependencies, findChart, sourceFlags } from './find-chart.ts';
 import { valueFlags } from './value-flags.ts';
 
 export const renderFlags = {
@@ -27,6 +27,7 @@ type RenderCall = Call<typeof renderFlags>;
 /** The chart that an argument names, if it can be installed. */
 export async function installableChart(call: RenderCall, name: string): Promise<Chart> {
   let chart = await findChart(call, name);
+  checkApiVersion(chart);
   if (chart.metadata.type === 'library') fail('library charts are not installable');
   if (chart.metadata.deprecated) await call.tell('WARNING: This chart is deprecated');
   if (call.flags['dependency-update'] && missingDependencies(chart).length > 0) {

@@ -2,6 +2,8 @@
 import { dns1035LabelErrors, dns1123SubdomainErrors } from '../../api/index.ts';
 import { messageOf } from '../../base/index.ts';
 import type { Chart, ChartFiles, Metadata, Values } from '../chart/chart.ts';
+import { fillTable } from '../chart/coalesce.ts';
+import { decode, type Shape } from '../chart/decode.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import type { RenderedFile } from '../chart/engine.ts';
 import { loadChart } from '../chart/load.ts';
@@ -10,6 +12,8 @@ import { metadataShape, readMetadata } from '../chart/metadata.ts';
 import { readChartYaml } from '../chart/read-chart-yaml.ts';
 import { type RenderOptions, renderFiles } from '../chart/render.ts';
 import { isInRange } from '../chart/semver.ts';
+import { copyValues } from '../chart/tables.ts';
+import { checkValues } from '../chart/values-schema.ts';
 import { decodeChartFile } from '../chart/decode-file.ts';
 
 export interface Finding {
@@ -20,6 +24,12 @@ export interface Finding {
 
 /** A finding of this severity, unless there is no message. */
 type Rule = readonly [Finding['severity'], string | false | undefined];
+
+/** What lint reads of an object, beyond what a release needs. */
+const headShape: Shape = {
+  name: 'rules.k8sYamlStruct',
+  fields: { Metadata: { name: 'rules.k8sYamlMetadata', fields: { Namespace: 'string' } } },
+};
 
 /** Checks the files of a chart. `folder` names it in findings about the whole. */
 export function lintChart(files: ChartFiles, folder: string, options: RenderOptions): readonly Finding[] {
@@ -35,6 +45,13 @@ export function lintChart(files: ChartFiles, folder: string, options: RenderOpti
     ...found('values.yaml', [
       ['INFO', !files.has('values.yaml') && 'file does not exist'],
       ['ERROR', valuesProblem && `unable to parse YAML: ${valuesProblem}`],
+      [
+        'ERROR',
+        typeof chart !== 'string' &&
+          files.has('values.yaml') &&
+          !options.skipsSchema &&
+          ownValuesProblem(chart, options.values),
+      ],
     ]),
     ...found('templates/', [
       ['WARNING', !hasTemplates && 'directory does not exist'],
@@ -61,11 +78,13 @@ function attempt<T extends object | undefined>(step: () => T): T | string {
 function metadataRules(readText: () => string): readonly Rule[] {
   const metadata = attempt<Partial<Metadata>>(() => readMetadata(readText()));
   if (typeof metadata === 'string') return [['ERROR', `unable to parse YAML\n\t${metadata}`]];
-  const { name = '', apiVersion, version = '', maintainers = [], icon, type, dependencies } = metadata;
+  const { name = '', apiVersion, version = '', maintainers = [], sources = [], icon, type, dependencies } = metadata;
   const written = (readChartYaml(readText()) ?? {}) as Values;
   const unknown = Object.keys(written).find((key) => !Object.hasOwn(metadataShape.fields, key));
   const asText = (key: string) =>
-    ['number', 'bigint'].includes(typeof written[key]) && `${key} should be of type string but it's of type float64`;
+    Object.hasOwn(written, key) &&
+    typeof written[key] !== 'string' &&
+    `${key} should be of type string but it's of type ${written[key] === null ? '<nil>' : typeof written[key] === 'boolean' ? 'bool' : 'float64'}`;
   const either = 'The value must be either "v1" or "v2"';
   const isOld = apiVersion !== 'v2';
   return [
@@ -82,6 +101,11 @@ function metadataRules(readText: () => string): readonly Rule[] {
     ['ERROR', version !== '' && !isInRange('>=0.0.0-0', version) && `version '${version}' is not a valid SemVer`],
     ['ERROR', asText('appVersion')],
     ['ERROR', maintainers.some((one) => !one?.name) && 'each maintainer requires a name'],
+    ...maintainers.filter(Boolean).flatMap(({ name: who, email, url }): Rule[] => [
+      ['ERROR', email && !/^[^@ ]+@[^@ ]+\.[^@ ]+$/.test(email) && `invalid email '${email}' for maintainer '${who}'`],
+      ['ERROR', url && !/^[^ ]+[.:][^ ]+$/.test(url) && `invalid url '${url}' for maintainer '${who}'`],
+    ]),
+    ...sources.map((source): Rule => ['ERROR', !URL.canParse(source) && `invalid source URL '${source}'`]),
     ['INFO', icon === undefined && 'icon is recommended'],
     ['ERROR', icon !== undefined && !URL.canParse(icon) && `invalid icon URL '${icon}'`],
     [
@@ -96,6 +120,12 @@ function metadataRules(readText: () => string): readonly Rule[] {
     ],
     ['WARNING', !/^\d+\.\d+\.\d+([-+].+)?$/.test(version) && `version '${version}' is not a valid SemVerV2`],
   ];
+}
+
+/** Helm checks the chart's own values before those of subcharts are added. */
+function ownValuesProblem(chart: Chart, given: Values = {}): string | undefined {
+  const values = fillTable(copyValues(given), chart.values, '', { keepsNulls: false, warn: () => undefined });
+  return attempt(() => void checkValues({ ...chart, subcharts: [] }, values))?.replace(/^.*\n.*\n/, '');
 }
 
 function templateFindings(chart: Chart, options: RenderOptions): readonly Finding[] {
@@ -122,11 +152,13 @@ function fileRules(file: RenderedFile): readonly Rule[] {
   ];
 }
 
-function objectRules({ kind, name, text }: Manifest): readonly Rule[] {
+function objectRules({ kind, name, text, object }: Manifest): readonly Rule[] {
+  const wrongHead = attempt(() => void decode(object as Values, headShape));
   const isFree = /Role(Binding)?$|^CertificateSigningRequest$/.test(kind);
   const [problem] = isFree ? [] : (kind === 'Service' ? dns1035LabelErrors : dns1123SubdomainErrors)(name);
   const needsSelector = /^(Deployment|(Replica|Daemon|Stateful)Set)$/.test(kind);
   return [
+    ['ERROR', wrongHead && `unable to parse YAML: ${wrongHead}`],
     [
       'WARNING',
       problem &&

@@ -3,6 +3,7 @@ import type { KubernetesList, Pod } from '../../api/index.ts';
 import { compareText } from '../../base/index.ts';
 import { failWith } from '../errors.ts';
 import { createItems, deleteItems } from './apply.ts';
+import { checkMetadata } from './check-objects.ts';
 import { itemsOf } from './objects.ts';
 import { hookEnd } from './readiness.ts';
 import type { Cluster, Manner, Release, StoredHook } from './release.ts';
@@ -36,9 +37,12 @@ export async function runHook(
   done: StoredHook[],
 ): Promise<void> {
   if (!hook.delete_policies?.length) hook.delete_policies = ['before-hook-creation'];
-  const items = await itemsOf(cluster, hook.manifest).catch(
-    failWith(`unable to build kubernetes object for ${event} hook ${hook.path}`),
-  );
+  const items = await itemsOf(cluster, hook.manifest)
+    .then((all) => {
+      for (const { object } of all) checkMetadata(object);
+      return all;
+    })
+    .catch(failWith(`unable to build kubernetes object for ${event} hook ${hook.path}`));
   await deleteByPolicy(cluster, hook, 'before-hook-creation', timeoutMs);
   const started = { started_at: cluster.now() };
   hook.last_run = { ...started, phase: 'Running' };

@@ -3,7 +3,7 @@ import { textInside } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { createItems, updateItems } from './apply.ts';
 import { runHooks } from './hooks.ts';
-import { adoptable, type Item, itemsOf, liveObject, ownItems } from './objects.ts';
+import { adoptable, type Item, itemsOf, liveObject, newItems } from './objects.ts';
 import { readiness } from './readiness.ts';
 import { type Cluster, type Manner, nameProblem, type Release } from './release.ts';
 import { addRevision, historyOf, saveRevision } from './secret-storage.ts';
@@ -57,7 +57,7 @@ export async function install(
   manner: Manner,
   { createsNamespace, replaced }: { readonly createsNamespace: boolean; readonly replaced: Release | undefined },
 ): Promise<void> {
-  const items = await ownItems(cluster, release, 'release');
+  const items = await newItems(cluster, release, 'release');
   const existing = await adoptable(cluster, release, items, manner.takesOwnership).catch(
     failWith('unable to continue with install'),
   );

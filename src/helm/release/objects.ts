@@ -1,10 +1,11 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
-import { isJsonObject, type KubernetesObject } from '../../api/index.ts';
-import { aggregateText, builtInAddOnOf, messageOf } from '../../base/index.ts';
-import { readManifestDocuments } from '../../formats/index.ts';
+import type { KubernetesObject } from '../../api/index.ts';
+import { builtInAddOnOf, messageOf } from '../../base/index.ts';
+import { isYamlMap, readManifestDocuments } from '../../formats/index.ts';
 import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
-import { fail, failWith } from '../errors.ts';
+import { fail, failWith, wrapped } from '../errors.ts';
 import { unlessGone } from '../../client/index.ts';
+import { checkMetadata, checkNewManifest, checkTypeMeta, isList } from './check-objects.ts';
 import type { Cluster, Release } from './release.ts';
 
 /** An object as a manifest has it, and its place in the cluster. */
@@ -16,26 +17,18 @@ export interface Item extends Place {
 export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly Item[]> {
   const items: Item[] = [];
   for (const document of readManifestDocuments(manifest)) {
-    if (!isJsonObject(document)) continue;
-    const isList = String(document['kind']).endsWith('List') && Array.isArray(document['items']);
-    for (const object of (isList ? document['items'] : [document]) as unknown as readonly KubernetesObject[])
+    if (!isYamlMap(document)) continue;
+    for (const object of (isList(document) ? document['items'] : [document]) as unknown as readonly KubernetesObject[])
       items.push(await itemOf(cluster, object));
   }
   return items;
 }
 
 async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesObject): Promise<Item> {
-  const { apiVersion, kind, metadata } = object;
-  if (!apiVersion || !kind) {
-    const missing = [...(apiVersion ? [] : ['apiVersion not set']), ...(kind ? [] : ['kind not set'])];
-    fail(`error validating "": error validating data: ${aggregateText(missing)}`);
-  }
-  const name: unknown = metadata?.name ?? '';
-  if (typeof name !== 'string')
-    fail(
-      `unable to decode "": json: cannot unmarshal ${typeof name === 'boolean' ? 'bool' : typeof name} into Go struct field ObjectMeta.metadata.name of type string`,
-      'YAML reads y, no and 123 as other things than texts. Put the name in quotes.',
-    );
+  checkTypeMeta(object);
+  checkMetadata(object, ['name']);
+  const { apiVersion = '', kind = '', metadata } = object;
+  const name = metadata?.name ?? '';
   const mapping = await mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
     if (!(error instanceof CommandError)) throw error;
     return fail(
@@ -62,6 +55,16 @@ export async function ownItems(cluster: Cluster, release: Release, whose: string
       },
     },
   }));
+}
+
+/** `ownItems` of a release that was just rendered. Rejects if an object has the wrong form. */
+export async function newItems(cluster: Cluster, release: Release, whose: string): Promise<readonly Item[]> {
+  try {
+    checkNewManifest(release.manifest);
+  } catch (error) {
+    throw wrapped(`unable to build kubernetes objects from ${whose} manifest`, error);
+  }
+  return ownItems(cluster, release, whose);
 }
 
 /** The objects of a release as its manifest has them. `whose` is for the error: 'current release'. */

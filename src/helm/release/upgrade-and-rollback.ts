@@ -3,7 +3,7 @@ import { textInside } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { deleteItems, updateItems } from './apply.ts';
 import { runHooks } from './hooks.ts';
-import { adoptable, type Item, keyOf, ownItems, plainItems } from './objects.ts';
+import { adoptable, type Item, keyOf, newItems, ownItems, plainItems } from './objects.ts';
 import type { Cluster, Manner, Release } from './release.ts';
 import { addRevision, historyOf, saveRevision, supersedeOthers } from './secret-storage.ts';
 import { waitAsAsked } from './wait.ts';
@@ -37,7 +37,7 @@ export const methodAfter = (before: Release, { isServerSide }: Manner) =>
 /** Replaces the revision `base` by a rendered one, and leaves its outcome in it. */
 export async function upgrade(cluster: Cluster, base: Release, release: Release, manner: Manner): Promise<void> {
   const before = await plainItems(cluster, base, 'current release');
-  const after = await ownItems(cluster, release, 'new release');
+  const after = await newItems(cluster, release, 'new release');
   const known = new Set(before.map(keyOf));
   const added = after.filter((item) => !known.has(keyOf(item)));
   await adoptable(cluster, release, added, manner.takesOwnership).catch(failWith('unable to continue with update'));
