@@ -22,13 +22,14 @@ import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureProcessStart } from './bench/process-start.ts';
 import { measureWindow } from './bench/window.ts';
+import { measureYamlBodies } from './bench/yaml-bodies.ts';
 import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite.ts';
 import { root } from './root.ts';
 
 /*
  * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
- * [helm] [containers] [network] [prometheus] [workloads] [largest]: runs these benchmarks; without a name, all but
- * largest.
+ * [helm] [containers] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
+ * but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -74,6 +75,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   decisions: measureDecisions,
   workloads: () => bundle('workloads/sample').then(() => measureWorkloads(folder)),
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),
+  yaml: measureYamlBodies,
   graph: measureGraph,
   editor: () => measureEditor(folder),
   window: () => measureWindow(folder),

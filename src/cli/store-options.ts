@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { createSecureContext } from 'node:tls';
-import { parse } from 'yaml';
+import { decodeTextFile, readYaml } from '../formats/index.ts';
 import { ciphers } from '../apiserver/http/index.ts';
 import { readEncryptionConfiguration } from '../apiserver/index.ts';
 import { messageOf } from '../base/index.ts';
@@ -31,8 +31,7 @@ async function readAddresses({ servers, caFile, certFile, keyFile }: NonNullable
 async function readEncryption(file: string) {
   const text = await readText('--encryption-provider-config', file);
   try {
-    // A pretty error would quote the line, which may have a secret.
-    return readEncryptionConfiguration(parse(text, { prettyErrors: false }), ciphers);
+    return readEncryptionConfiguration(readYaml(text), ciphers);
   } catch (error) {
     throw new Error(
       `error while parsing encryption provider configuration file ${JSON.stringify(file)}: ${messageOf(error)}`,
@@ -41,7 +40,9 @@ async function readEncryption(file: string) {
 }
 
 function readText(flag: string, file: string): Promise<string> {
-  return readFile(file, 'utf8').catch((error: unknown) => {
-    throw new Error(`${flag}: ${messageOf(error)}`);
-  });
+  return readFile(file)
+    .then((bytes) => decodeTextFile(bytes, file))
+    .catch((error: unknown) => {
+      throw new Error(`${flag}: ${messageOf(error)}`);
+    });
 }

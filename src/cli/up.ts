@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { chmod, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { parse } from 'yaml';
+import { decodeTextFile, readYaml } from '../formats/index.ts';
 import {
   type AuditPolicy,
   parseAuditPolicy,
@@ -143,16 +143,16 @@ function readSnapshot(place: string): Uint8Array {
   return readFileSync(file);
 }
 
+const readText = async (file: string): Promise<string> => decodeTextFile(await readFile(file), file);
+
 /** Reads who may log in besides the administrator. Rejects with one line for the user. */
 async function readAuthentication({ tokenFile, authenticationFile }: UpOptions) {
   return {
-    ...(tokenFile === undefined ? {} : { tokens: parseTokenFile(await readFile(tokenFile, 'utf8'), tokenFile) }),
+    ...(tokenFile === undefined ? {} : { tokens: parseTokenFile(await readText(tokenFile), tokenFile) }),
     ...(authenticationFile === undefined
       ? {}
       : {
-          authenticationConfiguration: readAuthenticationConfiguration(
-            parse(await readFile(authenticationFile, 'utf8')),
-          ),
+          authenticationConfiguration: readAuthenticationConfiguration(readYaml(await readText(authenticationFile))),
         }),
   };
 }
@@ -164,7 +164,7 @@ async function readAuthentication({ tokenFile, authenticationFile }: UpOptions) 
 function readAuditPolicy(file: string): AuditPolicy {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = decodeTextFile(readFileSync(file), file);
   } catch (error) {
     const missing = codeOf(error) === 'ENOENT';
     throw new Error(

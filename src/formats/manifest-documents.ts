@@ -11,13 +11,13 @@ import { type Mark, YamlError } from './yaml/yaml-error.ts';
  * Kubernetes: apimachinery/pkg/util/yaml, YAMLOrJSONDecoder.
  */
 export function* readManifestDocuments(text: string, options: ReadOptions = {}): Generator<YamlValue> {
-  if (!/^\s*\{/.test(text)) return yield* readYamlDocuments(text, 0, options);
+  if (!/^[ \t\r\n]*\{/.test(text)) return yield* readYamlDocuments(text, 0, options);
   let [end, count] = [0, 0];
   for (const object of jsonObjects(text)) {
     yield object.value;
     [end, count] = [object.end, count + 1];
   }
-  const rest = text.slice(end);
+  const rest = text.slice(end).replace(/^[ \t]+/, '');
   if (rest.trim() === '') return;
   const line = text.slice(0, end).split('\n').length - 1;
   const notJson = () => new YamlError(`json: ${describeJsonError(rest)}`, { line, column: 0 });
@@ -45,7 +45,7 @@ function* readYamlDocuments(text: string, firstLine: number, options: ReadOption
     // Upstream keeps a separator that has no document before it.
     if (at === start && line !== undefined) continue;
     const document = lines.slice(start, at).join('\n');
-    const isEnded = line === undefined && lines[at - 1] === '';
+    const isEnded = line === undefined && /^[\n\u2028\u2029]?$/.test(document.slice(-1));
     if (at > start && !(isEnded && document === ''))
       yield readPart(isEnded ? document : `${document}\n`, firstLine + start, options);
     start = at + 1;

@@ -50,7 +50,7 @@ export function showInvisible(text: string): string {
 }
 
 /** The line that a tool adds to an error. place: where the character is, such as `line 3 of a.yaml`. */
-export function pastedHint({ character, kind, plain }: PastedCharacter, place: string): string {
+function pastedHint({ character, kind, plain }: PastedCharacter, place: string): string {
   const meant =
     { ' ': 'a plain space', '\n': 'a line break', '-': 'a plain "-" (or "--")' }[plain] ?? `a plain ${plain}`;
   const remedy = plain === '' ? 'Delete it' : `Type ${meant} in its place`;
@@ -60,7 +60,8 @@ export function pastedHint({ character, kind, plain }: PastedCharacter, place: s
 
 /**
  * The hint for a command that has failed, if one of its arguments has a pasted character where prose would not: a dash
- * at its start, a quote at its start or end or after `=`, or any strange space.
+ * at its start, a quote at its start or end or after `=`, or any strange space. Or if it is JSON that has lost
+ * its quotes.
  */
 export function argumentsHint(args: readonly string[]): string | undefined {
   for (const arg of args)
@@ -70,8 +71,12 @@ export function argumentsHint(args: readonly string[]): string | undefined {
       const isProse = kind === 'long dash' ? arg.includes(' ') && offset > 1 : kind === 'curly quote' && !isAtEdge;
       if (!isProse) return pastedHint(found, `the argument "${showInvisible(arg.slice(0, 60))}"`);
     }
-  return undefined;
+  return args.some((arg) => /^(?:-[\w-]+=?)?(?:\w+=)?'?\[? *\{ *[\w$][\w./-]* *:[^"]*$/.test(arg))
+    ? lostQuotesHint
+    : undefined;
 }
+
+const lostQuotesHint = `hint: the JSON in an argument has no double quotes. Windows PowerShell and cmd remove them. Write each one as \\", such as '{\\"spec\\":{\\"replicas\\":3}}' in PowerShell, or put the JSON into a file (--patch-file).`;
 
 /**
  * The hint for a file that a tool has refused, if it has a pasted character outside of comments after `#` and of

@@ -12,14 +12,17 @@ const advice = 'Save it as UTF-8. In VS Code: click the encoding in the status b
  * only comments after `#` are in it. name: how the message calls the file. Not for bytes that are data.
  */
 export function decodeTextFile(bytes: Uint8Array, name: string): string {
-  const text = decodeUnicode(bytes, name) ?? decodeLegacy(bytes, name);
+  const text = decodeUtf16(bytes, name);
+  if (text !== undefined) return cleanText(text);
   // Text has no NUL, but each ASCII letter in UTF-16 has one.
-  const mixed = /[^\0]\0[^\0]\0|\0[\r\n]\0/.exec(text);
-  if (mixed !== null)
+  const nul = bytes.indexOf(0);
+  if (nul >= 0 && bytes[nul + 1] !== 0 && bytes[nul + 2] === 0) {
+    const line = bytes.subarray(0, nul - 1).reduce((count, byte) => count + Number(byte === 0x0a), 1);
     throw new TextEncodingError(
-      `${name} is partly UTF-16, from line ${lineAt(text, mixed.index)} on, as PowerShell's ">>" appends it. Type these lines again in an editor, and save the file as UTF-8`,
+      `${name} is partly UTF-16, from line ${line} on, as PowerShell's ">>" appends it. Type these lines again in an editor, and save the file as UTF-8`,
     );
-  return cleanText(text);
+  }
+  return cleanText(decodeExactText(bytes) ?? decodeLegacy(bytes, name));
 }
 
 /** Removes the byte order marks of a file, or of joined files, and lets all lines end with \n. */
@@ -27,15 +30,15 @@ export function cleanText(text: string): string {
   return text.replace(/\r\n?/g, '\n').replace(/(^|\n)\ufeff+/g, '$1');
 }
 
-/** Returns undefined for bytes that are neither UTF-8 nor UTF-16. */
-function decodeUnicode(bytes: Uint8Array, name: string): string | undefined {
+/** Returns undefined for bytes that don't start as UTF-16. */
+function decodeUtf16(bytes: Uint8Array, name: string): string | undefined {
   const [a, b, c, d] = bytes;
   const isUtf32 = (a === 0xff && b === 0xfe && c === 0 && d === 0) || (a === 0 && b === 0 && c === 0xfe && d === 0xff);
   if (isUtf32) throw new TextEncodingError(`${name} is saved as UTF-32. Save it as UTF-8`);
   // Without a byte order mark, the NUL beside the first letter shows the order.
   const isLittle = (a === 0xff && b === 0xfe) || (a !== 0 && b === 0);
   const isBig = (a === 0xfe && b === 0xff) || (a === 0 && Boolean(b));
-  if (!isLittle && !isBig) return decodeExactText(bytes);
+  if (!isLittle && !isBig) return undefined;
   const text = decodeAs(isLittle ? 'utf-16le' : 'utf-16be', bytes);
   // UTF-8 after UTF-16 can look like valid UTF-16, but its line ends then hide in other characters.
   if (text !== undefined && !/[\u0a0d\u0d0a\u0a21-\u0a7e]$|[\u0a0d\u0d0a]/.test(text)) return text;
@@ -53,12 +56,19 @@ function decodeLegacy(bytes: Uint8Array, name: string): string {
     const line = bytes.subarray(start, found < 0 ? bytes.length : found);
     start += line.length + 1;
     const exact = decodeExactText(line);
-    const text = exact ?? decodeAs(isKorean ? 'euc-kr' : 'latin1', line) ?? '\ufffd';
-    if (exact === undefined && !/^(?:[^#"'\x80-\uffff]*[ \t]|[^#\x80-\uffff]*["'][ \t]+)?#/.test(text))
+    const text = exact ?? decodeAs(isKorean ? 'euc-kr' : 'latin1', line);
+    if (text === undefined || (exact === undefined && !isReadableComment(text)))
       throw legacyError(name, lines.length + 1, isKorean);
     lines.push(text);
   }
   return lines.join('\n');
+}
+
+/** True if all that is not ASCII stands in a comment. The decoders give control characters for letters that they lack. */
+function isReadableComment(line: string): boolean {
+  const ascii = line.slice(0, line.search(/[\x80-\uffff]/)).replace(/"[^"]*"|'[^']*'/g, '');
+  const start = ascii.search(/(?:^|[ \t])#/);
+  return start >= 0 && !/["']/.test(ascii.slice(0, start)) && !/[\x80-\x9f]/.test(line);
 }
 
 function legacyError(name: string, line: number, isKorean: boolean): TextEncodingError {
@@ -75,8 +85,4 @@ function decodeAs(encoding: string, bytes: Uint8Array): string | undefined {
   } catch {
     return undefined;
   }
-}
-
-function lineAt(text: string, offset: number): number {
-  return text.slice(0, offset + 1).split('\n').length;
 }

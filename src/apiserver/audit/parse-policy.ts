@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { readYaml } from '../../formats/index.ts';
 import { jsonKind, messageOf, ownValue } from '../../base/index.ts';
 import {
   dns1123SubdomainErrors,
@@ -21,9 +21,9 @@ const auditApiVersion = 'audit.k8s.io/v1';
 export function parseAuditPolicy(text: string, warn: (text: string) => void = () => {}): AuditPolicy {
   let document: unknown;
   try {
-    document = parse(text, { prettyErrors: false }) ?? {};
+    document = readYaml(text) ?? {};
   } catch (error) {
-    throw new Error(`failed decoding: yaml: ${messageOf(error)}`);
+    throw new Error(`failed decoding: ${messageOf(error)}`);
   }
   if (!isJsonObject(document)) throw new Error(`failed decoding: ${notAnObjectText(document)}`);
   const { apiVersion = '', kind = 'Policy' } = document;

@@ -1,15 +1,3 @@
-import {
-  type CollectionTag,
-  type Document,
-  isCollection,
-  isNode,
-  isPair,
-  isScalar,
-  Lexer,
-  LineCounter,
-  parseDocument,
-  type Tags,
-} from 'yaml';
 import { describeJsonError, messageOf } from '../../base/index.ts';
 import {
   duplicateFields,
@@ -20,28 +8,13 @@ import {
   type StatusError,
   undecodableError,
 } from '../../api/index.ts';
+import { decodeTextFile, type Mark, readYaml, YamlError, yamlDepthMax } from '../../formats/index.ts';
 import type { PatchType } from '../../client/index.ts';
 import { newBadRequest, notAnObjectText } from '../errors.ts';
 import { mediaType, mediaTypeOf } from './content-negotiation.ts';
-import { expandAliases } from './yaml-aliases.ts';
 
-/** Kubernetes' objects have a few dozen levels at most. A deeper body could overflow the stack. */
-const depthMax = 1000;
-
-/** An ordered map is a plain list, as upstream. The library would compare each of its keys with all others. */
-const orderedMap: CollectionTag = { tag: 'tag:yaml.org,2002:omap', collection: 'seq', resolve: (list) => list };
-
-/**
- * If a key appears twice, the last value counts, as in JSON. Pretty errors are off, because the library reads the whole
- * line for each of them, which takes minutes in a long line.
- */
-const yamlOptions = {
-  merge: true,
-  logLevel: 'silent',
-  uniqueKeys: false,
-  prettyErrors: false,
-  customTags: (tags: Tags) => [orderedMap, ...tags],
-} as const;
+/** No more keys that are there twice are reported. */
+const duplicatesMax = 100;
 
 const patchTypes: readonly PatchType[] = [
   'application/json-patch+json',
@@ -64,7 +37,7 @@ export function decodeObject(bytes: Buffer, contentType: string | undefined, kin
     case 'application/json':
       return readText(bytes, kind, parseJson);
     case 'application/yaml':
-      return readText(bytes, kind, parseYamlText);
+      return readText(bytes, kind, parseYaml);
     case 'application/vnd.kubernetes.protobuf':
       return { body: readProtobuf(bytes, kind), duplicates: () => [] };
     default:
@@ -86,14 +59,15 @@ export function decodePatch(
   const isApply = patchType === 'application/apply-patch+yaml';
   const text = bytes.toString('utf8');
   try {
-    if (isApply && !looksLikeJson(text)) return { patchType, ...parseYamlText(bytes, text) };
+    if (isApply && !looksLikeJson(text)) return { patchType, ...parseYaml(bytes) };
     return { patchType, ...parseJson(bytes, text, patchType === 'application/json-patch+json' ? 'json patch ' : '') };
   } catch (error) {
-    throw newBadRequest(`error decoding ${isApply ? 'YAML' : 'patch'}: ${messageOf(error)}`);
+    const step = error instanceof YamlError ? 'error converting YAML to JSON: ' : '';
+    throw newBadRequest(`error decoding ${isApply ? 'YAML' : 'patch'}: ${step}${messageOf(error)}`);
   }
 }
 
-/** kubectl sends JSON where YAML is expected. A JSON parser is a hundred times faster. */
+/** kubectl sends JSON where YAML is expected. A JSON parser is faster. */
 function looksLikeJson(text: string): boolean {
   return text.trimStart().startsWith('{');
 }
@@ -121,8 +95,8 @@ function readText(bytes: Buffer, kind: string, parse: typeof parseJson): Decoded
   try {
     decoded = parse(bytes, bytes.toString('utf8'));
   } catch (error) {
-    const why = `${parse === parseJson ? 'json parse error: ' : ''}${messageOf(error)}`;
-    throw unrecognized(kind, `couldn't get version/kind; ${why}`, bytes);
+    const start = parse === parseJson ? "couldn't get version/kind; json parse error: " : '';
+    throw unrecognized(kind, `${start}${messageOf(error)}`, bytes);
   }
   const { body } = decoded;
   if (body === null) return { ...decoded, body: {} }; // Go reads null as an empty object without version and kind
@@ -146,78 +120,20 @@ function parseJson(bytes: Buffer, text: string, duplicatePrefix = ''): Decoded {
   return { body, duplicates: () => duplicateJsonKeys(text, duplicatePrefix) };
 }
 
-function parseYamlText(bytes: Buffer, text: string): Decoded {
-  checkDepth(bytes);
-  try {
-    const lineCounter = new LineCounter();
-    const document = parseLimited(text, lineCounter);
-    const [mistake] = document.errors;
-    if (mistake !== undefined) {
-      const { line, col } = lineCounter.linePos(mistake.pos[0]);
-      throw new Error(`yaml: ${mistake.message} at line ${line}, column ${col}`.replace(/:?\n.*/s, ''));
-    }
-    expandAliases(document);
-    const body: unknown = document.toJS();
-    checkKeys(body); // YAML has many ways to spell a key
-    return {
-      body,
-      duplicates: () => (looksLikeJson(text) ? duplicateJsonKeys(text) : duplicateYamlKeys(document, lineCounter)),
-    };
-  } catch (error) {
-    throw error instanceof RangeError ? new Error('yaml: exceeded max depth') : error;
-  }
-}
-
-/** About 25,000 lines. The library needs up to a second for so many tokens, and nothing else runs meanwhile. */
-const yamlTokensMax = 200_000;
-
-function parseLimited(text: string, lineCounter: LineCounter): Document.Parsed {
-  let count = 0;
-  if (text.length * 2 > yamlTokensMax)
-    for (const _token of new Lexer().lex(text))
-      if (++count > yamlTokensMax)
-        throw new Error(`yaml: more than ${yamlTokensMax} tokens; use kubectl, which sends JSON`);
-  // The library makes an Error for each mistake. Their stacks would take most of the time.
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 0;
-  try {
-    return parseDocument(text, { ...yamlOptions, lineCounter });
-  } finally {
-    Error.stackTraceLimit = stackTraceLimit;
-  }
+/** If a key appears twice, the last value counts, as in JSON. */
+function parseYaml(bytes: Buffer): Decoded {
+  const text = decodeTextFile(bytes, 'the body');
+  const twice: string[] = [];
+  const onDuplicateKey = (key: string, { line }: Mark): void => {
+    if (twice.length < duplicatesMax) twice.push(`line ${line + 1}: key ${JSON.stringify(key)} already set in map`);
+  };
+  const body = readYaml(text, { onDuplicateKey });
+  if (/__proto__|[\\!]/.test(text)) checkKeys(body); // an escape or a tag can spell the key too
+  return { body, duplicates: () => (looksLikeJson(text) ? duplicateJsonKeys(text) : twice) };
 }
 
 function duplicateJsonKeys(text: string, prefix = ''): readonly string[] {
   return duplicateFields(text).map((path) => `${prefix}duplicate field ${JSON.stringify(path)}`);
-}
-
-/**
- * The library's own check compares each key with all others, which takes minutes in a large map. Aliases are expanded
- * already, so a node with an anchor counts only at its first place.
- */
-function duplicateYamlKeys(document: Document, lineCounter: LineCounter): readonly string[] {
-  const anchored = new Set<unknown>();
-  const found: string[] = [];
-  const search = (node: unknown): void => {
-    if (!isNode(node) || anchored.has(node)) return;
-    if (node.anchor !== undefined) anchored.add(node);
-    if (!isCollection(node)) return;
-    const keys = new Set<unknown>();
-    for (const item of node.items) {
-      const { key, value } = isPair(item) ? item : { key: undefined, value: item };
-      if (isScalar(key)) {
-        if (keys.has(key.value)) {
-          const { line } = lineCounter.linePos(key.range?.[0] ?? 0);
-          found.push(`line ${line}: key ${JSON.stringify(key.source)} already set in map`);
-        }
-        keys.add(key.value);
-      }
-      search(key);
-      search(value);
-    }
-  };
-  search(document.contents);
-  return found;
 }
 
 /** Refuses the key __proto__, which has a special meaning in JavaScript. Kubernetes never needs it. */
@@ -233,7 +149,7 @@ function hasProtoKey(value: unknown): boolean {
 
 /** Counts brackets outside of strings. A text that is shorter than the limit can't have too many levels. */
 function checkDepth(bytes: Buffer): void {
-  if (bytes.length < depthMax) return;
+  if (bytes.length < yamlDepthMax) return;
   let depth = 0;
   let inString = false;
   for (let index = 0; index < bytes.length; index++) {
@@ -244,7 +160,7 @@ function checkDepth(bytes: Buffer): void {
     } else if (byte === 0x22) {
       inString = true;
     } else if (byte === 0x7b || byte === 0x5b) {
-      if (++depth > depthMax) throw new Error('exceeded max depth');
+      if (++depth > yamlDepthMax) throw new Error('exceeded max depth');
     } else if (byte === 0x7d || byte === 0x5d) {
       depth--;
     }

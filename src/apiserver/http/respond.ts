@@ -1,7 +1,7 @@
 import { pipeline } from 'node:stream';
 import { promisify } from 'node:util';
 import { createGzip, gzip } from 'node:zlib';
-import { stringify } from 'yaml';
+import { toYaml } from '../../formats/index.ts';
 import { assertDefined, parseBool } from '../../base/index.ts';
 import { encodedJson, encodeProtobuf, type KubernetesList } from '../../api/index.ts';
 import { asStatusError } from '../errors.ts';
@@ -43,8 +43,7 @@ function encode(object: object, negotiated: Negotiated, pretty: boolean): Uint8A
   // Negotiation allows protobuf only for objects that have this form.
   if (negotiated.encoding === 'protobuf')
     return assertDefined(encodeProtobuf(object), 'the protobuf form of an answer');
-  if (negotiated.encoding === 'yaml')
-    return Buffer.from(stringify(object, { aliasDuplicateObjects: false, sortMapEntries: true }), 'utf8');
+  if (negotiated.encoding === 'yaml') return Buffer.from(toYaml(object), 'utf8');
   return pretty ? Buffer.from(JSON.stringify(object, null, 2), 'utf8') : jsonLine(object);
 }
 

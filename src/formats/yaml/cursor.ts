@@ -1,5 +1,10 @@
 import { type Mark, yamlError } from './yaml-error.ts';
 
+const [tab, space, colon] = [0x09, 0x20, 0x3a];
+const bracketSigns = new Set(Array.from(',?[]{}', (sign) => sign.charCodeAt(0)));
+const isBreak = (code: number): boolean => code === 0x0a || code === 0x2028 || code === 0x2029;
+const isBlank = (code: number): boolean => code === space || code === tab || isBreak(code);
+
 /** Moves through a text whose lines end with \n, or with one of Unicode's two separators. */
 export class Cursor {
   readonly text: string;
@@ -21,7 +26,7 @@ export class Cursor {
 
   /** The next character. Empty at the end. */
   get next(): string {
-    return this.text.charAt(this.at);
+    return this.text[this.at] ?? '';
   }
 
   /** True at `---` or `...` on a line's start. */
@@ -32,13 +37,27 @@ export class Cursor {
 
   /** True if a space, a tab, a line break or the end is so many characters ahead. */
   isBlank(ahead: number): boolean {
-    const next = this.text.charAt(this.at + ahead);
-    return next === ' ' || next === '\t' || next === '' || isBreak(next);
+    const at = this.at + ahead;
+    return at >= this.text.length || isBlank(this.text.charCodeAt(at));
   }
 
   /** Skips spaces, and also tabs if asked to. */
   skipBlanks(withTabs: boolean): void {
-    for (let next = this.next; next === ' ' || (withTabs && next === '\t'); next = this.next) this.at++;
+    const { text } = this;
+    for (; this.at < text.length; this.at++) {
+      const code = text.charCodeAt(this.at);
+      if (code !== space && !(withTabs && code === tab)) return;
+    }
+  }
+
+  /** Takes a word without quotes. It ends at a blank, at a colon before a blank, and in brackets at their signs. */
+  takeWord(isInBrackets: boolean): string {
+    const { text, at: start } = this;
+    for (; this.at < text.length; this.at++) {
+      const code = text.charCodeAt(this.at);
+      if (isBlank(code) || (code === colon && this.isBlank(1)) || (isInBrackets && bracketSigns.has(code))) break;
+    }
+    return text.slice(start, this.at);
   }
 
   /** Takes what a sticky pattern matches here. It must not match a line break. */
@@ -52,8 +71,8 @@ export class Cursor {
 
   /** Takes a line break. Empty if none comes next. */
   takeBreak(): string {
+    if (this.at >= this.text.length || !isBreak(this.text.charCodeAt(this.at))) return '';
     const { next } = this;
-    if (!isBreak(next)) return '';
     this.startLine(++this.at);
     return next;
   }
@@ -68,5 +87,3 @@ export class Cursor {
     throw yamlError(problem, place, this.line && this.line + 1);
   }
 }
-
-const isBreak = (character: string): boolean => character === '\n' || character === '\u2028' || character === '\u2029';

@@ -1,5 +1,12 @@
 import { shortText } from '../../base/index.ts';
-import { float32Text, isWrittenWhole, resolvePlain, resolveTagged, type YamlVersion } from './scalars.ts';
+import {
+  float32Text,
+  isWrittenWhole,
+  resolvePlain,
+  resolveTagged,
+  type YamlScalar,
+  type YamlVersion,
+} from './scalars.ts';
 import { Scanner, type Token, type TokenKind } from './scanner.ts';
 import { Directives } from './tags.ts';
 import { copyValue, goSyntax, isYamlMap, setKey, type YamlMap, type YamlValue } from './values.ts';
@@ -24,6 +31,8 @@ export interface ReadOptions {
   readonly onDuplicateKey?: (key: string, mark: Mark) => void;
   /** Is told where Go stops reading without a word: at a line that is indented less than the first, or after `...`. */
   readonly onLeftover?: (mark: Mark) => void;
+  /** Replaces what a value without quotes and without a tag means. */
+  readonly onPlain?: (source: string, value: YamlScalar) => YamlScalar;
   /** Replaces a value that has a tag such as `!reset`. */
   readonly onTag?: (tag: string, value: YamlValue) => YamlValue;
 }
@@ -67,9 +76,9 @@ export class Parser {
 
   /** The lines of the text must end with \n. */
   constructor(text: string, options: ReadOptions) {
-    this.tokens = new Scanner(text);
     this.options = options;
     this.version = options.version ?? 2;
+    this.tokens = new Scanner(text, this.version);
   }
 
   /** Returns undefined if there is no further document. */
@@ -155,12 +164,18 @@ export class Parser {
     this.source = source;
     this.tag = tag;
     if (tag === undefined && !isPlain) return source;
-    const value = tag === undefined ? resolvePlain(source, this.version) : resolveTagged(source, tag, this.version);
+    const isUntagged = tag === undefined || (tag === '!' && isPlain && this.version === 3);
+    const value = isUntagged ? this.readPlain(source) : resolveTagged(source, tag, this.version);
     if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
     if (typeof value === 'object') return this.refuse(value.problem, mark);
     if (typeof value === 'number' && !Number.isFinite(value))
       this.misfit ??= new YamlError(`json: unsupported value: ${goSyntax(value)}`, mark);
     return this.options.withBigints && tag !== '!!float' && isWrittenWhole(source) ? BigInt(value) : Number(value);
+  }
+
+  private readPlain(source: string): YamlScalar {
+    const value = resolvePlain(source, this.version);
+    return this.options.onPlain === undefined ? value : this.options.onPlain(source, value);
   }
 
   private readAlias(token: Token): YamlValue {
@@ -175,6 +190,7 @@ export class Parser {
     if (this.aliased > aliasedMax) throw yamlError('document contains excessive aliasing', token);
     this.reachDepth(this.depth + height, token);
     this.source = typeof value === 'object' ? '' : String(value);
+    this.tag = undefined;
     return copyValue(value);
   }
 
@@ -212,7 +228,9 @@ export class Parser {
       const key = hasMark ? this.readUnless(ends, isBlock) : this.readValue(false);
       if (typeof key === 'number') this.misfit = misfit; // as a key, .inf is a string
       const isMerge =
-        key === '<<' && start.kind !== '*' && (this.tag ? this.tag === '!!merge' : start.kind !== 'quoted');
+        key === '<<' &&
+        start.kind !== '*' &&
+        (this.tag ? this.tag === '!!merge' || this.tag === '!' : start.kind !== 'quoted');
       const name = typeof key === 'object' ? undefined : this.keyText(key);
       const value = hasMark && tokens.take(':') ? this.readUnless(ends, isBlock) : null;
       if (isMerge) this.merge(map, value, (merged ??= new Set()), start);
@@ -233,9 +251,10 @@ export class Parser {
 
   /** The string that JSON has for the key that was just read. */
   private keyText(key: string | number | bigint | boolean): string {
+    if (this.version === 3 && this.tag === undefined) return this.source;
     if (typeof key === 'string') return key;
-    if (this.version === 3) return this.source;
-    return typeof key === 'number' && !isWrittenWhole(this.source) ? float32Text(key) : String(key);
+    if (typeof key !== 'number') return String(key);
+    return isWrittenWhole(this.source) ? String(resolvePlain(this.source)) : float32Text(key);
   }
 
   /** Of several maps, the first one counts. */

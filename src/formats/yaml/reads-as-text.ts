@@ -42,3 +42,14 @@ function isTime(text: string): boolean {
     zoneMinute <= 60
   );
 }
+
+/** A date or time as Go writes it into JSON: `2001-1-2` is `2001-01-02T00:00:00Z`. Undefined for any other text. */
+export function goTimeOf(text: string): string | undefined {
+  if (!isTime(text)) return undefined;
+  const [, written = '', fraction = '', zone = 'Z'] = /^(.+?)(?:[.,](\d+))?(Z|[-+]\d\d:\d\d)?$/.exec(text) ?? [];
+  const [year, month, day, hour = '00', minute = '00', second = '00'] = written
+    .split(/\D+/)
+    .map((part) => part.padStart(2, '0'));
+  const rest = `.${fraction.slice(0, 9)}`.replace(/\.?0*$/, '');
+  return `${year}-${month}-${day}T${hour}:${minute}:${second}${rest}${zone.replace(/.00:00/, 'Z')}`;
+}

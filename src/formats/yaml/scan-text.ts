@@ -3,8 +3,6 @@ import type { Cursor } from './cursor.ts';
 // The four ways to write a text in YAML. Each function starts at the text's first character.
 
 const blanks = /[ \t]*/y;
-const plainLetters = /[^ \t\n\u2028\u2029:]*/y;
-const plainLettersInBrackets = /[^ \t\n\u2028\u2029:,?[\]{}]*/y;
 const restOfLine = /[^\n\u2028\u2029]*/y;
 const escapes: Readonly<Record<string, string>> = {
   ...{ 0: '\0', a: '\x07', b: '\b', t: '\t', n: '\n', v: '\v', f: '\f', r: '\r', e: '\x1b' },
@@ -21,16 +19,16 @@ export function skipComment(cursor: Cursor): void {
 
 /** A text without quotes. It goes on in lines that are indented by at least `indent`. */
 export function scanPlain(cursor: Cursor, indent: number, isInBrackets: boolean): { text: string; endsLine: boolean } {
-  const letters = isInBrackets ? plainLettersInBrackets : plainLetters;
   let text = '';
   let gap = '';
   let breaks = '';
   while (!cursor.isAtDocumentMark && cursor.next !== '#') {
-    let word = cursor.take(letters);
-    while (cursor.next === ':' && !cursor.isBlank(1)) word += cursor.take(/:/y) + cursor.take(letters);
+    const word = cursor.takeWord(isInBrackets);
     if (word === '') break;
     text += (breaks !== '' ? folded(breaks) : gap) + word;
-    gap = cursor.isBlank(0) ? cursor.take(blanks) : '';
+    const wordEnd = cursor.at;
+    cursor.skipBlanks(true);
+    gap = cursor.text.slice(wordEnd, cursor.at);
     breaks = '';
     for (let end = cursor.takeBreak(); end !== ''; end = cursor.takeBreak()) {
       breaks += end;
@@ -44,8 +42,8 @@ export function scanPlain(cursor: Cursor, indent: number, isInBrackets: boolean)
   return { text, endsLine: breaks !== '' };
 }
 
-/** A text in single or double quotes. Its later lines need no indentation. */
-export function scanQuoted(cursor: Cursor): string {
+/** A text in single or double quotes. Its later lines need no indentation. isJsonLike: `\/` is a slash. */
+export function scanQuoted(cursor: Cursor, isJsonLike: boolean): string {
   const { next: quote, mark: start } = cursor;
   let text = '';
   for (cursor.at++; ; ) {
@@ -54,7 +52,7 @@ export function scanQuoted(cursor: Cursor): string {
     text += cursor.take(quote === '"' ? /[^ \t\n\u2028\u2029"\\]*/y : /[^ \t\n\u2028\u2029']*/y);
     if (quote === "'" && cursor.take(/''/y)) text += "'";
     else if (cursor.next === quote) break;
-    else if (cursor.take(/\\(?![\n\u2028\u2029])/y)) text += scanEscape(cursor);
+    else if (cursor.take(/\\(?![\n\u2028\u2029])/y)) text += (isJsonLike && cursor.take(/\//y)) || scanEscape(cursor);
     else {
       const isJoined = cursor.take(/\\/y) !== '';
       const gap = cursor.take(blanks);
@@ -71,7 +69,7 @@ export function scanQuoted(cursor: Cursor): string {
 }
 
 function scanEscape(cursor: Cursor): string {
-  const letter = cursor.take(/[0abtnvfreN_LPxuU\t "'/\\]/y) || cursor.fail('found unknown escape character');
+  const letter = cursor.take(/[0abtnvfreN_LPxuU\t "'\\]/y) || cursor.fail('found unknown escape character');
   const length = { x: 2, u: 4, U: 8 }[letter];
   if (length === undefined) return escapes[letter] ?? letter;
   const digits =

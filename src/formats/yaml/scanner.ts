@@ -1,4 +1,5 @@
 import { Cursor } from './cursor.ts';
+import type { YamlVersion } from './scalars.ts';
 import { scanDirective, scanTag } from './tags.ts';
 import { scanBlock, scanPlain, scanQuoted, skipComment } from './scan-text.ts';
 import type { Mark } from './yaml-error.ts';
@@ -34,13 +35,15 @@ interface Candidate {
 /** Splits YAML into tokens. It looks ahead exactly as far as Go does, so that it meets the same error first. */
 export class Scanner {
   private readonly cursor: Cursor;
+  private readonly version: YamlVersion;
   private readonly tokens: Token[] = [];
   private readonly indents = [-1];
   /** One for the level outside of brackets, and one for each open bracket. */
   private readonly candidates: (Candidate | undefined)[] = [undefined];
   private mayStartKey = true;
 
-  constructor(text: string) {
+  constructor(text: string, version: YamlVersion) {
+    this.version = version;
     this.cursor = new Cursor(text);
   }
 
@@ -62,7 +65,7 @@ export class Scanner {
   }
 
   private get indent(): number {
-    return this.indents.at(-1) as number;
+    return this.indents[this.indents.length - 1] as number;
   }
 
   private scan(): void {
@@ -126,8 +129,9 @@ export class Scanner {
   private scanColon(): void {
     const key = this.liveCandidate(this.level);
     if (key === undefined) return this.scanEntry(':', 'map', 'mapping values');
-    const place = this.tokens.lastIndexOf(key.token);
-    this.tokens.splice(place, 0, tokenAt('?', key.token));
+    let place = this.tokens.length - 1;
+    while (this.tokens[place] !== key.token) place--;
+    this.insert(tokenAt('?', key.token), place);
     this.openBlock('map', key.token, place);
     key.token.keyLevel = -1;
     this.candidates[this.level] = undefined;
@@ -140,7 +144,7 @@ export class Scanner {
       first === '*' || first === '&' || first === '!' ? first : first === '"' || first === "'" ? 'quoted' : 'plain';
     const token = this.addCandidate(kind);
     this.mayStartKey = false;
-    if (kind === 'quoted') token.text = scanQuoted(cursor);
+    if (kind === 'quoted') token.text = scanQuoted(cursor, this.version === 3);
     else if (kind === 'plain')
       ({ text: token.text, endsLine: this.mayStartKey } = scanPlain(cursor, this.indent + 1, this.level > 0));
     else if (kind === '!') {
@@ -184,7 +188,14 @@ export class Scanner {
   private openBlock(kind: 'list' | 'map', mark: Mark, place: number): void {
     if (this.level > 0 || this.indent >= mark.column) return;
     this.indents.push(mark.column);
-    this.tokens.splice(place, 0, tokenAt(kind, mark));
+    this.insert(tokenAt(kind, mark), place);
+  }
+
+  /** The place is near the end, where this is faster than splice. */
+  private insert(token: Token, place: number): void {
+    const { tokens } = this;
+    for (let at = tokens.length; at > place; at--) tokens[at] = tokens[at - 1] as Token;
+    tokens[place] = token;
   }
 
   private closeBlocks(column: number): void {

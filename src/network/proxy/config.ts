@@ -1,4 +1,4 @@
-import { parse } from 'yaml';
+import { readYaml } from '../../formats/index.ts';
 import { messageOf } from '../../base/index.ts';
 import { type Scheduler, schedulers } from './ipvs-schedulers.ts';
 
@@ -29,9 +29,9 @@ export function parseProxyConfig(text: string): ProxyConfig | { readonly problem
   if (text === defaultProxyConfigText) return defaultProxyConfig; // a cluster starts without running the parser
   let file: { readonly mode?: unknown; readonly ipvs?: { readonly scheduler?: unknown } };
   try {
-    file = parse(text, { logLevel: 'error' }) ?? {};
+    file = (readYaml(text) ?? {}) as typeof file;
   } catch (error) {
-    return { problem: `yaml: ${messageOf(error).split(/:?\n/)[0]}` };
+    return { problem: messageOf(error) };
   }
   if (typeof file !== 'object' || Array.isArray(file)) return { problem: 'it must have fields, such as "mode: ipvs"' };
   const names = Object.keys(schedulers) as Scheduler[];

@@ -219,12 +219,12 @@ describe('bodies', () => {
     });
     const yaml = await door.call('POST', postPods, {
       headers: { 'content-type': 'application/yaml' },
-      body: 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: y\n',
+      body: 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: x\n',
     });
     expect([json.code, yaml.code]).toEqual([201, 201]);
     expect(door.api.requests.map(({ verb, namespace, body }) => ({ verb, namespace, body }))).toEqual([
       { verb: 'create', namespace: 'default', body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'j' } } },
-      { verb: 'create', namespace: 'default', body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'y' } } },
+      { verb: 'create', namespace: 'default', body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'x' } } },
     ]);
   });
 
@@ -268,7 +268,7 @@ describe('bodies', () => {
   it.each([
     ['"\\U0000005f_proto__": {}', 'the key "__proto__" is not supported'],
     ['? "__pro\\\n  to__"\n: {}', 'the key "__proto__" is not supported'],
-    ['a: &loop [*loop]', 'yaml: exceeded max depth'],
+    ['a: &loop [*loop]', "yaml: anchor 'loop' value contains itself"],
   ])('refuses the YAML %j', async (body, message) => {
     const answer = await door.call('POST', postPods, { headers: { 'content-type': 'application/yaml' }, body });
     expect([answer.code, answer.json()['message']]).toEqual([400, expect.stringContaining(message)]);
@@ -290,10 +290,14 @@ describe('bodies', () => {
     const headers = { 'content-type': 'application/apply-patch+yaml' };
     const apply = (body: string) => door.call('PATCH', `${pod}?fieldManager=me`, { headers, body });
     expect((await apply('metadata:\n  name: "y\n')).json()).toEqual(
-      status('error decoding YAML: yaml: Missing closing "quote at line 3, column 1', 'BadRequest', 400),
+      status(
+        'error decoding YAML: error converting YAML to JSON: yaml: line 3: found unexpected end of stream',
+        'BadRequest',
+        400,
+      ),
     );
-    await apply('metadata:\n  name: y\n---\nmetadata:\n  name: z\n');
-    expect(door.api.requests.map(({ body }) => body)).toEqual([{ metadata: { name: 'y' } }]);
+    await apply('metadata:\n  name: x\n---\nmetadata:\n  name: z\n');
+    expect(door.api.requests.map(({ body }) => body)).toEqual([{ metadata: { name: 'x' } }]);
   });
 
   it('knows its content types', async () => {

@@ -1,13 +1,6 @@
-import { afterAll, expect, it, vi } from 'vitest';
-import { parseDocument } from 'yaml';
-import { computedMs } from '../../containers/holds.ts';
+import { afterAll, expect, it } from 'vitest';
 import { startServer } from '../harness.ts';
 import { openDoor } from './harness.ts';
-
-vi.mock('yaml', async (load) => {
-  const yaml = await load<typeof import('yaml')>();
-  return { ...yaml, parseDocument: vi.fn(yaml.parseDocument) };
-});
 
 const { server } = await startServer();
 const door = await openDoor(server);
@@ -20,29 +13,29 @@ const configMaps = '/api/v1/namespaces/default/configmaps';
 const create = (body: string) =>
   door.call('POST', configMaps, { body, headers: { 'content-type': 'application/yaml' } });
 
-it('parses a YAML body once', async () => {
-  const body = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: once}\n';
-  const headers = { 'content-type': 'application/apply-patch+yaml' };
-  vi.mocked(parseDocument).mockClear();
-  expect((await create(body)).code).toBe(201);
-  expect((await door.call('PATCH', `${configMaps}/once?fieldManager=a`, { body, headers })).code).toBe(200);
-  expect(parseDocument).toHaveBeenCalledTimes(2);
+it('reads and writes values as kubectl does', async () => {
+  const body = 'metadata: {name: values}\nimmutable: yes\ndata: {commit: 12e3456, answer: "yes", mode: "0400"}\n';
+  const headers = { 'content-type': 'application/yaml', accept: 'application/yaml' };
+  expect((await door.call('POST', configMaps, { body, headers })).text.replace(/^kind:.*/ms, '')).toBe(
+    'apiVersion: v1\ndata:\n  answer: "yes"\n  commit: 12e3456\n  mode: "0400"\nimmutable: true\n',
+  );
+  expect((await create('metadata: {name: octal}\ndata: {mode: 0400}')).text).toContain('cannot unmarshal number');
 });
 
-it('looks for duplicate keys only if the client wants to know them', async () => {
-  const { parseDocument: parse } = await vi.importActual<typeof import('yaml')>('yaml');
-  const body = 'metadata: {generateName: twice-}\ndata:\n  a: b\n  a: c\n';
-  const looksForLine = async (validation: string) => {
-    const linePos = vi.fn(() => ({ line: 4, col: 3 }));
-    vi.mocked(parseDocument).mockImplementationOnce((text, options) => {
-      Object.assign(options?.lineCounter ?? {}, { linePos });
-      return parse(text, options);
-    });
-    const headers = { 'content-type': 'application/yaml' };
-    expect((await door.call('POST', `${configMaps}?fieldValidation=${validation}`, { body, headers })).code).toBe(201);
-    return linePos.mock.calls.length > 0;
-  };
-  expect([await looksForLine('Ignore'), await looksForLine('Warn')]).toEqual([false, true]);
+it('takes 25,000 keys and 20,000 aliases', async () => {
+  const keys = Array.from({ length: 45_000 }, (_, at) => `  k${at}: ${at < 25_000 ? '&a b' : '*a'}\n`);
+  const answer = await create(`metadata: {name: many}\ndata:\n${keys.join('')}`);
+  expect(Object.keys(answer.json()['data'] as object)).toHaveLength(45_000);
+});
+
+it.each([
+  ['brackets', (levels: number) => `${'['.repeat(levels)}${']'.repeat(levels)}`],
+  ['braces', (levels: number) => `${'{a: '.repeat(levels)}${'}'.repeat(levels)}`],
+  ['dashes', (levels: number) => `\n  ${'- '.repeat(levels)}a`],
+])('reads 1,000 levels of %s, and refuses more', async (_, nested) => {
+  const body = (levels: number) => `metadata: {generateName: deep-}\nunknown: ${nested(levels - 1)}\n`;
+  expect((await create(body(1000))).code).toBe(201);
+  expect((await create(body(1001))).text).toContain('exceeded max depth of 1000');
 });
 
 it('reports a duplicate key once, however many aliases name its map', async () => {
@@ -55,15 +48,8 @@ it.each(['&k a: b\n  *k : c', 'a: &k a\n  *k : c'])('reports a duplicate key tha
   expect(String(answer.headers['warning'])).toBe('299 - "line 4: key \\"a\\" already set in map"');
 });
 
-it('reports the first of many mistakes in a long line quickly', async () => {
-  const beforeMs = computedMs();
-  const answer = await create(`a: [${','.repeat(2000)}${'a'.repeat(1_000_000)}]`);
-  expect(answer.text).toContain('yaml: Unexpected , in flow sequence at line 1, column 6 (');
-  expect(computedMs() - beforeMs).toBeLessThan(3000);
-});
-
-it.each([',', 'a,', '\n'])('refuses a body of too many tokens before it parses them: %j', async (part) => {
-  expect((await create(`x: [${part.repeat(1_000_000)}]`)).text).toContain('more than 200000 tokens; use kubectl');
+it('reports the first of many mistakes in a long line', async () => {
+  expect((await create(`a: [${','.repeat(1_000_000)}]`)).text).toContain('yaml: did not find expected node content');
 });
 
 it('follows aliases and merges, and reports no key twice for them', async () => {
@@ -80,7 +66,7 @@ it.each(['[]', 'text'])('refuses aliases that multiply %s', async (first) => {
 
 it.each([
   ['*a', "yaml: unknown anchor 'a' referenced"],
-  [`a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(11)}]`, 'yaml: document contains excessive aliasing'],
+  [`a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(100)}]`, 'yaml: document contains excessive aliasing'],
 ])('refuses an unknown alias, and too many of a long text (%#)', async (body, message) => {
   expect((await create(body)).text).toContain(message);
 });

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { stringify } from 'yaml';
+import { toYaml } from '../../../formats/index.ts';
 import { assertDefined, ownValue } from '../../../base/index.ts';
 import { encodeProtobuf, loadDescriptions } from '../../../api/index.ts';
 import { type Aggregator, withRemoteDiscovery, withRemoteGroups, withRemoteOpenApi } from '../../aggregator/index.ts';
@@ -131,7 +131,7 @@ export function createApiDocuments(
         const object = groupDiscovery(root);
         const bytes =
           encoding === 'yaml'
-            ? Buffer.from(stringify(object), 'utf8')
+            ? Buffer.from(toYaml(object), 'utf8')
             : Buffer.from(assertDefined(encodeProtobuf(object), 'the protobuf form of discovery'));
         return { bytes, etag: asJson.etag }; // all encodings have the same ETag
       });
