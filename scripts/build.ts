@@ -19,14 +19,17 @@ const common: BuildOptions = {
 };
 
 /**
- * Puts some libraries into files of their own, which are loaded when they are first used. yaml: four programs share it,
- * and most runs of kubectl don't need it. re2js: only programs that match patterns need it. The same goes
- * for the lab's Prometheus.
+ * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
+ * it. re2js: only programs that match patterns need it. The same goes for the lab's Prometheus, and for the schemas that
+ * few commands of kubectl need.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
   setup({ onResolve }) {
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
+    onResolve({ filter: /\/decode-typed\.ts$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: './decode-typed.js', external: true } : undefined,
+    );
     onResolve({ filter: /\/prometheus\/index\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './prometheus.js', external: true } : undefined,
     );
@@ -106,7 +109,11 @@ export const bundles: readonly BuildOptions[] = [
     },
     outdir: 'dist',
   },
-  { ...node, entryPoints: { kubectl: 'src/kubectl/main.ts' }, outdir: 'dist' },
+  {
+    ...node,
+    entryPoints: { kubectl: 'src/kubectl/main.ts', 'decode-typed': 'src/kubectl/resources/decode-typed.ts' },
+    outdir: 'dist',
+  },
   { ...node, entryPoints: { helm: 'src/helm/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/docker/cli/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/workflow/main.ts' }, outdir: 'dist' },

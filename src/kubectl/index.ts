@@ -1,7 +1,6 @@
 export type { DescribeContext } from './describe/context.ts';
 export { describeObject } from './describe/describe-object.ts';
 export { buildKustomization } from './kustomize/build.ts';
-export { readDocuments } from './manifests/documents.ts';
 export { withLastApplied } from './resources/last-applied.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
 export { createHttpClient } from './node/http-client.ts';
@@ -16,7 +15,6 @@ export * from './machine.ts';
 export { createNodeMachine, toByteStream } from './node/node-machine.ts';
 export { TabWriter } from './printers/tab-writer.ts';
 export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from './tar.ts';
-export { yamlProblem } from './manifests/yaml-problem.ts';
 
 // So is helm, which also talks to the cluster as kubectl does.
 export { type GlobalValues, globalFlags } from './command-line/global-flags.ts';

@@ -1,3 +1,4 @@
+import { argumentsHint, fileHint, showInvisible } from '../formats/index.ts';
 import { type Call, type Command, subcommandOf } from './command-line/command.ts';
 import { findPlugin, runPlugin } from './command-line/find-plugin.ts';
 import type { Flags } from './command-line/flag.ts';
@@ -5,7 +6,7 @@ import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
 import { helpText } from './command-line/help.ts';
 import { findFlag, FlagError, parseFlags } from './command-line/parse-flags.ts';
 import { unknownCommand } from './command-line/unknown-command.ts';
-import { describeError, fail, usageError } from './errors.ts';
+import { describeError, fail, ServerUnreachable, usageError } from './errors.ts';
 import { createKubectl, matchServerVersion } from './kubectl.ts';
 import type { Machine } from './machine.ts';
 import { PrintError } from './printers/object-printer.ts';
@@ -13,12 +14,16 @@ import { root } from './root-command.ts';
 
 /** Runs one command line (without the program's name) and resolves with its exit code. Never rejects. */
 export async function runKubectl(machine: Machine, args: readonly string[]): Promise<number> {
+  let hintOfFile: string | undefined;
+  const onUserText = (text: string, name: string) => void (hintOfFile ??= fileHint(text, name));
   try {
-    return await run(machine, args);
+    return await run({ ...machine, onUserText }, args);
   } catch (error) {
     if (error instanceof PrintError) await machine.output.write(error.output);
     const { text, exitCode } = describeError(error);
-    if (text !== '') await machine.errors.write(text.endsWith('\n') ? text : `${text}\n`);
+    if (text === '') return exitCode;
+    const hint = error instanceof ServerUnreachable ? undefined : (argumentsHint(args) ?? hintOfFile);
+    await machine.errors.write(`${showInvisible(text.replace(/\n$/, ''))}\n${hint === undefined ? '' : `${hint}\n`}`);
     return exitCode;
   }
 }

@@ -1,4 +1,4 @@
-import { decodeText } from '../../base/index.ts';
+import { readUserText } from '../user-text.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { type DryRun, printNames } from '../printers/name.ts';
@@ -62,5 +62,5 @@ export const printOptionsOf = ({ machine }: Kubectl, flags: FlagValues<typeof pr
   template: flags.template,
   allowMissingTemplateKeys: flags['allow-missing-template-keys'],
   showManagedFields: flags['show-managed-fields'],
-  readFile: async (path) => decodeText(await machine.files.read(path)),
+  readFile: (path) => readUserText(machine, path),
 });

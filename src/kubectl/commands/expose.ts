@@ -62,7 +62,7 @@ export const expose = command({
     const { kubectl, flags } = call;
     const dryRun = readDryRun(kubectl, flags['dry-run']);
     const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
-    const targets = await selectByFlags(call, { labelSelector: '' }); // --selector is for the service
+    const targets = await selectByFlags(call, { labelSelector: '', isTyped: true }); // --selector is for the service
     await targets.visit(async ({ object, mapping, name }) => {
       if (!/^(Pod|Service|ReplicationController)$|^(Deployment|ReplicaSet)\.apps$/.test(groupKind(mapping)))
         throw new Error(`cannot expose a ${groupKind(mapping)}`);
@@ -75,6 +75,7 @@ export const expose = command({
 type ExposeValues = FlagValues<typeof exposeFlags>;
 
 function serviceFor(object: Exposable, defaultName: string, flags: ExposeValues): NewFields {
+  if (flags.name === '' && defaultName === '') throw new Error('name must be specified');
   const isHeadless = flags['cluster-ip'] === 'None';
   const selector = flags.selector === '' ? selectorOf(object) : readLabels(flags.selector);
   const known = portsOf(object);

@@ -1,14 +1,12 @@
 import {
   apiVersionOf,
-  applyJsonPatch,
   applyMergePatch,
   applyStrategicMergePatch,
   hasReason,
-  type JsonPatchOperation,
   kindText,
   type KubernetesObject,
 } from '../../api/index.ts';
-import { decodeText, jsonEqual, messageOf, ownValue } from '../../base/index.ts';
+import { describeJsonError, jsonEqual, messageOf, ownValue } from '../../base/index.ts';
 import type { PatchType } from '../../client/index.ts';
 import { command } from '../command-line/command.ts';
 import { boolean, text } from '../command-line/flag.ts';
@@ -16,7 +14,9 @@ import { fieldManagerFlag, fileFlags, localAndServer } from '../command-line/obj
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../command-line/record-flag.ts';
 import { fail } from '../errors.ts';
-import { readDocuments } from '../manifests/documents.ts';
+import { applyJsonSteps } from '../resources/json-steps.ts';
+import { readYaml } from '../../formats/index.ts';
+import { readUserText } from '../user-text.ts';
 import { toCompactJson } from '../printers/go-json.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import { selectByFlags } from '../resources/select.ts';
@@ -68,19 +68,19 @@ export const patch = command({
     const written =
       patchFile === ''
         ? flags.patch
-        : await kubectl.machine.files
-            .read(patchFile)
-            .then(decodeText, (error: unknown) => fail(`unable to read patch file: ${messageOf(error)}`));
-    const body = await toJsonText(written).catch((error: unknown) =>
-      fail(`unable to parse ${JSON.stringify(flags.patch)}: ${messageOf(error)}`),
-    );
+        : await readUserText(kubectl.machine, patchFile).catch((error: unknown) =>
+            fail(`unable to read patch file: ${messageOf(error)}`),
+          );
+    const body = toJsonText(written, flags.patch);
     const targets = await selectByFlags(call, { subresource: flags.subresource, local: flags.local });
     const print = await resultPrinter(kubectl, flags);
     const count = await targets.visit(async (target) => {
       const { mapping, object } = target;
       let patched: KubernetesObject;
-      if (flags.local || dryRun === 'client') patched = patchLocally(object, type, JSON.parse(body));
-      else {
+      if (flags.local || dryRun === 'client') {
+        patched = patchLocally(object, type, parsePatch(body));
+        if (typeof patched.kind !== 'string') fail(`Object 'Kind' is missing in '${toCompactJson(patched)}'`);
+      } else {
         const options = { dryRun, fieldManager: flags['field-manager'], subresource: flags.subresource };
         patched = await patchObject(kubectl, target, type, body, options).catch((error: unknown) => {
           if (!hasReason(error, 'UnsupportedMediaType')) throw error;
@@ -100,37 +100,26 @@ export const patch = command({
 });
 
 /** Converts a patch from YAML to JSON. JSON stays unchanged. Kubernetes: apimachinery/pkg/util/yaml, ToJSON. */
-async function toJsonText(written: string): Promise<string> {
+function toJsonText(written: string, flag: string): string {
   if (written.trimStart().startsWith('{')) return written;
-  for await (const document of readDocuments(written)) return toCompactJson(document);
-  return 'null';
+  try {
+    return toCompactJson(readYaml(written));
+  } catch (error) {
+    return fail(`unable to parse ${JSON.stringify(flag)}: ${messageOf(error)}`);
+  }
 }
 
-/** Applies a JSON patch. The error names the step that fails; the server's error doesn't. */
-function applySteps(object: KubernetesObject, change: unknown): KubernetesObject {
-  if (!Array.isArray(change))
-    fail(`json: cannot unmarshal ${change === null ? 'null' : typeof change} into Go value of type jsonpatch.Patch`);
-  let patched = object;
-  for (const step of change as readonly Partial<JsonPatchOperation>[])
-    try {
-      patched = applyJsonPatch(patched, [step]);
-    } catch {
-      const { op = '', path = '' } = step;
-      const key = path.slice(path.lastIndexOf('/') + 1);
-      const problem =
-        op === 'remove'
-          ? `error in remove for path: '${path}': Unable to remove nonexistent key: ${key}: missing value`
-          : op === 'test'
-            ? `testing value ${path} failed: test failed`
-            : `${op} operation does not apply: doc is missing path: ${op === 'add' ? JSON.stringify(path) : path}: missing value`;
-      fail(problem);
-    }
-  return patched;
+function parsePatch(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return fail(describeJsonError(body));
+  }
 }
 
 /** The object after the patch, as the server would make it but without its defaults. */
 function patchLocally(object: KubernetesObject, type: PatchType, change: unknown): KubernetesObject {
-  if (type === patchTypes.json) return applySteps(object, change);
+  if (type === patchTypes.json) return applyJsonSteps(object, change);
   if (type === patchTypes.merge) return applyMergePatch(object, change);
   const { apiVersion = '', kind = '' } = object;
   const schema = patchSchemaOf(apiVersion, kind);

@@ -4,6 +4,7 @@ import { globalFlags, type GlobalValues } from '../command-line/global-flags.ts'
 import { parseFlags } from '../command-line/parse-flags.ts';
 import { fail, unmarked } from '../errors.ts';
 import type { Machine, ServerAddress } from '../machine.ts';
+import { readUserText } from '../user-text.ts';
 import { execCredentials } from './exec-credentials.ts';
 import type { UserEntry } from './kubeconfig.ts';
 import { type LoadedKubeconfig, loadKubeconfig } from './load-kubeconfig.ts';
@@ -95,7 +96,7 @@ export async function readOfflineConfig(machine: Machine, kubeconfig: string): P
 async function pem(machine: Machine, file: string | undefined, data?: string): Promise<string | undefined> {
   if (data !== undefined && data !== '') return decodeText(decodeBase64(data) ?? new Uint8Array());
   if (file === undefined || file === '') return undefined;
-  return decodeText(await machine.files.read(file));
+  return readUserText(machine, file);
 }
 
 async function tokenOf(
@@ -106,7 +107,7 @@ async function tokenOf(
 ): Promise<string> {
   if (flags.token !== '') return flags.token;
   if (user?.tokenFile !== undefined && user.tokenFile !== '')
-    return decodeText(await machine.files.read(user.tokenFile)).trim();
+    return (await readUserText(machine, user.tokenFile)).trim();
   return user?.token ?? inCluster ?? '';
 }
 

@@ -1,7 +1,9 @@
-import { decodeText } from '../../base/index.ts';
+import { jsonKind, messageOf } from '../../base/index.ts';
+import { decodeGo, isYamlMap, readYaml } from '../../formats/index.ts';
 import type { Files, Machine } from '../machine.ts';
 import { type ClusterEntry, emptyKubeconfig, type Kubeconfig, type UserEntry } from './kubeconfig.ts';
-import { parseSimpleYaml } from './simple-yaml.ts';
+import { kubeconfigType } from './kubeconfig-type.ts';
+import { decodeUserText } from '../user-text.ts';
 
 /** One file that makes up the configuration. */
 export interface KubeconfigFile {
@@ -23,7 +25,7 @@ export interface LoadedKubeconfig {
 export async function loadKubeconfig(machine: Machine, explicit: string): Promise<LoadedKubeconfig> {
   const { files, environment, platform } = machine;
   if (explicit !== '') {
-    const config = await readKubeconfig(files, explicit);
+    const config = await readKubeconfig(machine, explicit);
     const merged = withAbsolutePaths(config ?? emptyKubeconfig, explicit, files);
     return { files: [{ path: explicit, config }], isExplicit: true, merged };
   }
@@ -32,7 +34,7 @@ export async function loadKubeconfig(machine: Machine, explicit: string): Promis
     .filter((path) => path !== '');
   const paths = listed.length > 0 ? [...new Set(listed)] : [files.join(machine.homeFolder, '.kube', 'config')];
   const loaded: KubeconfigFile[] = [];
-  for (const path of paths) loaded.push({ path, config: await readKubeconfig(files, path) });
+  for (const path of paths) loaded.push({ path, config: await readKubeconfig(machine, path) });
   const there = loaded.flatMap(({ path, config }) =>
     config === undefined ? [] : [withAbsolutePaths(config, path, files)],
   );
@@ -40,26 +42,34 @@ export async function loadKubeconfig(machine: Machine, explicit: string): Promis
 }
 
 /** Reads one file; undefined if it is missing. Throws with Go's text if it is not a kubeconfig. */
-async function readKubeconfig(files: Files, path: string): Promise<Kubeconfig | undefined> {
-  if ((await files.stat(path)) === undefined) return undefined;
-  const text = decodeText(await files.read(path));
-  if (text.trim() === '') return emptyKubeconfig;
-  let parsed: Partial<Kubeconfig> | null;
+async function readKubeconfig(machine: Machine, path: string): Promise<Kubeconfig | undefined> {
+  if ((await machine.files.stat(path)) === undefined) return undefined;
+  const bytes = await machine.files.read(path);
   try {
-    parsed = parseSimpleYaml(text) ?? ((await import('yaml')).parse(text) as Partial<Kubeconfig> | null);
+    return parseKubeconfig(decodeUserText(machine, bytes, path));
   } catch (error) {
-    throw new Error(`error loading config file "${path}": ${String(error)}`);
+    throw new Error(`error loading config file "${path}": ${messageOf(error)}`);
   }
-  if (typeof parsed !== 'object' || Array.isArray(parsed))
+}
+
+function parseKubeconfig(text: string): Kubeconfig {
+  const value = readYaml(text) ?? {};
+  if (!isYamlMap(value))
     throw new Error(
-      `error loading config file "${path}": couldn't get version/kind; json parse error: json: cannot unmarshal ${Array.isArray(parsed) ? 'array' : typeof parsed} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
+      `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
+    );
+  const parsed = decodeGo(value, kubeconfigType, { unknownFields: 'keep' }) as Partial<Kubeconfig>;
+  const { kind, apiVersion, clusters = [], users = [], contexts = [] } = parsed;
+  if ((kind || 'Config') !== 'Config' || (apiVersion || 'v1') !== 'v1')
+    throw new Error(
+      `no kind "${kind || 'Config'}" is registered for version "${apiVersion || 'v1'}" in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,
     );
   return {
     ...parsed,
-    clusters: parsed?.clusters ?? [],
-    users: parsed?.users ?? [],
-    contexts: parsed?.contexts ?? [],
-    'current-context': parsed?.['current-context'] ?? '',
+    clusters: clusters.map((item) => ({ ...item, name: item.name ?? '', cluster: item.cluster ?? {} })),
+    users: users.map((item) => ({ ...item, name: item.name ?? '', user: item.user ?? {} })),
+    contexts: contexts.map((item) => ({ ...item, name: item.name ?? '', context: item.context ?? {} })),
+    'current-context': parsed['current-context'] ?? '',
   };
 }
 

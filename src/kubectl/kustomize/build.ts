@@ -1,22 +1,22 @@
-import { decodeText, messageOf } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import { splitApiVersion, type KubernetesObject } from '../../api/index.ts';
 import { withHash } from '../resources/name-hash.ts';
-import { toYaml } from '../../formats/index.ts';
-import { readDocuments, SyntaxProblem } from '../manifests/documents.ts';
+import { TextEncodingError, toYaml, YamlError } from '../../formats/index.ts';
 import { generate } from './generators.ts';
 import { type Kustomization, readKustomization } from './kustomization.ts';
 import { applyJsonPatches, applyPatches } from './patches.ts';
+import { readResources } from './read-resources.ts';
 import { fixReferences } from './references.ts';
 import { renamed, type Resource } from './resource.ts';
 import { type BuildMachine, openRoot, type Root } from './root.ts';
-import { transform } from './transform.ts';
+import { isScaled, transform } from './transform.ts';
 
 /**
  * Builds the kustomization of a folder. Resolves with its objects as YAML, in the order of `kubectl kustomize`. Throws
  * with upstream's texts.
  */
 export async function buildKustomization(machine: BuildMachine, folder: string): Promise<string> {
-  const root = await openRoot(machine.files, folder);
+  const root = await openRoot(machine, folder);
   const built = await build(machine, root, await readKustomization(machine, root), []);
   const named = built.map((resource) => {
     if (!resource.isHashed) return resource;
@@ -31,6 +31,9 @@ export async function buildKustomization(machine: BuildMachine, folder: string):
     .map((object) => toYaml(object))
     .join('---\n');
 }
+
+/** A path names a file that can't be read as YAML, so it need not be tried as a folder. */
+class MalformedFile extends Error {}
 
 interface Contents {
   readonly data?: object;
@@ -59,6 +62,11 @@ async function build(
     resources = await explained(buildInner(machine, folder, 'Component', resources), failed('accumulateDirectory:'));
   }
   resources = await applyPatches(root, kustomization, resources);
+  const unmatched = kustomization.replicas?.find(({ name }) => !resources.some((each) => isScaled(each, name)));
+  if (unmatched !== undefined)
+    throw new Error(
+      `resource with name ${unmatched.name ?? ''} does not match a config with the following GVK [Deployment.[noVer].[noGrp] StatefulSet.[noVer].[noGrp] ReplicaSet.[noVer].[noGrp] ReplicationController.[noVer].[noGrp]]`,
+    );
   const changed = fixReferences(
     resources,
     resources.map((resource) => transform(resource, kustomization)),
@@ -104,7 +112,7 @@ async function addResource(
     return join(before, await readResource(root, path), `merging resources from '${path}'`);
   } catch (error) {
     fileProblem = messageOf(error);
-    if (error instanceof SyntaxProblem) throw new Error(`accumulating resources: ${fileProblem}`);
+    if (error instanceof MalformedFile) throw new Error(`accumulating resources: ${fileProblem}`);
   }
   try {
     const inner = await root.enter(path);
@@ -130,21 +138,14 @@ async function explained<T>(work: Promise<T>, explain: (problem: string) => stri
 
 async function readResource(root: Root, path: string): Promise<readonly Resource[]> {
   const doing = `accumulating resources from '${path}'`;
-  const found: Resource[] = [];
   try {
-    for await (const document of readDocuments(decodeText(await root.read(path)))) {
-      const object = document as KubernetesObject & { readonly items?: readonly KubernetesObject[] };
-      if (object === null || object === undefined) continue;
-      const objects = object.kind?.endsWith('List') && object.items !== undefined ? object.items : [object];
-      if (objects.some((item) => !item?.metadata)) throw new Error('missing Resource metadata');
-      found.push(...objects.map((item) => ({ object: item, names: [], isHashed: false })));
-    }
+    return readResources(await root.readText(path)).map((object) => ({ object, names: [], isHashed: false }));
   } catch (error) {
-    if (error instanceof SyntaxProblem)
-      throw new SyntaxProblem(`${doing}: MalformedYAMLError: ${error.message} in File: ${path}`);
+    if (error instanceof TextEncodingError) throw new MalformedFile(error.message);
+    if (error instanceof YamlError)
+      throw new MalformedFile(`${doing}: MalformedYAMLError: ${error.message} in File: ${path}`);
     throw new Error(`${doing}: ${messageOf(error)}`);
   }
-  return found;
 }
 
 /** `Deployment.v1.apps/web.[noNs]`: how kustomize names an object. */

@@ -1,4 +1,4 @@
-import { decodeText, encodeBase64, encodeText, messageOf } from '../../base/index.ts';
+import { decodeExactText, encodeBase64, encodeText, messageOf } from '../../base/index.ts';
 import type { KubernetesObject } from '../../api/index.ts';
 import type { Generator, GeneratorOptions } from './kustomization.ts';
 import { isNamed, type Resource } from './resource.ts';
@@ -16,14 +16,14 @@ export async function generate(
   resources: readonly Resource[],
 ): Promise<readonly Resource[]> {
   const { name, namespace, behavior = 'create', type, options = {} } = generator;
+  if (!name) throw new Error(`a ${kind.toLowerCase()} must have a name`);
   const values = await readValues(root, generator);
   const texts = new Map<string, string>();
   const bytesByKey = new Map<string, string>();
   for (const [key, bytes] of values) {
-    const text = decodeText(bytes);
-    const isText = encodeText(text).length === bytes.length && !text.includes('\uFFFD');
+    const text = decodeExactText(bytes);
     if (kind === 'Secret') texts.set(key, encodeBase64(bytes));
-    else if (isText) texts.set(key, text);
+    else if (text !== undefined) texts.set(key, text);
     else bytesByKey.set(key, encodeBase64(bytes));
   }
   const labels = { ...shared.labels, ...options.labels };
@@ -70,23 +70,24 @@ async function readValues(
   { literals = [], files: sources = [], envs = [], env }: Generator,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
   const values = new Map<string, Uint8Array>();
-  const read = (kind: string, source: string, path: string) =>
-    root.read(path).catch((error: unknown) => {
+  const failed =
+    (kind: string, source: string) =>
+    (error: unknown): never => {
       throw new Error(`loading KV pairs: ${kind}: [${source}]: ${messageOf(error)}`);
-    });
+    };
   const set = (key: string, value: Uint8Array) => {
     if (values.has(key)) throw new Error(`configmap illegally repeats the key \`${key}\``);
     values.set(key, value);
   };
   for (const source of [...(env === undefined ? [] : [env]), ...envs])
-    for (const line of decodeText(await read('env source files', source, source)).split(/\r?\n/)) {
+    for (const line of (await root.readText(source).catch(failed('env source files', source))).split('\n')) {
       if (/^\s*(#|$)/.test(line)) continue;
-      const [, key = '', value = ''] = /^\s*([^=]*)=?(.*)$/.exec(line) ?? [];
+      const [, key = '', value = ''] = /^\s*([^=]*)=?(.*)$/s.exec(line) ?? [];
       set(key, encodeText(value));
     }
   for (const source of sources) {
     const [, key, path = source] = /^([^=]+)=(.+)$/.exec(source) ?? [];
-    set(key ?? (path.split(/[\\/]/).at(-1) as string), await read('file sources', source, path));
+    set(key ?? (path.split(/[\\/]/).at(-1) as string), await root.read(path).catch(failed('file sources', source)));
   }
   for (const literal of literals) {
     const equals = literal.indexOf('=');

@@ -1,10 +1,11 @@
-import { decodeText } from '../../base/index.ts';
-import type { JsonObject } from '../../api/index.ts';
-import { readDocuments } from '../manifests/documents.ts';
+import { messageOf } from '../../base/index.ts';
+import { decodeGo, isYamlMap, readYaml, TextEncodingError } from '../../formats/index.ts';
+import { kustomizationType } from './kustomization-type.ts';
 import type { BuildMachine, Root } from './root.ts';
 
 /** The supported fields of a kustomization.yaml. Kubernetes: sigs.k8s.io/kustomize/api/types. */
 export interface Kustomization {
+  readonly apiVersion?: string;
   readonly kind?: string;
   readonly resources?: readonly string[];
   readonly bases?: readonly string[];
@@ -32,7 +33,7 @@ export interface Kustomization {
 export interface Image {
   readonly name: string;
   readonly newName?: string;
-  readonly newTag?: string | number;
+  readonly newTag?: string;
   readonly digest?: string;
 }
 
@@ -73,8 +74,8 @@ export interface Generator {
 
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
-const known =
-  /^(apiVersion|kind|metadata|resources|bases|components|namespace|namePrefix|nameSuffix|commonLabels|labels|commonAnnotations|images|replicas|patches|patchesStrategicMerge|patchesJson6902|configMapGenerator|secretGenerator|generatorOptions|sortOptions)$/;
+const unsupported =
+  /^(replacements|vars|helm(Charts|Globals|ChartInflationGenerator)|generators|transformers|validators|configurations|openapi|crds|buildMetadata|imageTags)$/;
 
 const deprecated = {
   bases: 'resources',
@@ -89,27 +90,45 @@ const deprecated = {
  */
 export async function readKustomization({ errors }: BuildMachine, root: Root): Promise<Kustomization> {
   for (const name of names) {
-    const bytes = await root.read(name).catch(() => undefined);
-    if (bytes === undefined) continue;
-    for await (const document of readDocuments(decodeText(bytes))) {
-      if (document === null) break;
-      if (typeof document !== 'object' || Array.isArray(document))
-        throw new Error(
-          `invalid Kustomization: json: cannot unmarshal ${Array.isArray(document) ? 'array' : typeof document} into Go value of type types.Kustomization`,
+    const text = await root.readText(name).catch((error: unknown) => {
+      if (error instanceof TextEncodingError) throw error;
+    });
+    if (text === undefined) continue;
+    const kustomization = parseKustomization(text, root.folder);
+    for (const [old, better] of Object.entries(deprecated))
+      if (Object.hasOwn(kustomization, old))
+        await errors.write(
+          `# Warning: '${old}' is deprecated. Please use '${better}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
         );
-      const unknown = Object.keys(document as JsonObject).find((key) => !known.test(key));
-      if (unknown !== undefined)
-        throw new Error(`${root.folder}: the built-in kustomize does not support the field "${unknown}"`);
-      for (const [old, better] of Object.entries(deprecated))
-        if (Object.hasOwn(document as JsonObject, old))
-          await errors.write(
-            `# Warning: '${old}' is deprecated. Please use '${better}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
-          );
-      return document as Kustomization;
-    }
-    throw new Error('kustomization.yaml is empty');
+    return kustomization;
   }
   throw new Error(
     `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root.folder}'`,
   );
+}
+
+/** kustomize reads this file as Kubernetes does, so `yes` is true here, but not in resources. */
+function parseKustomization(text: string, folder: string): Kustomization {
+  let kustomization: Kustomization;
+  let missing: string | undefined;
+  try {
+    const value = readYaml(text);
+    missing = isYamlMap(value) ? Object.keys(value).find((key) => unsupported.test(key)) : undefined;
+    const unknownFields = missing === undefined ? 'refuse' : 'drop';
+    kustomization = decodeGo(value, kustomizationType, { unknownFields, ignoresCase: true }) as Kustomization;
+  } catch (error) {
+    throw new Error(`invalid Kustomization: ${messageOf(error)}`);
+  }
+  if (missing !== undefined)
+    throw new Error(`${folder}: the built-in kustomize does not support the field "${missing}"`);
+  const { kind, apiVersion, ...fields } = kustomization;
+  if (Object.keys(fields).length === 0) throw new Error('kustomization.yaml is empty');
+  const wanted = `kustomize.config.k8s.io/${kind === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
+  const problems = [
+    ...(kind && kind !== 'Kustomization' && kind !== 'Component' ? ['kind should be Kustomization or Component'] : []),
+    ...(apiVersion && apiVersion !== wanted ? [`apiVersion for ${kind || 'Kustomization'} should be ${wanted}`] : []),
+  ];
+  if (problems.length > 0)
+    throw new Error(`Failed to read kustomization file under ${folder}:\n${problems.join('\n')}`);
+  return kustomization;
 }

@@ -1,4 +1,5 @@
 import type { JsonObject, KubernetesObject } from '../../api/index.ts';
+import { expectField } from './check-form.ts';
 import { mapObjects, type Resource, withMetadata } from './resource.ts';
 
 type Pairs = Readonly<Record<string, string>>;
@@ -7,16 +8,20 @@ const templated = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet|ReplicationCont
 
 /** Adds labels to an object. toTemplates: also to its pod templates. toSelectors: also to its selectors. */
 export function addLabels(resource: Resource, pairs: Pairs, toTemplates: boolean, toSelectors: boolean): Resource {
+  expectField(resource.object, 'metadata/labels', 'MappingNode');
+  if (toTemplates && templated.test(resource.object.kind ?? ''))
+    expectField(resource.object, 'spec/template/metadata/labels', 'MappingNode');
   const labelled = withMetadata(resource, { labels: { ...resource.object.metadata.labels, ...pairs } });
   const { kind = '' } = labelled.object;
   const visit = (object: JsonObject, path: readonly string[]): JsonObject => {
     const place = path.join('.');
-    const add = (key: string) => ({ ...object, [key]: { ...(object[key] as JsonObject | undefined), ...pairs } });
+    const add = (key: string) => withPairs(object, key, pairs);
     if (toTemplates && templated.test(kind) && /(template|jobTemplate|volumeClaimTemplates)$/i.test(place)) {
       if (place.endsWith('volumeClaimTemplates') && !toSelectors) return object;
       return { ...object, metadata: withPairs(object['metadata'], 'labels', pairs) };
     }
     if (!toSelectors) return object;
+    if (place === 'spec' && templated.test(kind)) expectField(object, 'selector', 'MappingNode');
     if (
       place === 'spec' &&
       /^(Service|ReplicationController)$/.test(kind) &&
@@ -46,7 +51,8 @@ export function addAnnotations(resource: Resource, pairs: Pairs): Resource {
 
 const isExternal = (spec: JsonObject): boolean => spec['type'] === 'ExternalName';
 
-const withPairs = (metadata: unknown, key: 'labels' | 'annotations', pairs: Pairs): JsonObject => ({
-  ...(metadata as JsonObject | undefined),
-  [key]: { ...((metadata as JsonObject | undefined)?.[key] as Pairs | undefined), ...pairs },
-});
+function withPairs(holder: unknown, key: string, pairs: Pairs): JsonObject {
+  expectField(holder, key, 'MappingNode');
+  const fields = holder as JsonObject | undefined;
+  return { ...fields, [key]: { ...(fields?.[key] as Pairs | undefined), ...pairs } };
+}

@@ -1,7 +1,6 @@
-import { decodeText, messageOf } from '../../base/index.ts';
+import { messageOf } from '../../base/index.ts';
 import {
   splitApiVersion,
-  applyJsonPatch,
   applyMergePatch,
   applyStrategicMergePatch,
   childSchema,
@@ -12,9 +11,11 @@ import {
   type Schema,
 } from '../../api/index.ts';
 import { toYaml } from '../../formats/index.ts';
-import { readDocuments } from '../manifests/documents.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
+import { applyJsonSteps } from '../resources/json-steps.ts';
+import { expectSameForm } from './check-form.ts';
 import type { Kustomization, PatchEntry } from './kustomization.ts';
+import { readPatches } from './read-resources.ts';
 import { isNamed, type Resource } from './resource.ts';
 import type { Root } from './root.ts';
 
@@ -31,13 +32,13 @@ export async function applyPatches(
   for (const text of patchesStrategicMerge) {
     const isFile = !text.includes('\n') && !text.startsWith('{');
     const read = () => readPatch(root, text, 'PatchStrategicMergeTransformer', { paths: patchesStrategicMerge });
-    patched = await applyPatch(isFile ? await read() : text, undefined, patched);
+    patched = await applyPatch(isFile ? await read() : text, isFile ? { path: text } : { patch: text }, patched);
   }
   for (const entry of patches) {
-    const { path, patch = '', target } = entry;
+    const { path, patch = '' } = entry;
     const doing = `failed to get the patch file from path(${path}): `;
     const text = path === undefined ? patch : await readPatch(root, path, 'PatchTransformer', entry, doing);
-    patched = await applyPatch(text, target, patched);
+    patched = await applyPatch(text, entry, patched);
   }
   return patched;
 }
@@ -50,15 +51,15 @@ export async function applyJsonPatches(
 ): Promise<readonly Resource[]> {
   let patched = resources;
   for (const entry of patchesJson6902) {
-    const { path, patch = '', target } = entry;
+    const { path, patch = '' } = entry;
     const text = path === undefined ? patch : await readPatch(root, path, 'PatchJson6902Transformer', entry);
-    patched = await applyPatch(text, target, patched);
+    patched = await applyPatch(text, entry, patched);
   }
   return patched;
 }
 
 const readPatch = (root: Root, path: string, plugin: string, configuration: object, doing = ''): Promise<string> =>
-  root.read(path).then(decodeText, (error: unknown) => {
+  root.readText(path).catch((error: unknown) => {
     throw new Error(
       `trouble configuring builtin ${plugin} with config: \`\n${toYaml(configuration)}\`: ${doing}${messageOf(error)}`,
     );
@@ -67,12 +68,15 @@ const readPatch = (root: Root, path: string, plugin: string, configuration: obje
 /** Changes the resources that a patch selects. Throws if a patch without a target matches no resource. */
 async function applyPatch(
   text: string,
-  target: PatchEntry['target'],
+  { path, target }: PatchEntry,
   resources: readonly Resource[],
 ): Promise<readonly Resource[]> {
   let patched = resources;
-  for await (const document of readDocuments(text)) {
-    if (document === null || document === undefined) continue;
+  if (path === undefined && text === '') throw new Error('must specify one of patch and path');
+  const name = path === undefined ? `patch: ${JSON.stringify(text)}` : `path: ${JSON.stringify(path)}`;
+  for (const document of readPatches(text, name)) {
+    if (Array.isArray(document) && target === undefined)
+      throw new Error(`must specify a target for JSON patch [${name}]`);
     const change = document as JsonObject;
     const { apiVersion, kind, metadata } = change as unknown as KubernetesObject;
     const isMeant =
@@ -93,7 +97,7 @@ async function applyPatch(
     patched = patched.flatMap((resource) => {
       if (!isMeant(resource)) return [resource];
       const object = Array.isArray(document)
-        ? applyJsonPatch(resource.object, document)
+        ? applyJsonSteps(resource.object, document)
         : merge(resource.object, change);
       return object === undefined ? [] : [{ ...resource, object }];
     });
@@ -126,6 +130,7 @@ function merge(object: KubernetesObject, patch: JsonObject): KubernetesObject | 
   const { name: _, ...changed } = (patch['metadata'] as JsonObject | undefined) ?? {};
   const change = { ...patch, apiVersion, kind, metadata: changed };
   const schema = patchSchemaOf(apiVersion ?? '', kind ?? '');
+  expectSameForm(object, change, schema);
   if (schema === undefined) return applyMergePatch({ ...object, metadata }, change);
   return inOrderOf(applyStrategicMergePatch(object, change, schema), change, schema) as KubernetesObject;
 }

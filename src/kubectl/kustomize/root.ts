@@ -1,10 +1,11 @@
 import { messageOf } from '../../base/index.ts';
-import type { Files as AllFiles, Output } from '../machine.ts';
+import type { Files as AllFiles, Machine, Output } from '../machine.ts';
+import { decodeUserText } from '../user-text.ts';
 
 type Files = Pick<AllFiles, 'read' | 'stat' | 'join' | 'isAbsolute' | 'resolve' | 'realPath'>;
 
 /** What a build needs of the machine: files to read, and a place for warnings. */
-export interface BuildMachine {
+export interface BuildMachine extends Pick<Machine, 'onUserText'> {
   readonly files: Files;
   readonly errors: Pick<Output, 'write'>;
 }
@@ -18,6 +19,8 @@ export interface Root {
   readonly folder: string;
   /** Reads a file. Throws with upstream's text if the file, after resolving links, is not in or below the folder. */
   read(path: string): Promise<Uint8Array>;
+  /** Reads a text file, however it was saved. Also throws a TextEncodingError. */
+  readText(path: string): Promise<string>;
   /**
    * Opens another folder, at any place. Throws with upstream's text, also if it contains a folder that is being built.
    */
@@ -28,7 +31,8 @@ export interface Root {
 const foldersMax = 2000;
 
 /** Opens the folder that a build starts from. Throws with upstream's text if it does not exist. */
-export async function openRoot(files: Files, folder: string): Promise<Root> {
+export async function openRoot(machine: BuildMachine, folder: string): Promise<Root> {
+  const { files } = machine;
   let entered = 0;
   return toRoot(await realFolder(files, folder), []);
 
@@ -43,6 +47,9 @@ export async function openRoot(files: Files, folder: string): Promise<Root> {
         if ((await files.stat(real))?.isFolder === true) throw new Error(`'${real}' must resolve to a file`);
         if (!isInOrBelow(files, real, root)) throw new Error(`security; file '${full}' is not in or below '${root}'`);
         return files.read(real);
+      },
+      async readText(path) {
+        return decodeUserText(machine, await this.read(path), files.resolve(root, path));
       },
       async enter(path) {
         if (files.isAbsolute(path)) throw new Error(`new root '${path}' cannot be absolute`);

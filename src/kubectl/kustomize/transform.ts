@@ -1,4 +1,6 @@
 import type { JsonObject, KubernetesObject } from '../../api/index.ts';
+import { patchSchemaOf } from '../resources/patch-schema.ts';
+import { expectField } from './check-form.ts';
 import type { Image, Kustomization } from './kustomization.ts';
 import { addAnnotations, addLabels } from './labels.ts';
 import { isNamed, mapObjects, renamed, type Resource, withMetadata } from './resource.ts';
@@ -19,19 +21,25 @@ export function transform(resource: Resource, kustomization: Kustomization): Res
     result = addLabels(result, pairs, includeTemplates || includeSelectors, includeSelectors);
   if (kustomization.commonLabels !== undefined) result = addLabels(result, kustomization.commonLabels, true, true);
   if (kustomization.commonAnnotations !== undefined) result = addAnnotations(result, kustomization.commonAnnotations);
-  for (const { name, count } of replicas)
-    if (
-      isNamed(result, name) &&
-      /^(Deployment|ReplicationController|ReplicaSet|StatefulSet)$/.test(result.object.kind ?? '')
-    )
-      result = { ...result, object: withSpec(result.object, { replicas: count }) };
-  if (images.length > 0)
-    result = {
-      ...result,
-      object: mapObjects(result.object, (object, path) => withImage(object, path, images)) as KubernetesObject,
-    };
-  return result;
+  for (const { name, count = 0 } of replicas) {
+    if (!isScaled(result, name)) continue;
+    expectField(result.object, 'spec/replicas', 'ScalarNode');
+    result = { ...result, object: withSpec(result.object, { replicas: count }) };
+  }
+  if (images.length === 0) return result;
+  // Custom kinds may have other things under these names.
+  const isBuiltIn = patchSchemaOf(result.object.apiVersion ?? '', result.object.kind ?? '') !== undefined;
+  for (const spec of isBuiltIn ? ['spec', 'spec/template/spec'] : [])
+    for (const list of ['containers', 'initContainers'])
+      expectField(result.object, `${spec}/${list}[]/image`, 'ScalarNode');
+  const object = mapObjects(result.object, (inner, path) => withImage(inner, path, images)) as KubernetesObject;
+  return { ...result, object };
 }
+
+/** True if an entry of `replicas` with this name means the resource. */
+export const isScaled = (resource: Resource, name: string): boolean =>
+  isNamed(resource, name) &&
+  /^(Deployment|ReplicationController|ReplicaSet|StatefulSet)$/.test(resource.object.kind ?? '');
 
 const withSpec = (object: KubernetesObject, fields: JsonObject): KubernetesObject =>
   ({ ...object, spec: { ...(object as { readonly spec?: object }).spec, ...fields } }) as KubernetesObject;

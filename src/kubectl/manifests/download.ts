@@ -1,3 +1,4 @@
+import { concatBytes } from '../../base/index.ts';
 import { CommandError } from '../errors.ts';
 import type { HttpAnswer, Machine } from '../machine.ts';
 
@@ -8,7 +9,7 @@ const redirectStatuses = [301, 302, 303, 307, 308];
 const downloadBytesMax = 32 * 1024 ** 2;
 
 /** The text at a URL of -f. It follows redirects, because most links in tutorials are one. */
-export async function download(machine: Machine, url: string): Promise<string> {
+export async function download(machine: Machine, url: string): Promise<Uint8Array> {
   let address = new URL(url);
   for (let requests = 1; ; requests++) {
     const http = machine.connect({ url: address.origin });
@@ -16,7 +17,7 @@ export async function download(machine: Machine, url: string): Promise<string> {
       const path = address.pathname + address.search;
       const answer = await http.send({ method: 'GET', path, headers: {}, timeoutMs: 30_000 });
       const { location } = answer.headers;
-      if (!redirectStatuses.includes(answer.status) || !location) return await textOf(answer, url);
+      if (!redirectStatuses.includes(answer.status) || !location) return await bytesOf(answer, url);
       if (requests === requestsMax) throw getError(location, `stopped after ${requestsMax} redirects`);
       address = nextAddress(address, location);
     } finally {
@@ -36,17 +37,16 @@ function nextAddress(address: URL, location: string): URL {
   return next;
 }
 
-async function textOf({ status, statusText, body }: HttpAnswer, url: string): Promise<string> {
+async function bytesOf({ status, statusText, body }: HttpAnswer, url: string): Promise<Uint8Array> {
   const problem = `unable to read URL ${JSON.stringify(url)}`;
   if (status !== 200) throw new CommandError(`${problem}, server reported ${statusText}, status code=${status}`);
-  const decoder = new TextDecoder();
-  let text = '';
+  const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of body) {
     bytes += chunk.length;
     if (bytes > downloadBytesMax)
       throw new CommandError(`${problem}: the lab's kubectl reads at most ${downloadBytesMax / 1024 ** 2} MiB`);
-    text += decoder.decode(chunk, { stream: true });
+    chunks.push(chunk);
   }
-  return text;
+  return concatBytes(chunks);
 }

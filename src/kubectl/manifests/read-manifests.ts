@@ -1,11 +1,13 @@
-import { decodeText, messageOf } from '../../base/index.ts';
+import { jsonKind, messageOf } from '../../base/index.ts';
+import { decodeGo, type Mark, readManifestDocuments, YamlError } from '../../formats/index.ts';
 import type { KubernetesObject } from '../../api/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { toCompactJson } from '../printers/go-json.ts';
-import { readDocuments, SyntaxProblem } from './documents.ts';
+import { decodeUserText, readUserText } from '../user-text.ts';
 import { download } from './download.ts';
+import { objectHeadType } from './object-head.ts';
 
 /** One object, and the file that it comes from. */
 export interface ManifestObject {
@@ -28,14 +30,17 @@ const extensions = ['.json', '.yaml', '.yml'];
  * Finds the files, folders and URLs of -f and -k. Their texts are read later, one by one. Throws if one does not exist.
  */
 export async function findSources(kubectl: Kubectl, sources: ManifestSources): Promise<readonly ManifestSource[]> {
-  const { files, input } = kubectl.machine;
+  const { machine } = kubectl;
+  const { files, input } = machine;
   const { filenames = [], kustomize = '', recursive = false } = sources;
   if (kustomize !== '' && filenames.length > 0) throw new CommandError('only one of -f or -k can be specified');
   if (kustomize !== '' && recursive) throw new CommandError("the -k flag can't be used with -f or -R");
   const found: ManifestSource[] = [];
   for (const name of filenames) {
-    if (name === '-') found.push({ name: 'STDIN', read: async () => decodeText(await input.readAll()) });
-    else if (/^https?:\/\//.test(name)) found.push({ name, read: () => download(kubectl.machine, name) });
+    if (name === '-')
+      found.push({ name: 'STDIN', read: async () => decodeUserText(machine, await input.readAll(), 'STDIN') });
+    else if (/^https?:\/\//.test(name))
+      found.push({ name, read: async () => decodeUserText(machine, await download(machine, name), name) });
     else for (const path of await expandPattern(kubectl, name)) found.push(...(await inPath(path)));
   }
   if (kustomize !== '') found.push({ name: kustomize, read: () => buildKustomization(kubectl.machine, kustomize) });
@@ -44,7 +49,7 @@ export async function findSources(kubectl: Kubectl, sources: ManifestSources): P
   async function inPath(path: string): Promise<readonly ManifestSource[]> {
     const facts = await files.stat(path);
     if (facts === undefined) throw new CommandError(`the path ${JSON.stringify(path)} does not exist`);
-    const readFile = (file: string) => async () => decodeText(await files.read(file));
+    const readFile = (file: string) => () => readUserText(machine, file);
     if (!(await isFolder(path))) return [{ name: path, read: readFile(path) }];
     const inFolder = await listFolder(path);
     if (inFolder.length === 0)
@@ -79,19 +84,28 @@ export interface ManifestSource {
 /**
  * Reads the objects of a YAML or JSON text one by one, also those inside a List. Throws with upstream's text at the
  * first document that is not an object. isValidated: uses upstream's texts for commands that validate their input.
+ * Warns of lines that upstream leaves out without a word.
  */
-export async function* readObjects({ name, read }: ManifestSource, isValidated = false): AsyncIterable<ManifestObject> {
+export async function* readObjects(
+  { warn }: Pick<Kubectl, 'warn'>,
+  { name, read }: ManifestSource,
+  isValidated = false,
+): AsyncIterable<ManifestObject> {
+  const onLeftover = ({ line }: Mark) =>
+    void warn(
+      `${name}: line ${line + 1} and the rest of its document are ignored, because "..." or less indentation than in the first line ends a document`,
+    );
   try {
-    for await (const document of readDocuments(await read())) {
-      if (document === null || document === undefined) continue;
+    for (const document of readManifestDocuments(await read(), { onLeftover })) {
+      if (document === null) continue;
       if (isValidated) validate(document, name);
       yield* unpack(document, name);
     }
   } catch (error) {
     const message = messageOf(error);
     // `read x: is a directory`: upstream opens links to folders like files, and fails when it reads them.
-    if (!(error instanceof SyntaxProblem) && !message.startsWith('read ')) throw error;
-    const conversion = message.startsWith('yaml') ? 'error converting YAML to JSON: ' : '';
+    if (!(error instanceof YamlError) && !message.startsWith('read ')) throw error;
+    const conversion = /^(yaml|unsupported|json: unsupported)/.test(message) ? 'error converting YAML to JSON: ' : '';
     throw new CommandError(`error parsing ${name}: ${conversion}${message}`);
   }
 }
@@ -99,7 +113,10 @@ export async function* readObjects({ name, read }: ManifestSource, isValidated =
 /** Kubernetes: kubectl/pkg/validation, getObjectKind. */
 function validate(document: unknown, source: string): void {
   const fields = document as { readonly apiVersion?: unknown; readonly kind?: unknown };
-  const missing = [...(fields.apiVersion ? [] : ['apiVersion not set']), ...(fields.kind ? [] : ['kind not set'])];
+  const missing = (['apiVersion', 'kind'] as const).flatMap((name) => {
+    if (fields[name] === undefined || fields[name] === null) return [`${name} not set`];
+    return typeof fields[name] === 'string' ? [] : [`${name} isn't string type`];
+  });
   const problem =
     typeof document !== 'object' || Array.isArray(document)
       ? 'invalid object to validate'
@@ -113,22 +130,30 @@ function validate(document: unknown, source: string): void {
 }
 
 function* unpack(document: unknown, source: string): Iterable<ManifestObject> {
-  const fields = document as { readonly apiVersion?: unknown; readonly kind?: unknown; readonly items?: unknown };
+  const fields = (document ?? {}) as {
+    readonly apiVersion?: unknown;
+    readonly kind?: unknown;
+    readonly items?: unknown;
+  };
   const fail = (problem: string): never => {
     throw new CommandError(`unable to decode ${JSON.stringify(source)}: ${problem}`);
   };
   if (typeof document !== 'object' || Array.isArray(document))
-    fail(
-      `json: cannot unmarshal ${Array.isArray(document) ? 'array' : typeof document} into Go value of type unstructured.detector`,
-    );
+    fail(`json: cannot unmarshal ${jsonKind(document)} into Go value of type unstructured.detector`);
   for (const [name, value] of Object.entries({ Kind: fields.kind, apiVersion: fields.apiVersion }))
     if (typeof value !== 'string' || value === '') fail(`Object '${name}' is missing in '${toCompactJson(document)}'`);
-  if (String(fields.kind).endsWith('List') && Array.isArray(fields.items)) {
-    for (const item of fields.items) yield* unpack(item, source);
+  const isList = fields.kind === 'List' ? fields.apiVersion === 'v1' : String(fields.kind).endsWith('List');
+  if (isList && (Array.isArray(fields.items) || fields.items === null)) {
+    for (const item of fields.items ?? []) yield* unpack(item, source);
     return;
   }
+  try {
+    decodeGo(document, objectHeadType, { unknownFields: 'drop' });
+  } catch (error) {
+    fail(messageOf(error));
+  }
   const object = document as KubernetesObject;
-  yield { object: object.metadata === undefined ? { ...object, metadata: {} as never } : object, source };
+  yield { object: object.metadata ? object : { ...object, metadata: {} as never }, source };
 }
 
 /** Expands patterns such as `*.yaml` that the shell did not expand, because of quotes or on Windows. */

@@ -33,6 +33,8 @@ export interface Selection extends ManifestSources, ListOptions {
   readonly subresource?: string;
   /** Checks the objects in files. False with --validate=false. */
   readonly isValidated?: boolean;
+  /** The command works with the fields of objects from files, so they must have the types of their kinds. */
+  readonly isTyped?: boolean;
   /** Sends no request to the server at all. */
   readonly local?: boolean;
   /** Each page of a list is one target. Otherwise each item is one. */
@@ -188,15 +190,25 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
     // As upstream: an unknown kind costs only its object, and a syntax error only the rest of its file.
     for (const source of sources) {
       try {
-        for await (const { object } of readObjects(source, selection.isValidated)) {
+        for await (const { object } of readObjects(kubectl, source, selection.isValidated)) {
           if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
-          yield await targetOf(kubectl, object, source.name, selection.local === true).catch((error) => ({ error }));
+          const read = selection.isTyped ? await typed(object, source.name) : object;
+          yield await targetOf(kubectl, read, source.name, selection.local === true).catch((error) => ({ error }));
         }
       } catch (error) {
         yield { error };
       }
     }
   });
+}
+
+async function typed(object: KubernetesObject, source: string): Promise<KubernetesObject> {
+  const { decodeTyped } = await import('./decode-typed.ts');
+  try {
+    return decodeTyped(object);
+  } catch (error) {
+    return fail(`unable to decode ${JSON.stringify(source)}: ${messageOf(error)}`);
+  }
 }
 
 /** Throws if the namespace is not the command's. Kubernetes: cli-runtime/pkg/resource, RequireNamespace. */

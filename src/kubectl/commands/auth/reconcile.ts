@@ -46,10 +46,11 @@ export const reconcile = command({
     if (args.length > 0) fail('no arguments are allowed');
     const dryRun = readDryRun(kubectl, flags['dry-run']);
     if (dryRun === 'server') fail('--dry-run=server for command reconcile is not supported yet');
-    const targets = await selectByFlags(call);
+    const targets = await selectByFlags(call, { isTyped: true });
     const print = await resultPrinter(kubectl, flags, { dryRun });
     await targets.visit(async (wanted) => {
       if (wanted.mapping.group !== 'rbac.authorization.k8s.io') return;
+      if (wanted.name === '') fail('resource name may not be empty');
       const path = pathOf(wanted.mapping, wanted.namespace, wanted.name);
       const existing = await kubectl.api.get(path).catch(allowNotFound);
       const isRole = wanted.mapping.kind.endsWith('Role');

@@ -39,13 +39,12 @@ function minified(config: Kubeconfig, context: string): Kubeconfig {
   if (current === '') fail('current-context must exist in order to minify');
   const found = config.contexts.find(({ name }) => name === current);
   if (found === undefined) fail(`cannot locate context ${current}`);
-  return {
-    ...config,
-    'current-context': current,
-    contexts: [found],
-    clusters: config.clusters.filter(({ name }) => name === found.context.cluster),
-    users: config.users.filter(({ name }) => name === found.context.user),
-  };
+  const { cluster, user } = found.context;
+  const clusters = config.clusters.filter(({ name }) => name === cluster);
+  if (cluster && clusters.length === 0) fail(`cannot locate cluster ${cluster}`);
+  const users = config.users.filter(({ name }) => name === user);
+  if (user && users.length === 0) fail(`cannot locate user ${user}`);
+  return { ...config, 'current-context': current, contexts: [found], clusters, users };
 }
 
 /** Changes each cluster and user. */

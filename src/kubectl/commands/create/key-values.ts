@@ -1,9 +1,10 @@
 import { configMapKeyErrors } from '../../../api/index.ts';
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
 import { list, texts } from '../../command-line/flag.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
 import { fail } from '../../errors.ts';
 import type { Machine } from '../../machine.ts';
+import { readUserText } from '../../user-text.ts';
 
 /** The flags that say where ConfigMaps and Secrets get their entries from. */
 export const keyValueFlags = {
@@ -51,8 +52,7 @@ export async function readKeyValues(
   if (noun === 'config') addLiterals();
   for (const file of envFiles) {
     if ((await factsOf(machine, file)).isFolder) fail(`env ${noun} file cannot be a directory`);
-    for (const [key, value] of readEnvFile(machine, decodeText(await machine.files.read(file))))
-      add(key, encodeText(value));
+    for (const [key, value] of readEnvFile(machine, await readUserText(machine, file))) add(key, encodeText(value));
   }
 }
 
@@ -74,10 +74,10 @@ function splitSource(source: string): { readonly key: string; readonly path: str
 
 /** Reads lines of key=value. A key alone takes its value from the environment. Kubernetes: cmdutil.AddFromEnvFile. */
 function* readEnvFile({ environment }: Machine, text: string): Iterable<readonly [string, string]> {
-  for (const line of text.replace(/\n$/, '').split(/\r?\n/)) {
+  for (const line of text.split('\n')) {
     const shown = line.trimStart();
     if (shown === '' || shown.startsWith('#')) continue;
-    const [, key = '', value] = /^([^=]*)(?:=(.*))?$/.exec(shown) ?? [];
+    const [, key = '', value] = /^([^=]*)(?:=(.*))?$/s.exec(shown) ?? [];
     const problem = variableNameProblem(key);
     if (problem !== '') throw new Error(`${JSON.stringify(key)} is not a valid key name: ${problem}`);
     yield [key, value ?? environment[key] ?? ''];

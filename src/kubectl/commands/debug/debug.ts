@@ -1,8 +1,10 @@
 import type { KubernetesObject, Pod } from '../../../api/index.ts';
-import { decodeText, messageOf } from '../../../base/index.ts';
+import { messageOf } from '../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
+import { decodeGo, readYaml } from '../../../formats/index.ts';
+import { readUserText } from '../../user-text.ts';
 import { withType } from '../../resources/arguments.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { followObject, longestWaitMs } from '../../server/follow.ts';
@@ -36,6 +38,7 @@ export const debug = command({
     const custom = flags.custom === '' ? undefined : await readCustom(kubectl, flags.custom);
     await check(call, names, line);
     const targets = await selectTargets(kubectl, {
+      isTyped: true,
       args: withType('pods', names),
       filenames: flags.filename,
       latest: true,
@@ -98,10 +101,15 @@ async function check({ kubectl, flags, given }: DebugCall, names: readonly strin
 }
 
 async function readCustom({ machine }: Kubectl, file: string): Promise<object> {
-  const bytes = await machine.files
-    .read(file)
-    .catch((error: unknown) => fail(`must pass a container spec json file for custom profile: ${messageOf(error)}`));
-  const fields = ((await import('yaml')).parse(decodeText(bytes)) ?? {}) as Readonly<Record<string, unknown>>;
+  const text = await readUserText(machine, file).catch((error: unknown) =>
+    fail(`must pass a container spec json file for custom profile: ${messageOf(error)}`),
+  );
+  let fields: object;
+  try {
+    fields = decodeGo(readYaml(text), { name: 'v1.Container', fields: {} }, { unknownFields: 'keep' }) as object;
+  } catch (error) {
+    fail(`${file} does not contain a valid container spec: ${messageOf(error)}`);
+  }
   if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in fields))
     fail('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
   return fields;

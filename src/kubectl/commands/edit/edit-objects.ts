@@ -69,7 +69,7 @@ export async function editObjects(
     if (edited === original) return end('Edit cancelled, no changes made.');
     if (edited.trim() === '' && !options.isValidated) return end('Edit cancelled, saved file was empty.');
     body = edited;
-    const changed = await read(edited, options.isValidated).catch((error: unknown) => messageOf(error));
+    const changed = await read(kubectl, edited, options.isValidated).catch((error: unknown) => messageOf(error));
     if (typeof changed === 'string') {
       const [first] = targets as [LoadedTarget];
       if (options.isValidated) {
@@ -134,11 +134,11 @@ export function withoutManagedFields(object: KubernetesObject): KubernetesObject
   return { ...object, metadata };
 }
 
-async function read(text: string, isValidated: boolean): Promise<readonly KubernetesObject[]> {
+async function read(kubectl: Kubectl, text: string, isValidated: boolean): Promise<readonly KubernetesObject[]> {
   const objects: KubernetesObject[] = [];
   if (text.trim() === '') fail('invalid object to validate');
   try {
-    for await (const { object } of readObjects({ name: 'edited-file', read: async () => text }, isValidated))
+    for await (const { object } of readObjects(kubectl, { name: 'edited-file', read: async () => text }, isValidated))
       objects.push(object);
   } catch (error) {
     const message = messageOf(error);

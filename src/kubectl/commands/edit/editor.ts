@@ -1,20 +1,20 @@
-import { decodeText } from '../../../base/index.ts';
 import { fail } from '../../errors.ts';
 import type { Machine } from '../../machine.ts';
+import { readUserText } from '../../user-text.ts';
 
 /**
  * Opens a file in the user's editor and resolves with its text once the editor is closed. Rejects with upstream's
  * texts. Kubernetes: kubectl/pkg/cmd/util/editor.
  */
 export async function editFile(machine: Machine, path: string): Promise<string> {
-  const { environment, files, platform } = machine;
+  const { environment, platform } = machine;
   const isWindows = platform === 'win32';
   const editor = environment['KUBE_EDITOR'] || environment['EDITOR'] || (isWindows ? 'notepad' : 'vi');
   const { exitCode } = await machine
     .run(callOf(editor, path, isWindows, environment['SHELL']))
     .catch(() => fail(`unable to launch the editor ${JSON.stringify(editor)}`));
   if (exitCode !== 0) fail(`there was a problem with the editor ${JSON.stringify(editor)}`);
-  return decodeText(await files.read(path));
+  return readUserText(machine, path);
 }
 
 /**

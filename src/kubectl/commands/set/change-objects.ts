@@ -54,7 +54,11 @@ export async function changeObjects(
   const dryRun = readDryRun(kubectl, flags['dry-run']);
   const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
   refuseLocalNames(flags, resources);
-  const selected = await selectByFlags(call, { args: resources, ...(flags.local ? onlyFiles : { latest: true }) });
+  const selected = await selectByFlags(call, {
+    args: resources,
+    isTyped: true,
+    ...(flags.local ? onlyFiles : { latest: true }),
+  });
   const targets = await selected.load();
   check?.(targets);
   const errors: unknown[] = [];

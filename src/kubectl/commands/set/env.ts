@@ -1,9 +1,9 @@
 import type { EnvVar, KubernetesObject } from '../../../api/index.ts';
-import { decodeText } from '../../../base/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
 import { boolean, list, text, texts } from '../../command-line/flag.ts';
 import { allAndSelector, localAndServer, noResources } from '../../command-line/object-flags.ts';
 import type { Kubectl } from '../../kubectl.ts';
+import { decodeUserText } from '../../user-text.ts';
 import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
@@ -98,9 +98,13 @@ async function readVariables(kubectl: Kubectl, words: readonly string[]) {
   for (const word of words) {
     const at = word.indexOf('=');
     if (word === '-') {
-      for (const line of decodeText(await kubectl.machine.input.readAll()).split(/\r?\n/)) {
-        const [, name, value = ''] = /^([^=]*)=(.*)$/.exec(line.replace(/#.*/, '')) ?? [];
+      const { machine } = kubectl;
+      for (const line of decodeUserText(machine, await machine.input.readAll(), 'STDIN').split('\n')) {
+        const written = line.replace(/#.*/s, '');
+        const [, name, value = ''] = /^([^=]*)=(.*)$/s.exec(written) ?? [];
         if (name !== undefined) set.push({ name, value });
+        else if (written.trim() !== '')
+          await kubectl.warn(`the line ${JSON.stringify(written)} has no "=" and is ignored`);
       }
     } else if (at >= 0) {
       const name = word.slice(0, at);
