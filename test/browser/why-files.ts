@@ -72,7 +72,7 @@ export async function whyFilesWalk(walk: Walk): Promise<void> {
       await picture('why-old-value');
       await toast('copy.yaml').getByText(t('Change {0}', 'twice.yaml')).click();
       await page.locator('.view-line', { hasText: /app:.shop/ }).waitFor();
-      await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+      for (let tries = 0; tries < 100 && read('twice.yaml').includes('shpo'); tries++) await page.waitForTimeout(100);
       assert.deepEqual([read('twice.yaml').includes('shpo'), read('copy.yaml').includes('shpo')], [false, true]);
     });
   } finally {

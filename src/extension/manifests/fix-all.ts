@@ -1,32 +1,31 @@
 /** Fix all, where a beginner looks for it: beside Apply, in the light bulb, and in the messages of Apply. */
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
-import { findChartFolder } from '../helm-charts/chart-folder.ts';
 import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
+import { openDocumentOf } from '../ui/documents.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 
 /** The code action of the language server. */
 const fixAllKind = 'source.fixAll.drydock';
+/** In a longer file, Fix all is offered without a trial, which would delay the language server at each key. */
+const triedLinesMax = 500;
 
 /** Applies the fixes of all errors in a file, as one step of Undo. The file is shown, and not saved. */
 export async function fixAll(uri: vscode.Uri): Promise<void> {
   const isInSight = vscode.window.visibleTextEditors.some(({ document }) => document.uri.toString() === uri.toString());
   if (!isInSight) await vscode.window.showTextDocument(uri, { viewColumn: editorColumn() });
-  const [action] = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
-    'vscode.executeCodeActionProvider',
-    uri,
-    new vscode.Range(0, 0, 0, 0),
-    fixAllKind,
-  );
-  if (action?.edit === undefined) tell(t('No problem here has an automatic fix.'));
-  else await vscode.workspace.applyEdit(action.edit);
+  const edit = await findEdit(uri);
+  if (edit === undefined) tell(t('No problem here has an automatic fix.'));
+  else await vscode.workspace.applyEdit(edit);
 }
 
-/** True if the editor shows an error in the file that Fix all would fix. */
+/** True if the editor shows an error in the file that Fix all would fix. It takes no fix that needs a decision. */
 export async function canFixAll(uri: vscode.Uri): Promise<boolean> {
-  return fixableErrors(uri).length > 0 && (await findChartFolder(uri)) === undefined;
+  const document = openDocumentOf(uri);
+  if (document === undefined || fixableErrors(uri).length === 0) return false;
+  return document.lineCount > triedLinesMax || (await findEdit(uri)) !== undefined;
 }
 
 /** Offers Fix all above each manifest that has such an error, and in the light bulb if the file has several. */
@@ -56,6 +55,16 @@ export function offerFixAll(language: LanguageService): Disposable {
     ),
   );
   return disposables;
+}
+
+async function findEdit(uri: vscode.Uri): Promise<vscode.WorkspaceEdit | undefined> {
+  const actions = await vscode.commands.executeCommand<readonly vscode.CodeAction[]>(
+    'vscode.executeCodeActionProvider',
+    uri,
+    new vscode.Range(0, 0, 0, 0),
+    fixAllKind,
+  );
+  return actions[0]?.edit;
 }
 
 async function lensesOf(language: LanguageService, document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
