@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
+import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inCp949 } from '../extension/saved-forms.ts';
 import { inKorean as t } from './korean.ts';
-import { applyInExplorer, partsOf, startVsCode, type Walk } from './walk.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 
 const deployment = `apiVersion: apps/v1
 kind: Deployment
@@ -79,6 +79,7 @@ async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
   const { picture, lens } = partsOf(page);
   const fixAll = t('Fix all problems');
   await step('a pasted Deployment has Fix all above it, and in the light bulb', async () => {
+    await webviewWith(page, 'button.start', 3 * waitMsMax); // the first start is slow on a busy machine
     await closeWelcome(page);
     await openFile(page, 'blog.yaml');
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);

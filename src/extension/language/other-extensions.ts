@@ -42,7 +42,7 @@ const showsManifest = ({ document }: vscode.TextEditor): boolean =>
   document.languageId === 'yaml' && looksLikeManifest(document.getText());
 
 async function offer(name: string): Promise<void> {
-  const turnOff = t('Turn off Drydock’s');
+  const turnOff = t('Turn off Drydock’s checks');
   const choice = await vscode.window.showInformationMessage(
     t(
       'The extension {0} also checks manifests, so you may see a mistake twice. Turn off Drydock’s problems, suggestions and hovers? Apply keeps working. The setting is drydock.editorHelp.',

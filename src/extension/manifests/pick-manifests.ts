@@ -105,7 +105,7 @@ async function inFileOrFolder(language: LanguageService, uri: vscode.Uri): Promi
   const read = async (file: vscode.Uri): Promise<FoundManifests> =>
     /\.(ya?ml|json)$/.test(file.path)
       ? readManifests(language, file)
-      : skip({ uri: file, reason: t('Its name has to end with `.yaml`, `.yml` or `.json`.') });
+      : skip({ uri: file, reason: t('Its name has to end with .yaml, .yml or .json.') });
   return joined(await Promise.all(files.toSorted((a, b) => (a.path < b.path ? -1 : 1)).map(read)));
 }
 

@@ -20,7 +20,7 @@ export async function tellSkipped(skipped: readonly Skipped[]): Promise<void> {
   if (first === undefined) return;
   const entries = all
     .slice(0, namedMax)
-    .map((entry) => shortText(t('Skipped {0}: {1}', placeOf(entry), entry.reason), entryCharactersMax));
+    .map((entry) => shortText(describe(entry), entryCharactersMax));
   if (all.length > namedMax) entries.push(t('Skipped {0} more.', all.length - namedMax));
   const fixAll = t('Fix all problems');
   const buttons = [...((await canFixAll(first.uri)) ? [fixAll] : []), all.length === 1 ? t('Show') : t('Show all')];
@@ -30,6 +30,12 @@ export async function tellSkipped(skipped: readonly Skipped[]): Promise<void> {
   const items = all.map((entry) => ({ entry, label: placeOf(entry), detail: entry.reason }));
   const chosen = all.length === 1 ? first : (await vscode.window.showQuickPick(items, { matchOnDetail: true }))?.entry;
   if (chosen !== undefined) await show(chosen);
+}
+
+function describe(entry: Skipped): string {
+  return entry.line === undefined
+    ? t('Skipped {0}: {1}', placeOf(entry), entry.reason)
+    : t('Skipped the document in {0}: {1}', placeOf(entry), entry.reason);
 }
 
 function placeOf({ uri, line }: Skipped): string {

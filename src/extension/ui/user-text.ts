@@ -89,7 +89,7 @@ export function sayReadError(error: unknown): string {
     );
   if (problem.includes('UTF-32')) return t('{0} is saved as UTF-32. Save it as UTF-8.', name);
   return problem.includes('UTF-16')
-    ? t('Only a part of {0} is UTF-16, as after `>>` in PowerShell. Paste both parts into a new UTF-8 file.', name)
+    ? t('Only a part of {0} is UTF-16, as after >> in PowerShell. Paste both parts into a new UTF-8 file.', name)
     : message;
 }
 

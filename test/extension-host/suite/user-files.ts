@@ -104,7 +104,7 @@ describe('the files of a user', () => {
     await run('apply', file('mixed'));
     assert.equal(
       await notice(),
-      'Skipped mixed/b.yaml.txt: Its name has to end with `.yaml`, `.yml` or `.json`. · Skipped mixed/[c] (command:x).yaml: It has no Kubernetes manifest. [Show all]',
+      'Skipped mixed/b.yaml.txt: Its name has to end with .yaml, .yml or .json. · Skipped mixed/[c] (command:x).yaml: It has no Kubernetes manifest. [Show all]',
     );
     assert.equal(await wordOf('mixed'), '한글');
   });
@@ -113,10 +113,10 @@ describe('the files of a user', () => {
     const nothing = write('nothing.yaml', '# a list\n- one\n');
     for (const command of ['apply', 'diff', 'deleteManifests']) {
       await run(command, nothing);
-      assert.match(await notice(), /^Skipped nothing\.yaml(, line 2)?: /, command);
+      assert.match(await notice(), /^Skipped the document in nothing\.yaml, line 2: This is no manifest/, command);
     }
     await run('diff', write('two.yaml', `${configMap('one')}---\n${configMap('two')}`));
-    assert.match(await notice(), /^Skipped two\.yaml, line 8: Diff shows one object at a time\./);
+    assert.match(await notice(), /^Skipped the document in two\.yaml, line 8: Diff shows one object at a time\./);
   });
 
   it('get no problems, suggestions and hovers while the setting is off, but their lenses', async () => {
