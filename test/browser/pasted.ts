@@ -99,6 +99,9 @@ async function fixAndApply(page: Page, { step }: Walk): Promise<void> {
   await step('an Apply that comes too early offers Fix all too', async () => {
     await runCommand(page, 'Drydock: Apply');
     await page.locator('.notification-toast .monaco-button', { hasText: fixAll }).waitFor();
+    await partsOf(page)
+      .toast(t('{0}, line {1}', 'blog.yaml', 1))
+      .waitFor();
     await picture('pasted-3-refused');
     await runCommand(page, 'Notifications: Clear All Notifications');
   });

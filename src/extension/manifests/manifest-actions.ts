@@ -70,8 +70,7 @@ export function createManifestActions(
     file: ManifestInFile,
     options: ApplyOptions,
   ): Promise<ApplyOutcome> => {
-    const { kind = '?', name = '?' } = file.manifest.header;
-    const failed = { name: `${kind}/${name}`, result: 'failed', uri: file.uri } as const;
+    const failed = { name: nameOrPlace(file, '/'), result: 'failed', uri: file.uri } as const;
     try {
       const target = await targetOf(session, file);
       const before = await live(session, target);
@@ -197,8 +196,14 @@ export function keepLessonsInLab({ other }: ClusterSession, manifests: readonly 
     throw new OnlyInLab(t('The files of a lesson stay in the lab, and {0} is chosen.', other.name));
 }
 
-const titleOf = (file: ManifestInFile | undefined) =>
-  `${file?.manifest.header.kind ?? '?'} ${file?.manifest.header.name ?? '?'}`;
+const titleOf = (file: ManifestInFile | undefined): string => (file === undefined ? '?' : nameOrPlace(file, ' '));
+
+/** The kind and name of a manifest, or its file and line if they can't be read. */
+function nameOrPlace({ uri, manifest: { header, titleRange } }: ManifestInFile, separator: string): string {
+  return header.kind === undefined || header.name === undefined
+    ? t('{0}, line {1}', path.basename(uri.path), titleRange.start.line + 1)
+    : `${header.kind}${separator}${header.name}`;
+}
 
 /** The objects for a question, each with its namespace. */
 function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): string {

@@ -55,7 +55,7 @@ export async function findPicked(language: LanguageService, args: readonly unkno
 }
 
 function report({ manifests, skipped }: FoundManifests): readonly ManifestInFile[] {
-  if (manifests.length === 0) tell(t('There are no Kubernetes manifests here.'));
+  if (manifests.length + skipped.length === 0) tell(t('There are no Kubernetes manifests here.'));
   void tellSkipped(skipped);
   return manifests;
 }

@@ -18,9 +18,7 @@ export async function tellSkipped(skipped: readonly Skipped[]): Promise<void> {
   const all = skipped.toSorted((a, b) => Number(a.reason === other) - Number(b.reason === other));
   const [first] = all;
   if (first === undefined) return;
-  const entries = all
-    .slice(0, namedMax)
-    .map((entry) => shortText(describe(entry), entryCharactersMax));
+  const entries = all.slice(0, namedMax).map((entry) => shortText(describe(entry), entryCharactersMax));
   if (all.length > namedMax) entries.push(t('Skipped {0} more.', all.length - namedMax));
   const fixAll = t('Fix all problems');
   const buttons = [...((await canFixAll(first.uri)) ? [fixAll] : []), all.length === 1 ? t('Show') : t('Show all')];
