@@ -25,6 +25,8 @@ export interface GoDecoding {
   readonly ignoresCase?: boolean;
   /** A number or boolean may stand for a string, as in sigs.k8s.io/yaml's Unmarshal. */
   readonly convertsScalars?: boolean;
+  /** Leaves out empty fields, as `omitempty` does. A list may then hold null, as a list of pointers does. */
+  readonly omitsEmpty?: boolean;
 }
 
 export const goStrings: GoType = { name: '[]string', items: 'string' };
@@ -40,7 +42,7 @@ export const goSlice = (items: GoStruct): GoType => ({ name: `[]${items.name}`, 
 export function decodeGo(value: unknown, type: GoType, decoding: GoDecoding): unknown {
   const decode = (given: unknown, wanted: GoType, owner: string, path: readonly string[]): unknown => {
     if (wanted === 'any') return given;
-    if (given === null) return emptyValue(wanted);
+    if (given === null) return decoding.omitsEmpty && typeof wanted !== 'string' ? null : emptyValue(wanted);
     if (typeof wanted === 'string') {
       if (fits(given, wanted)) return given;
       if (wanted === 'string' && decoding.convertsScalars && typeof given !== 'object')
@@ -54,8 +56,10 @@ export function decodeGo(value: unknown, type: GoType, decoding: GoDecoding): un
         const name = 'fields' in wanted ? findField(wanted, key, decoding) : undefined;
         if ('values' in wanted) setKey(fitted, key, decode(field, wanted.values, owner, path));
         else if (name === undefined && decoding.unknownFields === 'keep') setKey(fitted, key, field);
-        else if (name !== undefined && field !== null)
-          fitted[name] = decode(field, wanted.fields[name] as GoType, inner, [...path, name]);
+        else if (name !== undefined && field !== null) {
+          const decoded = decode(field, wanted.fields[name] as GoType, inner, [...path, name]);
+          if (!decoding.omitsEmpty || !isEmpty(decoded)) fitted[name] = decoded;
+        }
       }
       return fitted;
     }
@@ -72,6 +76,8 @@ export function decodeGo(value: unknown, type: GoType, decoding: GoDecoding): un
 function fits(value: unknown, type: 'string' | 'bool' | 'int64'): boolean {
   return type === 'int64' ? Number.isInteger(value) : typeof value === (type === 'bool' ? 'boolean' : 'string');
 }
+
+const isEmpty = (value: unknown): boolean => !value || (typeof value === 'object' && Object.keys(value).length === 0);
 
 function emptyValue(type: Exclude<GoType, 'any'>): unknown {
   if (typeof type === 'string') return { string: '', bool: false, int64: 0 }[type];

@@ -27,7 +27,8 @@ export function decodeTextFile(bytes: Uint8Array, name: string): string {
 
 /** Removes the byte order marks of a file, or of joined files, and lets all lines end with \n. */
 export function cleanText(text: string): string {
-  return text.replace(/\r\n?/g, '\n').replace(/(^|\n)\ufeff+/g, '$1');
+  // Where lines have other ends, a CR alone is meant, as in `RUN sed -i 's/^M//' start.sh`.
+  return text.replace(text.includes('\n') ? /\r\r?\n/g : /\r/g, '\n').replace(/(^|\n)\ufeff+/g, '$1');
 }
 
 /** Returns undefined for bytes that don't start as UTF-16. */

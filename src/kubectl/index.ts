@@ -1,6 +1,7 @@
 export type { DescribeContext } from './describe/context.ts';
 export { describeObject } from './describe/describe-object.ts';
 export { buildKustomization } from './kustomize/build.ts';
+export { objectHeadType } from './manifests/object-head.ts';
 export { withLastApplied } from './resources/last-applied.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
 export { createHttpClient } from './node/http-client.ts';
@@ -12,6 +13,7 @@ export type { Flag, Flags, FlagValues } from './command-line/flag.ts';
 export { FlagError, parseFlags } from './command-line/parse-flags.ts';
 export { loadKubeconfig } from './config/load-kubeconfig.ts';
 export * from './machine.ts';
+export { nearNameHint, UserFiles } from './user-files.ts';
 export { createNodeMachine, toByteStream } from './node/node-machine.ts';
 export { TabWriter } from './printers/tab-writer.ts';
 export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from './tar.ts';

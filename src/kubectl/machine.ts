@@ -17,7 +17,7 @@ export interface Machine {
   readonly errors: Output;
   readonly files: Files;
   /** Is told each text of the user that a command reads, for the hint about pasted characters. */
-  readonly onUserText?: (text: string, name: string) => void;
+  readonly onUserText?: (bytes: Uint8Array, name: string) => void;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**

@@ -1,4 +1,4 @@
-import { argumentsHint, fileHint, showInvisible } from '../formats/index.ts';
+import { showInvisible } from '../formats/index.ts';
 import { type Call, type Command, subcommandOf } from './command-line/command.ts';
 import { findPlugin, runPlugin } from './command-line/find-plugin.ts';
 import type { Flags } from './command-line/flag.ts';
@@ -11,18 +11,19 @@ import { createKubectl, matchServerVersion } from './kubectl.ts';
 import type { Machine } from './machine.ts';
 import { PrintError } from './printers/object-printer.ts';
 import { root } from './root-command.ts';
+import { UserFiles } from './user-files.ts';
 
 /** Runs one command line (without the program's name) and resolves with its exit code. Never rejects. */
 export async function runKubectl(machine: Machine, args: readonly string[]): Promise<number> {
-  let hintOfFile: string | undefined;
-  const onUserText = (text: string, name: string) => void (hintOfFile ??= fileHint(text, name));
+  const userFiles = new UserFiles(machine.files);
+  const onUserText = (bytes: Uint8Array, name: string) => void userFiles.remember(bytes, name);
   try {
     return await run({ ...machine, onUserText }, args);
   } catch (error) {
     if (error instanceof PrintError) await machine.output.write(error.output);
     const { text, exitCode } = describeError(error);
     if (text === '') return exitCode;
-    const hint = error instanceof ServerUnreachable ? undefined : (argumentsHint(args) ?? hintOfFile);
+    const hint = error instanceof ServerUnreachable ? undefined : await userFiles.hintLine({ args, message: text });
     await machine.errors.write(`${showInvisible(text.replace(/\n$/, ''))}\n${hint === undefined ? '' : `${hint}\n`}`);
     return exitCode;
   }

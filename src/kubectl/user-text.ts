@@ -3,9 +3,8 @@ import type { Machine } from './machine.ts';
 
 /** The text of a file that the user wrote, however it was saved. Throws a TextEncodingError if it is no text. */
 export function decodeUserText({ onUserText }: Pick<Machine, 'onUserText'>, bytes: Uint8Array, name: string): string {
-  const text = decodeTextFile(bytes, name);
-  onUserText?.(text, name);
-  return text;
+  onUserText?.(bytes, name);
+  return decodeTextFile(bytes, name);
 }
 
 /** Reads a file that the user wrote. See decodeUserText. */

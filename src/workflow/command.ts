@@ -1,7 +1,7 @@
 import { messageOf } from '../base/index.ts';
-import { type DockerMachine, EngineClient, findEngine, findLabAccess, UserFiles } from '../docker/cli/index.ts';
+import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../docker/cli/index.ts';
 import { showInvisible } from '../formats/index.ts';
-import { type Files, flag, type FlagValues, parseFlags } from '../kubectl/index.ts';
+import { type Files, flag, type FlagValues, parseFlags, UserFiles } from '../kubectl/index.ts';
 import { eventText, type WorkflowResult } from '../protocol/index.ts';
 import { checkTrust } from './check-trust.ts';
 import { readWorkflow } from './file/read-workflow.ts';

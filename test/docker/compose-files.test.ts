@@ -1,3 +1,4 @@
+import { UserFiles } from '../../src/kubectl/index.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,11 +7,10 @@ import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../src/base/index.ts';
 import { loadProject } from '../../src/docker/cli/compose/compose-project.ts';
 import type { Docker } from '../../src/docker/cli/docker-command.ts';
-import { UserFiles } from '../../src/docker/cli/index.ts';
 import { readYaml } from '../../src/formats/index.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
-import { asCp949, savedForms } from './saved-forms.ts';
-import { javaScriptError, mutantsOf, realVerdicts } from './wrong-values.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
+import { javaScriptError, mutantsOf, realVerdicts } from '../wrong-values.ts';
 
 /** The services of a project, or the message of its error. */
 async function load(files: SavedFiles) {
@@ -55,6 +55,14 @@ describe('the files of Compose', () => {
     expect(await environmentOf({ 'a.env': text })).toEqual(
       typeof result === 'string' ? `failed to read /work/a.env: ${result}` : result,
     );
+  });
+
+  it('have dates as Go prints them', async () => {
+    const compose = 'services: {w: {image: a, environment: {A: 2020-01-01, B: 2020-01-01T10:00:00.5+09:00}}}';
+    expect(await environmentOf({ 'compose.yaml': compose })).toEqual([
+      'A=2020-01-01 00:00:00 +0000 UTC',
+      'B=2020-01-01 10:00:00.5 +0900 +0900',
+    ]);
   });
 
   it('have the scalars of the real Compose, and brackets at any indentation', async () => {

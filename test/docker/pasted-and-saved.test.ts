@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Docker } from '../../src/docker/cli/docker-command.ts';
-import { type DockerMachine, runDocker, UserFiles } from '../../src/docker/cli/index.ts';
+import { type DockerMachine, runDocker } from '../../src/docker/cli/index.ts';
 import { readVariables } from '../../src/docker/cli/input/container-flags.ts';
 import { packContext } from '../../src/docker/cli/input/pack-context.ts';
 import { pairWordsOf, parseDockerfile, wordsOf } from '../../src/docker/engine/build/parse-dockerfile.ts';
-import { createTarParser } from '../../src/kubectl/index.ts';
+import { createTarParser, UserFiles } from '../../src/kubectl/index.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
-import { asCp949, savedForms } from './saved-forms.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
 
 async function errorsOf(line: string, files: SavedFiles = {}): Promise<string> {
   const machine = machineWith(files);

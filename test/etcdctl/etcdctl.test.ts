@@ -7,7 +7,7 @@ import { runEtcdctl } from '../../src/etcdctl/run-etcdctl.ts';
 import { createNodeMachine } from '../../src/kubectl/index.ts';
 import { realClock, realRandom } from '../../src/world/real/index.ts';
 import { machineWith } from '../docker/machine-with.ts';
-import { asCp949, savedForms } from '../docker/saved-forms.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
 import { eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { ours, play, type Start, transcripts } from './play.ts';

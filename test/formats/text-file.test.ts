@@ -22,6 +22,10 @@ it.each([
   ['big-endian UTF-16 without a BOM', utf16(clean).swap16()],
 ])('reads %s as the clean text', (_, data) => expect(read(data)).toBe(clean));
 
+it('keeps a CR inside a line', () => {
+  expect(read(bytes("RUN sed -i 's/\r//' a\r\n"))).toBe("RUN sed -i 's/\r//' a\n");
+});
+
 it('reads an empty file, also one that has only a BOM', () => {
   expect([bytes(''), bytes('\ufeff'), utf16('\ufeff')].map(read)).toEqual(['', '', '']);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runKubectl } from '../../src/kubectl/run-kubectl.ts';
-import { asCp949, savedForms } from '../docker/saved-forms.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
 import { createFakeMachine } from './fake-machine.ts';
 
 const configMap = (name: string, data: string) =>
@@ -99,6 +99,12 @@ describe('a command that fails names what was pasted', () => {
     expect((await errorsOf(`${show} a.yaml`, { 'a.yaml': 'apiVersion: v1\nkind:\u00a0Pod\n' })).at(-2)).toMatch(
       /^hint: line 2 of a.yaml has a no-break space/,
     );
+  });
+
+  it('or a file that Notepad has named', async () => {
+    const fake = createFakeMachine({ files: { '/work/a.yaml.txt': '' } });
+    await runKubectl(fake, [...show.split(' '), 'a.yaml']);
+    expect(fake.printed.errors).toContain('does not exist\nhint: The folder has "a.yaml.txt". Rename it to "a.yaml".');
   });
 
   it('or that a patch has lost its quotes', async () => {

@@ -5,8 +5,8 @@ import { toYaml } from '../../src/formats/index.ts';
 import { CommitFiles } from '../../src/repo-server/commit-files.ts';
 import { render } from '../../src/repo-server/render.ts';
 import type { SavedFiles } from '../docker/machine-with.ts';
-import { asCp949, savedForms } from '../docker/saved-forms.ts';
-import { javaScriptError, mutantsOf } from '../docker/wrong-values.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
+import { javaScriptError, mutantsOf } from '../wrong-values.ts';
 
 /** The objects of a commit with these files, or the problem. */
 function renderFiles(saved: SavedFiles, source: Partial<ApplicationSource> = {}) {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { DockerMachine } from '../../src/docker/cli/index.ts';
 import { runWorkflowCommand } from '../../src/workflow/command.ts';
 import { machineWith } from '../docker/machine-with.ts';
-import { asCp949, savedForms } from '../docker/saved-forms.ts';
+import { asCp949, savedForms } from '../saved-forms.ts';
 
 async function run(content: string | Uint8Array, name = 'ci.yml', ...more: readonly string[]) {
   const machine = machineWith({ [`.github/workflows/${name}`]: content });

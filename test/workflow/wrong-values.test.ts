@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { readWorkflow } from '../../src/workflow/file/read-workflow.ts';
-import { javaScriptError, mutantsOf, realVerdicts } from '../docker/wrong-values.ts';
+import { javaScriptError, mutantsOf, realVerdicts } from '../wrong-values.ts';
 
 const here = (name: string) => path.join(import.meta.dirname, name);
 

@@ -1,7 +1,6 @@
 import { messageOf } from '../../base/index.ts';
-import { FlagError, type Flags, type FlagValues } from '../../kubectl/index.ts';
+import { FlagError, type Flags, type FlagValues, type UserFiles } from '../../kubectl/index.ts';
 import type { DockerMachine, EngineClient } from './engine-client.ts';
-import type { UserFiles } from './input/user-files.ts';
 
 /** What a command works with. */
 export interface Docker {

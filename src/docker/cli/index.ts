@@ -2,7 +2,6 @@
 export { readDockerignore } from '../dockerignore.ts';
 export { type DockerMachine, EngineClient, ifFound, readJsonAnswer, streamLines } from './engine-client.ts';
 export { packEntries } from './input/pack-files.ts';
-export { UserFiles } from './input/user-files.ts';
 export { findEngine, findLabAccess, type LabAccess } from './lab-engine.ts';
 export { createDockerMachine } from './node/docker-machine.ts';
 export { outputFrames } from './output/container-streams.ts';

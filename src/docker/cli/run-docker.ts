@@ -1,11 +1,10 @@
 import { messageOf, ownValue } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { flag, FlagError, type Flags, parseFlags } from '../../kubectl/index.ts';
+import { flag, FlagError, type Flags, parseFlags, UserFiles } from '../../kubectl/index.ts';
 import { allCommands } from './command-tree.ts';
 import { type CommandGroup, type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
 import { countProblem, dockerHelp, withUsage } from './docker-help.ts';
 import { type DockerMachine, EngineClient } from './engine-client.ts';
-import { UserFiles } from './input/user-files.ts';
 import { runInstalledDocker } from './installed-docker.ts';
 import { findEngine } from './lab-engine.ts';
 

@@ -1,6 +1,7 @@
 /** The form of the objects of a manifest. Kubernetes: cli-runtime's decoder, and kubectl's validation. */
-import { aggregateText, jsonKind } from '../../base/index.ts';
-import { isYamlMap, readManifestDocuments, type YamlMap } from '../../formats/index.ts';
+import { aggregateText, messageOf } from '../../base/index.ts';
+import { decodeGo, isYamlMap, readManifestDocuments, type YamlMap } from '../../formats/index.ts';
+import { objectHeadType } from '../../kubectl/index.ts';
 import { fail } from '../errors.ts';
 
 const invalid = (problem: string): never => fail(`error validating "": error validating data: ${problem}`);
@@ -21,24 +22,20 @@ export function checkTypeMeta(object: unknown): void {
   if (problems.length > 0) invalid(aggregateText(problems));
 }
 
-/** Throws if a field of the metadata that Helm works with is of the wrong kind. */
-export function checkMetadata(object: unknown, fields = ['name', 'namespace', 'labels', 'annotations']): void {
-  const metadata = isYamlMap(object) ? (object['metadata'] ?? {}) : {};
-  const refuse = (value: unknown, field: string, type: string): never =>
-    fail(
-      `unable to decode "": json: cannot unmarshal ${jsonKind(value)} into Go struct field ${field} of type ${type}`,
-      typeof value !== 'object' && type === 'string'
-        ? 'YAML reads y, no and 123 as other things than texts. Put the value in quotes.'
-        : '',
-    );
-  if (!isYamlMap(metadata)) return refuse(metadata, 'metadataOnlyObject.metadata', 'v1.ObjectMeta');
-  for (const field of fields) {
-    const [value, path] = [metadata[field] ?? null, `ObjectMeta.metadata.${field}`];
-    const isMap = field === 'labels' || field === 'annotations';
-    if (isMap && value !== null && !isYamlMap(value)) refuse(value, path, 'map[string]string');
-    for (const inner of isMap ? Object.values(value ?? {}) : [value])
-      if (inner !== null && typeof inner !== 'string') refuse(inner, path, 'string');
+/** Throws if a field of the metadata is of the wrong kind. */
+export function checkMetadata(object: unknown): void {
+  try {
+    decodeGo(object, objectHeadType, { unknownFields: 'drop' });
+  } catch (error) {
+    const isUnquoted = /unmarshal (number|bool) .* type string$/.test(messageOf(error));
+    const hint = isUnquoted ? 'YAML reads y, no and 123 as other things than texts. Put the value in quotes.' : '';
+    fail(`unable to decode "": ${messageOf(error)}`, hint);
   }
+}
+
+/** Like checkMetadata, but only for the name. */
+export function checkName({ metadata }: { readonly metadata?: unknown }): void {
+  checkMetadata({ metadata: isYamlMap(metadata) ? { name: metadata['name'] ?? null } : (metadata ?? null) });
 }
 
 /** Checks a manifest that was just rendered. Stored ones are not checked: a release must always open again. */

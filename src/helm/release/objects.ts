@@ -5,7 +5,7 @@ import { isYamlMap, readManifestDocuments } from '../../formats/index.ts';
 import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { unlessGone } from '../../client/index.ts';
-import { checkMetadata, checkNewManifest, checkTypeMeta, isList } from './check-objects.ts';
+import { checkName, checkNewManifest, checkTypeMeta, isList } from './check-objects.ts';
 import type { Cluster, Release } from './release.ts';
 
 /** An object as a manifest has it, and its place in the cluster. */
@@ -26,7 +26,7 @@ export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly
 
 async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesObject): Promise<Item> {
   checkTypeMeta(object);
-  checkMetadata(object, ['name']);
+  checkName(object);
   const { apiVersion = '', kind = '', metadata } = object;
   const name = metadata?.name ?? '';
   const mapping = await mapper.ofKind(apiVersion, kind).catch((error: unknown) => {

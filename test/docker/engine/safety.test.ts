@@ -15,7 +15,7 @@ import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { dockerContainers, folderGroup, folders, pods } from '../../../src/api/index.ts';
 import { untrustedText } from '../../../src/containers/index.ts';
-import { asCp949, savedForms } from '../saved-forms.ts';
+import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
 
 const lab = await startEngineLab();

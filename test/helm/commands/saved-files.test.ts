@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runHelm } from '../../../src/helm/commands/run-helm.ts';
 import { machineWith, type SavedFiles } from '../../docker/machine-with.ts';
-import { asCp949, savedForms } from '../../docker/saved-forms.ts';
+import { asCp949, savedForms } from '../../saved-forms.ts';
 
 async function helm(line: string, files: SavedFiles): Promise<string> {
   const machine = machineWith(files);

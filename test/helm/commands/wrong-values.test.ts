@@ -8,7 +8,7 @@ import { runHelm } from '../../../src/helm/commands/run-helm.ts';
 import { ownItems } from '../../../src/helm/release/objects.ts';
 import type { Cluster, Release } from '../../../src/helm/release/release.ts';
 import { machineWith } from '../../docker/machine-with.ts';
-import { javaScriptError, mutantsOf, realVerdicts } from '../../docker/wrong-values.ts';
+import { javaScriptError, mutantsOf, realVerdicts } from '../../wrong-values.ts';
 import { copyCharts, openHelmShell } from './play.ts';
 
 type Documents = Readonly<Record<string, unknown>>;

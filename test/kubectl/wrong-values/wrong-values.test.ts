@@ -10,7 +10,7 @@ import { createNodeMachine } from '../../../src/kubectl/index.ts';
 import { runKubectl } from '../../../src/kubectl/run-kubectl.ts';
 import { startServer } from '../../apiserver/harness.ts';
 import { openDoor } from '../../apiserver/http/harness.ts';
-import { javaScriptError, mutantsOf, realVerdicts } from '../../docker/wrong-values.ts';
+import { javaScriptError, mutantsOf, realVerdicts } from '../../wrong-values.ts';
 import { createFakeMachine } from '../fake-machine.ts';
 import { files, scenarios } from './scenarios.ts';
 

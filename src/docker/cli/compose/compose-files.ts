@@ -1,8 +1,7 @@
 import { messageOf, ownValue } from '../../../base/index.ts';
-import { readYamlStream, type YamlValue } from '../../../formats/index.ts';
-import type { Machine } from '../../../kubectl/index.ts';
+import { goTimeOf, readYamlStream, type YamlScalar, type YamlValue } from '../../../formats/index.ts';
+import { type Machine, nearNameHint } from '../../../kubectl/index.ts';
 import { type Docker, DockerExit } from '../docker-command.ts';
-import { nearNameHint } from '../input/user-files.ts';
 import { checkForm } from './check-form.ts';
 import { composeFileForm } from './compose-schema.ts';
 import { ComposeFormError, ComposeValue, isMapping } from './compose-value.ts';
@@ -42,7 +41,7 @@ export async function readComposeFiles(
   let merged: unknown;
   for (const path of paths) {
     const text = await userFiles.read(path);
-    for (const document of readYamlStream(text, { version: 3, withBigints: true, onTag })) {
+    for (const document of readYamlStream(text, { version: 3, withBigints: true, onTag, onPlain })) {
       if (!isMapping(document)) throw new Error('top-level object must be a mapping');
       const own = filled(withoutTags(document, merged), '', variables);
       try {
@@ -55,6 +54,13 @@ export async function readComposeFiles(
   }
   if (Object.keys(merged ?? {}).length === 0) throw new Error('empty compose file');
   return new ComposeValue(merged);
+}
+
+/** A date without quotes is a time, which Compose passes on as Go prints it: `2020-01-01 00:00:00 +0000 UTC`. */
+function onPlain(source: string, value: YamlScalar): YamlScalar {
+  const [, day, clock, zone] = /^(.*)T([\d:.]+)(.*)$/.exec(goTimeOf(source) ?? '') ?? [];
+  const offset = zone?.replace(':', '');
+  return day === undefined ? value : `${day} ${clock} ${zone === 'Z' ? '+0000 UTC' : `${offset} ${offset}`}`;
 }
 
 /** The key that holds a tag. No file can have it, and it survives the copy that an alias makes. */

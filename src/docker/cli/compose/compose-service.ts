@@ -1,4 +1,4 @@
-import type { Machine } from '../../../kubectl/index.ts';
+import type { Machine, UserFiles } from '../../../kubectl/index.ts';
 import { keySet } from '../../api-values.ts';
 import type { TextMap } from '../engine-answers.ts';
 import {
@@ -8,7 +8,6 @@ import {
   readRestartPolicy,
   splitVolume,
 } from '../input/parse-flag-values.ts';
-import type { UserFiles } from '../input/user-files.ts';
 import { ComposeValue, isMapping } from './compose-value.ts';
 import { readDotenv, readRawEnv } from './dotenv.ts';
 import type { VariableSource } from './interpolation.ts';

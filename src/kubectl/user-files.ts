@@ -1,6 +1,6 @@
-import { closest, decodeText } from '../../../base/index.ts';
-import { argumentsHint, decodeTextFile, fileHint } from '../../../formats/index.ts';
-import type { Files } from '../../../kubectl/index.ts';
+import { closest, decodeText } from '../base/index.ts';
+import { argumentsHint, decodeTextFile, fileHint } from '../formats/index.ts';
+import type { Files } from './machine.ts';
 
 /** How a command has failed. */
 export interface Failure {
@@ -32,7 +32,7 @@ export class UserFiles {
 
   /** The one line that a failed command adds, which starts with `hint: `. The likeliest cause comes first. */
   async hintLine({ args, message, hint }: Failure): Promise<string | undefined> {
-    const [, missing] = /\b(?:open|l?stat) ((?:(?!: ).){1,500}): no such file or directory/.exec(message) ?? [];
+    const missing = missingPathIn(message);
     const nearName =
       missing && (await nearNameHint(this.files, this.files.resolve(missing, '..'), [lastPartOf(missing)]));
     const own = nearName || hint;
@@ -41,6 +41,15 @@ export class UserFiles {
     for (const [name, bytes] of [...named, ...this.contents]) line ??= fileHint(decodeAnyway(bytes), name);
     return line;
   }
+}
+
+/** The file that an error of Go or of kubectl says is not there. */
+function missingPathIn(message: string): string | undefined {
+  const [, opened] =
+    /\b(?:open|l?stat|error reading) ((?:(?!: ).){1,500}): no such file or directory/.exec(message) ?? [];
+  const [, named] = /the path "(.{1,500})" does not exist/.exec(message) ?? [];
+  const [, folder] = /or 'Kustomization' in directory '(.{1,500})'/.exec(message) ?? [];
+  return opened ?? named?.replaceAll('\\\\', '\\') ?? (folder && `${folder}/kustomization.yaml`);
 }
 
 /** For a file that is missing: says that the folder has nearly that name, such as `Dockerfile.txt`. Or else ''. */
