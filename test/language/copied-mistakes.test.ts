@@ -52,6 +52,8 @@ describe('one problem, and a fix that undoes the slip:', () => {
     ['- name', '  name', `error <name> containers must be a list of Container, not a map\n${dash}`],
     ['- name', 'name', `error <name: web> ${dash}`],
     ['- containerPort: 81', '  containerPort: 81', `error <containerPort: 81> ${dash}`],
+    ['metadata:\n', '', 'error <name: web> The line "metadata:" is missing above this line. [Add metadata:]'],
+    ['spec:\n', '', 'error <containers> The line "spec:" is missing above this line. [Add spec:]'],
     [
       '512Mi',
       '512m',
@@ -88,6 +90,22 @@ describe('"Fix all"', () => {
   it('leaves the choice between two values to the user', () => {
     const text = pod.replace('    ports:', '    image: httpd\n    ports:');
     expect(inEditor(text).said()).toEqual(['error <image> image is there twice [Remove the second image]']);
+    expect(inEditor(text).fixAll()).toBe(text);
+  });
+  it.each(['cat /etc/hosts', 'echo one two three', '> /tmp/log', '42'])(
+    'keeps %j, a line of a script that has lost its indentation',
+    (line) => {
+      const text = `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a\ndata:\n  run.sh: |\n    date\n${line}\n`;
+      expect(
+        inEditor(text)
+          .problems()
+          .map(({ severity }) => severity),
+      ).toEqual(['error']);
+      expect(inEditor(text).fixAll()).toBe(text);
+    },
+  );
+  it('makes no string of a whole object', () => {
+    const text = '{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}} x';
     expect(inEditor(text).fixAll()).toBe(text);
   });
   it('keeps the tabs of a Makefile', () => {

@@ -11,7 +11,7 @@ import { validateManifest } from './fields.ts';
 import { findHeaderProblems } from './header.ts';
 import { explainMisplaced } from './indentation.ts';
 import { findLeftovers } from './leftovers.ts';
-import { findLineNumbers } from './line-numbers.ts';
+import { findLineNumbers, findLinePrompts } from './line-prefixes.ts';
 import { findPastedProblems } from './pasted-characters.ts';
 import { isAboutPlaceholder } from './placeholders.ts';
 import { findRuleProblems } from './rules.ts';
@@ -74,6 +74,7 @@ function findInSteps(document: ManifestDocument, schema: SchemaSource, translate
   const ofPasting = [
     () => findPastedProblems(text, countProblems, translate),
     () => findLineNumbers(text, countProblems, translate),
+    () => findLinePrompts(text, translate),
     () => findLeftovers(document, translate),
     () => findSeparatorProblems(document, translate),
   ];

@@ -2,7 +2,7 @@ import { type ManifestDocument, parseManifestDocument } from '../documents/docum
 import { indentOf, lineStartOf } from '../documents/lines.ts';
 import { findTarget } from '../documents/nodes.ts';
 import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
-import { dashRepairs, indentationRepairs, signRepairs } from '../fixes/repairs.ts';
+import { dashRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, type Translate } from '../problem.ts';
 import { findKind, resolvePath, type SchemaSource } from '../schema/schema.ts';
 
@@ -42,7 +42,9 @@ export function explainMisplaced(
         ? indentationRepairs(text, lineStartOf(text, line - 1), translate)
         : [];
     const unlikely = above.map((other): Repair => ({ ...other, countToBeat: 1 }));
-    const repair = bestRepair(text, [...repairs, ...unlikely], countProblems, (count ??= countProblems(text)));
+    const mayBeParent = (name: string) => code === 'wrong-type' || fitsBelow(name, document, range.start, schema);
+    const lost = fix === undefined && isFirstInLine ? lostLineRepairs(text, line, translate, mayBeParent) : [];
+    const repair = bestRepair(text, [...repairs, ...unlikely, ...lost], countProblems, (count ??= countProblems(text)));
     if (repair === undefined) continue;
     const message = code === 'unknown-field' ? repair.message : `${problem.message}\n${repair.message}`;
     const isAbove = repair.range.end < line;
@@ -79,6 +81,13 @@ function moveField(
       return [{ ...repair, message, fix }];
     })
     .sort((a, b) => Number(a.fix.isManual ?? false) - Number(b.fix.isManual ?? false));
+}
+
+/** True if the key at an offset would be right below another key, beside the one that it is below now. */
+function fitsBelow(parent: string, { yaml, header }: ManifestDocument, offset: number, schema: SchemaSource): boolean {
+  const path = findTarget(yaml.contents, offset)?.path ?? [];
+  const kind = findKind(schema, header);
+  return kind !== undefined && resolvePath(schema, kind.type, path.toSpliced(-2, 1, parent)) !== undefined;
 }
 
 function roleOfKey(text: string, offset: number, schema: SchemaSource): 'field' | 'free key' | undefined {

@@ -8,8 +8,8 @@ import { insertion, type Problem, type TextEdit, type Translate } from '../probl
 export function findSeparatorProblems({ text, yaml }: ManifestDocument, translate: Translate): readonly Problem[] {
   const lines = [...linesOf(withoutSeparator(text))];
   let outline: Outline | undefined;
-  const miswritten = lines.flatMap((line): readonly Problem[] => {
-    const edit = separatorFor(line);
+  const miswritten = lines.flatMap((line, index): readonly Problem[] => {
+    const edit = separatorFor(line) ?? (yaml.errors.length > 0 ? gluedSeparator(line, lines[index + 1]) : undefined);
     if (edit === undefined || isInString((outline ??= outlineOf(text)), line.start)) return [];
     const message = translate('A line between two objects is exactly "---", with nothing before or after it.');
     return [problemAt(line, message, translate('Write "---" on a line of its own'), edit)];
@@ -40,6 +40,14 @@ function separatorFor({ content, lineStart, start, end }: Line): TextEdit | unde
   if (/^-{2,}$/.test(content)) return { range: { start: lineStart, end }, newText: '---' };
   const dashes = start === lineStart ? /^---[ \t]*(?=[\w{"'])/.exec(content)?.[0] : undefined;
   return dashes === undefined ? undefined : { range: { start, end: start + dashes.length }, newText: '---\n' };
+}
+
+/** Joining a file that has no last line break glues `---`, or the next file's first line, to its last line. */
+function gluedSeparator({ content, end }: Line, next: Line | undefined): TextEdit | undefined {
+  if (next === undefined || next.start > next.lineStart || content.startsWith('#')) return undefined;
+  if (next.content.startsWith('apiVersion:') && /[^\s-]---$/.test(content)) return insertion(end - 3, '\n');
+  const glued = next.content.startsWith('kind:') && /: .*\S(apiVersion: \S+)$/.exec(content.slice(-200))?.[1];
+  return glued ? insertion(end - glued.length, '\n---\n') : undefined;
 }
 
 /** The first line of an object, and the start of the comments above it. */

@@ -4,7 +4,7 @@ import { contentLineFrom, lineEndOf, lineStartOf, linesOf } from '../documents/l
 import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
 import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
 import { fixDuplicateKey } from '../fixes/duplicate-key.ts';
-import { dashRepairs, documentRepairs, indentationRepairs, signRepairs } from '../fixes/repairs.ts';
+import { dashRepairs, documentRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
 
 /** The reader may notice a mistake only many lines below it. So many lines above the error are tried. */
@@ -87,8 +87,7 @@ function syntaxProblem(
     };
   if (/excessive aliasing|exceeded max depth/.test(error.message))
     return { ...kind, range, message: `${translate('YAML cannot read this document.')}\n${error.message}` };
-  const repair =
-    text.length > repairCharactersMax ? undefined : bestRepair(text, repairsAround(text, at, translate), countProblems);
+  const repair = text.length > repairCharactersMax ? undefined : findRepair(text, at, countProblems, translate);
   if (repair !== undefined) return { ...kind, ...repair };
   const words =
     error.code === 'MULTIPLE_DOCS'
@@ -120,18 +119,26 @@ function spacesFor(text: string, tabs: readonly TextEdit[], countProblems: Count
   return attempts.reduce((best, next) => (next.count < best.count ? next : best)).edits;
 }
 
-/** What usually is the mistake, on the line of the error and on its neighbours. The likely ones come first. */
-function* repairsAround(text: string, at: number, translate: Translate): Generator<Repair> {
-  yield* documentRepairs(text, translate);
+/** Tries what usually is the mistake, on the line of the error and on its neighbours. Looks further if that is not enough. */
+function findRepair(text: string, at: number, countProblems: CountProblems, translate: Translate): Repair | undefined {
+  const repairsOf = (start: number): readonly Repair[] =>
+    [signRepairs, indentationRepairs, dashRepairs].flatMap((repairs) => repairs(text, start, translate));
   const line = contentLineFrom(text, at) ?? lineStartOf(text, at);
   const below = contentLineFrom(text, lineEndOf(text, line) + 1);
   const [above, ...further] = linesAbove(text, line);
   const openQuote = /^[^"'#\n]*(?:"[^"\n]*|'[^'\n]*)$/m.exec(text)?.index; // a later quote may close it
-  for (const start of new Set([line, above, below, openQuote, ...further].filter((one) => one !== undefined))) {
-    yield* signRepairs(text, start, translate);
-    yield* indentationRepairs(text, start, translate);
-    yield* dashRepairs(text, start, translate);
-  }
+  const starts = new Set([line, above, below, openQuote].filter((start) => start !== undefined));
+  const near = bestRepair(
+    text,
+    [...documentRepairs(text, translate), ...[...starts].flatMap(repairsOf)],
+    countProblems,
+  );
+  const count = near === undefined ? Infinity : countProblems(applyEdits(text, near.fix.edits));
+  // A field that is being typed has no colon yet, and is still unknown with one.
+  const isTyped = count === 1 && /^[\s-]*\w+\s*$/.test(text.slice(line, lineEndOf(text, line)));
+  if (count === 0 || isTyped) return near;
+  const far = [...further.flatMap(repairsOf), ...lostLineRepairs(text, line, translate)];
+  return bestRepair(text, far, countProblems, count) ?? near;
 }
 
 /** The starts of the lines above a line that are no comments, the nearest first. */

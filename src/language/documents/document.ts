@@ -85,12 +85,11 @@ export function withTree(
 }
 
 function describeDocument(
-  parsed: Pick<ManifestDocument, 'text' | 'yaml' | 'hasAnchors'>,
+  { text, yaml, hasAnchors }: Pick<ManifestDocument, 'text' | 'yaml' | 'hasAnchors'>,
   header: ManifestHeader,
 ): ManifestDocument {
-  const { text, yaml } = parsed;
   const purpose = purposeOf(header, yaml.errors.length > 0 ? null : yaml.contents, text);
-  return { ...parsed, header, purpose, isManifest: purpose === 'manifest' };
+  return { text, yaml, hasAnchors, header, purpose, isManifest: purpose === 'manifest' };
 }
 
 /** Parses a file. Documents with unchanged text are taken from `previous` and not parsed again. */

@@ -1,4 +1,4 @@
-import { isMap, type Node } from 'yaml';
+import { isMap, isSeq, type Node } from 'yaml';
 import { splitApiVersion } from '../../api/index.ts';
 import { keyText } from './nodes.ts';
 
@@ -35,6 +35,7 @@ export function purposeOf(
   if (kind === 'Config' && (apiVersion ?? 'v1') === 'v1') return 'tool';
   if (apiVersion === undefined && (kind === 'Kustomization' || kind === 'Component')) return 'tool';
   if (apiVersion !== undefined && kind !== undefined) return 'manifest';
+  if (isSeq(root)) return 'other';
   const keys = isMap(root) ? root.items.slice(0, 100).map((pair) => keyLetters(keyText(pair))) : keysInText(text);
   return new Set(keys.filter((key) => topKeys.has(key))).size >= 2 ? 'manifest' : 'other';
 }

@@ -1,7 +1,8 @@
 import { visit } from 'yaml';
+import { indentOf } from '../documents/lines.ts';
 import { rangeOf } from '../documents/nodes.ts';
 import { parseYaml } from '../documents/parse-yaml.ts';
-import { outlineOf, type Span } from '../documents/spans.ts';
+import { isInString, outlineOf, type Span } from '../documents/spans.ts';
 import { applyEdits, type Fix, type TextRange } from '../problem.ts';
 
 /** In longer documents, no repair is searched for: each attempt parses the whole document. */
@@ -18,7 +19,7 @@ export interface Repair {
   readonly range: TextRange;
   readonly message: string;
   readonly fix: Fix;
-  /** For a less likely guess: it is taken only if it leaves fewer problems than this. */
+  /** For a less likely guess: it is taken only if it leaves fewer problems than this, and than the guesses before it. */
   readonly countToBeat?: number;
 }
 
@@ -33,18 +34,24 @@ export function bestRepair(
   countToBeat = Infinity,
 ): Repair | undefined {
   let best: { readonly repair: Repair; readonly count: number; readonly keys: number } | undefined;
-  const blockLines = countSpans(text, 'block');
+  const hasBlockScalar = countSpans(text, 'block') > 0;
   for (const repair of repairs) {
+    const limit =
+      repair.countToBeat === undefined
+        ? countToBeat
+        : Math.min(countToBeat, repair.countToBeat, best?.count ?? Infinity);
+    if (limit === 0) continue;
     const mended = applyEdits(text, repair.fix.edits);
     const count = countProblems(mended);
-    if (count >= Math.min(countToBeat, repair.countToBeat ?? Infinity) || count > (best?.count ?? count)) continue;
+    if (count >= limit || count > (best?.count ?? count)) continue;
     const keys = countSpans(mended, 'key');
     if ((count === best?.count && keys <= best.keys) || hasJoinedLines(mended, repair)) continue;
     const { range, message, fix } = repair;
     // A line that moves into a block scalar may have been meant as a field.
-    const isRisky = countSpans(mended, 'block') > blockLines;
+    const at = fix.edits[0]?.range.start ?? 0;
+    const isRisky = isInString(outlineOf(mended), at + indentOf(mended.slice(at))) && mended[at - 1] === '\n';
     best = { repair: { range, message, fix: isRisky ? { ...fix, isManual: true } : fix }, count, keys };
-    if (count === 0 && blockLines === 0) break;
+    if (count === 0 && !hasBlockScalar) break;
   }
   return best?.repair;
 }

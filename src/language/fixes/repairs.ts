@@ -1,6 +1,6 @@
 import { firstContentOf, indentOf, lineEndOf, lineStartOf, linesOf, reindentations } from '../documents/lines.ts';
 import { isInString, outlineOf } from '../documents/spans.ts';
-import { insertion, type TextEdit, type TextRange, type Translate } from '../problem.ts';
+import { insertion, quote, type TextEdit, type TextRange, type Translate } from '../problem.ts';
 import { hidingErrorCount, type Repair } from './best-repair.ts';
 
 const keyWithoutSpace = /^\s*(?:- +)*["']?[\w./-]+["']?:(?=[^\s:])(?!\/\/)/;
@@ -20,7 +20,7 @@ export function signRepairs(text: string, start: number, translate: Translate): 
   const tightDash = /^\s*-(?=[\w"'])/.exec(line)?.[0];
   if (tightDash !== undefined)
     add(translate('A space is missing after the "-".'), translate('Add a space'), insert(tightDash.length, ' '));
-  const noColon = /:(\s|$)/.test(line) ? undefined : /^\s*(?:- +)*\w[\w./-]*(?!\S)/.exec(line)?.[0];
+  const noColon = /:(\s|$)/.test(line) ? undefined : /^\s*(?:- +)*\w[\w./-]*(?!\S| +=)/.exec(line)?.[0];
   if (noColon !== undefined && (noColon === line || !followsBlockScalar(text, start)))
     add(translate('A ":" is missing after the name of the field.'), translate('Add ":"'), insert(noColon.length, ':'));
   const open = /^[^"'#]*(["'])(?:(?!\1).)*$/.exec(line)?.[1];
@@ -33,7 +33,7 @@ export function signRepairs(text: string, start: number, translate: Translate): 
   const special = /^\s*(?:- +)*(?:[\w./-]+: +)?([@`%*&!|>[{][^#]*|[^"'#\s][^#"]*: [^#"]*)$/.exec(line)?.[1];
   // Quotes around a whole line with a key would make one text of the key and its value.
   const isField = special !== undefined && /^[\w./-]+: /.test(special) && !line.slice(0, -special.length).includes(':');
-  if (special !== undefined && !isField)
+  if (special !== undefined && !isField && special !== line)
     add(
       translate('This text has characters that mean something else in YAML. Put it in quotes.'),
       translate('Put it in quotes'),
@@ -73,6 +73,33 @@ export function dashRepairs(text: string, start: number, translate: Translate): 
     fix: { title: translate('Add a dash'), edits },
     countToBeat: hidingErrorCount,
   }));
+}
+
+/** The fields that have other fields below them in the manifests of most courses. */
+const usualParents = [
+  ...['metadata', 'spec', 'template', 'selector', 'matchLabels', 'labels', 'containers', 'ports', 'env', 'data'],
+  ...['resources', 'volumes', 'volumeMounts', 'rules', 'http', 'paths', 'backend', 'service', 'port'],
+];
+
+/** Adds the line with the key that a line belongs to. That is believed only if it leaves no problem. */
+export function lostLineRepairs(
+  text: string,
+  start: number,
+  translate: Translate,
+  mayBeParent: (name: string) => boolean = () => true,
+): readonly Repair[] {
+  const range = contentRange(text, start);
+  if (!/:(\s|$)/.test(text.slice(range.start, range.end))) return [];
+  const column = range.start - start;
+  const columns = [column - 2, ...(text[range.start] === '-' ? [column] : [])].filter((one) => one >= 0);
+  return columns.flatMap((one) =>
+    usualParents.filter(mayBeParent).map((name) => ({
+      range,
+      message: translate('The line {0} is missing above this line.', quote(`${name}:`)),
+      fix: { title: translate('Add {0}', `${name}:`), edits: [insertion(start, `${' '.repeat(one)}${name}:\n`)] },
+      countToBeat: 1,
+    })),
+  );
 }
 
 /** The mistakes that are in many lines at once. A copy often lacks the indentation of its first line, or adds some. */

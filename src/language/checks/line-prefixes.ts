@@ -40,6 +40,22 @@ export function findLineNumbers(text: string, countProblems: CountProblems, tran
   ];
 }
 
+/** Finds the `>` that a shell prints before each line of a here-document, and offers to remove them all. */
+export function findLinePrompts(text: string, translate: Translate): readonly Problem[] {
+  if (!/^>+ (?:apiVersion|kind):/m.test(text)) return [];
+  const edits = [...text.matchAll(/^>+ ?/gm)].map(({ 0: { length }, index }) => ({
+    range: { start: index, end: index + length },
+    newText: '',
+  }));
+  return edits.slice(0, 1).map(({ range }) => ({
+    range,
+    severity: 'error',
+    code: 'not-yaml',
+    message: translate('The ">" before the lines was copied with the manifest, but is no part of it.'),
+    fix: { title: translate('Remove the ">" before the lines'), edits },
+  }));
+}
+
 /** Nothing, unless most lines start with a number, and these numbers rise. */
 function numberedLines(text: string): readonly NumberedLine[] {
   const lines: NumberedLine[] = [];
