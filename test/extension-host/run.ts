@@ -18,6 +18,7 @@ await build({
   platform: 'node',
   format: 'cjs',
   external: ['vscode', 'mocha'],
+  define: { onlyTestsWith: JSON.stringify(process.argv[2] ?? '') },
   logLevel: 'error',
 });
 const home = mkdtempSync(path.join(tmpdir(), 'dd-home-'));

@@ -23,6 +23,7 @@ it.each([
   ['backup and restore', ['test/browser/run.ts', 'backup']],
   ['a pasted manifest, skipped files, and another YAML extension', ['test/browser/run.ts', 'pasted']],
   ['fixes from Why? while the files are closed', ['test/browser/run.ts', 'why-files']],
+  ['files as users save them, in the extension host', ['test/extension-host/run.ts', 'the files of a user']],
   ['npm start', ['test/browser/start.ts']],
 ])('walks through %s', async (_, args) => {
   const [code] = await once(spawn(process.execPath, args, { cwd: root, stdio: 'inherit' }), 'exit');

@@ -1,8 +1,13 @@
 import Mocha from 'mocha';
 
+/** The argument of run.ts: only tests whose names have it. Empty: all but those marked `(long)`. */
+declare const onlyTestsWith: string;
+
 /** Called by VS Code's extension host. Resolves when all tests have passed; the last line counts them. */
 export async function run(): Promise<void> {
   const mocha = new Mocha({ ui: 'bdd', timeout: 30_000, color: false, reporter: 'spec' });
+  if (onlyTestsWith === '') mocha.fgrep('(long)').invert();
+  else mocha.fgrep(onlyTestsWith);
   mocha.suite.emit('pre-require', globalThis, '', mocha);
   await import('./drydock.ts');
   await import('./actions.ts');

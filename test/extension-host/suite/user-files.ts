@@ -51,7 +51,7 @@ describe('the files of a user', () => {
   });
   after(() => void Object.assign(vscode.window, { showWarningMessage, showErrorMessage, showInformationMessage }));
 
-  it('mean the same however they were saved, closed or open', async () => {
+  it('mean the same however they were saved, closed or open (long)', async () => {
     for (const [form, save] of Object.entries(savedForms)) {
       await run('apply', write(`forms/closed-${form}.yaml`, save(configMap(`closed-${form}`, '|\n    한글\n    b'))));
       const open = write(`forms/open-${form}.yaml`, save(configMap(`open-${form}`, '|\n    한글\n    b')));
@@ -89,7 +89,7 @@ describe('the files of a user', () => {
     assert.equal(await wordOf('ansi'), undefined);
   });
 
-  it('are sent from CP949 if only comments have it, or if the editor shows it right', async () => {
+  it('are sent from CP949 if only comments have it, or if the editor shows it right (long)', async () => {
     await run('apply', write('comment.yaml', inCp949(`# 한글\n${configMap('comment', 'a')}`)));
     const reopened = write('reopened.yaml', inCp949(configMap('reopened')));
     await vscode.workspace.openTextDocument(reopened, { encoding: 'euckr' });
@@ -97,7 +97,7 @@ describe('the files of a user', () => {
     assert.deepEqual([await wordOf('comment'), await wordOf('reopened'), notices], ['a', '한글', []]);
   });
 
-  it('are named with the reason if Apply skips them in a folder', async () => {
+  it('are named with the reason if Apply skips them in a folder (long)', async () => {
     write('mixed/a.yaml', configMap('mixed'));
     write('mixed/b.yaml.txt', configMap('notepad'));
     write('mixed/[c](command:x).yaml', '# nothing yet\n');
@@ -119,7 +119,7 @@ describe('the files of a user', () => {
     assert.match(await notice(), /^Skipped the document in two\.yaml, line 8: Diff shows one object at a time\./);
   });
 
-  it('get no problems, suggestions and hovers while the setting is off, but their lenses', async () => {
+  it('get no problems, suggestions and hovers while the setting is off, but their lenses (long)', async () => {
     const { uri } = await openText(configMap('help').replace('data:', 'dtaa:'));
     const ask = <T>(what: string, ...args: unknown[]) =>
       vscode.commands.executeCommand<T>(`vscode.execute${what}Provider`, uri, ...args);
@@ -145,7 +145,7 @@ describe('the files of a user', () => {
     assert.deepEqual(await help(), [true, true, true]);
   });
 
-  it('are fixed by the button in a refusal of Apply', async () => {
+  it('are fixed by the button in a refusal of Apply (long)', async () => {
     const document = await openText(configMap('refusal').replace('data:', 'dtaa:'));
     await eventually('a problem', () => vscode.languages.getDiagnostics(document.uri).length > 0);
     clicked = 'Fix all problems';
@@ -172,7 +172,7 @@ describe('the files of a user', () => {
       `Only the live ConfigMap ${name} was changed. The old value is still in ${files}, and the next Apply brings it back.`;
     const shown = () => vscode.window.activeTextEditor?.document.uri.fsPath;
 
-    it('changes the only file, also a closed one in UTF-16', async () => {
+    it('changes the only file, also a closed one in UTF-16 (long)', async () => {
       const save = savedForms['utf-16le'] ?? assert.fail();
       const uri = write('why/closed.yaml', save(configMap('why-closed', 'old')));
       await fix('why-closed');
@@ -191,7 +191,7 @@ describe('the files of a user', () => {
       assert.equal(readFileSync(a ?? '', 'utf8'), configMap('why-two', 'old'));
     });
 
-    it('opens a closed file outside the workspace from which the object was applied', async () => {
+    it('opens a closed file outside the workspace from which the object was applied (long)', async () => {
       const outside = mkdtempSync(path.join(file('..').fsPath, 'outside-'));
       const uri = write(path.join(outside, 'far.yaml'), configMap('why-far', 'old'));
       await run('apply', uri);
@@ -199,7 +199,7 @@ describe('the files of a user', () => {
       assert.deepEqual([shown(), notices], [uri.fsPath, [`${oldIn('why-far', 'far.yaml')} [Change far.yaml]`]]);
     });
 
-    it('opens, but does not touch, what it can’t change safely', async () => {
+    it('opens, but does not touch, what it can’t change safely (long)', async () => {
       const object = (name: string) =>
         JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: { word: 'old' } });
       const files = [
@@ -217,7 +217,7 @@ describe('the files of a user', () => {
       }
     });
 
-    it('says so if it finds no file', async () => {
+    it('says so if it finds no file (long)', async () => {
       await fix('why-none');
       assert.deepEqual(notices, [
         'Only the live ConfigMap why-none was changed. If it came from a file, that file still has the old value.',
