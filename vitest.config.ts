@@ -12,7 +12,7 @@ const files = globSync('test/**/*.test.ts', { cwd: root })
  * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
  */
 const needsOwnProcess = (file: string) =>
-  file === 'test/kubectl/transcripts.test.ts' ||
+  file === 'test/tools/kubectl/transcripts.test.ts' ||
   /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
     readFileSync(path.join(root, file), 'utf8'),
   );

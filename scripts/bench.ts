@@ -33,7 +33,7 @@ import { root } from './root.ts';
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
- * sample. Ratios are medians of pairs. Both start as `drydock up` does, with src/cli/run-cached.ts: with compiled
+ * sample. Ratios are medians of pairs. Both start as `drydock up` does, with src/lab/cli/run-cached.ts: with compiled
  * functions that are not optimized yet.
  */
 interface Comparison {

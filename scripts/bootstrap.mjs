@@ -38,8 +38,8 @@ const pinned = path.join(root, 'node_modules', 'node', 'bin', windows ? 'node.ex
 const node = existsSync(pinned) ? pinned : process.execPath;
 const options = { cwd: root, stdio: 'inherit' };
 const argumentsOf = (script) => ['--disable-warning=ExperimentalWarning', path.join(root, 'scripts', `${script}.ts`)];
-// Some scripts import src/api/generated, which a new clone does not have.
-if (name !== 'generate-schema' && !existsSync(path.join(root, 'src', 'api', 'generated', 'structure.ts')))
+// Some scripts import src/kubernetes/api/generated, which a new clone does not have.
+if (name !== 'generate-schema' && !existsSync(path.join(root, 'src', 'kubernetes', 'api', 'generated', 'structure.ts')))
   spawnSync(node, argumentsOf('generate-schema'), options);
 const child = spawn(node, [...argumentsOf(name), ...args], options);
 // The child gets Ctrl-C by itself, from the same terminal. Signals that only this process gets are passed on.

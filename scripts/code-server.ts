@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import http from 'node:http';
 import net from 'node:net';
 import path from 'node:path';
-import { system } from '../src/world/real/systems/index.ts';
+import { system } from '../src/platform/real/systems/index.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';
 import { root } from './root.ts';
 

@@ -1,5 +1,5 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
-import { callOf } from '../src/world/real/systems/index.ts';
+import { callOf } from '../src/platform/real/systems/index.ts';
 
 /** How often waitFor prints that it is still waiting. */
 const reminderMs = 10_000;

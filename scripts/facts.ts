@@ -1,4 +1,4 @@
-// The types of src/api/schema/facts.json, for the generators. The facts come from the Go structs of k8s.io/api/*/v1,
+// The types of src/kubernetes/api/schema/facts.json, for the generators. The facts come from the Go structs of k8s.io/api/*/v1,
 // autoscaling/v2, meta/v1, apiextensions/v1 and apiregistration/v1: their json and protobuf tags, and the markers in
 // their comments (+optional, +listType, +default, +enum, …). They were read with Go's parser.
 

@@ -1,5 +1,5 @@
-// Writes src/api/generated/: structure.ts has the schema of every Kubernetes type in one compact text, descriptions.ts
-// has the documentation, types.ts the TypeScript types. The structure and the types come from src/api/schema/facts.json
+// Writes src/kubernetes/api/generated/: structure.ts has the schema of every Kubernetes type in one compact text, descriptions.ts
+// has the documentation, types.ts the TypeScript types. The structure and the types come from src/kubernetes/api/schema/facts.json
 // (see scripts/facts.ts), the documentation from @kubernetes/client-node. Run: npm run generate
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { type FactExtra, type Facts, meta } from './facts.ts';
 import { generateTypes } from './generate-types.ts';
 import { root } from './root.ts';
 
-/** A definition in structure.ts. src/api/schema/built-in-schemas.ts reads it. */
+/** A definition in structure.ts. src/kubernetes/api/schema/built-in-schemas.ts reads it. */
 interface Definition {
   readonly name: string;
   readonly isKind: boolean;
@@ -86,12 +86,12 @@ const modelNames: Readonly<Record<string, string>> = {
   'io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.ServiceReference': 'ApiregistrationV1ServiceReference',
 };
 
-/** Writes src/api/generated/. */
+/** Writes src/kubernetes/api/generated/. */
 export async function generateSchema(): Promise<void> {
-  const facts = JSON.parse(readFileSync(path.join(root, 'src/api/schema/facts.json'), 'utf8')) as Facts;
+  const facts = JSON.parse(readFileSync(path.join(root, 'src/kubernetes/api/schema/facts.json'), 'utf8')) as Facts;
   const models = readModels();
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const folder = path.join(root, 'src/api/generated');
+  const folder = path.join(root, 'src/kubernetes/api/generated');
   mkdirSync(folder, { recursive: true });
   writeIfChanged(path.join(folder, 'types.ts'), generateTypes(facts));
   const structure = writeStructure(definitions);

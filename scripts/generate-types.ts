@@ -1,4 +1,4 @@
-// Makes TypeScript types for the Kubernetes API objects from the facts in src/api/schema/facts.json.
+// Makes TypeScript types for the Kubernetes API objects from the facts in src/kubernetes/api/schema/facts.json.
 import { type Facts, folderOf, isStringAlias, meta, typedGroups } from './facts.ts';
 
 const metaTypes = [
@@ -76,7 +76,7 @@ export interface TypeMeta {
 
 `;
 
-/** The text of src/api/generated/types.ts. */
+/** The text of src/kubernetes/api/generated/types.ts. */
 export function generateTypes(facts: Facts): string {
   const names = shortNames(facts);
   const roots = [

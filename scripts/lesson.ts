@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { buildProgram } from '../test/kubectl/cluster.ts';
+import { buildProgram } from '../test/tools/kubectl/cluster.ts';
 import { lessonsFolder, readCourse, readLessons } from './lesson/course.ts';
 import { coverageOf } from './lesson/coverage.ts';
 import { playLessons } from './lesson/play-lessons.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { root } from './root.ts';
 
 /** Drydock's schema and its documentation come from the Kubernetes API, partly through this package. */
-const generated = { from: 'src/api/generated/', package: 'node_modules/@kubernetes/client-node' };
+const generated = { from: 'src/kubernetes/api/generated/', package: 'node_modules/@kubernetes/client-node' };
 
 const heading = `Drydock contains parts of the programs below, under their licences.
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, openSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { defaultDataFolder } from '../src/cli/data-folder.ts';
+import { defaultDataFolder } from '../src/lab/cli/data-folder.ts';
 import { buildAll } from './build.ts';
 import { type CodeServer, ensureCodeServer, freePort, type RunningCodeServer, startCodeServer } from './code-server.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';

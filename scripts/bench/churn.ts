@@ -1,9 +1,9 @@
-import { deployments } from '../../src/api/index.ts';
-import type { TokenSigner } from '../../src/apiserver/index.ts';
-import { createClient } from '../../src/client/index.ts';
-import { type Cluster, startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
+import { deployments } from '../../src/kubernetes/api/index.ts';
+import type { TokenSigner } from '../../src/control-plane/apiserver/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { type Cluster, startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { pauseDeployment } from './sample.ts';
 
 /** The size of the heap after garbage collection, in bytes: before, at most, and after all rounds. */

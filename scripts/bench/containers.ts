@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Lab, createLab } from '../../test/containers/lab.ts';
-import { buildParts } from '../../test/kubectl/cluster.ts';
+import { type Lab, createLab } from '../../test/nodes/containers/lab.ts';
+import { buildParts } from '../../test/tools/kubectl/cluster.ts';
 import { type Row, atMost, middleOf } from './row.ts';
 
 const builtInMsMax = 1;

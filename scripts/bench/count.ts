@@ -1,5 +1,5 @@
-import type { KubernetesObject, ResourceRef } from '../../src/api/index.ts';
-import type { InformerFactory } from '../../src/client/index.ts';
+import type { KubernetesObject, ResourceRef } from '../../src/kubernetes/api/index.ts';
+import type { InformerFactory } from '../../src/kubernetes/client/index.ts';
 
 /** Resolves when this many objects meet the condition. An informer counts them. */
 export function count<T extends KubernetesObject>(

@@ -1,10 +1,10 @@
-import { NodeTable } from '../../src/scheduler/cache/node-table.ts';
-import { podInfoOf } from '../../src/scheduler/cache/pod-info.ts';
-import { decide } from '../../src/scheduler/filter-and-score.ts';
-import { Decisions } from '../../src/scheduler/decision-history.ts';
-import { defaultProfile } from '../../src/scheduler/framework/plugins-and-weights.ts';
-import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
-import { cpu, nodeOf, podOf, setUpScheduler } from '../../test/scheduler/fixture.ts';
+import { NodeTable } from '../../src/control-plane/scheduler/cache/node-table.ts';
+import { podInfoOf } from '../../src/control-plane/scheduler/cache/pod-info.ts';
+import { decide } from '../../src/control-plane/scheduler/filter-and-score.ts';
+import { Decisions } from '../../src/control-plane/scheduler/decision-history.ts';
+import { defaultProfile } from '../../src/control-plane/scheduler/framework/plugins-and-weights.ts';
+import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
+import { cpu, nodeOf, podOf, setUpScheduler } from '../../test/control-plane/scheduler/fixture.ts';
 import { atMost, middleOf, type Row } from './row.ts';
 
 const nodes = Array.from({ length: 100 }, (_, at) => nodeOf(`node-${at}`));

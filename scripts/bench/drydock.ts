@@ -1,13 +1,13 @@
 import { isPodRunning, nodeIsReady } from './conditions.ts';
 import { count } from './count.ts';
-import { deployments, nodes, pods } from '../../src/api/index.ts';
-import { createClient, createInformerFactory } from '../../src/client/index.ts';
-import { keysWithoutPast, reviveStoredValue } from '../../src/apiserver/index.ts';
-import { createTokenSigner, loadOrCreateCertificates } from '../../src/apiserver/http/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { openDiskStore, openMemoryStore } from '../../src/etcd/index.ts';
-import { subDisk } from '../../src/world/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { deployments, nodes, pods } from '../../src/kubernetes/api/index.ts';
+import { createClient, createInformerFactory } from '../../src/kubernetes/client/index.ts';
+import { keysWithoutPast, reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
+import { createTokenSigner, loadOrCreateCertificates } from '../../src/control-plane/apiserver/http/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { openDiskStore, openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { subDisk } from '../../src/platform/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { pauseDeployment, readScenario, report, startStopwatch } from './sample.ts';
 
 void run();

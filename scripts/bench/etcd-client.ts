@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type ConnectionOptions, connect } from 'node:tls';
 import { acknowledgement, frameFlags, frameTypes, http2Frame, http2Preface } from '../../src/base/index.ts';
-import { encodeMessage } from '../../src/etcd/wire/index.ts';
+import { encodeMessage } from '../../src/control-plane/etcd/wire/index.ts';
 
 /*
  * A client that only puts. It writes HTTP/2's frames itself, because Node.js's own client needs as much time as the

@@ -3,13 +3,13 @@ import { fdatasync, openSync, writeSync } from 'node:fs';
 import { createSecureServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
-import { loadOrCreateEtcdCertificates } from '../../src/apiserver/http/index.ts';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
+import { loadOrCreateEtcdCertificates } from '../../src/control-plane/apiserver/http/index.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
 import { etcdCertificatesFolder } from '../../src/base/index.ts';
-import { Door } from '../../src/etcd/door/index.ts';
-import { onlyMember, openDiskStore } from '../../src/etcd/index.ts';
-import { subDisk } from '../../src/world/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { Door } from '../../src/control-plane/etcd/door/index.ts';
+import { onlyMember, openDiskStore } from '../../src/control-plane/etcd/index.ts';
+import { subDisk } from '../../src/platform/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 
 /* etcd-server <ours|empty|bare|store> <folder>: serves puts for etcd-grpc.ts, and prints its address. */
 const [kind = '', folder = ''] = process.argv.slice(2);

@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import path from 'node:path';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
 import {
   type Member,
   openDiskStore,
@@ -8,9 +8,9 @@ import {
   prefixRangeEnd,
   reviveAsBytes,
   type Store,
-} from '../../src/etcd/index.ts';
-import { openMembers } from '../../src/etcd/raft/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+} from '../../src/control-plane/etcd/index.ts';
+import { openMembers } from '../../src/control-plane/etcd/raft/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { measureEtcdOverGrpc } from './etcd-grpc.ts';
 import { atLeast, atMost, middleOf, type Row } from './row.ts';
 

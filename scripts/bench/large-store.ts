@@ -1,12 +1,12 @@
 // A program of the store's benchmark: large-store <grow|open|parse> <folder>. Prints one line of JSON.
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { KubernetesObject } from '../../src/api/index.ts';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
-import { toStoredValue } from '../../src/apiserver/watchcache/index.ts';
-import { openDiskStore, type Store } from '../../src/etcd/index.ts';
-import type { Disk } from '../../src/world/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
+import { toStoredValue } from '../../src/control-plane/apiserver/watchcache/index.ts';
+import { openDiskStore, type Store } from '../../src/control-plane/etcd/index.ts';
+import type { Disk } from '../../src/platform/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { podBody } from './apiserver/fixture.ts';
 
 const objects = 200_000;

@@ -1,4 +1,4 @@
-import { runCached } from '../../src/cli/run-cached.ts';
+import { runCached } from '../../src/lab/cli/run-cached.ts';
 
 /*
  * launch <program> <cache folder> …: runs a bundled program, ours or webernetes', in the same way as `drydock up`

@@ -1,10 +1,10 @@
-import { deployments } from '../../src/api/index.ts';
-import { createCertificates, createTokenSigner } from '../../src/apiserver/http/index.ts';
-import { keepMemorySmall } from '../../src/cli/memory.ts';
-import { createClient } from '../../src/client/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { deployments } from '../../src/kubernetes/api/index.ts';
+import { createCertificates, createTokenSigner } from '../../src/control-plane/apiserver/http/index.ts';
+import { keepMemorySmall } from '../../src/lab/cli/memory.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { pauseDeployment, readScenario, report, startStopwatch } from './sample.ts';
 
 // many-containers <nodes> <pods>: the memory of a whole cluster in which so many pods run nginx.

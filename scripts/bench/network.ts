@@ -1,9 +1,15 @@
 import { type ByteDuplex, createDuplexPair, encodeText } from '../../src/base/index.ts';
-import { deployments, type NewObject, type Deployment, type Service, services } from '../../src/api/index.ts';
-import { createClient } from '../../src/client/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import {
+  deployments,
+  type NewObject,
+  type Deployment,
+  type Service,
+  services,
+} from '../../src/kubernetes/api/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { measurePortForward } from './port-forward.ts';
 import type { Row } from './row.ts';
 import { measureRuleUpdates } from './service-rules.ts';

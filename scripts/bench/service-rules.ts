@@ -1,9 +1,15 @@
-import { configMaps, type EndpointSlice, endpointSlices, labelServiceName, services } from '../../src/api/index.ts';
-import { createClient } from '../../src/client/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { formatIpv4, parseCidr } from '../../src/network/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import {
+  configMaps,
+  type EndpointSlice,
+  endpointSlices,
+  labelServiceName,
+  services,
+} from '../../src/kubernetes/api/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { formatIpv4, parseCidr } from '../../src/nodes/network/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { atMost, middleOf, type Row } from './row.ts';
 
 const serviceCount = 5_000;

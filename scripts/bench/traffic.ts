@@ -1,11 +1,11 @@
 import { encodeText, type Listen } from '../../src/base/index.ts';
-import { isPodReady, type NewObject, type Pod, pods } from '../../src/api/index.ts';
-import { createClient } from '../../src/client/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { TrafficFlows } from '../../src/cluster/lab/traffic-flows.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import type { Flow } from '../../src/network/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { isPodReady, type NewObject, type Pod, pods } from '../../src/kubernetes/api/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { TrafficFlows } from '../../src/lab/controllers/traffic-flows.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import type { Flow } from '../../src/nodes/network/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { atMost, type Row } from './row.ts';
 
 const requests = 5_000;

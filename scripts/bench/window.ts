@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { deployments, nodes } from '../../src/api/index.ts';
-import { type ClusterSession, connectSession } from '../../src/extension/connection/session.ts';
+import { deployments, nodes } from '../../src/kubernetes/api/index.ts';
+import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { openLesson } from '../../test/browser/take-lesson.ts';
 import { partsOf, startVsCode } from '../../test/browser/walk.ts';
 import { closeTab, closeWelcome, launchChromium, openFile, runCommand, webviewWith } from '../browser.ts';

@@ -1,5 +1,5 @@
-import { nodes } from '../../src/api/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { nodes } from '../../src/kubernetes/api/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { readScenario, report, startStopwatch } from './sample.ts';
 import { inBatches, runPod, startBareServer } from './workloads/bare-server.ts';
 

@@ -1,8 +1,8 @@
-import { decodeObject } from '../../src/apiserver/http/decode-body.ts';
-import { createApiServer } from '../../src/apiserver/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
+import { decodeObject } from '../../src/control-plane/apiserver/http/decode-body.ts';
+import { createApiServer } from '../../src/control-plane/apiserver/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
 import { readYaml } from '../../src/formats/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 import { adminUser } from './apiserver/fixture.ts';
 import { middleOf, type Row } from './row.ts';
 

@@ -9,8 +9,8 @@ import {
   readLesson,
   type Term,
   withRecall,
-} from '../../src/lessons/index.ts';
-import { openTextFolder } from '../../src/world/real/index.ts';
+} from '../../src/editor/lessons/index.ts';
+import { openTextFolder } from '../../src/platform/real/index.ts';
 import { root } from '../root.ts';
 
 type Language = 'en' | 'ko';

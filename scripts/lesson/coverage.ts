@@ -1,4 +1,4 @@
-import { type Course, type Lesson, parsePlaces } from '../../src/lessons/index.ts';
+import { type Course, type Lesson, parsePlaces } from '../../src/editor/lessons/index.ts';
 import { readCourseFile } from './course.ts';
 
 /** The text of coverage.md. Throws if a concept has no home, or if a lesson names a concept that does not exist. */

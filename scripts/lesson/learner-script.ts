@@ -1,5 +1,5 @@
 /** Reads learner.yaml: what the scripted learner does besides the commands of a step. lessons/README.md explains it. */
-import { type Lesson, parsePlaces, type Place } from '../../src/lessons/index.ts';
+import { type Lesson, parsePlaces, type Place } from '../../src/editor/lessons/index.ts';
 
 /** Every `replace` in a text becomes `with`. */
 export interface Edit {

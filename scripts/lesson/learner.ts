@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Client } from '../../src/client/index.ts';
-import { setSpeed } from '../../src/extension/break/break-choices.ts';
+import type { Client } from '../../src/kubernetes/client/index.ts';
+import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
-import { objectsOf } from '../../src/lessons/cluster-view.ts';
-import { fillIn } from '../../src/lessons/fill-in.ts';
-import { wordsOfFound } from '../../src/lessons/found-object.ts';
+import { objectsOf } from '../../src/editor/lessons/cluster-view.ts';
+import { fillIn } from '../../src/editor/lessons/fill-in.ts';
+import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
   adviceOf,
   type Lesson,
@@ -15,7 +15,7 @@ import {
   type LessonSession,
   type LessonState,
   valueAt,
-} from '../../src/lessons/index.ts';
+} from '../../src/editor/lessons/index.ts';
 import type { Action, Command, StepScript } from './learner-script.ts';
 import type { Terminal } from './terminal.ts';
 

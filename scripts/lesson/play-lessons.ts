@@ -4,16 +4,26 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
-import { setSpeed } from '../../src/extension/break/break-choices.ts';
-import { unlessGone } from '../../src/client/index.ts';
-import { copyLessonFiles, lessonKubeconfig, terminalFolderOf } from '../../src/extension/lessons/lesson-files.ts';
-import { createLessonReach } from '../../src/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../src/extension/lessons/lesson-scene.ts';
-import { type LabSession, connectSession } from '../../src/extension/connection/session.ts';
+import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
+import { unlessGone } from '../../src/kubernetes/client/index.ts';
+import {
+  copyLessonFiles,
+  lessonKubeconfig,
+  terminalFolderOf,
+} from '../../src/editor/extension/lessons/lesson-files.ts';
+import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
+import { type LabSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
-import { isBrokenCluster, type Lesson, noProgress, startLessonSession, valueAt } from '../../src/lessons/index.ts';
-import { realClock } from '../../src/world/real/index.ts';
-import { type Program, startCluster } from '../../test/kubectl/cluster.ts';
+import {
+  isBrokenCluster,
+  type Lesson,
+  noProgress,
+  startLessonSession,
+  valueAt,
+} from '../../src/editor/lessons/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
+import { type Program, startCluster } from '../../test/tools/kubectl/cluster.ts';
 import { readLessonAt } from './course.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { type Desk, inquiryMs, takeStep, until } from './learner.ts';

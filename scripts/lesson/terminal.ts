@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { canRunHere, runHere } from '../../test/kubectl/run-here.ts';
+import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
 import type { Command } from './learner-script.ts';
 
 const commandMsMax = 60_000;

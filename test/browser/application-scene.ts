@@ -1,4 +1,4 @@
-import type { ApplicationItem } from '../../src/graph/index.ts';
+import type { ApplicationItem } from '../../src/editor/graph/index.ts';
 
 const board: ApplicationItem = {
   uid: 'application-board',

@@ -9,7 +9,7 @@ import { partsOf, setTheme, startVsCode, type Walk } from './walk.ts';
 export async function chartWalk(walk: Walk): Promise<void> {
   const { scratch, step } = walk;
   const folder = path.join(scratch, 'web');
-  cpSync(path.join(root, 'test', 'language', 'chart'), folder, { recursive: true });
+  cpSync(path.join(root, 'test', 'editor', 'language', 'chart'), folder, { recursive: true });
   writeFileSync(path.join(scratch, 'private.txt'), 'a secret');
   symlinkSync(path.join(scratch, 'private.txt'), path.join(folder, 'link.txt'));
   writeFileSync(path.join(folder, 'templates', 'spy.yaml'), '# found: [{{ .Files.Get "link.txt" }}]\n');

@@ -4,11 +4,11 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { resourceRefs } from '../../src/api/index.ts';
-import { connectSession } from '../../src/extension/connection/session.ts';
-import { createHome } from '../extension/other-cluster/home.ts';
-import { addRestrictedUser } from '../extension/other-cluster/restricted-user.ts';
-import { startCluster } from '../kubectl/cluster.ts';
+import { resourceRefs } from '../../src/kubernetes/api/index.ts';
+import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { createHome } from '../editor/extension/other-cluster/home.ts';
+import { addRestrictedUser } from '../editor/extension/other-cluster/restricted-user.ts';
+import { startCluster } from '../tools/kubectl/cluster.ts';
 import { partsOf, setTheme, startVsCode, waitMsMax, type Walk } from './walk.ts';
 
 const shop = `apiVersion: apps/v1

@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/extension/break/break-choices.ts';
-import { connectSession } from '../../src/extension/connection/session.ts';
+import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
+import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from './walk.ts';
 
 const mine = (title: string) =>

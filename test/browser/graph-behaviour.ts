@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
-import { node, ownedBy, pod, workload } from '../graph/items.ts';
+import { node, ownedBy, pod, workload } from '../editor/graph/items.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
-import { graphBatchMax, type GraphHostMessage } from '../../src/protocol/index.ts';
+import { graphBatchMax, type GraphHostMessage } from '../../src/editor/protocol/index.ts';
 import { openPage, watchProcessor } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
-import type { PodItem } from '../../src/graph/index.ts';
+import type { PodItem } from '../../src/editor/graph/index.ts';
 import { openGraphPage, watchProcessor } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 

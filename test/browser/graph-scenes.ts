@@ -1,6 +1,6 @@
-import { labelHelper } from '../../src/api/index.ts';
-import type { FaultItem, GraphItem, NodeItem, PodItem, WorkloadItem } from '../../src/graph/index.ts';
-import type { GraphHostMessage, GraphReason, ObjectRef } from '../../src/protocol/index.ts';
+import { labelHelper } from '../../src/kubernetes/api/index.ts';
+import type { FaultItem, GraphItem, NodeItem, PodItem, WorkloadItem } from '../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphReason, ObjectRef } from '../../src/editor/protocol/index.ts';
 import { applicationItems } from './application-scene.ts';
 
 /** A cluster to draw, as the messages that the extension would send. */

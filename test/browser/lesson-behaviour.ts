@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
-import type { LessonHostMessage, LessonStepView } from '../../src/protocol/index.ts';
+import type { LessonHostMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
 
 /** The space that a lesson has in a window of 1440 × 900 with the graph beside it and a terminal below. */
 const viewport = { width: 530, height: 480 };

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/extension/break/break-choices.ts';
-import { connectSession } from '../../src/extension/connection/session.ts';
+import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
+import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
 

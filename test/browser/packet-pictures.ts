@@ -5,11 +5,11 @@ import path from 'node:path';
 import { launchChromium } from '../../scripts/browser.ts';
 import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
-import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/api/index.ts';
+import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { withParticles } from '../../src/base/index.ts';
-import { toGraphPacket } from '../../src/extension/graph/graph-packet.ts';
-import { type GraphItem, toGraphItem } from '../../src/graph/index.ts';
-import { startPacketScene } from '../stories/packet-scene.ts';
+import { toGraphPacket } from '../../src/editor/extension/graph/graph-packet.ts';
+import { type GraphItem, toGraphItem } from '../../src/editor/graph/index.ts';
+import { startPacketScene } from '../editor/traces/packet-scene.ts';
 import { openGraphPage } from './graph-page.ts';
 
 /*

@@ -5,11 +5,11 @@ import path from 'node:path';
 import { launchChromium } from '../../scripts/browser.ts';
 import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
-import type { KubernetesObject } from '../../src/api/index.ts';
-import type { Message } from '../../src/health/index.ts';
-import type { GraphHostMessage, GraphMoment, GraphStory } from '../../src/protocol/index.ts';
-import { gatherRecords, type Story, tellStory } from '../../src/stories/index.ts';
-import { deployments, startSmallCluster, webDeployment } from '../stories/small-cluster.ts';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
+import type { Message } from '../../src/kubernetes/health/index.ts';
+import type { GraphHostMessage, GraphMoment, GraphStory } from '../../src/editor/protocol/index.ts';
+import { gatherRecords, type Story, tellStory } from '../../src/editor/traces/index.ts';
+import { deployments, startSmallCluster, webDeployment } from '../editor/traces/small-cluster.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 

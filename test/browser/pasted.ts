@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inCp949 } from '../extension/saved-forms.ts';
+import { inCp949 } from '../editor/extension/saved-forms.ts';
 import { inKorean as t } from './korean.ts';
 import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
 

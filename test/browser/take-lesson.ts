@@ -5,10 +5,10 @@ import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
 import { type Action, parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
-import { setSpeed } from '../../src/extension/break/break-choices.ts';
-import { type ClusterSession, connectSession } from '../../src/extension/connection/session.ts';
-import { fillIn } from '../../src/lessons/fill-in.ts';
-import { type Lesson, type LessonCheck, valueAt } from '../../src/lessons/index.ts';
+import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
+import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
+import { fillIn } from '../../src/editor/lessons/fill-in.ts';
+import { type Lesson, type LessonCheck, valueAt } from '../../src/editor/lessons/index.ts';
 import { partsOf, waitMsMax } from './walk.ts';
 
 /** The time that a person needs to read the answer of a command. */

@@ -10,7 +10,7 @@ import { partsOf, setTheme, startVsCode, type Walk } from './walk.ts';
 export async function workflowWalk(walk: Walk): Promise<void> {
   const { scratch, step } = walk;
   const folder = path.join(scratch, 'shop');
-  cpSync(path.join(root, 'test', 'workflow', 'example'), folder, { recursive: true });
+  cpSync(path.join(root, 'test', 'tools', 'workflow', 'example'), folder, { recursive: true });
   const write = (name: string, steps: string) =>
     writeFileSync(
       path.join(folder, '.github', 'workflows', name),

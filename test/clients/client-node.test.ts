@@ -26,7 +26,7 @@ import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type Program, type RunningCluster, buildProgram, startCluster } from '../kubectl/cluster.ts';
+import { type Program, type RunningCluster, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 
 const namespace = 'default';
 const pod: V1Pod = {

@@ -1,14 +1,14 @@
 // What the webhook image answers there, functions answer here;
 // the way to a webhook's pod through its Service is tested in ../apiserver/http/outbound.
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { ApiRequest } from '../../src/client/index.ts';
-import { type Harness, type Loose, refusal, startServerForPods } from '../apiserver/harness.ts';
+import type { ApiRequest } from '../../src/kubernetes/client/index.ts';
+import { type Harness, type Loose, refusal, startServerForPods } from '../control-plane/apiserver/harness.ts';
 import {
   createSimulatedOutbound,
   patchOf,
   type SimulatedOutbound,
   type Webhook,
-} from '../apiserver/simulated-outbound.ts';
+} from '../control-plane/apiserver/simulated-outbound.ts';
 
 type Kind = 'validating' | 'mutating';
 const group = 'admissionregistration.k8s.io';

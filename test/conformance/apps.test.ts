@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openScriptShell } from '../controllers/script-shell.ts';
+import { openScriptShell } from '../control-plane/controllers/script-shell.ts';
 import {
   type ConformanceCluster,
   type Loose,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { certificate, janeRequest } from '../controllers/certificate-requests.ts';
+import { certificate, janeRequest } from '../control-plane/controllers/certificate-requests.ts';
 import { type ConformanceCluster, namesOf, refusal, startConformanceCluster, strategic } from './cluster.ts';
 import { pod } from './objects.ts';
 

@@ -1,9 +1,9 @@
-import type { KubernetesObject } from '../../src/api/index.ts';
-import type { ApiServer, Outbound, TokenSigner, UserInfo } from '../../src/apiserver/index.ts';
-import type { ApiRequest, RequestQuery, WatchEvent } from '../../src/client/index.ts';
-import { type Cluster, type ClusterSpec, startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { createSimulatedWorld, type SimulatedWorld } from '../../src/world/simulated/index.ts';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
+import type { ApiServer, Outbound, TokenSigner, UserInfo } from '../../src/control-plane/apiserver/index.ts';
+import type { ApiRequest, RequestQuery, WatchEvent } from '../../src/kubernetes/client/index.ts';
+import { type Cluster, type ClusterSpec, startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { createSimulatedWorld, type SimulatedWorld } from '../../src/platform/simulated/index.ts';
 
 /** Plain objects: what comes back is looked at whole. */
 export type Loose = KubernetesObject & { readonly [key: string]: any };

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Outbound } from '../../src/apiserver/index.ts';
-import { answered } from '../apiserver/simulated-outbound.ts';
+import type { Outbound } from '../../src/control-plane/apiserver/index.ts';
+import { answered } from '../control-plane/apiserver/simulated-outbound.ts';
 import { type ConformanceCluster, type Loose, startConformanceCluster } from './cluster.ts';
 import { customResourceDefinition } from './custom-resource.ts';
 

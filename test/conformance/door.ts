@@ -1,6 +1,6 @@
-import { createApiServer, type TokenSigner } from '../../src/apiserver/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { type Answer, type Door, openDoor, world } from '../apiserver/http/harness.ts';
+import { createApiServer, type TokenSigner } from '../../src/control-plane/apiserver/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { type Answer, type Door, openDoor, world } from '../control-plane/apiserver/http/harness.ts';
 
 export type Json = { readonly [key: string]: any };
 

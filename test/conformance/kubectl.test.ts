@@ -6,8 +6,8 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../kubectl/cluster.ts';
-import { anyKubectl, kubectlEnvironment } from '../kubectl/kubectl.ts';
+import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
+import { anyKubectl, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
 import { pod, workload } from './objects.ts';
 
 interface Result {

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { startHttpServer } from '../../src/apiserver/http/index.ts';
-import { testCertificates, version, world } from '../apiserver/http/harness.ts';
+import { startHttpServer } from '../../src/control-plane/apiserver/http/index.ts';
+import { testCertificates, version, world } from '../control-plane/apiserver/http/harness.ts';
 import { scene, sh, useScenes } from './pod-scene.ts';
 
 useScenes();

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll } from 'vitest';
 import { createBytePipe } from '../../src/base/index.ts';
-import { readText } from '../containers/lab.ts';
+import { readText } from '../nodes/containers/lab.ts';
 import { type ConformanceCluster, type Loose, startConformanceCluster } from './cluster.ts';
 import { pod } from './objects.ts';
 

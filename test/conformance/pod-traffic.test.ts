@@ -1,10 +1,10 @@
 import { duplexPair } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { startHttpServer } from '../../src/apiserver/http/index.ts';
-import { version } from '../../src/cluster/version.ts';
-import { testCertificates } from '../apiserver/http/harness.ts';
-import { openScriptShell, type ScriptShell } from '../controllers/script-shell.ts';
+import { startHttpServer } from '../../src/control-plane/apiserver/http/index.ts';
+import { version } from '../../src/lab/cluster/version.ts';
+import { testCertificates } from '../control-plane/apiserver/http/harness.ts';
+import { openScriptShell, type ScriptShell } from '../control-plane/controllers/script-shell.ts';
 import { admin, type ConformanceCluster, type Loose, type Resource, startConformanceCluster } from './cluster.ts';
 import { pod } from './objects.ts';
 

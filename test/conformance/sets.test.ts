@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { isPodReady, type Pod } from '../../src/api/index.ts';
-import { openScriptShell, type ScriptShell } from '../controllers/script-shell.ts';
+import { isPodReady, type Pod } from '../../src/kubernetes/api/index.ts';
+import { openScriptShell, type ScriptShell } from '../control-plane/controllers/script-shell.ts';
 import { type ConformanceCluster, namesOf, type Resource, startConformanceCluster, strategic } from './cluster.ts';
 import { daemonSet, pod, workload } from './objects.ts';
 

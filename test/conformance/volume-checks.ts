@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect } from 'vitest';
-import { quantityValue } from '../../src/api/index.ts';
+import { quantityValue } from '../../src/kubernetes/api/index.ts';
 import { decodeText } from '../../src/base/index.ts';
 import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';
 import { pod } from './objects.ts';

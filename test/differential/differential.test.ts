@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createApiServer, type ApiServer } from '../../src/apiserver/index.ts';
-import { openMemoryStore } from '../../src/etcd/index.ts';
-import { type Door, openDoor, testCertificates, world } from '../apiserver/http/harness.ts';
-import { createTokenSigner, verifySignature } from '../../src/apiserver/http/index.ts';
+import { createApiServer, type ApiServer } from '../../src/control-plane/apiserver/index.ts';
+import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
+import { type Door, openDoor, testCertificates, world } from '../control-plane/apiserver/http/harness.ts';
+import { createTokenSigner, verifySignature } from '../../src/control-plane/apiserver/http/index.ts';
 import { differenceOf, formatKnownDifferences, parseKnownDifferences } from './known-differences.ts';
 import { replay, tokenOf } from './replay.ts';
 import { parseScenario, type Scenario, type Step } from './scenario.ts';

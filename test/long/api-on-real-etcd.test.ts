@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe } from 'vitest';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
-import type { Store } from '../../src/etcd/index.ts';
-import { openRemoteStore } from '../../src/etcd/remote/index.ts';
-import { realClock } from '../../src/world/real/index.ts';
-import { defaults } from '../apiserver/harness.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
+import type { Store } from '../../src/control-plane/etcd/index.ts';
+import { openRemoteStore } from '../../src/control-plane/etcd/remote/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
+import { defaults } from '../control-plane/apiserver/harness.ts';
 import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
 
 const suites: string[] = [

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Terminal, createTerminal } from '../../scripts/lesson/terminal.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { root } from '../../scripts/root.ts';
-import { type Program, type RunningCluster, buildParts, buildProgram, startCluster } from '../kubectl/cluster.ts';
+import { type Program, type RunningCluster, buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 

@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readBackup, statusOfBackup } from '../../src/etcd/backup/index.ts';
-import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { fileOf, noPause, plain, sampleContents } from '../etcd/backup-samples.ts';
+import { readBackup, statusOfBackup } from '../../src/control-plane/etcd/backup/index.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { fileOf, noPause, plain, sampleContents } from '../control-plane/etcd/backup-samples.ts';
 import { etcdctl, isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
@@ -60,8 +60,8 @@ describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etc
     const { revision, items } = plain(await readBackup(bytes, noPause));
     expect({ status: statusOfBackup(bytes), revision, items: items.map(({ lease, ...item }) => item) }).toEqual(said);
     if (process.env.UPDATE !== '1') return;
-    writeFileSync('test/etcd/testdata/real-snapshot.db.gz', gzipSync(bytes));
-    writeFileSync('test/etcd/testdata/real-snapshot.json.gz', gzipSync(JSON.stringify(said)));
+    writeFileSync('test/control-plane/etcd/testdata/real-snapshot.db.gz', gzipSync(bytes));
+    writeFileSync('test/control-plane/etcd/testdata/real-snapshot.json.gz', gzipSync(JSON.stringify(said)));
   });
 
   it('a lab is saved and restored with the real etcdctl: while it runs, and at the start of other labs', async () => {

@@ -5,11 +5,11 @@ import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
-import { packMessage } from '../../src/containers/programs/postgres/postgres-messages.ts';
-import { holdMsMax, longestHold } from '../containers/holds.ts';
-import { type Lab, createLab, logHas } from '../containers/lab.ts';
-import { usePostgres } from '../containers/postgres-lab.ts';
-import { startEngineLab } from '../docker/engine/engine-lab.ts';
+import { packMessage } from '../../src/nodes/containers/programs/postgres/postgres-messages.ts';
+import { holdMsMax, longestHold } from '../nodes/containers/holds.ts';
+import { type Lab, createLab, logHas } from '../nodes/containers/lab.ts';
+import { usePostgres } from '../nodes/containers/postgres-lab.ts';
+import { startEngineLab } from '../lab/docker-engine/engine-lab.ts';
 
 type Attack = readonly (string | Uint8Array)[];
 

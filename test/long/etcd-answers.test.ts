@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type Members, onlyMember, openDiskStore, reviveAsBytes } from '../../src/etcd/index.ts';
-import { openMembers } from '../../src/etcd/raft/index.ts';
-import { createRealWorld, realClock as clock, realRandom as random } from '../../src/world/real/index.ts';
-import { digestOf, Peer, recording } from '../etcd/wire/peer.ts';
-import { randomRequests } from '../etcd/wire/random-requests.ts';
-import { connect, eventually, serveEtcd } from '../etcd/wire/served-etcd.ts';
+import { type Members, onlyMember, openDiskStore, reviveAsBytes } from '../../src/control-plane/etcd/index.ts';
+import { openMembers } from '../../src/control-plane/etcd/raft/index.ts';
+import { createRealWorld, realClock as clock, realRandom as random } from '../../src/platform/real/index.ts';
+import { digestOf, Peer, recording } from '../control-plane/etcd/wire/peer.ts';
+import { randomRequests } from '../control-plane/etcd/wire/random-requests.ts';
+import { connect, eventually, serveEtcd } from '../control-plane/etcd/wire/served-etcd.ts';
 import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 /** Sends the same requests to ours and to a real etcd, and compares every answer. Returns the real one's. */

@@ -2,8 +2,8 @@ import { execFile, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { eventually } from '../etcd/wire/served-etcd.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { eventually } from '../control-plane/etcd/wire/served-etcd.ts';
 import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 const outputOf = (program: string, args: readonly string[], env: object, input = '') =>

@@ -3,8 +3,8 @@ import { type ClientHttp2Stream, connect as connectHttp2 } from 'node:http2';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { etcdEndpointsFile, etcdVariables } from '../../src/base/index.ts';
-import { keyToBytes as bytes, encodeMessage } from '../../src/etcd/wire/index.ts';
-import { connect, eventually, openWatch } from '../etcd/wire/served-etcd.ts';
+import { keyToBytes as bytes, encodeMessage } from '../../src/control-plane/etcd/wire/index.ts';
+import { connect, eventually, openWatch } from '../control-plane/etcd/wire/served-etcd.ts';
 import { startLab } from './lab.ts';
 
 const all = { key: bytes('big/'), rangeEnd: bytes('big0') };

@@ -5,9 +5,9 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { loadOrCreateCertificates } from '../../src/apiserver/http/index.ts';
-import type { EtcdAddress } from '../../src/etcd/wire/index.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
+import { loadOrCreateCertificates } from '../../src/control-plane/apiserver/http/index.ts';
+import type { EtcdAddress } from '../../src/control-plane/etcd/wire/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
 
 /** False if etcd or etcdctl is not installed. */
 export const hasEtcd = ['etcd', 'etcdctl'].every((name) => spawnSync(name, ['--help']).error === undefined);

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { type Etcdctl, ours, play, real, transcripts } from '../etcdctl/play.ts';
-import { formatTranscript } from '../kubectl/transcript.ts';
+import { type Etcdctl, ours, play, real, transcripts } from '../tools/etcdctl/play.ts';
+import { formatTranscript } from '../tools/kubectl/transcript.ts';
 import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 describe.skipIf(isMissing).each(transcripts)('$name on a real etcd (needs etcd and etcdctl 3.4)', (transcript) => {

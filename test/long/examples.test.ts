@@ -4,8 +4,8 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { findProgram } from '../../src/extension/terminal/find-program.ts';
-import { anyKubectl, kubectlEnvironment } from '../kubectl/kubectl.ts';
+import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { anyKubectl, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
 import { type LongLab, startLab } from './lab.ts';
 
 // Uses kubectl, helm and python3 (with the package kubernetes) from the PATH.

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createLab } from '../containers/lab.ts';
-import { buildPreload } from '../containers/node-lab.ts';
-import { buildParts } from '../kubectl/cluster.ts';
+import { createLab } from '../nodes/containers/lab.ts';
+import { buildPreload } from '../nodes/containers/node-lab.ts';
+import { buildParts } from '../tools/kubectl/cluster.ts';
 
 /** Exits while the compiler's thread has work and the heap is over its limit. Plain Node.js 24 mostly hangs then. */
 const program = `setImmediate(() => {

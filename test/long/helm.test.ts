@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { findProgram } from '../../src/extension/terminal/find-program.ts';
-import { copyCharts, play, testdata, withoutExtras } from '../helm/commands/play.ts';
-import { firstTurns, releasesIn, saveLine, starterObjects } from '../helm/commands/stored.ts';
-import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { runCommand } from '../kubectl/transcript.ts';
+import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
+import { firstTurns, releasesIn, saveLine, starterObjects } from '../tools/helm/commands/stored.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { runCommand } from '../tools/kubectl/transcript.ts';
 
 // Uses Helm 4 from the PATH, and Helm 3 from the path in HELM3.
 const helm4 = await findProgram('helm', process.env['PATH'] ?? '');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commands, holdMsMax, holdOf } from '../containers/holds.ts';
+import { commands, holdMsMax, holdOf } from '../nodes/containers/holds.ts';
 
 /** How long each command runs, in ms. HOLD_MS sets it. */
 const forMs = Number(process.env['HOLD_MS'] ?? '4000');

@@ -7,8 +7,8 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
 import { createTerminal, type Terminal } from '../../scripts/lesson/terminal.ts';
-import { outsideAddresses } from '../../src/health/index.ts';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../kubectl/cluster.ts';
+import { outsideAddresses } from '../../src/kubernetes/health/index.ts';
+import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 const squatters = [80, 443].map((port) =>

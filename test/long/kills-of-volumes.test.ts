@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
-import { buildParts, buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
+import { buildParts, buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
 import { connectTo, podsPath } from './lab.ts';
 
 /** KILLS=20 npm run test:long kills-of-volumes */

@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { ConfigMap } from '../../src/api/index.ts';
-import { buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
+import type { ConfigMap } from '../../src/kubernetes/api/index.ts';
+import { buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
 import { configMaps, connectTo } from './lab.ts';
 
 /** KILLS=20 npm run test:long kills */

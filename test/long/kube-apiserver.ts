@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createCertificates } from '../../src/apiserver/http/crypto/certificates.ts';
-import { createHttpsTransport } from '../../src/extension/connection/https-transport.ts';
-import { createRealWorld } from '../../src/world/real/index.ts';
-import { base64, type Entry, kubeconfigOf } from '../extension/other-cluster/home.ts';
+import { createCertificates } from '../../src/control-plane/apiserver/http/crypto/certificates.ts';
+import { createHttpsTransport } from '../../src/editor/extension/connection/https-transport.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
+import { base64, type Entry, kubeconfigOf } from '../editor/extension/other-cluster/home.ts';
 import { freePorts, hasEtcd, startRealEtcd } from './etcd-members.ts';
 
 const programs = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
-import { buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
+import { buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
 
 /** A client of a running cluster, over one HTTP/2 connection. */
 export interface LoadClient {

@@ -6,12 +6,12 @@ import { launchChromium } from '../../scripts/browser.ts';
 import { lessonsFolder, readLessons } from '../../scripts/lesson/course.ts';
 import { type PlayOptions, playLessons } from '../../scripts/lesson/play-lessons.ts';
 import { packageVsix } from '../../scripts/package.ts';
-import { findProgram } from '../../src/extension/terminal/find-program.ts';
+import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { takeLesson } from '../browser/take-lesson.ts';
 import { startVsCode } from '../browser/walk.ts';
-import { findWindowsNode, startOnWindows } from '../cli/windows-host.ts';
-import { buildProgram } from '../kubectl/cluster.ts';
-import { findKubectls } from '../kubectl/kubectl.ts';
+import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
+import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { findKubectls } from '../tools/kubectl/kubectl.ts';
 
 const program = await buildProgram();
 afterAll(program.remove);

@@ -6,22 +6,22 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { root } from '../../scripts/root.ts';
-import type { KubernetesObject } from '../../src/api/index.ts';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import { DisposableStore } from '../../src/base/index.ts';
-import { type Ask, loadPanel, readNowMs, resolveVariables } from '../../src/dashboard/index.ts';
-import { createHttpsTransport } from '../../src/extension/connection/https-transport.ts';
+import { type Ask, loadPanel, readNowMs, resolveVariables } from '../../src/editor/dashboard/index.ts';
+import { createHttpsTransport } from '../../src/editor/extension/connection/https-transport.ts';
 import {
   federateLines,
   grafanaLines,
   grantAccess,
   prometheusLines,
-} from '../../src/extension/monitoring/outside-monitoring.ts';
-import { sendManifest, targetIn } from '../../src/extension/manifests/send-manifest.ts';
-import { connectSession } from '../../src/extension/connection/session.ts';
-import { builtInDashboards } from '../../src/protocol/index.ts';
-import { dashboardOf } from '../dashboard/small-prometheus.ts';
-import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { freePort } from '../prometheus/real-prometheus.ts';
+} from '../../src/editor/extension/monitoring/outside-monitoring.ts';
+import { sendManifest, targetIn } from '../../src/editor/extension/manifests/send-manifest.ts';
+import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { builtInDashboards } from '../../src/editor/protocol/index.ts';
+import { dashboardOf } from '../editor/dashboard/small-prometheus.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { freePort } from '../nodes/containers/prometheus/real-prometheus.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const folder = mkdtempSync(path.join(tmpdir(), 'monitoring-'));

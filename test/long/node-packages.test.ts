@@ -2,9 +2,9 @@
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { createPackages } from '../../src/world/real/index.ts';
-import { type Lab, createLab, filesMount } from '../containers/lab.ts';
-import { buildPreload } from '../containers/node-lab.ts';
+import { createPackages } from '../../src/platform/real/index.ts';
+import { type Lab, createLab, filesMount } from '../nodes/containers/lab.ts';
+import { buildPreload } from '../nodes/containers/node-lab.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let lab: Lab;

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { usePostgres } from '../containers/postgres-lab.ts';
-import { filesMount } from '../containers/lab.ts';
+import { usePostgres } from '../nodes/containers/postgres-lab.ts';
+import { filesMount } from '../nodes/containers/lab.ts';
 
 const { lab, sh, server } = usePostgres();
 

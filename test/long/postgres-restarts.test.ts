@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../src/base/index.ts';
-import { packMessage } from '../../src/containers/programs/postgres/postgres-messages.ts';
-import { usePostgres } from '../containers/postgres-lab.ts';
+import { packMessage } from '../../src/nodes/containers/programs/postgres/postgres-messages.ts';
+import { usePostgres } from '../nodes/containers/postgres-lab.ts';
 
 const { lab, sh, server, killAndStart } = usePostgres();
 

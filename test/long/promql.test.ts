@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createSeededRandom } from '../../src/world/simulated/random.ts';
+import { createSeededRandom } from '../../src/platform/simulated/random.ts';
 import {
   type Answer,
   difference,
@@ -11,12 +11,12 @@ import {
   realAnswer,
   sourcesOf,
   testdata,
-} from '../prometheus/answers.ts';
-import { measureHold } from '../prometheus/holds.ts';
-import { crowdedStorage, hostileRequests } from '../prometheus/hostile.ts';
-import { randomQuery } from '../prometheus/random-query.ts';
-import { realVersion, startRealPrometheus } from '../prometheus/real-prometheus.ts';
-import { storageOf, testSeries } from '../prometheus/samples.ts';
+} from '../nodes/containers/prometheus/answers.ts';
+import { measureHold } from '../nodes/containers/prometheus/holds.ts';
+import { crowdedStorage, hostileRequests } from '../nodes/containers/prometheus/hostile.ts';
+import { randomQuery } from '../nodes/containers/prometheus/random-query.ts';
+import { realVersion, startRealPrometheus } from '../nodes/containers/prometheus/real-prometheus.ts';
+import { storageOf, testSeries } from '../nodes/containers/prometheus/samples.ts';
 
 const version = realVersion();
 

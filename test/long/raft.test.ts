@@ -1,8 +1,8 @@
 import { describe } from 'vitest';
-import { Raft } from '../../src/etcd/raft/core/index.ts';
-import { simulateCore } from '../etcd/simulation/simulate-core.ts';
-import { simulateMembers } from '../etcd/simulation/simulate-members.ts';
-import { testStorms } from '../etcd/simulation/storms.ts';
+import { Raft } from '../../src/control-plane/etcd/raft/core/index.ts';
+import { simulateCore } from '../control-plane/etcd/simulation/simulate-core.ts';
+import { simulateMembers } from '../control-plane/etcd/simulation/simulate-members.ts';
+import { testStorms } from '../control-plane/etcd/simulation/storms.ts';
 
 // SEEDS=5000 npm run test:long raft
 describe('Raft in a storm', () => {

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findProgram } from '../../src/extension/terminal/find-program.ts';
-import { canPlay, dockerTranscripts, playDocker } from '../docker/play-docker.ts';
-import { buildProgram, type Program } from '../kubectl/cluster.ts';
-import { formatTranscript } from '../kubectl/transcript.ts';
+import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { canPlay, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
+import { buildProgram, type Program } from '../tools/kubectl/cluster.ts';
+import { formatTranscript } from '../tools/kubectl/transcript.ts';
 
 // Recorded with docker 28.2, Compose 2.40 and skopeo from the PATH. UPDATE=1 records again; read the diff.
 const [docker, compose, skopeo] = await Promise.all(

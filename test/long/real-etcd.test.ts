@@ -1,12 +1,12 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
 import { messageOf } from '../../src/base/index.ts';
-import { openRemoteStore } from '../../src/etcd/remote/index.ts';
-import { realClock } from '../../src/world/real/index.ts';
-import { describeStore, putNow } from '../etcd/store-conformance.ts';
-import { buildProgram, type Program, startCluster } from '../kubectl/cluster.ts';
+import { openRemoteStore } from '../../src/control-plane/etcd/remote/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
+import { describeStore, putNow } from '../control-plane/etcd/store-conformance.ts';
+import { buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
 import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
 import { connectTo } from './lab.ts';
 

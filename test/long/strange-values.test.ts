@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { apiVersionOf, builtinResources } from '../../src/api/index.ts';
-import { startCluster } from '../../src/cluster/index.ts';
-import { openMemoryStore, type Store } from '../../src/etcd/index.ts';
-import { createSimulatedWorld } from '../../src/world/simulated/index.ts';
-import { deleteRaw, putRaw, sharedStore } from '../apiserver/shared-store.ts';
+import { apiVersionOf, builtinResources } from '../../src/kubernetes/api/index.ts';
+import { startCluster } from '../../src/lab/cluster/index.ts';
+import { openMemoryStore, type Store } from '../../src/control-plane/etcd/index.ts';
+import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
+import { deleteRaw, putRaw, sharedStore } from '../control-plane/apiserver/shared-store.ts';
 import { tokenSigner } from '../simulation/lab.ts';
 
 // An error that nobody catches would end the real process. Here it fails the run.

@@ -7,9 +7,9 @@ export default defineConfig({
   test: {
     include: [
       'test/long/**/*.test.ts',
-      'test/kubectl/transcripts.test.ts',
-      'test/docker/docker-transcripts.test.ts',
-      'test/workflow/scripts.test.ts',
+      'test/tools/kubectl/transcripts.test.ts',
+      'test/tools/docker/docker-transcripts.test.ts',
+      'test/tools/workflow/scripts.test.ts',
     ],
     env: { LONG: '1' },
     globalSetup: ['test/generate-first.ts'],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../src/base/index.ts';
-import { createSimulatedLab, readText } from '../containers/lab.ts';
+import { createSimulatedLab, readText } from '../nodes/containers/lab.ts';
 
 /** Runs a script beside Prometheus, outside of any cluster, as under `docker run`. Resolves with all that is written. */
 async function play(script: string, config = '', image = 'prom/prometheus'): Promise<string> {

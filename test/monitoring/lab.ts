@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { StatusError } from '../../src/api/index.ts';
-import type { ApiServer } from '../../src/apiserver/index.ts';
+import { StatusError } from '../../src/kubernetes/api/index.ts';
+import type { ApiServer } from '../../src/control-plane/apiserver/index.ts';
 import { type ByteDuplex, decodeText, encodeText } from '../../src/base/index.ts';
-import { readText } from '../containers/lab.ts';
-import { testCertificates } from '../apiserver/http/harness.ts';
+import { readText } from '../nodes/containers/lab.ts';
+import { testCertificates } from '../control-plane/apiserver/http/harness.ts';
 import { startConformanceCluster } from '../conformance/cluster.ts';
-import { openScriptShell } from '../controllers/script-shell.ts';
+import { openScriptShell } from '../control-plane/controllers/script-shell.ts';
 
 export const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', import.meta.url), 'utf8');
 

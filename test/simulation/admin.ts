@@ -1,5 +1,5 @@
-import type { KubernetesList, KubernetesObject } from '../../src/api/index.ts';
-import type { ApiRequest, RequestQuery, Transport } from '../../src/client/index.ts';
+import type { KubernetesList, KubernetesObject } from '../../src/kubernetes/api/index.ts';
+import type { ApiRequest, RequestQuery, Transport } from '../../src/kubernetes/client/index.ts';
 
 /** Groups of the resources that simulations look at. */
 const groups: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../../src/api/index.ts';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import type { Lab } from './lab.ts';
 
 /** Something that the user may do. It resolves with what it did, or with undefined if there was nothing to do it to. */

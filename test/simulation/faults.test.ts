@@ -13,8 +13,8 @@ import {
   type ResourceRef,
   type Service,
   services,
-} from '../../src/api/index.ts';
-import { type Client, createClient } from '../../src/client/index.ts';
+} from '../../src/kubernetes/api/index.ts';
+import { type Client, createClient } from '../../src/kubernetes/client/index.ts';
 import { Lab } from './lab.ts';
 import { problemsAtRest } from './rest-checks.ts';
 

@@ -1,7 +1,7 @@
 import { type Disposable, toDisposable } from '../../src/base/index.ts';
-import { newStatusError } from '../../src/api/index.ts';
-import type { Transport, WatchSink } from '../../src/client/index.ts';
-import type { Clock, Random } from '../../src/world/index.ts';
+import { newStatusError } from '../../src/kubernetes/api/index.ts';
+import type { Transport, WatchSink } from '../../src/kubernetes/client/index.ts';
+import type { Clock, Random } from '../../src/platform/index.ts';
 
 export interface NetworkFaults {
   /** Share of requests that are slow, on their way there or back, and of the news of watches that comes late. */

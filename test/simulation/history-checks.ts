@@ -16,11 +16,11 @@ import {
   type ResourceQuota,
   type StatefulSet,
   type VolumeAttachment,
-} from '../../src/api/index.ts';
-import { targetNodeOf } from '../../src/controllers/daemonset/daemon-pod.ts';
-import { completionIndexKey } from '../../src/controllers/job/indexes.ts';
-import { isTracked } from '../../src/controllers/job/index.ts';
-import { isPodActive } from '../../src/controllers/shared/pods.ts';
+} from '../../src/kubernetes/api/index.ts';
+import { targetNodeOf } from '../../src/control-plane/controllers/daemonset/daemon-pod.ts';
+import { completionIndexKey } from '../../src/control-plane/controllers/job/indexes.ts';
+import { isTracked } from '../../src/control-plane/controllers/job/index.ts';
+import { isPodActive } from '../../src/control-plane/controllers/shared/pods.ts';
 import type { Write } from './store-model.ts';
 
 interface Kinds {

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import { decodeText } from '../../src/base/index.ts';
-import type { TokenSigner } from '../../src/apiserver/index.ts';
-import { reviveStoredValue } from '../../src/apiserver/index.ts';
-import { type Cluster, startCluster } from '../../src/cluster/index.ts';
-import { openDiskStore, type Store } from '../../src/etcd/index.ts';
-import { type Random, type RootDisk, subDisk } from '../../src/world/index.ts';
+import type { TokenSigner } from '../../src/control-plane/apiserver/index.ts';
+import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
+import { type Cluster, startCluster } from '../../src/lab/cluster/index.ts';
+import { openDiskStore, type Store } from '../../src/control-plane/etcd/index.ts';
+import { type Random, type RootDisk, subDisk } from '../../src/platform/index.ts';
 import {
   createSeededRandom,
   createSimulatedWorld,
   type SimulatedDisk,
   type SimulatedWorld,
-} from '../../src/world/simulated/index.ts';
+} from '../../src/platform/simulated/index.ts';
 import { Admin } from './admin.ts';
 import { FaultyNetwork } from './faulty-transport.ts';
 import { Observer } from './observer.ts';

@@ -7,15 +7,15 @@ import type {
   Pod,
   ReplicaSet,
   ResourceRef,
-} from '../../src/api/index.ts';
+} from '../../src/kubernetes/api/index.ts';
 import {
   createClient,
   createInformerFactory,
   type Informer,
   type InformerFactory,
   type WatchEvent,
-} from '../../src/client/index.ts';
-import { targetNodeOf } from '../../src/controllers/daemonset/daemon-pod.ts';
+} from '../../src/kubernetes/client/index.ts';
+import { targetNodeOf } from '../../src/control-plane/controllers/daemonset/daemon-pod.ts';
 import type { Lab } from './lab.ts';
 
 /** Where the objects of a resource lie in the store. */

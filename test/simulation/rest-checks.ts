@@ -10,7 +10,7 @@ import type {
   ReplicaSet,
   ReplicationController,
   Service,
-} from '../../src/api/index.ts';
+} from '../../src/kubernetes/api/index.ts';
 import type { Lab } from './lab.ts';
 import { isGoodTemplate } from './templates.ts';
 import { losesClaim, mayWait, type Rest, workloadProblems } from './workload-checks.ts';

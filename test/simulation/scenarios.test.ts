@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import type { Deployment, Lease, Node, Pod } from '../../src/api/index.ts';
+import type { Deployment, Lease, Node, Pod } from '../../src/kubernetes/api/index.ts';
 import { Lab } from './lab.ts';
 import { problemsAtRest } from './rest-checks.ts';
 

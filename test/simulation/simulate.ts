@@ -1,4 +1,4 @@
-import type { Event } from '../../src/api/index.ts';
+import type { Event } from '../../src/kubernetes/api/index.ts';
 import { chooser } from './choices.ts';
 import { problemsInHistory } from './history-checks.ts';
 import { Lab } from './lab.ts';

@@ -1,5 +1,5 @@
 import { decodeText } from '../../src/base/index.ts';
-import type { KeyValue, Store, TxnRequest } from '../../src/etcd/index.ts';
+import type { KeyValue, Store, TxnRequest } from '../../src/control-plane/etcd/index.ts';
 
 interface ModelState {
   readonly revision: number;

@@ -1,5 +1,5 @@
-import type { PodSpec } from '../../src/api/index.ts';
-import type { Random } from '../../src/world/index.ts';
+import type { PodSpec } from '../../src/kubernetes/api/index.ts';
+import type { Random } from '../../src/platform/index.ts';
 
 const grace = { terminationGracePeriodSeconds: 5 };
 

@@ -5,7 +5,7 @@ import {
   type Pod,
   type ReplicationController,
   StatusError,
-} from '../../src/api/index.ts';
+} from '../../src/kubernetes/api/index.ts';
 import { type Action, cascades, chooser, namespaces } from './choices.ts';
 import type { Lab } from './lab.ts';
 import { pickTemplate } from './templates.ts';

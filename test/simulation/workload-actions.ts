@@ -1,5 +1,5 @@
-import type { DaemonSet, Job, KubernetesObject, StatefulSet } from '../../src/api/index.ts';
-import { unlessGone } from '../../src/client/index.ts';
+import type { DaemonSet, Job, KubernetesObject, StatefulSet } from '../../src/kubernetes/api/index.ts';
+import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { type Action, cascades, chooser, namespaces } from './choices.ts';
 import type { Lab } from './lab.ts';
 import { pickTemplate } from './templates.ts';

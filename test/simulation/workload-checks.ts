@@ -15,9 +15,9 @@ import {
   type ResourceQuota,
   type StatefulSet,
   type VolumeAttachment,
-} from '../../src/api/index.ts';
-import { targetNodeOf } from '../../src/controllers/daemonset/daemon-pod.ts';
-import { isTracked } from '../../src/controllers/job/index.ts';
+} from '../../src/kubernetes/api/index.ts';
+import { targetNodeOf } from '../../src/control-plane/controllers/daemonset/daemon-pod.ts';
+import { isTracked } from '../../src/control-plane/controllers/job/index.ts';
 import type { Lab } from './lab.ts';
 import { isGoodTemplate } from './templates.ts';
 

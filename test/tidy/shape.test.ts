@@ -3,17 +3,17 @@ import { readSourceFiles, type SourceFile, type SourceImport } from './source-fi
 
 /** Wholes whose parts point back to them. Only imports of their types may close a circle. */
 const wholes = [
-  'src/containers/files/file-system.ts', // a link in /proc leads into another file system
-  'src/containers/process/system.ts', // a process runs in a system
-  'src/containers/programs/redis/redis-state.ts', // commands work on the server that runs them
-  'src/containers/shell/shell.ts', // the grammar is recursive
-  'src/docker/engine/engine.ts', // a container uses the engine that lists it
+  'src/nodes/containers/files/file-system.ts', // a link in /proc leads into another file system
+  'src/nodes/containers/process/system.ts', // a process runs in a system
+  'src/nodes/containers/programs/redis/redis-state.ts', // commands work on the server that runs them
+  'src/nodes/containers/shell/shell.ts', // the grammar is recursive
+  'src/lab/docker-engine/engine.ts', // a container uses the engine that lists it
 ];
 
 const functionLinesMax = 150;
 
 /** Functions that are modules: they hold the state that the small functions inside them share. */
-const modules = ['src/extension/lab/cluster-lifecycle.ts: createCluster'];
+const modules = ['src/editor/extension/lab/cluster-lifecycle.ts: createCluster'];
 
 const sources = readSourceFiles('src', 'webview');
 

@@ -68,23 +68,23 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
-  'src/world/real/',
-  'src/etcd/door/',
-  'src/etcd/wire/',
-  'src/apiserver/http/',
-  'src/containers/nodejs/',
-  'src/containers/postgres/',
-  'src/docker/cli/node/',
-  'src/docker/engine/files/',
-  'src/docker/engine/http/',
-  'src/workflow/git/',
-  'src/cli/',
-  'src/helm/node/',
-  'src/repo-server/',
-  'src/kubectl/node/',
-  'src/kubectl/main.ts',
-  'src/extension/',
-  'src/language/server.ts',
+  'src/platform/real/',
+  'src/control-plane/etcd/door/',
+  'src/control-plane/etcd/wire/',
+  'src/control-plane/apiserver/http/',
+  'src/nodes/containers/nodejs/',
+  'src/nodes/containers/postgres/',
+  'src/tools/docker/node/',
+  'src/lab/docker-engine/files/',
+  'src/lab/docker-engine/http/',
+  'src/tools/workflow/git/',
+  'src/lab/cli/',
+  'src/tools/helm/node/',
+  'src/tools/repo-server/',
+  'src/tools/shared/node/',
+  'src/tools/kubectl/main.ts',
+  'src/editor/extension/',
+  'src/editor/language/server.ts',
   'test/',
   'scripts/',
 ];
@@ -93,34 +93,34 @@ const mayUseNode = [
 const banned: readonly { readonly call: RegExp; readonly allowed: readonly string[]; readonly instead: string }[] = [
   {
     call: /\bDate\.now\(|\bnew Date\(\)/,
-    allowed: ['src/world/', 'src/extension/', 'webview/', 'src/containers/nodejs/'],
+    allowed: ['src/platform/', 'src/editor/extension/', 'webview/', 'src/nodes/containers/nodejs/'],
     instead: 'world.clock.nowMs()',
   },
   {
     call: /\b(setTimeout|setInterval|setImmediate)\(/,
     allowed: [
-      'src/world/',
-      'src/cli/',
-      'src/kubectl/node/',
-      'src/extension/',
+      'src/platform/',
+      'src/lab/cli/',
+      'src/tools/shared/node/',
+      'src/editor/extension/',
       'webview/',
-      'src/containers/nodejs/',
-      'src/language/server.ts',
+      'src/nodes/containers/nodejs/',
+      'src/editor/language/server.ts',
     ],
     instead: 'world.clock.schedule()',
   },
   {
     // what the preload changes in a pod's own process is its business
     call: /\bprocess\.platform\b|\bplatform\(\)|\bsymlink(Sync)?\(|\bshell: true\b/,
-    allowed: ['src/world/real/systems/', 'src/containers/nodejs/preload/'],
-    instead: 'src/world/real/systems, which has a driver for each system,',
+    allowed: ['src/platform/real/systems/', 'src/nodes/containers/nodejs/preload/'],
+    instead: 'src/platform/real/systems, which has a driver for each system,',
   },
   {
     call: /[aA]piVersion\??\.(split|indexOf|lastIndexOf|slice)\(/,
-    allowed: ['src/api/api-version.ts'],
+    allowed: ['src/kubernetes/api/api-version.ts'],
     instead: 'splitApiVersion',
   },
-  { call: /\bMath\.random\(/, allowed: ['src/world/', 'webview/'], instead: 'world.random' },
+  { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },
   { call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/, allowed: [], instead: 'sharing the frozen object' },
   { call: /\bas any\b|: any\b|<any>/, allowed: [], instead: 'unknown, narrowed at the door' },
   { call: /^\s*(export\s+)?(const\s+)?enum\s/m, allowed: [], instead: 'a union of strings' },
@@ -167,7 +167,7 @@ describe('the code keeps to its own rules', () => {
 
   it('describes a request to the API server in one record', () => {
     const shapes = sources
-      .filter((source) => source.path.startsWith('src/apiserver/'))
+      .filter((source) => source.path.startsWith('src/control-plane/apiserver/'))
       .flatMap((source) => [...source.code.matchAll(/^(?:export )?interface (\w+) \{\n[^}]*\}/gm)])
       .filter(([body]) => /\bverb\??:/.test(body) && /\bnamespace\??:/.test(body));
     // Everything else that has a verb and a namespace extends this.
@@ -186,7 +186,7 @@ describe('the code keeps to its own rules', () => {
   it('imports vscode only in the extension', () => {
     const wrong = sources.filter(
       (source) =>
-        !source.path.startsWith('src/extension/') && source.imports.some((item) => item.specifier === 'vscode'),
+        !source.path.startsWith('src/editor/extension/') && source.imports.some((item) => item.specifier === 'vscode'),
     );
     expect(wrong.map((source) => source.path)).toEqual([]);
   });

@@ -1,4 +1,4 @@
-import type { CourseHostMessage, CoursePage, CoursePanelMessage, CourseView } from '../../src/protocol/index.ts';
+import type { CourseHostMessage, CoursePage, CoursePanelMessage, CourseView } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { pageStyles } from '../shared/page-styles.ts';

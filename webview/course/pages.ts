@@ -4,7 +4,7 @@ import type {
   CoursePanelMessage,
   CourseView,
   TermView,
-} from '../../src/protocol/index.ts';
+} from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

@@ -1,4 +1,4 @@
-import { type Alert, type AlertRule, seriesText } from '../../src/dashboard/index.ts';
+import { type Alert, type AlertRule, seriesText } from '../../src/editor/dashboard/index.ts';
 import { element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { moreNote, note, spanText } from './drawing.ts';

@@ -1,4 +1,4 @@
-import { type Choice, type Dashboard, resolveVariables, type Scope } from '../../src/dashboard/index.ts';
+import { type Choice, type Dashboard, resolveVariables, type Scope } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { variableControl } from './controls.ts';

@@ -1,5 +1,5 @@
 import uPlot from 'uplot';
-import { formatValue, isBinaryUnit, type Line, type Look, thresholdsOf } from '../../src/dashboard/index.ts';
+import { formatValue, isBinaryUnit, type Line, type Look, thresholdsOf } from '../../src/editor/dashboard/index.ts';
 import { colourOf, type Pen, themeColour } from './colours.ts';
 import { timeText } from './drawing.ts';
 

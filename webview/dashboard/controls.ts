@@ -1,4 +1,4 @@
-import { allChoice, type Choice } from '../../src/dashboard/index.ts';
+import { allChoice, type Choice } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

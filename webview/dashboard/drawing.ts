@@ -1,4 +1,4 @@
-import type { PanelData } from '../../src/dashboard/index.ts';
+import type { PanelData } from '../../src/editor/dashboard/index.ts';
 import { type Child, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

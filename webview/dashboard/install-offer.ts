@@ -1,4 +1,4 @@
-import type { DashboardPanelMessage } from '../../src/protocol/index.ts';
+import type { DashboardPanelMessage } from '../../src/editor/protocol/index.ts';
 import { button, element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { note } from './drawing.ts';

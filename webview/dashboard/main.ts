@@ -3,7 +3,7 @@ import type {
   DashboardHostMessage,
   DashboardPanelMessage,
   PrometheusService,
-} from '../../src/protocol/index.ts';
+} from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { showState } from '../shared/cluster-state.ts';
 import { addStyles, element } from '../shared/dom.ts';

@@ -1,6 +1,13 @@
 import { messageOf } from '../../src/base/index.ts';
-import { type Ask, durationMs, rangeAt, readAlertRules, readNowMs, readScrapeMs } from '../../src/dashboard/index.ts';
-import type { DashboardPanelMessage, PrometheusService } from '../../src/protocol/index.ts';
+import {
+  type Ask,
+  durationMs,
+  rangeAt,
+  readAlertRules,
+  readNowMs,
+  readScrapeMs,
+} from '../../src/editor/dashboard/index.ts';
+import type { DashboardPanelMessage, PrometheusService } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { alertsSummary, alertsView } from './alerts.ts';

@@ -1,4 +1,4 @@
-import { fillText, loadPanel, type Panel, type PanelData, type Scope } from '../../src/dashboard/index.ts';
+import { fillText, loadPanel, type Panel, type PanelData, type Scope } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { renderMarkdown } from '../shared/markdown.ts';
 import { translate } from '../shared/translate.ts';

@@ -1,5 +1,5 @@
 import { closest } from '../../src/base/index.ts';
-import { metricNamesIn, type PanelData, parsePanel, readLabels, type Scope } from '../../src/dashboard/index.ts';
+import { metricNamesIn, type PanelData, parsePanel, readLabels, type Scope } from '../../src/editor/dashboard/index.ts';
 import { button, element, withCode } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { note } from './drawing.ts';

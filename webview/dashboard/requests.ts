@@ -1,4 +1,4 @@
-import type { DashboardAnswer } from '../../src/protocol/index.ts';
+import type { DashboardAnswer } from '../../src/editor/protocol/index.ts';
 
 /** So many requests are under way at most. A large dashboard must not flood the API server. */
 const underWayMax = 4;

@@ -6,7 +6,7 @@ import {
   type Shown,
   show,
   thresholdsOf,
-} from '../../src/dashboard/index.ts';
+} from '../../src/editor/dashboard/index.ts';
 import { element, svg } from '../shared/dom.ts';
 import { colourOf, signOf } from './colours.ts';
 import type { Drawing } from './drawing.ts';

@@ -1,4 +1,4 @@
-import { type Cell, type Panel, type PanelData, tableOf } from '../../src/dashboard/index.ts';
+import { type Cell, type Panel, type PanelData, tableOf } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { type Drawing, moreNote, refill } from './drawing.ts';
 import { valueText } from './stat-and-gauge.ts';

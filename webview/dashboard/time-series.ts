@@ -1,5 +1,5 @@
 import uPlot from 'uplot';
-import { alignLines, type Line, type PanelData, show } from '../../src/dashboard/index.ts';
+import { alignLines, type Line, type PanelData, show } from '../../src/editor/dashboard/index.ts';
 import { element, svg } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { chartOptions } from './chart-options.ts';

@@ -1,4 +1,4 @@
-import { durationMs } from '../../src/dashboard/index.ts';
+import { durationMs } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { select } from './controls.ts';

@@ -1,5 +1,5 @@
-import type { ApplicationItem } from '../../src/graph/index.ts';
-import type { GraphAction, GraphPanelMessage } from '../../src/protocol/index.ts';
+import type { ApplicationItem } from '../../src/editor/graph/index.ts';
+import type { GraphAction, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
 import { button, type Child, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

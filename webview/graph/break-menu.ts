@@ -1,4 +1,4 @@
-import type { GraphChoices, ObjectRef } from '../../src/protocol/index.ts';
+import type { GraphChoices, ObjectRef } from '../../src/editor/protocol/index.ts';
 import { svg } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { type MenuItem, openMenu } from './menu.ts';

@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../../src/protocol/index.ts';
+import type { ObjectRef } from '../../src/editor/protocol/index.ts';
 import type { Scene } from './scene.ts';
 
 /** A lesson's step checks an object. This keeps that object's row in sight, also while the row grows. */

@@ -1,4 +1,4 @@
-import { menuWords, type ObjectRef } from '../../src/protocol/index.ts';
+import { menuWords, type ObjectRef } from '../../src/editor/protocol/index.ts';
 import { podRef } from './object-key.ts';
 import type { Scene } from './scene.ts';
 

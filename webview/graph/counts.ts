@@ -1,4 +1,4 @@
-import type { App, AppCount, Plan, PlannedRow } from '../../src/graph/index.ts';
+import type { App, AppCount, Plan, PlannedRow } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
 import { progressText } from './state-words.ts';

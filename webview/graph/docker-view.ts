@@ -1,4 +1,4 @@
-import type { DockerItem } from '../../src/graph/index.ts';
+import type { DockerItem } from '../../src/editor/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { withShortHash } from './state-words.ts';

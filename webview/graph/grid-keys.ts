@@ -1,4 +1,4 @@
-import type { Plan } from '../../src/graph/index.ts';
+import type { Plan } from '../../src/editor/graph/index.ts';
 
 /** A place in the grid. row -1 is that of the heads, column -1 that of the names. */
 export interface Place {

@@ -1,4 +1,4 @@
-import type { App, Pod, PodLook } from '../../src/graph/index.ts';
+import type { App, Pod, PodLook } from '../../src/editor/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import type { Scene } from './scene.ts';

@@ -1,5 +1,5 @@
-import { Census } from '../../src/graph/index.ts';
-import type { GraphHostMessage, GraphPanelMessage } from '../../src/protocol/index.ts';
+import { Census } from '../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { showState } from '../shared/cluster-state.ts';
 import { addStyles, button, element } from '../shared/dom.ts';

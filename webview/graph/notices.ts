@@ -1,5 +1,5 @@
-import type { FaultItem } from '../../src/graph/index.ts';
-import type { GraphPanelMessage, TrustNotice } from '../../src/protocol/index.ts';
+import type { FaultItem } from '../../src/editor/graph/index.ts';
+import type { GraphPanelMessage, TrustNotice } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

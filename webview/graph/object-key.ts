@@ -1,5 +1,5 @@
-import type { PodItem } from '../../src/graph/index.ts';
-import type { ObjectRef } from '../../src/protocol/index.ts';
+import type { PodItem } from '../../src/editor/graph/index.ts';
+import type { ObjectRef } from '../../src/editor/protocol/index.ts';
 
 /** Names an object in a map. */
 export const objectKey = ({ kind, namespace = '', name }: Pick<ObjectRef, 'kind' | 'namespace' | 'name'>): string =>

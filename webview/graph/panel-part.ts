@@ -1,5 +1,5 @@
-import type { GraphItem } from '../../src/graph/index.ts';
-import type { GraphHostMessage, GraphPanelMessage } from '../../src/protocol/index.ts';
+import type { GraphItem } from '../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
 import type { ShownPacket } from './scene.ts';
 import type { View } from './tabs.ts';
 

@@ -1,5 +1,5 @@
-import { type App, type Census, kindsInGraph, type PodItem } from '../../src/graph/index.ts';
-import type { GraphReason, GraphReasons } from '../../src/protocol/index.ts';
+import { type App, type Census, kindsInGraph, type PodItem } from '../../src/editor/graph/index.ts';
+import type { GraphReason, GraphReasons } from '../../src/editor/protocol/index.ts';
 import { objectKey } from './object-key.ts';
 
 /** A problem, and where the graph shows it. */

@@ -1,5 +1,5 @@
-import type { App, Census, CpuUse, Plan } from '../../src/graph/index.ts';
-import type { GraphPacket, GraphPanelMessage } from '../../src/protocol/index.ts';
+import type { App, Census, CpuUse, Plan } from '../../src/editor/graph/index.ts';
+import type { GraphPacket, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
 import type { Reasons } from './reasons.ts';
 
 /** What all parts of the picture share: the cluster, and what the user looks at. */

@@ -1,4 +1,4 @@
-import { cellsOn, type Column, cpuOf, namesOf, type PlannedRow, type Pod } from '../../src/graph/index.ts';
+import { cellsOn, type Column, cpuOf, namesOf, type PlannedRow, type Pod } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Scene } from './scene.ts';
 import { podsText, shortName, stateWord } from './state-words.ts';

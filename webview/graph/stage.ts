@@ -9,14 +9,14 @@ import {
   type Plan,
   type PlannedRow,
   planRows,
-} from '../../src/graph/index.ts';
+} from '../../src/editor/graph/index.ts';
 import type {
   GraphAbilities,
   GraphChoices,
   GraphPanelMessage,
   GraphPoint,
   ObjectRef,
-} from '../../src/protocol/index.ts';
+} from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { createAnnouncer } from './announcer.ts';

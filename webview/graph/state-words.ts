@@ -6,7 +6,7 @@ import {
   type PodLook,
   type Task,
   wantedOf,
-} from '../../src/graph/index.ts';
+} from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 
 /** Controllers that give their pods a name of their own and five letters. The other names are short and are shown whole. */

@@ -1,4 +1,4 @@
-import { type Census, isSystemNamespace, type Level, levels } from '../../src/graph/index.ts';
+import { type Census, isSystemNamespace, type Level, levels } from '../../src/editor/graph/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { type MenuItem, openMenu } from './menu.ts';

@@ -1,5 +1,5 @@
 import { compileRegex } from '../../src/base/index.ts';
-import type { LessonAskView } from '../../src/protocol/index.ts';
+import type { LessonAskView } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

@@ -4,7 +4,7 @@ import type {
   LessonPanelMessage,
   LessonView,
   TrustNotice,
-} from '../../src/protocol/index.ts';
+} from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, button, element } from '../shared/dom.ts';
 import { pageStyles } from '../shared/page-styles.ts';

@@ -1,4 +1,4 @@
-import type { LessonStepView } from '../../src/protocol/index.ts';
+import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { element, svg } from '../shared/dom.ts';
 
 /** Only shapes and words are copied from a picture, so it can't run or load anything. Its classes give the colours. */

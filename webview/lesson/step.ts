@@ -3,7 +3,7 @@ import type {
   LessonPanelMessage,
   LessonQuestionView,
   LessonStepView,
-} from '../../src/protocol/index.ts';
+} from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { type Links, renderInlineMarkdown, renderMarkdown } from '../shared/markdown.ts';
 import { translate } from '../shared/translate.ts';

@@ -1,5 +1,5 @@
 /** What stands around a step: the head with its bar, the notes, and the buttons at the foot. */
-import type { LessonPanelMessage, LessonView } from '../../src/protocol/index.ts';
+import type { LessonPanelMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterState } from '../../src/protocol/index.ts';
+import type { ClusterState } from '../../src/editor/protocol/index.ts';
 import { button, element } from './dom.ts';
 import { translate } from './translate.ts';
 

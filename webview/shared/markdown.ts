@@ -1,5 +1,5 @@
 import { Lexer, lexer, type Token, type Tokens } from 'marked';
-import type { TermView } from '../../src/protocol/index.ts';
+import type { TermView } from '../../src/editor/protocol/index.ts';
 import { element } from './dom.ts';
 import { renderTerm } from './term.ts';
 import { translate } from './translate.ts';

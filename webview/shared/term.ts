@@ -1,4 +1,4 @@
-import type { TermView } from '../../src/protocol/index.ts';
+import type { TermView } from '../../src/editor/protocol/index.ts';
 import { element } from './dom.ts';
 
 /** The least space between a term's meaning and the edge of the panel. */

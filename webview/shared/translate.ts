@@ -1,6 +1,6 @@
 import { ownValue, withParticles } from '../../src/base/index.ts';
-import type { Message } from '../../src/health/index.ts';
-import type { PanelInit } from '../../src/protocol/index.ts';
+import type { Message } from '../../src/kubernetes/health/index.ts';
+import type { PanelInit } from '../../src/editor/protocol/index.ts';
 
 let table: Readonly<Record<string, string>> = {};
 
@@ -17,5 +17,5 @@ export function translate(text: string, ...values: readonly (string | number)[])
   );
 }
 
-/** A message of `src/health` in the user's language. */
+/** A message of `src/kubernetes/health` in the user's language. */
 export const say = ({ text, values = [] }: Message): string => translate(text, ...values);

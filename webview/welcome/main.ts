@@ -1,4 +1,4 @@
-import type { WelcomeApp, WelcomeHostMessage, WelcomePanelMessage } from '../../src/protocol/index.ts';
+import type { WelcomeApp, WelcomeHostMessage, WelcomePanelMessage } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, button, element } from '../shared/dom.ts';
 import { progressRing } from '../shared/toolkit.ts';

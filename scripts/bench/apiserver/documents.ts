@@ -1,9 +1,9 @@
 // A program of the API server's benchmark: the memory for all discovery and OpenAPI documents in all formats.
 // Prints one line of JSON: bytes on and off the heap.
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { createApiDocuments } from '../../../src/apiserver/http/documents/api-documents.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { createApiDocuments } from '../../../src/control-plane/apiserver/http/documents/api-documents.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 
 const server = createApiServer({
   world: createRealWorld('/nonexistent'),

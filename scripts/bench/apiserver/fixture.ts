@@ -1,5 +1,5 @@
-import type { ObjectMeta, Pod } from '../../../src/api/index.ts';
-import type { Transport } from '../../../src/client/index.ts';
+import type { ObjectMeta, Pod } from '../../../src/kubernetes/api/index.ts';
+import type { Transport } from '../../../src/kubernetes/client/index.ts';
 
 export const pods = { group: '', version: 'v1', resource: 'pods', namespace: 'default' } as const;
 

@@ -4,8 +4,8 @@ import { mkdtempSync } from 'node:fs';
 import { createSecureServer } from 'node:http2';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createCertificates } from '../../../src/apiserver/http/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import { createCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 
 const certificates = await createCertificates(createRealWorld(mkdtempSync(path.join(tmpdir(), 'drydock-bench-'))));
 const answer = Buffer.from(JSON.stringify({ text: 'x'.repeat(1400) }));

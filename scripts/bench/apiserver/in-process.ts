@@ -1,12 +1,12 @@
 // A program of the API server's benchmark: how long requests take in the server's own process, with RBAC, all admission
 // plugins and 10,000 existing pods. Prints one line of JSON: microseconds at p50 and p99 for each operation.
-import type { Pod } from '../../../src/api/index.ts';
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { RequestTraces } from '../../../src/apiserver/tracing/index.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import type { Pod } from '../../../src/kubernetes/api/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { RequestTraces } from '../../../src/control-plane/apiserver/tracing/index.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { adminUser, controllerUser, createPods, percentile, podBody, pods, prepareNamespace } from './fixture.ts';
-import { IncomingCall } from '../../../src/apiserver/call.ts';
+import { IncomingCall } from '../../../src/control-plane/apiserver/call.ts';
 
 const thereAlready = 10_000;
 const measured = 5_000;

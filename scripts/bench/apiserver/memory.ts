@@ -1,8 +1,8 @@
 // A program of the API server's benchmark: the memory for 150,000 pods, each with a different spec.
 // Prints one line of JSON: bytes of resident memory.
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { adminUser, createPods, prepareNamespace } from './fixture.ts';
 
 const pods = 150_000;

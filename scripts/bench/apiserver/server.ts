@@ -3,11 +3,11 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { createCertificates, startHttpServer } from '../../../src/apiserver/http/index.ts';
-import { version } from '../../../src/cluster/version.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { createCertificates, startHttpServer } from '../../../src/control-plane/apiserver/http/index.ts';
+import { version } from '../../../src/lab/cluster/version.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { adminUser, createPods, prepareNamespace } from './fixture.ts';
 
 const pods = Number(process.argv[2]);

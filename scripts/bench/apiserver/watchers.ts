@@ -1,11 +1,11 @@
 // A program of the API server's benchmark: 1,000 watchers of all pods in the server's process, while 1,000 pods change
 // each second. Prints one line of JSON: the number of events, and their delay from the write to the watcher at p50 and
 // p99, in milliseconds.
-import type { Pod } from '../../../src/api/index.ts';
-import type { WatchEvent } from '../../../src/client/index.ts';
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import type { Pod } from '../../../src/kubernetes/api/index.ts';
+import type { WatchEvent } from '../../../src/kubernetes/client/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { adminUser, createPods, percentile, pods, prepareNamespace } from './fixture.ts';
 
 const watchers = 1000;

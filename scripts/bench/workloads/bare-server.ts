@@ -1,8 +1,8 @@
-import { type Node, type Pod, pods, serviceAccounts } from '../../../src/api/index.ts';
-import { createApiServer } from '../../../src/apiserver/index.ts';
-import { type Client, createClient, type Transport } from '../../../src/client/index.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import type { World } from '../../../src/world/index.ts';
+import { type Node, type Pod, pods, serviceAccounts } from '../../../src/kubernetes/api/index.ts';
+import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
+import { type Client, createClient, type Transport } from '../../../src/kubernetes/client/index.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import type { World } from '../../../src/platform/index.ts';
 import { pauseDeployment } from '../sample.ts';
 
 /** The real API server without any component, in this process. */

@@ -7,14 +7,19 @@ import {
   nodes,
   pods,
   services,
-} from '../../../src/api/index.ts';
-import { createCertificates, createTokenSigner } from '../../../src/apiserver/http/index.ts';
-import { type Client, createClient, createInformerFactory, objectReference } from '../../../src/client/index.ts';
-import { startCluster } from '../../../src/cluster/index.ts';
-import { openMemoryStore } from '../../../src/etcd/index.ts';
-import type { World } from '../../../src/world/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
-import { createSimulatedWorld } from '../../../src/world/simulated/index.ts';
+} from '../../../src/kubernetes/api/index.ts';
+import { createCertificates, createTokenSigner } from '../../../src/control-plane/apiserver/http/index.ts';
+import {
+  type Client,
+  createClient,
+  createInformerFactory,
+  objectReference,
+} from '../../../src/kubernetes/client/index.ts';
+import { startCluster } from '../../../src/lab/cluster/index.ts';
+import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
+import type { World } from '../../../src/platform/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
+import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 import { nodeIsReady } from '../conditions.ts';
 import { count } from '../count.ts';
 import { pauseDeployment, type Sample, startStopwatch } from '../sample.ts';

@@ -1,4 +1,4 @@
-import { keepMemorySmall } from '../../../src/cli/memory.ts';
+import { keepMemorySmall } from '../../../src/lab/cli/memory.ts';
 import { report, type Sample } from '../sample.ts';
 import { measureDay, measureLeases, measureRollout, measureWarmStart, measureWrites } from './clusters.ts';
 import { measureScheduler } from './scheduler.ts';

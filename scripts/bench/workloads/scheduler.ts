@@ -1,7 +1,7 @@
-import { labelHostname, labelZone, nodes, type Pod, pods, replicaSets } from '../../../src/api/index.ts';
-import { createInformerFactory, type Transport } from '../../../src/client/index.ts';
-import { startScheduler } from '../../../src/scheduler/index.ts';
-import { createRealWorld } from '../../../src/world/real/index.ts';
+import { labelHostname, labelZone, nodes, type Pod, pods, replicaSets } from '../../../src/kubernetes/api/index.ts';
+import { createInformerFactory, type Transport } from '../../../src/kubernetes/client/index.ts';
+import { startScheduler } from '../../../src/control-plane/scheduler/index.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { count } from '../count.ts';
 import { pauseDeployment, type Sample, startStopwatch } from '../sample.ts';
 import { bind, inBatches, startBareServer } from './bare-server.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import http from 'node:http';
 import * as vscode from 'vscode';
-import type { DrydockApi } from '../../../src/extension/main.ts';
-import { configMaps, deployments, isPodReady, pods } from '../../../src/api/index.ts';
+import type { DrydockApi } from '../../../src/editor/extension/main.ts';
+import { configMaps, deployments, isPodReady, pods } from '../../../src/kubernetes/api/index.ts';
 import { eventually, extension, openText, replace } from './support.ts';
 
 const manifest = (replicas: number) => `apiVersion: apps/v1

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import type { DrydockApi } from '../../../src/extension/main.ts';
-import { deployments, pods, replicationControllers } from '../../../src/api/index.ts';
+import type { DrydockApi } from '../../../src/editor/extension/main.ts';
+import { deployments, pods, replicationControllers } from '../../../src/kubernetes/api/index.ts';
 import { eventually, extension, file, folder, openText } from './support.ts';
 
 /** The goal is 10 ms, and the figure is printed; on a machine that does other things at the same time only a multiple of it tells of a mistake. */
@@ -34,7 +34,7 @@ describe('Drydock in VS Code', () => {
 
   it('has a cluster of three ready nodes', async () => {
     assert.equal(api.state, 'running');
-    const { nodes } = await import('../../../src/api/index.ts');
+    const { nodes } = await import('../../../src/kubernetes/api/index.ts');
     const { items } = await (await client()).resource(nodes).list();
     assert.deepEqual(
       items.map((node) => node.metadata.name),

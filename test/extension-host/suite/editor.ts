@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { configMaps, namespaces, resourceQuotas } from '../../../src/api/index.ts';
-import type { DrydockApi } from '../../../src/extension/main.ts';
+import { configMaps, namespaces, resourceQuotas } from '../../../src/kubernetes/api/index.ts';
+import type { DrydockApi } from '../../../src/editor/extension/main.ts';
 import { eventually, extension, file, openText, replace } from './support.ts';
 
 /** The goal is 150 ms. A machine that does other things at the same time needs longer. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import * as vscode from 'vscode';
-import { deployments, nodes } from '../../../src/api/index.ts';
+import { deployments, nodes } from '../../../src/kubernetes/api/index.ts';
 import { eventually, extension } from './support.ts';
 
 const pods = 300;

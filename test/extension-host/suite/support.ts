@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { DrydockApi } from '../../../src/extension/main.ts';
+import type { DrydockApi } from '../../../src/editor/extension/main.ts';
 
 export const extension = vscode.extensions.getExtension<DrydockApi>('drydock.drydock') as vscode.Extension<DrydockApi>;
 export const folder = (): vscode.Uri => vscode.workspace.workspaceFolders?.[0]?.uri as vscode.Uri;

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { configMaps } from '../../../src/api/index.ts';
-import type { DrydockApi } from '../../../src/extension/main.ts';
-import { inCp949, savedForms } from '../../extension/saved-forms.ts';
+import { configMaps } from '../../../src/kubernetes/api/index.ts';
+import type { DrydockApi } from '../../../src/editor/extension/main.ts';
+import { inCp949, savedForms } from '../../editor/extension/saved-forms.ts';
 import { eventually, extension, file, openText, replace } from './support.ts';
 
 const configMap = (name: string, value = '한글'): string =>

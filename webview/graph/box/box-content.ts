@@ -1,6 +1,6 @@
-import { type App, countApp, type Pod } from '../../../src/graph/index.ts';
-import { memberOf, type ProofPart } from '../../../src/health/index.ts';
-import type { GraphAction, GraphReason, ObjectRef } from '../../../src/protocol/index.ts';
+import { type App, countApp, type Pod } from '../../../src/editor/graph/index.ts';
+import { memberOf, type ProofPart } from '../../../src/kubernetes/health/index.ts';
+import type { GraphAction, GraphReason, ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
 import { podRef } from '../object-key.ts';

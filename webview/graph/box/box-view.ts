@@ -1,4 +1,4 @@
-import { type PlacedPod, type PlannedRow, boxGap } from '../../../src/graph/index.ts';
+import { type PlacedPod, type PlannedRow, boxGap } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { opensChoices } from '../break-menu.ts';
 import type { Scene } from '../scene.ts';

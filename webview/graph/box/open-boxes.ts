@@ -1,4 +1,4 @@
-import type { App, Census } from '../../../src/graph/index.ts';
+import type { App, Census } from '../../../src/editor/graph/index.ts';
 import type { Trouble } from '../reasons.ts';
 
 /** Which boxes are open: at most one in each row. The first problem opens by itself, until the user closes it. */

@@ -1,4 +1,4 @@
-import { type Census, type Column, namesOf, type NodeItem } from '../../../src/graph/index.ts';
+import { type Census, type Column, namesOf, type NodeItem } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
 import { columnName } from '../screen-reader-texts.ts';

@@ -1,4 +1,4 @@
-import type { Column } from '../../../src/graph/index.ts';
+import type { Column } from '../../../src/editor/graph/index.ts';
 import { button, type Child, element, setPixels, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { bolt, opensChoices } from '../break-menu.ts';

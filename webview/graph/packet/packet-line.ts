@@ -1,4 +1,4 @@
-import { placePacket } from '../../../src/graph/index.ts';
+import { placePacket } from '../../../src/editor/graph/index.ts';
 import { element, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';

@@ -1,4 +1,4 @@
-import type { GraphPacket, GraphPacketStop } from '../../../src/protocol/index.ts';
+import type { GraphPacket, GraphPacketStop } from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import { translate } from '../../shared/translate.ts';

@@ -1,4 +1,4 @@
-import { tellRaft } from '../../../src/graph/index.ts';
+import { tellRaft } from '../../../src/editor/graph/index.ts';
 import { element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, PanelPart } from '../panel-part.ts';

@@ -1,4 +1,4 @@
-import type { RaftStory } from '../../../src/graph/index.ts';
+import type { RaftStory } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { say } from '../../shared/translate.ts';
 import type { PanelContext } from '../panel-part.ts';

@@ -1,5 +1,5 @@
-import { RaftReplay, tellRaft } from '../../../src/graph/index.ts';
-import type { GraphMembers } from '../../../src/protocol/index.ts';
+import { RaftReplay, tellRaft } from '../../../src/editor/graph/index.ts';
+import type { GraphMembers } from '../../../src/editor/protocol/index.ts';
 import { addStyles, element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import { translate } from '../../shared/translate.ts';

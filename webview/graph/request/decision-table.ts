@@ -1,4 +1,4 @@
-import type { SchedulingDecision } from '../../../src/protocol/index.ts';
+import type { SchedulingDecision } from '../../../src/editor/protocol/index.ts';
 import { button, type Child, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 

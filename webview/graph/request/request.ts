@@ -1,5 +1,5 @@
 import { shortDuration } from '../../../src/base/index.ts';
-import type { GraphHostMessage, GraphMoment, GraphStop, GraphStory } from '../../../src/protocol/index.ts';
+import type { GraphHostMessage, GraphMoment, GraphStop, GraphStory } from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, PanelPart } from '../panel-part.ts';

@@ -1,4 +1,4 @@
-import type { Call, PlannedRow } from '../../../src/graph/index.ts';
+import type { Call, PlannedRow } from '../../../src/editor/graph/index.ts';
 import { svg } from '../../shared/dom.ts';
 import type { Scene } from '../scene.ts';
 

@@ -1,4 +1,4 @@
-import { countOn, namesOf, type PlannedRow } from '../../../src/graph/index.ts';
+import { countOn, namesOf, type PlannedRow } from '../../../src/editor/graph/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import type { Scene } from '../scene.ts';
 

@@ -1,4 +1,4 @@
-import { type App, type PlannedRow, rowsBetween } from '../../../src/graph/index.ts';
+import { type App, type PlannedRow, rowsBetween } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { createBoxView, type BoxView } from '../box/box-view.ts';
 import { createPacketLine } from '../packet/packet-line.ts';

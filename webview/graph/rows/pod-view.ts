@@ -1,5 +1,5 @@
-import { cpuOf, type Level, type PlacedPod, type PodItem, type PodLook } from '../../../src/graph/index.ts';
-import type { GraphReason } from '../../../src/protocol/index.ts';
+import { cpuOf, type Level, type PlacedPod, type PodItem, type PodLook } from '../../../src/editor/graph/index.ts';
+import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';

@@ -1,4 +1,4 @@
-import { type App, limits, type PolicyItem } from '../../../src/graph/index.ts';
+import { type App, limits, type PolicyItem } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
 

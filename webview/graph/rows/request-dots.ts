@@ -1,4 +1,4 @@
-import { type PlacedPod, type PlannedRow, wayTo } from '../../../src/graph/index.ts';
+import { type PlacedPod, type PlannedRow, wayTo } from '../../../src/editor/graph/index.ts';
 import { element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import type { Scene } from '../scene.ts';

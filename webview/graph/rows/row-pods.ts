@@ -1,4 +1,4 @@
-import { type PlacedPod, placePods, type PlannedRow } from '../../../src/graph/index.ts';
+import { type PlacedPod, placePods, type PlannedRow } from '../../../src/editor/graph/index.ts';
 import { svg } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import { objectKey } from '../object-key.ts';

@@ -6,7 +6,7 @@ import {
   type ServiceLine,
   unusedClaimsOf,
   wantedOf,
-} from '../../../src/graph/index.ts';
+} from '../../../src/editor/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { objectKey } from '../object-key.ts';

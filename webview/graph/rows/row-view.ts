@@ -5,7 +5,7 @@ import {
   railPath,
   railStart,
   wantedOf,
-} from '../../../src/graph/index.ts';
+} from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { objectKey } from '../object-key.ts';

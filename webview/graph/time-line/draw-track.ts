@@ -1,4 +1,4 @@
-import type { GraphMoment } from '../../../src/protocol/index.ts';
+import type { GraphMoment } from '../../../src/editor/protocol/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { labelLefts } from './time-scale.ts';
 

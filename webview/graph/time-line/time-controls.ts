@@ -1,4 +1,4 @@
-import type { GraphMoment } from '../../../src/protocol/index.ts';
+import type { GraphMoment } from '../../../src/editor/protocol/index.ts';
 import { button, element, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { drawTrack } from './draw-track.ts';

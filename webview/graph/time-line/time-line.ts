@@ -1,5 +1,5 @@
-import type { GraphItem } from '../../../src/graph/index.ts';
-import type { GraphHostMessage, GraphMoment } from '../../../src/protocol/index.ts';
+import type { GraphItem } from '../../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphMoment } from '../../../src/editor/protocol/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, PanelPart } from '../panel-part.ts';

@@ -1,4 +1,4 @@
-import type { GraphMoment } from '../../../src/protocol/index.ts';
+import type { GraphMoment } from '../../../src/editor/protocol/index.ts';
 
 /** A longer pause is drawn as short as this, so that a quiet hour does not push everything else together. */
 const pauseMsMax = 20_000;

@@ -1,0 +1,33 @@
+import { applications, isResourcesFinalizer, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { jsonEqual } from '../../../../base/index.ts';
+import type { Authorize } from '../../attributes.ts';
+import type { AdmissionPlugin } from '../chain.ts';
+import { forbid } from '../forbidden.ts';
+
+/**
+ * The controller of Applications may do everything, and does what an Application says. So only users who may do
+ * everything themselves can write one. Others may change its labels and annotations, and delete it, if RBAC allows.
+ */
+export function applicationRights(authorize: Authorize): AdmissionPlugin {
+  return {
+    name: 'ApplicationRights',
+    handles: ({ group, resource }, operation) =>
+      group === applications.group && resource === applications.resource && operation !== 'DELETE',
+    validate(call, object, old) {
+      if (object !== undefined && old !== undefined && givesNoOrder(object, old)) return;
+      if (authorize(call.user, { verb: '*', group: '*', resource: '*' }).allowed) return;
+      throw forbid(
+        call,
+        'an Application is synced with the rights of cluster-admin, so in this lab only users with these rights may write one',
+      );
+    },
+  };
+}
+
+function givesNoOrder(next: KubernetesObject, old: KubernetesObject): boolean {
+  const deletesObjects = ({ metadata }: KubernetesObject) => metadata.finalizers?.some(isResourcesFinalizer) === true;
+  return (
+    jsonEqual({ ...next, metadata: undefined }, { ...old, metadata: undefined }) &&
+    (deletesObjects(old) || !deletesObjects(next))
+  );
+}

@@ -1,0 +1,45 @@
+import type { ClusterDialer, KubeletConnector } from '../../../kubernetes/client/index.ts';
+import type { Clock, World } from '../../../platform/index.ts';
+import type { ApiServer } from '../server.ts';
+import type { ApiDocuments } from './documents/api-documents.ts';
+import type { Auditor } from '../audit/index.ts';
+import type { MaxInFlight } from '../flowcontrol/index.ts';
+import type { Deadlines } from './request-timeouts.ts';
+import type { Metrics } from './metrics/metrics.ts';
+import type { HttpOutbound } from './outbound/outbound.ts';
+import type { PublishedTokenSigner } from './crypto/token-signer.ts';
+
+/** The answer of /version. kubectl needs major and minor as whole numbers. Kubernetes: version.Info. */
+export interface VersionInfo {
+  readonly major: string;
+  readonly minor: string;
+  readonly gitVersion: string;
+  readonly gitCommit: string;
+  readonly gitTreeState: string;
+  readonly buildDate: string;
+  readonly goVersion: string;
+  readonly compiler: string;
+  readonly platform: string;
+}
+
+/** What all HTTP handlers need. */
+export interface HttpDeps {
+  readonly apiServer: ApiServer;
+  readonly world: Pick<World, 'clock' | 'random'>;
+  /** The time in the cluster, for the ages in tables. */
+  readonly clusterClock: Clock;
+  readonly kubelets: KubeletConnector;
+  readonly dialer: ClusterDialer;
+  /** Calls aggregated servers. If undefined, they can't be reached. */
+  readonly outbound: HttpOutbound | undefined;
+  readonly version: VersionInfo;
+  readonly metrics: Metrics;
+  readonly deadlines: Deadlines;
+  /** Records requests. Undefined if there is no audit policy. */
+  readonly auditor: Auditor | undefined;
+  /** The limits if there is no flow control. */
+  readonly maxInFlight: MaxInFlight;
+  readonly documents: ApiDocuments;
+  /** Publishes the public key for service account tokens. */
+  readonly tokenSigner: PublishedTokenSigner;
+}

@@ -1,0 +1,100 @@
+import { type Disposable, DisposableStore, MetricsRegistry } from '../../base/index.ts';
+import {
+  type Candidate,
+  createClient,
+  createEventRecorder,
+  createInformerFactory,
+  runLeaderElection,
+  runWorkers,
+  type Transport,
+} from '../../kubernetes/client/index.ts';
+import { controllerList, type ControllerNeeds } from './controller-list.ts';
+
+export type { ControllerContext, StartController } from './shared/context.ts';
+export { labDriverAccount } from './controller-list.ts';
+export { swapTaints } from './shared/taints.ts';
+export type { CertificateSigner } from './certificates/index.ts';
+export type { ServedResource, ServedResources } from './shared/served-resources.ts';
+
+/** The user that a controller is for the API server. */
+export interface ControllerUser {
+  readonly name: string;
+  readonly groups: readonly string[];
+}
+
+export interface ControllersOptions extends ControllerNeeds {
+  /** Returns a connection to the API server with the identity of user. */
+  readonly transportFor: (user: ControllerUser) => Transport;
+  /** The controllers work only while this candidate leads in the Lease kube-system/kube-controller-manager. */
+  readonly candidate?: Candidate;
+  /** Where the controllers count what they do. */
+  readonly metrics?: MetricsRegistry;
+  /** The names of the controllers that run, for example deployment. Default: all. */
+  readonly only?: readonly string[];
+  /** Called after each failed pass. The controllers try again on their own. */
+  readonly onError?: (controller: string, key: string, error: unknown) => void;
+}
+
+/** Runs the controllers with one set of informers. Each writes as itself. Kubernetes: kube-controller-manager. */
+export function startControllers(options: ControllersOptions): Disposable {
+  const { world, candidate } = options;
+  if (candidate === undefined) return runControllers(options);
+  return runLeaderElection({
+    client: createClient(options.transportFor(managerUser)),
+    clock: world.clock,
+    random: world.random,
+    namespace: 'kube-system',
+    name: 'kube-controller-manager',
+    ...candidate,
+    lead: () => runControllers(options),
+  });
+}
+
+/** Upstream's names of the queues in /metrics, where they differ from the controller's name. */
+const queueNames: Readonly<Record<string, string>> = {
+  endpoints: 'endpoint',
+  endpointslice: 'endpoint_slice',
+  endpointslicemirroring: 'endpoint_slice_mirroring',
+  'horizontal-pod-autoscaler': 'horizontalpodautoscaler',
+  replicationcontroller: 'replicationmanager',
+  'service-lb': 'service',
+  'ttl-after-finished': 'ttl_jobs_to_delete',
+};
+
+const managerUser: ControllerUser = { name: 'system:kube-controller-manager', groups: ['system:authenticated'] };
+
+function serviceAccountUser(account: string): ControllerUser {
+  return {
+    name: `system:serviceaccount:kube-system:${account}`,
+    groups: ['system:serviceaccounts', 'system:serviceaccounts:kube-system', 'system:authenticated'],
+  };
+}
+
+function runControllers(options: ControllersOptions): Disposable {
+  const { clock, random } = options.world;
+  const { onError = () => undefined, metrics = new MetricsRegistry() } = options;
+  const disposables = new DisposableStore();
+  const informers = disposables.add(
+    createInformerFactory({
+      client: createClient(options.transportFor(managerUser)),
+      clock,
+      onError: (ref, error) => onError('informer', ref.resource, error),
+    }),
+  );
+  for (const entry of controllerList(options)) {
+    const { name, account = `${name}-controller`, component = account, asManager, start } = entry;
+    if (start === undefined || options.only?.includes(name) === false) continue;
+    const client = createClient(options.transportFor(asManager === true ? managerUser : serviceAccountUser(account)));
+    const recorder = disposables.add(createEventRecorder({ client, clock, component }));
+    const log = (key: unknown, error: unknown) => onError(name, String(key), error);
+    const defaults = {
+      clock,
+      onError: log,
+      metrics: { registry: metrics, name: queueNames[name] ?? name.replaceAll('-', '_') },
+    };
+    const tools = { client, informers, recorder, clock, random, metrics, onError: log };
+    disposables.add(start({ ...tools, runWorkers: (workers) => runWorkers({ ...defaults, ...workers }) }));
+  }
+  informers.start();
+  return disposables;
+}

@@ -1,0 +1,220 @@
+import type { Ingress } from '../../../kubernetes/api/index.ts';
+import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
+import { fileName, type References, textOf } from './references.ts';
+import { filesFolder, literally, quoted, useCache } from './route.ts';
+
+const prefix = 'nginx.ingress.kubernetes.io/';
+/** The annotations that keep people out. */
+const guarding = /^auth-(?:type|url|tls-secret)$|-source-range$/;
+
+const yesOrNo = /^(?:true|false)$/;
+const number = /^\d{1,6}$/;
+const word = /^\w{1,64}$/;
+const anything = /^[ -~]{0,1024}$/;
+const plain = /^[ -#%-~]{0,1024}$/;
+const url = /^https?:\/\/[!-~]{1,1024}$/;
+const byte = '(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
+const range = `(?:(?:${byte}\\.){3}${byte}(?:/(?:3[0-2]|[12]?\\d))?|[0-9a-f]*:[0-9a-f:]*(?:/\\d+)?)`;
+const ranges = new RegExp(`^${range}(?: ?, ?${range}){0,99}$`);
+/** A snippet could take over the nginx of all Ingresses. So it may have only these directives, which are for a cache. */
+const cacheDirectives = [
+  'proxy_cache +[\\w-]{1,64}',
+  'proxy_cache_valid(?: +(?:[1-5]\\d\\d|any)){0,16} +\\d{1,6}[smhd]?',
+  'proxy_cache_use_stale(?: +(?:error|timeout|invalid_header|updating|http_\\d{3})){1,16}',
+  'proxy_(?:cache_bypass|no_cache)(?: +\\$(?:http|cookie|arg)_\\w{1,64}){1,16}',
+  'proxy_ignore_headers(?: +[A-Za-z-]{1,64}){1,16}',
+  'add_header +[\\w-]{1,64} +\\$upstream_cache_status(?: +always)?',
+];
+const cacheSnippet = new RegExp(`^(?:[ \\n]*(?:${cacheDirectives.join('|')});){1,16}$`);
+
+/** The annotations of ingress-nginx that the lab follows, with the values that they may have. */
+const known = {
+  'rewrite-target': /^[!-~]{1,1024}$/,
+  'use-regex': yesOrNo,
+  'app-root': /^\/[!-~]{0,1024}$/,
+  'ssl-redirect': yesOrNo,
+  'force-ssl-redirect': yesOrNo,
+  'permanent-redirect': url,
+  'permanent-redirect-code': /^30[12378]$/,
+  'temporal-redirect': url,
+  'auth-type': /^basic$/,
+  'auth-secret': /^[a-z0-9.-]{1,253}$/,
+  'auth-secret-type': /^auth-(?:file|map)$/,
+  'auth-realm': plain,
+  'whitelist-source-range': ranges,
+  'allowlist-source-range': ranges,
+  'denylist-source-range': ranges,
+  affinity: /^cookie$/,
+  'affinity-mode': /^(?:balanced|persistent)$/,
+  'session-cookie-name': /^[\w-]{1,64}$/,
+  'session-cookie-path': /^\/[\w/.-]{0,256}$/,
+  'session-cookie-max-age': /^\d{1,9}$/,
+  'session-cookie-expires': /^\d{1,9}$/,
+  canary: yesOrNo,
+  'canary-weight': number,
+  'canary-weight-total': /^[1-9]\d{0,5}$/,
+  'canary-by-header': /^[A-Za-z0-9-]{1,64}$/,
+  'canary-by-header-value': anything,
+  'canary-by-header-pattern': anything,
+  'canary-by-cookie': word,
+  'enable-cors': yesOrNo,
+  'cors-allow-origin': plain,
+  'cors-allow-methods': plain,
+  'cors-allow-headers': plain,
+  'cors-expose-headers': plain,
+  'cors-allow-credentials': yesOrNo,
+  'cors-max-age': /^\d{1,9}$/,
+  'proxy-body-size': /^\d{1,12}[kmg]?$/i,
+  'proxy-connect-timeout': number,
+  'proxy-read-timeout': number,
+  'backend-protocol': /^HTTPS?$/i,
+  'ssl-passthrough': yesOrNo,
+  'proxy-buffering': /^(?:on|off)$/,
+  'configuration-snippet': cacheSnippet,
+  'upstream-vhost': /^[\w.:$-]{1,260}$/,
+  'x-forwarded-prefix': /^[!-~]{1,1024}$/,
+} as const;
+
+/** The valid annotations of an Ingress, without their prefix. */
+export type Annotations = { readonly [Name in keyof typeof known]?: string };
+
+/** What an Ingress needs besides its routes. */
+export interface Needs {
+  /** Sentences about what will not work. */
+  readonly problems: Set<string>;
+  readonly files: Map<string, string>;
+}
+
+/** Reads the annotations. `isLocked`: one that should keep people out can't be followed, so nobody gets in. */
+export function readAnnotations(
+  { metadata }: Ingress,
+  { problems }: Needs,
+): Annotations & { readonly isLocked: boolean } {
+  const values: Record<string, string> = {};
+  let isLocked = false;
+  for (const [key, value] of Object.entries(metadata.annotations ?? {})) {
+    if (!key.startsWith(prefix)) continue;
+    const name = key.slice(prefix.length);
+    const valid = ownValue<RegExp>(known, name);
+    if (valid?.test(value.trim())) {
+      values[name] = value.trim();
+      continue;
+    }
+    const guards = guarding.test(name);
+    isLocked ||= guards;
+    const refusal =
+      valid === cacheSnippet
+        ? 'has no effect in the lab, unless it only sets up proxy_cache'
+        : 'has a value that the lab does not accept';
+    const why = valid === undefined ? 'has no effect in the lab' : refusal;
+    problems.add(`The annotation ${key} ${why}.${guards ? ' So nobody is let in.' : ''}`);
+  }
+  return { ...values, isLocked };
+}
+
+/** The directives that all locations of an Ingress get. If the last is a `return`, no request is passed on. */
+export function commonLines(
+  ingress: Ingress,
+  given: Annotations,
+  references: References,
+  needs: Needs,
+): readonly string[] {
+  const each = (value: string | undefined, line: (value: string) => string) =>
+    value === undefined ? [] : [line(value)];
+  const allowed = (given['allowlist-source-range'] ?? given['whitelist-source-range'])?.split(/ ?, ?/);
+  const redirect =
+    each(given['temporal-redirect'], (to) => `return 302 ${quoted(to)};`)[0] ??
+    each(given['permanent-redirect'], (to) => `return ${given['permanent-redirect-code'] ?? 301} ${quoted(to)};`)[0];
+  return [
+    ...(given['denylist-source-range']?.split(/ ?, ?/) ?? []).map((one) => `deny ${one};`),
+    ...(allowed === undefined ? [] : [...allowed.map((one) => `allow ${one};`), 'deny all;']),
+    ...each(given['proxy-body-size'], (size) => `client_max_body_size ${size};`),
+    ...each(given['proxy-connect-timeout'], (seconds) => `proxy_connect_timeout ${seconds}s;`),
+    ...each(given['proxy-read-timeout'], (seconds) => `proxy_read_timeout ${seconds}s;`),
+    ...cacheLines(given, needs),
+    ...(given['enable-cors'] === 'true' ? corsLines(given) : []),
+    ...(given['auth-type'] === undefined ? [] : passwordLines(ingress, given, references, needs)),
+    ...(redirect === undefined ? [] : [redirect]),
+  ];
+}
+
+/** The directive `sticky`, if the Ingress asks for it. */
+export function stickyLine(given: Annotations): string | undefined {
+  if (given.affinity === undefined) return undefined;
+  const { 'session-cookie-name': name = 'INGRESSCOOKIE', 'session-cookie-path': path = '/' } = given;
+  const seconds = given['session-cookie-max-age'] ?? given['session-cookie-expires'];
+  return `sticky cookie ${name} path=${path}${seconds === undefined ? '' : ` expires=${seconds}s`};`;
+}
+
+/** True if TLS for the Ingress's hosts goes to its pods unopened. Never beside a guard, which nginx could not check. */
+export function passesTls(given: Annotations & { readonly isLocked: boolean }, { problems }: Needs): boolean {
+  if (given['ssl-passthrough'] !== 'true') return false;
+  const guards = given.isLocked || Object.keys(given).some((name) => guarding.test(name));
+  if (guards)
+    problems.add(`The annotation ${prefix}ssl-passthrough has no effect beside a password or an address range.`);
+  return !guards;
+}
+
+/** In ingress-nginx, an administrator makes the zones. In the lab, each name stands for its one zone. */
+function cacheLines(given: Annotations, { problems }: Needs): readonly string[] {
+  const lines = given['configuration-snippet']?.match(/\w[^;]*;/g) ?? [];
+  if (lines.length === 0) return [];
+  const buffering = given['proxy-buffering'] ?? 'off';
+  if (buffering === 'off') problems.add(`Nothing is cached without the annotation ${prefix}proxy-buffering: "on".`);
+  return [
+    `proxy_buffering ${buffering};`,
+    ...lines.map((line) => line.replace(/^proxy_cache +(?! |off;).*/, useCache)),
+  ];
+}
+
+/** The defaults are those of ingress-nginx. */
+function corsLines(given: Annotations): readonly string[] {
+  const origins = (given['cors-allow-origin'] ?? '*').split(',').map((origin) => origin.trim());
+  const pattern = origins.map((origin) => literally(origin).replace('\\*', '[a-z0-9-]+')).join('|');
+  const headers = {
+    'Allow-Origin': '$cors_origin',
+    'Allow-Credentials': given['cors-allow-credentials'] === 'false' ? '' : 'true',
+    'Allow-Methods': given['cors-allow-methods'] ?? 'GET, PUT, POST, DELETE, PATCH, OPTIONS',
+    'Allow-Headers':
+      given['cors-allow-headers'] ??
+      'DNT,Keep-Alive,User-Agent,X-Requested-With,If-Modified-Since,Cache-Control,Content-Type,Range,Authorization',
+    'Expose-Headers': given['cors-expose-headers'] ?? '',
+    'Max-Age': given['cors-max-age'] ?? '1728000',
+  };
+  return [
+    origins.includes('*')
+      ? 'set $cors_origin "*";'
+      : `if ($http_origin ~* ${quoted(`^(${pattern})$`)}) { set $cors_origin $http_origin; }`,
+    ...Object.entries(headers)
+      .filter(([, value]) => value !== '')
+      .flatMap(([name, value]) => [
+        `proxy_hide_header Access-Control-${name};`,
+        `add_header Access-Control-${name} ${quoted(value)} always;`,
+      ]),
+    'if ($request_method = OPTIONS) { return 204; }',
+  ];
+}
+
+function passwordLines(
+  { metadata }: Ingress,
+  given: Annotations,
+  references: References,
+  needs: Needs,
+): readonly string[] {
+  const secret = references.secret(metadata.namespace ?? '', given['auth-secret'] ?? '');
+  const data = 'problem' in secret ? undefined : secret.data;
+  const users = () => Object.entries(data ?? {}).map(([user, hash]) => `${user}:${textOf(hash).trim()}\n`);
+  const file = given['auth-secret-type'] === 'auth-map' ? encodeBase64(encodeText(users().join(''))) : data?.['auth'];
+  if (!file) {
+    needs.problems.add(
+      'problem' in secret ? secret.problem : `The Secret "${secret.metadata.name}" has no key "auth".`,
+    );
+    return ['return 503;'];
+  }
+  const name = `${fileName(metadata)}.users`;
+  needs.files.set(name, file);
+  return [
+    `auth_basic ${quoted(given['auth-realm']?.replace(/^off$/, 'Off') ?? '')};`,
+    `auth_basic_user_file ${filesFolder}/${name};`,
+  ];
+}

@@ -1,0 +1,151 @@
+import {
+  configMaps,
+  deployments,
+  foldersAnnotation,
+  foldersOf,
+  type KubernetesObject,
+  type ResourceRef,
+  secrets,
+  type Service,
+  services,
+} from '../../../kubernetes/api/index.ts';
+import { crc32, encodeText } from '../../../base/index.ts';
+import { type InformerFactory, unlessGone } from '../../../kubernetes/client/index.ts';
+import type { ControllerContext } from '../shared/context.ts';
+import type { ControlLoop } from '../shared/control-loop.ts';
+import { newControllerReference } from '../shared/owners.ts';
+import { type Gateway, gatewayResources } from './gateway-api.ts';
+import { nginxConfig, type OutsidePort } from './nginx-config.ts';
+import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.ts';
+
+/** The label of the objects that the lab's ingress and gateway controllers have made. */
+const managedBy = { 'app.kubernetes.io/managed-by': 'lab-ingress' } as const;
+
+const nginxKinds: readonly ResourceRef<KubernetesObject>[] = [services, deployments, configMaps, secrets];
+/** Each new configuration costs a pod, so changes are collected for a moment. */
+export const collectMs = 100;
+
+/** The name of an nginx: of its ConfigMap, its Secret, its Deployment and its Service. */
+export interface NginxName {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** Where an nginx serves. */
+export interface Served {
+  readonly ip: string;
+  readonly ports: readonly OutsidePort[];
+  /** True if only the node ports are open, because a folder is not trusted. */
+  readonly waitsForTrust: boolean;
+}
+
+/** True if one of these controllers has made the object. */
+function isOfNginx({ metadata }: KubernetesObject): boolean {
+  return metadata.labels?.['app.kubernetes.io/managed-by'] === managedBy['app.kubernetes.io/managed-by'];
+}
+
+/**
+ * Runs an nginx for a site, as a pod behind a load balancer. A new configuration gets a new pod. Resolves with
+ * the load balancer's address once the configuration is served. Rejects if somebody else's object has the name.
+ */
+export async function applyNginx(
+  { client, informers }: ControllerContext,
+  { namespace, name }: NginxName,
+  { listeners, files }: Site,
+  gateway?: Gateway,
+): Promise<Served | undefined> {
+  if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
+    throw new Error('the routes are too many for one nginx of the lab');
+  const labels = { 'app.kubernetes.io/name': name, ...managedBy };
+  const metadata = { namespace, name, labels, ...(gateway && belongingTo(gateway)) };
+  const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
+    const existing = informers.informer(ref).lister.get(namespace, name);
+    if (existing !== undefined && !isOfNginx(existing))
+      throw new Error(`the ${ref.kind} ${namespace}/${name} exists already, and is not the lab's`);
+    const options = { type: 'application/apply-patch+yaml', fieldManager: 'lab-ingress', force: true } as const;
+    return client.resource(ref).patch(metadata, { apiVersion, kind: ref.kind, metadata, ...content }, options);
+  };
+  // The Service comes first, because redirects need to know its ports.
+  const ports = listeners
+    .flatMap((listener) => listener.ports)
+    .map(({ port, hasTls }) => ({ name: `${hasTls ? 'https' : 'http'}-${port}`, port }));
+  const served = servedAt(await apply(services, 'v1', { spec: { type: 'LoadBalancer', selector: labels, ports } }));
+  if (served === undefined) return undefined;
+  const config = nginxConfig(listeners, served.ports);
+  await apply(secrets, 'v1', { data: Object.fromEntries(files) });
+  await apply(configMaps, 'v1', { data: { 'nginx.conf': config } });
+  // The default certificate is random, and would make the pod's name so.
+  const contents = [...files].filter(([file]) => !file.startsWith('default.'));
+  const template = podTemplate(name, labels, String(crc32(encodeText(config + contents.join()))));
+  const spec = { replicas: 1, revisionHistoryLimit: 0, selector: { matchLabels: labels }, template };
+  const deployment = await apply(deployments, 'apps/v1', { spec });
+  const { observedGeneration, replicas, updatedReplicas, availableReplicas } = deployment.status ?? {};
+  const isServed =
+    observedGeneration === deployment.metadata.generation &&
+    [replicas, updatedReplicas, availableReplicas].every((count) => count === 1);
+  return isServed ? served : undefined;
+}
+
+/** Objects inherit folders only when they are made, but a folder may add a listener to a Gateway later. */
+function belongingTo(gateway: Gateway) {
+  const folders = foldersOf(gateway).join(',');
+  return {
+    ownerReferences: [newControllerReference(gatewayResources.gateways, gateway)],
+    ...(folders === '' ? {} : { annotations: { [foldersAnnotation]: folders } }),
+  };
+}
+
+function servedAt({ spec, status }: Service): Served | undefined {
+  const { ip, ports = [] } = status?.loadBalancer?.ingress?.[0] ?? {};
+  const isOpen = (port: number) => ports.every((each) => each.port !== port || each.error === undefined);
+  const outside = (spec.ports ?? []).map(({ port, nodePort = port }) => ({ port, nodePort, isOpen: isOpen(port) }));
+  const waitsForTrust = ports.some(({ error }) => error?.endsWith('/WaitingForTrust'));
+  return ip === undefined ? undefined : { ip, ports: outside, waitsForTrust };
+}
+
+/** Deletes what applyNginx has made. */
+export async function deleteNginx({ client, informers }: ControllerContext, name: NginxName): Promise<void> {
+  for (const ref of nginxKinds) {
+    const existing = informers.informer(ref).lister.get(name.namespace, name.name);
+    if (existing !== undefined && isOfNginx(existing)) await unlessGone(client.resource(ref).delete(name));
+  }
+}
+
+/**
+ * Adds the key '' to the queue after each change of these kinds, of a Service, a Secret or an nginx's objects. Resolves
+ * when all of them are known.
+ */
+export async function onRoutingChange(
+  informers: InformerFactory,
+  kinds: readonly ResourceRef<KubernetesObject>[],
+  loop: ControlLoop,
+): Promise<void> {
+  const watched = [...kinds, ...nginxKinds].map((ref) => {
+    const onChange = (object: KubernetesObject): void => {
+      if (ref === services || ref === secrets || kinds.includes(ref) || isOfNginx(object))
+        loop.queue.addAfter('', collectMs);
+    };
+    const informer = informers.informer(ref);
+    loop.onChange(informer, onChange);
+    return informer.waitForSync();
+  });
+  await Promise.all(watched);
+}
+
+function podTemplate(name: string, labels: Readonly<Record<string, string>>, checksum: string) {
+  const volumeMounts = [
+    { name: 'config', mountPath: '/etc/nginx/nginx.conf', subPath: 'nginx.conf' },
+    { name: 'secrets', mountPath: filesFolder },
+  ];
+  return {
+    metadata: { labels, annotations: { 'lab.drydock.dev/config-checksum': checksum } },
+    spec: {
+      automountServiceAccountToken: false,
+      containers: [{ name: 'nginx', image: 'nginx:1.27', volumeMounts }],
+      volumes: [
+        { name: 'config', configMap: { name } },
+        { name: 'secrets', secret: { secretName: name } },
+      ],
+    },
+  };
+}

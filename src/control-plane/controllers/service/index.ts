@@ -1,0 +1,137 @@
+import {
+  foldersOf,
+  type LoadBalancerStatus,
+  sameValue,
+  type Service,
+  services,
+} from '../../../kubernetes/api/index.ts';
+import {
+  createFolderTrust,
+  objectReference,
+  reconciled,
+  type ReconcileResult,
+  unlessGone,
+} from '../../../kubernetes/client/index.ts';
+import type { StartController } from '../shared/context.ts';
+import { ControlLoop } from '../shared/control-loop.ts';
+
+const finalizer = 'service.kubernetes.io/load-balancer-cleanup';
+/** Nobody tells us when another program gives a port back. */
+const retryPortMs = 30_000;
+
+/** Makes load balancers outside of the cluster. Kubernetes: cloudprovider.LoadBalancer. */
+export interface LoadBalancerProvider {
+  readonly address: string;
+  /** Creates or updates the load balancer. Resolves with a problem or undefined for each port of the Service. */
+  ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]>;
+  remove(key: string): void;
+}
+
+interface PortProblem {
+  readonly reason: string;
+  readonly message: string;
+}
+
+/** True if the service controller has work with this Service. A class names another controller. */
+export function involvesLoadBalancer(service: Service): boolean {
+  return wantsLoadBalancer(service) || hasFinalizer(service);
+}
+
+/** Gives each Service of type LoadBalancer its address. Kubernetes: cloud-provider/controllers/service. */
+export function serviceController(provider: LoadBalancerProvider): StartController {
+  return (context) => {
+    const { client, informers, recorder } = context;
+    const loop = new ControlLoop(context);
+    const informer = informers.informer(services);
+    /** The Services that lack a port. */
+    const incomplete = new Set<string>();
+    const retryIncomplete = (): void => {
+      for (const key of incomplete) loop.queue.add(key);
+    };
+    const trust = createFolderTrust(informers, retryIncomplete);
+    const onChange = (service: Service): void => {
+      if (involvesLoadBalancer(service)) loop.enqueue(service);
+    };
+    loop.onChange(informer, onChange);
+    // One at a time: if two Services want one port, the first gets it.
+    return loop.run(reconcile, { concurrency: 1 });
+
+    async function reconcile(key: string): Promise<ReconcileResult> {
+      const service = informer.lister.getByKey(key);
+      incomplete.delete(key);
+      if (service !== undefined && wantsLoadBalancer(service)) return ensure(key, service);
+      provider.remove(key);
+      retryIncomplete();
+      if (service === undefined || !hasFinalizer(service)) return reconciled;
+      tell(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+      const finalizers = (service.metadata.finalizers ?? []).filter((each) => each !== finalizer);
+      await write(service, finalizers, {});
+      tell(service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+      return reconciled;
+    }
+
+    async function ensure(key: string, service: Service): Promise<ReconcileResult> {
+      const problems = await openPorts(key, service);
+      const status = statusOf(service, provider.address, problems);
+      if (!hasFinalizer(service) || !sameValue(status, service.status?.loadBalancer)) {
+        await write(service, [...new Set([...(service.metadata.finalizers ?? []), finalizer])], status);
+        tell(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+        for (const text of problemTexts(service, provider.address, problems))
+          tell(service, 'Warning', 'PortUnavailable', text);
+        tell(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+      }
+      if (problems.every((problem) => problem === undefined)) return reconciled;
+      incomplete.add(key);
+      return { requeueAfterMs: retryPortMs };
+    }
+
+    /** A folder that is not trusted may not choose a port of the machine: it could pose as a database there. */
+    async function openPorts(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]> {
+      await trust.known(foldersOf(service));
+      const untrusted = trust.untrusted(foldersOf(service));
+      if (untrusted.length === 0) return provider.ensure(key, service);
+      provider.remove(key);
+      const problem = { reason: 'WaitingForTrust', message: `you have not trusted ${untrusted.join(', ')}` };
+      return (service.spec.ports ?? []).map(() => problem);
+    }
+
+    /** The controller may write only the status, and the finalizers go along with it. */
+    function write(service: Service, finalizers: readonly string[], loadBalancer: LoadBalancerStatus) {
+      const next = {
+        ...service,
+        metadata: { ...service.metadata, finalizers },
+        status: { ...service.status, loadBalancer },
+      };
+      return unlessGone(client.resource(services).updateStatus(next));
+    }
+
+    function tell(service: Service, type: 'Normal' | 'Warning', reason: string, message: string): void {
+      recorder.event(objectReference(services, service), type, reason, message);
+    }
+  };
+}
+
+function wantsLoadBalancer({ metadata, spec }: Service): boolean {
+  return spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined && !metadata.deletionTimestamp;
+}
+
+function hasFinalizer({ metadata }: Service): boolean {
+  return metadata.finalizers?.includes(finalizer) === true;
+}
+
+function statusOf({ spec }: Service, ip: string, problems: readonly (PortProblem | undefined)[]): LoadBalancerStatus {
+  const ports = (spec.ports ?? []).map(({ port, protocol = 'TCP' }, index) => {
+    const reason = problems[index]?.reason;
+    return { port, protocol, ...(reason === undefined ? {} : { error: `lab.drydock.dev/${reason}` }) };
+  });
+  return { ingress: [{ ip, ipMode: 'Proxy', ports }] };
+}
+
+function problemTexts({ spec }: Service, ip: string, problems: readonly (PortProblem | undefined)[]): string[] {
+  return (spec.ports ?? []).flatMap(({ port, protocol = 'TCP', nodePort }, index) => {
+    const problem = problems[index];
+    if (problem === undefined) return [];
+    const wayOut = protocol === 'TCP' && nodePort ? ` Use the node port instead: ${ip}:${nodePort}` : '';
+    return [`The load balancer can't open port ${port}/${protocol}: ${problem.message}.${wayOut}`];
+  });
+}

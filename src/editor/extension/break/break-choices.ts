@@ -1,0 +1,32 @@
+/** What people can break in the cluster, and how it is repaired. Menus of the tree, the graph and the palette use it. */
+import { clockName, type ObjectRef, resourceRefs } from '../../../kubernetes/api/index.ts';
+import type { Client } from '../../../kubernetes/client/index.ts';
+import { memberOf } from '../../../kubernetes/health/index.ts';
+import type { Translate } from '../ui/translate-health.ts';
+import type { BreakChoice } from './choice.ts';
+import { memberChoices, repairMembers } from './etcd-members.ts';
+import { faultChoices } from './faults.ts';
+
+const groups = ['repair', 'break', 'maintain'];
+
+/** Everything that can be done to a Node, Pod, ComponentStatus or RaftMember now. What is broken can be repaired instead. */
+export async function breakChoices(client: Client, ref: ObjectRef, text: Translate): Promise<readonly BreakChoice[]> {
+  const member = memberOf(ref);
+  const choices = await (member === undefined ? faultChoices(client, ref, text) : memberChoices(client, member, text));
+  return choices.toSorted((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group));
+}
+
+/** Ends all faults, lets pods run on every node, and time at its usual speed. */
+export async function repairAll(client: Client): Promise<void> {
+  await repairMembers(client); // the rest needs a quorum
+  await client.resource(resourceRefs.Fault).deleteCollection({});
+  await setSpeed(client, 1);
+  for (const { metadata, spec } of (await client.resource(resourceRefs.Node).list()).items)
+    if (spec.unschedulable === true)
+      await client.resource(resourceRefs.Node).patch({ name: metadata.name }, { spec: { unschedulable: null } });
+}
+
+/** Lets time in the cluster pass up to 20 times as fast. */
+export async function setSpeed(client: Client, speed: number): Promise<void> {
+  await client.resource(resourceRefs.Clock).patch({ name: clockName }, { spec: { speed } });
+}

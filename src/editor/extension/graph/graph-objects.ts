@@ -1,0 +1,79 @@
+import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { type GraphItem, kindsInGraph, labResourcesInGraph, toGraphItem } from '../../graph/index.ts';
+import { type Discovery, labGroup, type ServedResource } from '../connection/discovery.ts';
+
+/** Other groups may have kinds of the same name. */
+const groups: ReadonlySet<string> = new Set([
+  '',
+  'apps',
+  'autoscaling',
+  'batch',
+  'discovery.k8s.io',
+  'networking.k8s.io',
+]);
+
+/** The resources that the graph reads: the newest version of each. */
+export function resourcesInGraph({ resources, ofGroupKind }: Discovery): readonly ServedResource[] {
+  return resources.filter((resource) => {
+    const { group, kind, verbs } = resource;
+    const isRead =
+      group === labGroup
+        ? labResourcesInGraph.includes(resource.resource)
+        : groups.has(group) && kindsInGraph.includes(kind);
+    return isRead && verbs.has('watch') && ofGroupKind(group, kind) === resource;
+  });
+}
+
+interface Waiting {
+  readonly object: KubernetesObject;
+  readonly apiVersion: string;
+  readonly kind: string;
+}
+
+/**
+ * Collects changes for a panel. A newer change of an object replaces an older one that was not sent yet. take()
+ * computes what the graph needs of each object, and leaves out objects that look the same as before.
+ */
+export class GraphQueue {
+  private readonly upserts = new Map<string, Waiting>();
+  private readonly deletes = new Set<string>();
+  /** The objects that the panel has, by uid. */
+  private readonly sent = new Map<string, string>();
+
+  upsert(object: KubernetesObject, apiVersion: string, kind: string): void {
+    const uid = object.metadata.uid ?? '';
+    this.deletes.delete(uid);
+    this.upserts.set(uid, { object, apiVersion, kind });
+  }
+
+  delete(uid: string): void {
+    this.upserts.delete(uid);
+    this.deletes.add(uid);
+  }
+
+  get isEmpty(): boolean {
+    return this.upserts.size === 0 && this.deletes.size === 0;
+  }
+
+  /**
+   * Returns at most countMax changed objects, oldest first, and all deleted ones. If both lists are empty, there is
+   * nothing to send.
+   */
+  take(countMax: number): { readonly upserted: readonly GraphItem[]; readonly deleted: readonly string[] } {
+    const deleted = [...this.deletes].filter((uid) => this.sent.delete(uid));
+    this.deletes.clear();
+    const upserted: GraphItem[] = [];
+    let looked = 0;
+    for (const [uid, { object, apiVersion, kind }] of this.upserts) {
+      if (looked++ >= countMax) break;
+      this.upserts.delete(uid);
+      const item = toGraphItem(object, apiVersion, kind);
+      if (item === undefined) continue;
+      const text = JSON.stringify(item);
+      if (this.sent.get(uid) === text) continue;
+      this.sent.set(uid, text);
+      upserted.push(item);
+    }
+    return { upserted, deleted };
+  }
+}

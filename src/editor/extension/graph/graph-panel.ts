@@ -1,0 +1,90 @@
+import * as vscode from 'vscode';
+import type { ObjectRef, PacketTrace } from '../../../kubernetes/api/index.ts';
+import type { Disposable } from '../../../base/index.ts';
+import type { GraphPoint } from '../../protocol/index.ts';
+import { columnBeside } from '../ui/editor-column.ts';
+import { t } from '../ui/l10n.ts';
+import { createPanel, restorePanel, uncoverPanel } from '../ui/panel.ts';
+import { reach } from '../welcome/walkthrough.ts';
+import { GraphHost, type GraphTools } from './graph-host.ts';
+
+/** The graph panel. There is at most one. */
+export interface GraphPanel extends Disposable {
+  /** Opens or shows the panel. Selects an object if `ref` is given. */
+  show(ref?: ObjectRef, preserveFocus?: boolean): void;
+  /** Opens, shows or moves the panel so that it does not cover this column. The focus stays. */
+  showBeside(column: vscode.ViewColumn | undefined): void;
+  /**
+   * Call this when the welcome page or a lesson is opened or closed. Beside such a page, an empty graph shows no
+   * buttons to begin with. These pages work in the lab, so opening one chooses the lab.
+   */
+  guide(page: 'welcome' | 'lesson', isThere: boolean): void;
+  /** Shows what a lesson's text speaks of. Does not open the panel. */
+  point(point: GraphPoint): void;
+  /** Brings an open panel to the front, unless it would cover this column. */
+  uncover(besides: vscode.ViewColumn | undefined): void;
+  /** Opens the panel with the story of a request. revision: what the request wrote. */
+  follow(revision: string): void;
+  /** Opens the panel with the way of a packet. */
+  showPacket(trace: PacketTrace): void;
+  /** Call this when the language has changed. */
+  retell(): void;
+  /** Uses a panel that VS Code has kept during a reload. */
+  restore(panel: vscode.WebviewPanel): void;
+}
+
+/** Creates the panel's manager. No panel is open yet. */
+export function createGraphPanel(tools: GraphTools): GraphPanel {
+  let host: GraphHost | undefined;
+  const guides = new Set<string>();
+  let pointed: GraphPoint | undefined;
+  const guided = () => ({ type: 'guided', isGuided: guides.size > 0 }) as const;
+  const adopt = (panel: vscode.WebviewPanel) => {
+    host = new GraphHost(tools, panel, () => (pointed === undefined ? [guided()] : [guided(), pointed]));
+    reach('hasGraph');
+    panel.onDidDispose(() => {
+      if (host?.panel === panel) host = undefined;
+    });
+  };
+  const reveal = (column = vscode.ViewColumn.Beside, preserveFocus = false) => {
+    if (host === undefined) adopt(createPanel(tools, 'graph', t('Cluster Graph'), column, preserveFocus));
+    else host.panel.reveal(undefined, preserveFocus);
+  };
+  return {
+    show(ref, preserveFocus) {
+      reveal(vscode.ViewColumn.Beside, preserveFocus);
+      if (ref !== undefined) host?.postWhenReady({ type: 'select', ref });
+    },
+    showBeside(column) {
+      // A panel that is moved becomes a preview, which the next file would replace.
+      if (column !== undefined && host?.panel.viewColumn === column) host.panel.dispose();
+      reveal(columnBeside(column), true);
+    },
+    guide(page, isThere) {
+      if (isThere) {
+        tools.chosen.chooseLab();
+        guides.add(page);
+      } else guides.delete(page);
+      host?.post(guided());
+    },
+    point(point) {
+      pointed = point;
+      host?.post(point);
+    },
+    uncover: (besides) => uncoverPanel(host?.panel, besides),
+    follow(revision) {
+      reveal();
+      host?.postWhenReady({ type: 'showStory', revision });
+    },
+    showPacket(trace) {
+      reveal();
+      host?.showPacket(trace);
+    },
+    retell: () => host?.retell(),
+    restore(panel) {
+      host?.panel.dispose();
+      adopt(restorePanel(tools, panel));
+    },
+    dispose: () => host?.panel.dispose(),
+  };
+}

@@ -1,0 +1,85 @@
+import { type Fix, inManifest, isProblem, type Proof, type Reason } from '../../../kubernetes/health/index.ts';
+import type { Explanation } from '../../lessons/index.ts';
+import { type GraphPanelMessage, type GraphReason, type GraphReasons, graphReasonsMax } from '../../protocol/index.ts';
+import { lineLabel } from '../manifests/refused-reason.ts';
+import { say, type Translate } from '../ui/translate-health.ts';
+import type { ManifestPlace } from '../why/manifest-places.ts';
+
+/** The panel never needs more of the objects that share a reason. */
+const alikeMax = 100;
+
+type FixMessage = Extract<GraphPanelMessage, { readonly type: 'fix' }>;
+
+export interface GraphReasonOptions {
+  readonly t: Translate;
+  /** Where a reason's field is written, if it is known. */
+  placeOf(reason: Reason): ManifestPlace | undefined;
+  /** True while a fix is at work. */
+  isRunning(fix: Fix): boolean;
+  /** The lessons that explain reasons, by the reason's id. */
+  readonly lessons: ReadonlyMap<string, Explanation>;
+}
+
+/**
+ * Translates reasons for the panel. Problems come first. What only informs is left out, because the rows say it. Only a
+ * claim without a pod needs its reason to get a row.
+ */
+export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonOptions): GraphReasons {
+  const shown = reasons.filter(({ health, object }) => health !== 'none' || object.kind === 'PersistentVolumeClaim');
+  const problems = shown.filter(isProblem);
+  const others = shown.filter((reason) => !isProblem(reason));
+  return {
+    type: 'reasons',
+    reasons: [...problems, ...others].slice(0, graphReasonsMax).map((reason) => toGraphReason(reason, options)),
+    problemCount: problems.length,
+  };
+}
+
+function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
+  const { id, health, object, alike = [], sentence, more, short, proof, fixes, cause, isRefused } = reason;
+  const place = placeOf(reason);
+  const lesson = lessons.get(id);
+  const running = fixes.findIndex(isRunning);
+  return {
+    id,
+    health,
+    object,
+    sentence: say(sentence, t),
+    short: say(short, t),
+    fixes: fixes.map((fix) =>
+      place !== undefined && fix.kind === 'open' && fix.what === 'manifest'
+        ? t('Open {0}', place.fileName)
+        : say(fix.title, t),
+    ),
+    ...(running < 0 ? {} : { running }),
+    ...(alike.length === 0 ? {} : { alike: alike.slice(0, alikeMax) }),
+    ...(more === undefined ? {} : { more: say(more, t) }),
+    ...(proof === undefined ? {} : { proof: { label: say(labelOf(proof, place), t), parts: partsOf(proof, t) } }),
+    ...(cause === undefined ? {} : { isFollowUp: true }),
+    ...(isRefused === undefined ? {} : { isRefused }),
+    ...(lesson === undefined ? {} : { lesson: { id: lesson.lesson, title: lesson.title } }),
+  };
+}
+
+/** Names the file and the line of a field, if there is a file. */
+const labelOf = ({ label }: Proof, place: ManifestPlace | undefined) =>
+  label === inManifest && place !== undefined ? lineLabel(place.fileName, place.line) : label;
+
+/** The parts of a proof, and then what they differ from. */
+const partsOf = ({ parts, but }: Proof, t: Translate): Proof['parts'] =>
+  but === undefined ? parts : [...parts, { text: ` ${say(but.label, t)} ` }, ...partsOf(but, t)];
+
+/** Finds the reason that the panel speaks of. It may be gone by now. */
+export function reasonFor(
+  reasons: readonly Reason[],
+  { reason, object }: Pick<FixMessage, 'reason' | 'object'>,
+): Reason | undefined {
+  return reasons.find(
+    ({ id, object: { kind, namespace, name } }) =>
+      id === reason && kind === object.kind && namespace === object.namespace && name === object.name,
+  );
+}
+
+/** Finds the fix that a button of the panel stands for. */
+export const fixOf = (reasons: readonly Reason[], wanted: FixMessage): Fix | undefined =>
+  reasonFor(reasons, wanted)?.fixes[wanted.fix];

@@ -1,0 +1,243 @@
+import {
+  apiVersionOf,
+  hasReason,
+  type KubernetesList,
+  type KubernetesObject,
+  type Moment,
+  parseTime,
+  resourceRefs,
+  type ResourceName,
+} from '../../../kubernetes/api/index.ts';
+import { type Disposable, shortDuration } from '../../../base/index.ts';
+import { toGraphItem } from '../../graph/index.ts';
+import {
+  graphBatchMax,
+  type GraphHostMessage,
+  type GraphMoment,
+  type GraphPast,
+  type GraphStory,
+  type PastObject,
+} from '../../protocol/index.ts';
+import { gatherRecords, type Story, tellStory } from '../../traces/index.ts';
+import { findResource } from '../connection/discovery.ts';
+import { refreshMs } from '../connection/object-store.ts';
+import type { ClusterSession } from '../connection/session.ts';
+import { byLesson, lessonCleanUp } from '../manifests/send-manifest.ts';
+import { t } from '../ui/l10n.ts';
+import { say } from '../ui/translate-health.ts';
+import { resourcesInGraph } from './graph-objects.ts';
+
+/** The graph shows at most so many objects of a resource from the past. */
+const objectsMax = 10_000;
+const listenAgainMs = 1000;
+const moments = resourceRefs.Moment;
+
+/** Sends the moments of the cluster's past to the graph, until disposed. Clusters without them send nothing. */
+export function sendMoments(
+  { transport, discovery }: ClusterSession,
+  post: (message: GraphHostMessage) => void,
+): Disposable {
+  if (findResource(discovery, moments) === undefined) return { dispose: () => undefined };
+  let waiting: GraphMoment[] = [];
+  let reset = true;
+  let timer: NodeJS.Timeout | undefined;
+  let isDisposed = false;
+  const flush = () => {
+    timer = undefined;
+    post({ type: 'moments', reset, moments: waiting });
+    [waiting, reset] = [[], false];
+  };
+  const listen = (): Disposable =>
+    transport.watch(moments, {
+      onEvents(events) {
+        for (const { object } of events) waiting.push(toGraphMoment(object as Moment));
+        timer ??= setTimeout(flush, refreshMs);
+      },
+      onClose() {
+        if (isDisposed) return;
+        clearTimeout(timer);
+        timer = setTimeout(() => {
+          [timer, waiting, reset] = [undefined, [], true];
+          watch = listen();
+        }, listenAgainMs);
+      },
+    });
+  let watch = listen();
+  return {
+    dispose() {
+      isDisposed = true;
+      clearTimeout(timer);
+      watch.dispose();
+    },
+  };
+}
+
+const isByLesson = ({ command = '' }: Moment['spec']) => command.startsWith(byLesson);
+
+/** A moment for the time line. Only the user's own changes get the mark of a change. */
+export function toGraphMoment({ spec }: Moment): GraphMoment {
+  return {
+    revision: spec.revision,
+    timeMs: parseTime(spec.time),
+    type: isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']),
+    readyPods: spec.readyPods,
+    text: textOf(spec),
+  };
+}
+
+function textOf({ type, command, verb = '', reason, object }: Moment['spec']): string {
+  if (command === lessonCleanUp) return t('the lesson cleaned up');
+  if (command?.startsWith(byLesson)) return t('the lesson set up its objects');
+  const name = object?.name ?? '';
+  if (type === 'Change') {
+    const [action = '', file = name] = readable(command ?? verb)
+      .replace(/^kubectl /, '')
+      .split(' -f ');
+    return sayChange(action, file);
+  }
+  switch (reason) {
+    case 'Crashed':
+      return t('{0} crashed', name);
+    case 'ImagePullFailed':
+      return t('no image for {0}', name);
+    case 'Evicted':
+      return t('{0} had to leave', name);
+    case 'NodeLost':
+      return t('{0} lost', name);
+    default:
+      return '';
+  }
+}
+
+/** What a person did, from kubectl's command or the request's verb. Without a command, a patch comes from Apply. */
+function sayChange(action: string, name: string): string {
+  switch (action.split(' ')[0]) {
+    case 'apply':
+    case 'patch':
+      return t('{0} applied', name);
+    case 'create':
+    case 'run':
+    case 'expose':
+      return t('{0} created', name);
+    case 'restore':
+      return t('cluster restored');
+    case 'scale':
+      return t('{0} scaled', name);
+    case 'delete':
+    case 'deletecollection':
+      return t('{0} deleted', name);
+    default:
+      return t('{0} changed', name);
+  }
+}
+
+/** A command from the editor, whose file may have a name in any language. */
+function readable(command: string): string {
+  try {
+    return decodeURI(command);
+  } catch {
+    return command; // it was not encoded
+  }
+}
+
+/** Reads everything that the graph shows, as it was at a revision. Yields a message for each page of objects. */
+export async function* readPast(
+  session: Pick<ClusterSession, 'transport' | 'discovery'>,
+  revision: string,
+): AsyncGenerator<GraphPast> {
+  const answer = { type: 'past', revision } as const;
+  let reset = true;
+  try {
+    for (const resource of resourcesInGraph(session.discovery)) {
+      if (resource.group === moments.group) continue;
+      const apiVersion = apiVersionOf(resource);
+      for await (const page of pagesOfPast(session, resource, revision)) {
+        const items = page.flatMap((object) => toGraphItem(object, apiVersion, resource.kind) ?? []);
+        if (items.length === 0) continue;
+        yield { ...answer, reset, items, more: true };
+        reset = false;
+      }
+    }
+    yield { ...answer, reset, items: [], more: false };
+  } catch (error) {
+    if (!hasReason(error, 'Expired')) throw error;
+    const problem = t('The cluster no longer knows how it was then.');
+    yield { ...answer, reset: true, items: [], more: false, problem };
+  }
+}
+
+async function* pagesOfPast(
+  { transport }: Pick<ClusterSession, 'transport'>,
+  { group, version, resource }: ResourceName,
+  revision: string,
+): AsyncGenerator<readonly KubernetesObject[]> {
+  let count = 0;
+  let token: string | undefined;
+  do {
+    const from =
+      token === undefined ? { resourceVersion: revision, resourceVersionMatch: 'Exact' as const } : { continue: token };
+    const query = { ...from, limit: graphBatchMax };
+    const page = (await transport.request({ verb: 'list', group, version, resource, query })) as KubernetesList;
+    yield page.items;
+    count += page.items.length;
+    token = page.metadata.continue || undefined;
+  } while (token !== undefined && count < objectsMax);
+}
+
+/** Tells what the request with a revision set off. */
+export async function readStory({ transport }: ClusterSession, revision: string): Promise<GraphStory> {
+  const records = await gatherRecords(transport, revision);
+  if (records === undefined) return { type: 'story', revision };
+  return { type: 'story', revision, story: toGraphStory(tellStory(records)) };
+}
+
+function toGraphStory({ command, summary, phases, stops, answeredMs }: Story): NonNullable<GraphStory['story']> {
+  return {
+    command: readable(command).replace(byLesson, ''),
+    summary: say(summary, t),
+    phases: phases.map((phase) => ({ ...phase, label: say(phase.label, t) })),
+    stops: stops.map((stop) => ({
+      ...stop,
+      title: say(stop.title, t),
+      line: say(stop.line, t),
+      heading: say(stop.heading, t),
+      text: say(stop.text, t),
+    })),
+    answeredMs,
+    answered: t('{0}: the answer arrives. Nothing runs yet; the rest happens without you.', shortDuration(answeredMs)),
+  };
+}
+
+/** The revision of the last change that a person made to an object, or to any object. */
+export async function lastChange(
+  { transport }: ClusterSession,
+  object: { readonly resource: string; readonly namespace: string | undefined; readonly name: string } | undefined,
+): Promise<string | undefined> {
+  const query = { fieldSelector: 'spec.type=Change' };
+  const { items } = (await transport.request({ verb: 'list', ...moments, query })) as KubernetesList<Moment>;
+  return items.findLast(({ spec }) =>
+    object === undefined
+      ? !isByLesson(spec)
+      : spec.object?.resource === object.resource &&
+        spec.object.name === object.name &&
+        spec.object.namespace === object.namespace,
+  )?.spec.revision;
+}
+
+/** Reads an object as it was. Undefined if nobody knows any more. */
+export async function readPastObject(
+  { transport, discovery }: Pick<ClusterSession, 'transport' | 'discovery'>,
+  { group, resource, namespace, name, revision }: PastObject,
+): Promise<KubernetesObject | undefined> {
+  const served = findResource(discovery, { group, resource });
+  if (served === undefined) return undefined;
+  const { items } = (await transport.request({
+    verb: 'list',
+    group,
+    version: served.version,
+    resource,
+    ...(namespace === undefined ? {} : { namespace }),
+    query: { fieldSelector: `metadata.name=${name}`, resourceVersion: revision, resourceVersionMatch: 'Exact' },
+  })) as KubernetesList;
+  return items[0] && { apiVersion: apiVersionOf(served), kind: served.kind, ...items[0] };
+}

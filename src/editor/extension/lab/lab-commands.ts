@@ -1,0 +1,53 @@
+import * as vscode from 'vscode';
+import { memberRef } from '../../../kubernetes/health/index.ts';
+import { repairAll } from '../break/break-choices.ts';
+import { showBreakMenu, showSpeedMenu } from '../break/break-menu.ts';
+import { addNode } from '../break/node-maintenance.ts';
+import type { Commands } from '../command-ids.ts';
+import { refOfEntry } from '../command-target.ts';
+import { pickPacket } from '../graph/pick-packet.ts';
+import type { Parts } from '../parts.ts';
+import { agrees } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import { withProgress } from '../ui/short-notices.ts';
+import { backUp, restoreFile, restoreRevision, type RunDrydock } from './backup.ts';
+import { runDrydock } from './cluster-process.ts';
+import type { Cluster } from './cluster-lifecycle.ts';
+import { askForTrust } from './folder-trust.ts';
+import { findPlaces } from './window-lab.ts';
+
+/** The commands that start, stop, back up and break the lab. */
+export function labCommands({ context, log, cluster, graph, trust, ready, withLab, withObject }: Parts) {
+  const drydock: RunDrydock = (args) =>
+    withLab(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
+  return {
+    'drydock.startCluster': ready,
+    'drydock.stopCluster': () => cluster.stop(),
+    'drydock.restartCluster': () => withProgress(t('Restarting the cluster'), cluster.restart),
+    'drydock.resetCluster': () => resetAfterAsking(cluster),
+    'drydock.killCluster': () => cluster.pid !== undefined && process.kill(cluster.pid, 'SIGKILL'),
+    'drydock.backUp': ([file]) => backUp(drydock, asFile(file)),
+    'drydock.restoreFile': ([file]) => restoreFile(drydock, asFile(file)),
+    'drydock.restoreRevision': ([revision]) => restoreRevision(drydock, String(revision)),
+    'drydock.showRaft': () => withLab(async () => graph.show(memberRef('etcd-1'))),
+    'drydock.followPacket': (args) =>
+      withLab(async (session) => {
+        const trace = await pickPacket(session, refOfEntry(args[0]));
+        if (trace !== undefined) graph.showPacket(trace);
+      }),
+    'drydock.break': (args) =>
+      withLab(({ client }) => withObject(args, (_, ref) => showBreakMenu(client, ref), 'Node')),
+    'drydock.repairAll': () => withLab(({ client }) => repairAll(client)),
+    'drydock.addNode': () => withLab(({ client }) => addNode(client)),
+    'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
+    'drydock.trustFolder': () => askForTrust(trust, cluster.session?.client),
+  } satisfies Partial<Commands>;
+}
+
+const asFile = (argument: unknown) => (argument instanceof vscode.Uri ? argument : undefined);
+
+async function resetAfterAsking(cluster: Cluster): Promise<void> {
+  const detail = t('This deletes every object in the cluster. Your files stay as they are.');
+  if (await agrees({ message: t('Reset the cluster?'), detail, yes: t('Reset') }))
+    await withProgress(t('Resetting the cluster'), cluster.reset);
+}

@@ -1,0 +1,17 @@
+import * as vscode from 'vscode';
+import type { Reason } from '../../../kubernetes/health/index.ts';
+import { t } from '../ui/l10n.ts';
+import { say, sayWhy } from '../ui/translate-health.ts';
+
+/** Without a quorum, a request fails only after a long wait. After this time the user is told why it waits. */
+export const outageAfterMs = 1500;
+
+/** If etcd has no quorum, tells the user so with a button that brings it back, and returns true. */
+export function showOutage(reason: Reason | undefined): boolean {
+  const fix = reason?.fixes[0];
+  if (reason?.id !== 'no-quorum' || fix === undefined) return false;
+  void vscode.window.showWarningMessage(sayWhy(reason, t), say(fix.title, t)).then((choice) => {
+    if (choice !== undefined) void vscode.commands.executeCommand('drydock.fix', fix);
+  });
+  return true;
+}

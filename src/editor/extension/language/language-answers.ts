@@ -1,0 +1,123 @@
+import * as vscode from 'vscode';
+import { type KubernetesObject, StatusError } from '../../../kubernetes/api/index.ts';
+import { requestPath } from '../../../kubernetes/client/index.ts';
+import type {
+  DryRunParams,
+  DryRunResult,
+  FieldProblem,
+  LiveObject,
+  LiveObjectsParams,
+  LiveObjectsResult,
+  NeighboursParams,
+  NeighboursResult,
+} from '../../language/index.ts';
+import type { ServedResource } from '../connection/discovery.ts';
+import type { ClusterSession } from '../connection/session.ts';
+import { namespaceOfFile } from '../manifests/file-namespace.ts';
+import { fieldsOf } from '../manifests/refused-fields.ts';
+import { sendManifest, targetIn } from '../manifests/send-manifest.ts';
+import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { readSmallFile } from '../ui/user-text.ts';
+
+/** Answers what the language server asks. That server has neither the cluster's credentials nor the workspace's files. */
+export interface LanguageAnswers {
+  dryRun(params: DryRunParams): Promise<DryRunResult>;
+  liveObjects(params: LiveObjectsParams): Promise<LiveObjectsResult>;
+  neighbours(params: NeighboursParams): Promise<NeighboursResult>;
+}
+
+/** At most this many files around the open ones are read, and none that is longer. */
+const filesMax = 200;
+const fileBytesMax = 128 * 1024;
+const objectsMax = 1000;
+/** Reads names and labels without the objects themselves, so that no secret leaves the server. */
+const onlyMetadata = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1';
+/** Kinds whose pods have the labels of a template. */
+const kindsWithTemplate: ReadonlySet<string> = new Set([
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+]);
+
+/** Creates the answers. Unless the lab is chosen and runs, they say that nothing is known. */
+export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
+  /** Typing sends nothing to another cluster. */
+  const labSession = () => (cluster.other === undefined ? cluster.session : undefined);
+  return {
+    async dryRun({ manifest, uri }) {
+      const session = labSession();
+      const body = manifest as unknown as KubernetesObject;
+      const resource = session?.discovery.ofKind(body.apiVersion ?? '', body.kind ?? '');
+      if (session === undefined || resource === undefined) return {};
+      try {
+        await sendManifest(session, targetIn(session, resource, body, namespaceOfFile(uri)), {
+          dryRun: 'All',
+          force: true,
+        });
+        return { problems: [] };
+      } catch (error) {
+        return error instanceof StatusError ? { problems: problemsOf(error) } : {};
+      }
+    },
+    async liveObjects({ kind }) {
+      const session = labSession();
+      const resource = session?.discovery.resources.find((known) => known.kind === kind && known.verbs.has('list'));
+      if (session === undefined || resource === undefined) return {};
+      return { objects: await listObjects(session, resource) };
+    },
+    async neighbours({ uris }) {
+      const patterns = new Map(
+        uris
+          .map((uri) => patternAround(vscode.Uri.parse(uri)))
+          .map((pattern) => [`${pattern.baseUri.toString()} ${pattern.pattern}`, pattern]),
+      );
+      const found = await Promise.all(
+        [...patterns.values()].map((pattern) => vscode.workspace.findFiles(pattern, '**/node_modules/**', filesMax)),
+      );
+      const read = async (uri: vscode.Uri) => [uri.toString(), await readSmallFile(uri, fileBytesMax)];
+      const texts = await Promise.all(found.flat().slice(0, filesMax).map(read));
+      return { texts: Object.fromEntries(texts.filter(([, text]) => text !== undefined)) };
+    },
+  };
+}
+
+/** What is wrong with a manifest. An error that says nothing about the manifest gives an empty list. */
+function problemsOf(error: StatusError): readonly FieldProblem[] {
+  if (error.message.includes('does not support dry run')) return []; // a webhook with side effects is not called
+  const { code = 500 } = error.status;
+  if (code >= 500 || code === 401 || code === 429) return [];
+  const fields = fieldsOf(error);
+  return fields.length > 0 ? fields : [{ field: '', message: error.message }];
+}
+
+async function listObjects(session: ClusterSession, resource: ServedResource): Promise<readonly LiveObject[]> {
+  if (kindsWithTemplate.has(resource.kind)) {
+    const { items } = await session.client.resource(resource).list({ limit: objectsMax });
+    return items.map((item) => {
+      const { spec } = item as { readonly spec?: { readonly template?: Partial<KubernetesObject> } };
+      return toLive(item, spec?.template?.metadata?.labels);
+    });
+  }
+  const path = requestPath({ ...resource, query: { limit: objectsMax } });
+  const list = await session.transport.get(path, onlyMetadata);
+  const { items = [] } = list as { readonly items?: readonly KubernetesObject[] };
+  return items.map((item) => toLive(item, resource.kind === 'Pod' ? item.metadata.labels : undefined));
+}
+
+function toLive({ metadata }: KubernetesObject, podLabels: Readonly<Record<string, string>> | undefined): LiveObject {
+  return {
+    name: metadata.name,
+    ...(metadata.namespace === undefined ? {} : { namespace: metadata.namespace }),
+    ...(podLabels === undefined ? {} : { podLabels }),
+  };
+}
+
+/** The whole workspace folder of a file, or only its own folder if it is outside. */
+function patternAround(uri: vscode.Uri): vscode.RelativePattern {
+  const folder = vscode.workspace.getWorkspaceFolder(uri);
+  return folder === undefined
+    ? new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), '*.{yaml,yml}')
+    : new vscode.RelativePattern(folder, '**/*.{yaml,yml}');
+}

@@ -1,0 +1,156 @@
+import * as path from 'node:path';
+import type { LanguageClient } from 'vscode-languageclient/node';
+import * as vscode from 'vscode';
+import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
+import type { Disposable } from '../../../base/index.ts';
+import type { FieldChange } from '../../../kubernetes/health/index.ts';
+import {
+  type ChangeResult,
+  type CustomKind,
+  type LanguageServerOptions,
+  type ExplainResult,
+  type FieldProblem,
+  type FileParams,
+  type RenderedResult,
+  type LineRange,
+  type ManifestsParams,
+  type ManifestsResult,
+  type PlacedManifest,
+  questions,
+  requests,
+} from '../../language/index.ts';
+import { readChart } from '../helm-charts/chart-folder.ts';
+import { givesAnswer, type Riddle } from '../lessons/riddle.ts';
+import { currentLanguage } from '../ui/l10n.ts';
+import { editorText } from '../ui/user-text.ts';
+import { createEditorHelp } from './editor-help.ts';
+import type { LanguageAnswers } from './language-answers.ts';
+
+/** The connection to the language server. YAML is only parsed in that server's process. */
+export interface LanguageService extends Disposable {
+  /** Starts the server. All other calls start it too. */
+  start(): Promise<void>;
+  /** The manifests of a file's text, and its documents that are no manifests. */
+  manifests(text: string, uri: vscode.Uri): Promise<ManifestsResult>;
+  /** The manifests of a document without their bodies, for code that only needs their positions and names. */
+  headers(document: vscode.TextDocument): Promise<readonly PlacedManifest[]>;
+  /** What errors of the API server about one document mean, and their places. */
+  explain(text: string, index: number, problems: readonly FieldProblem[]): Promise<ExplainResult['problems']>;
+  /** How a text changes if fields of one of its documents change. */
+  change(text: string, index: number, changes: readonly FieldChange[]): Promise<ChangeResult['edit']>;
+  stringify(object: unknown): Promise<string>;
+  /** An object of the cluster as people edit it: without managedFields. */
+  yamlOf(object: KubernetesObject): Promise<string>;
+  /** The output of an open template of a Helm chart. */
+  rendered(uri: vscode.Uri): Promise<RenderedResult>;
+  setCustomKinds(kinds: readonly CustomKind[]): Promise<void>;
+  /** Tells the server, if it runs, that the cluster may now say something else about manifests. */
+  clusterChanged(): void;
+  /** Call this when the user has chosen another language. A server that runs starts again. */
+  retell(): void;
+  /** From now on, the editor does not show the problems that would solve this riddle. */
+  hide(riddle: Riddle | undefined): void;
+}
+
+/** Creates the service. Its process starts on first use. It asks `answers` about the cluster and the workspace. */
+export function createLanguageService(
+  extensionPath: string,
+  log: vscode.LogOutputChannel,
+  answers: LanguageAnswers,
+): LanguageService {
+  let client: LanguageClient | undefined;
+  let started: Promise<LanguageClient> | undefined;
+  let customKinds: readonly CustomKind[] = [];
+  let riddle: Riddle | undefined;
+  const help = createEditorHelp((uri, { code }) => !givesAnswer(riddle, uri.path, code));
+
+  const start = (): Promise<LanguageClient> => {
+    started ??= (async () => {
+      // Loaded only if there is YAML, because it is a quarter of the bundle.
+      const { LanguageClient: Client, State, TransportKind } = await import('vscode-languageclient/node');
+      const module = path.join(extensionPath, 'dist', 'language-server.js');
+      client = new Client(
+        'drydock',
+        'Drydock',
+        { run: { module, transport: TransportKind.ipc }, debug: { module, transport: TransportKind.ipc } },
+        {
+          documentSelector: [
+            { language: 'yaml' },
+            { language: 'helm' },
+            { scheme: 'file', pattern: '**/templates/**/{_*.tpl,NOTES.txt}' },
+          ],
+          outputChannel: log,
+          initializationOptions: (): LanguageServerOptions => ({ strings: currentLanguage().strings }),
+          synchronize: {
+            fileEvents: vscode.workspace.createFileSystemWatcher(
+              '{**/*.yaml,**/*.yml,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
+            ),
+          },
+          middleware: help.middleware,
+        },
+      );
+      client.onRequest(questions.dryRun, answers.dryRun);
+      client.onRequest(questions.liveObjects, answers.liveObjects);
+      client.onRequest(questions.neighbours, answers.neighbours);
+      client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
+      client.onDidChangeState(({ newState }) => {
+        if (newState === State.Stopped) log.warn('the language server stopped'); // the client starts it again
+        if (newState === State.Running && customKinds.length > 0)
+          void client?.sendNotification(requests.customKinds, { kinds: customKinds });
+      });
+      await client.start();
+      return client;
+    })();
+    started.catch(() => (started = undefined)); // the next call tries again
+    return started;
+  };
+  const request = async <Result>(method: string, params: object) => (await start()).sendRequest<Result>(method, params);
+  const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
+  const stringify = (object: unknown) => request<string>(requests.stringify, { object });
+  return {
+    async start() {
+      await start();
+    },
+    manifests: (text, uri) => list({ text, uri: uri.toString(), bodies: true }),
+    headers: async (document) =>
+      (await list({ text: editorText(document), uri: document.uri.toString(), bodies: false })).manifests,
+    explain: async (text, index, problems) =>
+      (await request<ExplainResult>(requests.explain, { text, index, problems })).problems,
+    change: async (text, index, changes) =>
+      (await request<ChangeResult>(requests.change, { text, index, changes })).edit,
+    stringify,
+    yamlOf: (object) => stringify(forEditing(object)),
+    rendered: (uri) => request<RenderedResult>(requests.rendered, { uri: uri.toString() }),
+    clusterChanged() {
+      if (client?.isRunning() === true) void client.sendNotification(requests.clusterChanged);
+    },
+    retell() {
+      started = started?.then((running) => running.restart().then(() => running));
+      started?.catch(() => (started = undefined)); // the next call tries again
+    },
+    hide(next) {
+      if (next?.filesOf === riddle?.filesOf) return;
+      riddle = next;
+      this.clusterChanged(); // the server then sends all problems again
+    },
+    async setCustomKinds(kinds) {
+      customKinds = kinds;
+      await (await start()).sendNotification(requests.customKinds, { kinds });
+    },
+    dispose() {
+      help.dispose();
+      void client?.stop().catch(() => undefined); // it ends together with the window anyway
+    },
+  };
+}
+
+/** Converts a range of the language server to VS Code's. */
+export function toVsCodeRange({ start, end }: LineRange): vscode.Range {
+  return new vscode.Range(start.line, start.character, end.line, end.character);
+}
+
+function forEditing(object: KubernetesObject): object {
+  const { managedFields: _, ...metadata } = object.metadata;
+  const { apiVersion, kind, ...rest } = object;
+  return { apiVersion, kind, ...rest, metadata };
+}

@@ -1,0 +1,323 @@
+import * as vscode from 'vscode';
+import { DisposableStore, messageOf, toDisposable } from '../../../base/index.ts';
+import {
+  isBrokenCluster,
+  isLessonDone,
+  type Lesson,
+  type LessonProgress,
+  type LessonSession,
+  type LessonState,
+  startLessonSession,
+  stateWithoutCluster,
+  type Term,
+} from '../../lessons/index.ts';
+import {
+  type LessonHostMessage,
+  type LessonPanelMessage,
+  type LessonStepView,
+  parseLessonPanelMessage,
+  ProtocolError,
+} from '../../protocol/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import type { GraphPanel } from '../graph/graph-panel.ts';
+import type { MissingTrust } from '../lab/folder-trust.ts';
+import type { LanguageService } from '../language/language-service.ts';
+import type { Dashboards } from '../monitoring/dashboard-panel.ts';
+import { readSettings } from '../settings.ts';
+import { trustQuestionNotice } from '../terminal/trust-question.ts';
+import type { UserTerminal } from '../terminal/user-terminal.ts';
+import { columnBeside } from '../ui/editor-column.ts';
+import { currentLanguage } from '../ui/l10n.ts';
+import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
+import type { Reasons } from '../why/reasons.ts';
+import { checkedObjects, pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
+import { createLessonReach } from './lesson-reach.ts';
+import { SceneError } from './lesson-scene.ts';
+import { toLessonView } from './lesson-view.ts';
+import {
+  isDoneWithFile,
+  openLessonFile,
+  saveLessonFiles,
+  showsOneOf,
+  terminalPlaceOf,
+  type Workplace,
+} from './lesson-workplace.ts';
+import { keptDownBy, type Riddle, riddleOf } from './riddle.ts';
+import { makeRoom, mayStartOver } from './start-over.ts';
+
+/** The parts of the extension that a lesson uses. */
+export interface LessonTools extends PanelTools, Workplace {
+  readonly trust: MissingTrust;
+  readonly terminal: UserTerminal;
+  readonly graph: GraphPanel;
+  readonly dashboards: Dashboards;
+  readonly reasons: Reasons;
+  readonly language: LanguageService;
+}
+
+/** What the learner has done and written, as a text to compare. */
+const workOf = ({ doneSteps, choices, texts, note }: LessonProgress) =>
+  JSON.stringify([doneSteps, choices, texts, note]);
+
+/** Talks to the page of one lesson panel, and runs the session of its lesson. */
+export class LessonHost {
+  readonly panel: vscode.WebviewPanel;
+  private readonly tools: LessonTools;
+  private readonly page: Page<LessonHostMessage>;
+  lesson: Lesson;
+  private lessons: readonly Lesson[] = [];
+  private glossary: readonly Term[] = [];
+  /** The session and its scene. */
+  private running = new DisposableStore();
+  private session: LessonSession | undefined;
+  /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
+  private shown = '';
+
+  /** The object in the text at which the learner's pointer or focus is. */
+  private pointed: string | undefined;
+
+  constructor(tools: LessonTools, panel: vscode.WebviewPanel, lesson: Lesson) {
+    const { cluster, trust, graph } = tools;
+    this.tools = tools;
+    this.panel = panel;
+    this.lesson = lesson;
+    this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
+      this.answer(message).catch((error: unknown) => this.fail(error)),
+    );
+    for (const listener of [
+      cluster.onDidChange(({ state, message }) => {
+        this.page.post({ type: 'cluster', state, trust: trust.notice, message });
+        this.startSession();
+      }),
+      trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
+      vscode.window.onDidOpenTerminal(() => this.show()),
+      vscode.window.onDidCloseTerminal(() => this.show()),
+      vscode.window.onDidEndTerminalShellExecution(({ execution, exitCode }) => {
+        if (exitCode === 0 && panel.visible && isDoneWithFile(execution.commandLine.value)) this.uncover();
+      }),
+      toDisposable(() => {
+        graph.point(pointNowhere);
+        this.hide(undefined, []);
+        this.running.dispose();
+      }),
+    ])
+      this.page.disposables.add(listener);
+    this.page.load();
+    void this.readCourse();
+    this.startSession();
+    // A lesson needs a running cluster. If it does not start, the listener above tells the page why.
+    if (cluster.session === undefined) void cluster.start().catch(() => undefined);
+  }
+
+  change(lesson: Lesson): void {
+    this.lesson = lesson;
+    this.panel.title = lesson.title;
+    this.begin();
+    void this.readCourse();
+    this.startSession();
+  }
+
+  async reset(): Promise<void> {
+    try {
+      const { lesson, session } = this; // the learner may open another lesson meanwhile
+      await session?.reset();
+      if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
+      this.tools.library.keepProgress(lesson.id, session.state.progress);
+      await this.tools.library.folderOf(lesson, true);
+      await terminalPlaceOf(this.tools, this.lesson); // a terminal that is open needs its kubeconfig again
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  private fail(error: unknown): void {
+    this.page.post({ type: 'failed', message: messageOf(error) });
+  }
+
+  private async resetAfterAsking(): Promise<void> {
+    if (await mayStartOver(this.lesson)) await this.reset();
+  }
+
+  private async readCourse(): Promise<void> {
+    this.lessons = await this.tools.library.lessons();
+    this.glossary = await this.tools.library.glossary();
+    this.show();
+  }
+
+  private startSession(): void {
+    this.running.dispose();
+    this.running = new DisposableStore();
+    this.session = undefined;
+    const { lesson } = this;
+    const { cluster, library, terminal } = this.tools;
+    if (cluster.session !== undefined && !this.page.disposables.isDisposed) {
+      let kept = library.progressOf(lesson.id);
+      const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(kept);
+      // The lesson may be open in another window, too. The window that the learner works in decides.
+      this.running.add(
+        vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.startSession()),
+      );
+      this.session = this.running.add(
+        startLessonSession({
+          lesson,
+          progress: kept,
+          client: cluster.session.client,
+          scene: this.running.add(library.sceneOf(lesson, cluster.session)),
+          reach: createLessonReach(cluster.session),
+          schedule: realClock.schedule,
+        }),
+      );
+      this.session.onChange(({ progress }) => {
+        this.show();
+        if (progress === kept || (!vscode.window.state.focused && isBehind())) return;
+        // Its terminal still points to the namespace that is now gone.
+        if (progress.isCleanedUp && !kept.isCleanedUp) terminal.closeOtherLessons(undefined);
+        library.keepProgress(lesson.id, progress);
+        kept = progress;
+      });
+    }
+    this.show();
+  }
+
+  /** Cleans up the lesson that still uses the whole cluster, if there is one, and sets the scene again. */
+  private async setSceneAgain(): Promise<void> {
+    const { scene } = this.state();
+    if (scene === 'lost') return this.resetAfterAsking();
+    const other = this.lessons.find(
+      ({ id }) => scene instanceof SceneError && scene.reason === 'taken' && scene.subject === id,
+    );
+    if (other !== undefined) await makeRoom(this.tools, other);
+    this.startSession();
+  }
+
+  private state(): LessonState {
+    if (this.session !== undefined) return this.session.state;
+    return stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
+  }
+
+  /** What the panel shows now. */
+  private show(): void {
+    if (!this.page.isReady) return;
+    const { lessons, glossary } = this;
+    const allButtons = readSettings().lessonButtons === 'all';
+    const view = toLessonView(this.state(), { lessons, glossary, allButtons, terminalNotice: trustQuestionNotice() });
+    const shown = JSON.stringify([view, this.pointed, this.state().progress.found]);
+    if (shown === this.shown) return;
+    this.shown = shown;
+    this.page.post({ type: 'lesson', lesson: view });
+    this.point(view.step);
+    const { step } = this.state();
+    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step));
+    else this.hide(undefined, []);
+  }
+
+  /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
+  private hide(riddle: Riddle | undefined, keptDown: readonly string[]): void {
+    this.tools.reasons.hide(riddle, keptDown);
+    this.tools.language.hide(riddle);
+  }
+
+  /** Tells the graph what the visible texts speak of. */
+  private point(step: LessonStepView): void {
+    const { session } = this.tools.cluster;
+    const { lesson, progress } = this.state();
+    const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
+    const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
+    const point = pointAt(step, lesson.namespace, this.pointed, refOf);
+    const checked = checkedObjects(this.state().step.checks, session?.discovery);
+    this.tools.graph.point({ ...point, checked, hidesFaults, showsCpu: this.usesMetrics(), lesson: lesson.id });
+  }
+
+  private begin(): void {
+    const { cluster, trust, graph } = this.tools;
+    this.shown = '';
+    if (this.lesson.repository) graph.showBeside(this.panel.viewColumn); // such a lesson needs the graph's buttons
+    this.page.post({ type: 'init', ...currentLanguage(), cluster: cluster.state, trust: trust.notice });
+  }
+
+  private async answer(message: Asked<LessonPanelMessage>): Promise<void> {
+    const { cluster, library, terminal, graph } = this.tools;
+    const { lesson, panel } = this;
+    switch (message.type) {
+      case 'ready':
+        this.begin();
+        return this.show();
+      case 'startCluster':
+        return void vscode.commands.executeCommand('drydock.startCluster');
+      case 'trustFolder':
+        return void vscode.commands.executeCommand('drydock.trustFolder');
+      case 'runCommand':
+        return this.type(message.command);
+      case 'openTerminal':
+        // Types nothing, but warns if kubectl there may use another cluster.
+        return terminal.type('', false, await terminalPlaceOf(this.tools, lesson));
+      case 'openSecondTerminal':
+        return terminal.type('', false, await terminalPlaceOf(this.tools, lesson, `${lesson.title} 2`));
+      case 'openCourse':
+        return void vscode.commands.executeCommand('drydock.openCourse');
+      case 'openRecord':
+        return void vscode.commands.executeCommand('drydock.openCourse', 'record');
+      case 'setScene':
+        return this.setSceneAgain();
+      case 'note':
+        if (this.session !== undefined) return this.session.writeNote(message.text);
+        return library.keepProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
+      case 'openFile':
+        return openLessonFile(this.tools, lesson, message, columnBeside(panel.viewColumn));
+      case 'choose':
+        return this.session?.choose(message.question, message.option);
+      case 'write':
+        return this.session?.write(message.part, message.text);
+      case 'compare':
+        return this.session?.compare();
+      case 'revealHint':
+        return this.session?.revealHint();
+      case 'next':
+        this.session?.next();
+        return showsOneOf(this.state().step.files) ? undefined : this.uncover();
+      case 'openStep':
+        return this.session?.open(message.stepId);
+      case 'cleanUp':
+        return this.session?.cleanUp();
+      case 'reset':
+        return this.resetAfterAsking();
+      case 'openLesson':
+        if (lesson.usesWholeCluster && isLessonDone(lesson, this.state().progress)) await this.session?.cleanUp();
+        graph.uncover(panel.viewColumn);
+        return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
+      case 'showObject': {
+        const ref = refOfFound(this.state().progress.found[message.object], cluster.session?.discovery);
+        return ref && graph.show(ref);
+      }
+      case 'point':
+        this.pointed = message.object;
+        return this.show();
+      case 'openLink':
+        return void vscode.env.openExternal(vscode.Uri.parse(message.url, true));
+    }
+  }
+
+  /** Brings the graph to the front. In a lesson that uses metrics, an open dashboard comes instead. */
+  private uncover(): void {
+    const { graph, dashboards } = this.tools;
+    const { viewColumn } = this.panel;
+    if (this.lesson.repository) graph.showBeside(viewColumn);
+    else if (this.usesMetrics() && dashboards.isOpen()) dashboards.uncover(viewColumn);
+    else graph.uncover(viewColumn);
+  }
+
+  private usesMetrics(): boolean {
+    return this.lesson.steps.some(({ checks }) => checks.some(({ kind }) => kind === 'promql'));
+  }
+
+  /** Runs a command in a terminal. Accepts only commands that the shown step offers to run. */
+  private async type(text: string): Promise<void> {
+    const command = this.state().step.commands.find(({ run }) => run === text);
+    if (command === undefined) throw new ProtocolError('the step has no such command');
+    const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
+    await saveLessonFiles(this.tools, this.lesson);
+    if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command
+    await this.tools.terminal.type(text, true, await terminalPlaceOf(this.tools, this.lesson, name));
+  }
+}

@@ -1,0 +1,181 @@
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
+import type * as vscode from 'vscode';
+import { createTurns, type Disposable, DisposableStore, Emitter, type Listen, messageOf } from '../../../base/index.ts';
+import {
+  carryOver,
+  type Course,
+  inPathOrder,
+  isLessonDone,
+  type Lesson,
+  type LessonProgress,
+  type LessonScene,
+  parseCourse,
+  parseGlossary,
+  parseProgress,
+  readLesson,
+  type Term,
+  withRecall,
+  withTerms,
+} from '../../lessons/index.ts';
+import { openTextFolder } from '../../../platform/real/index.ts';
+import type { ClusterSession } from '../connection/session.ts';
+import { setFolderNamespace } from '../manifests/file-namespace.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
+import { sayReadError } from '../ui/user-text.ts';
+import { copyLessonFiles } from './lesson-files.ts';
+import { createLessonScene } from './lesson-scene.ts';
+import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
+
+/** The lessons of the extension and of the workspace, and the learner's progress in each. */
+export interface LessonLibrary extends Disposable {
+  /** The chapters, the recommended order, and the lessons that can't be taken, with the reason. */
+  course(): Promise<Course>;
+  /** All lessons, in the recommended order. Those of the workspace come last. */
+  lessons(): Promise<readonly Lesson[]>;
+  glossary(): Promise<readonly Term[]>;
+  /** Call this when the language has changed. The lessons are then read again. */
+  forget(): void;
+  /** Fires after `forget`, and when a lesson of the workspace was saved. */
+  readonly onDidChangeLessons: Listen<void>;
+  progressOf(lessonId: string): LessonProgress;
+  /** The progress of every lesson that was begun, also in other workspaces. */
+  allProgress(): ReadonlyMap<string, LessonProgress>;
+  keepProgress(lessonId: string, progress: LessonProgress): void;
+  readonly onDidChangeProgress: Listen<string>;
+  sceneOf(lesson: Lesson, session: ClusterSession): LessonScene & Disposable;
+  /** The folder with the learner's copy of the lesson's files. Created at the first call. fresh: replaces all files. */
+  folderOf(lesson: Lesson, fresh?: boolean): Promise<string>;
+}
+
+/** The lessons of some folders, and why the others could not be read, by name. */
+interface Shelf {
+  readonly lessons: readonly Lesson[];
+  readonly problems: ReadonlyMap<string, string>;
+}
+
+const keyPrefix = 'lesson.';
+
+/** Reads lessons when they are first needed. Progress is kept in the extension's global state. */
+export function createLessonLibrary(context: vscode.ExtensionContext, log: vscode.LogOutputChannel): LessonLibrary {
+  const builtIn = path.join(context.extensionPath, 'dist', 'lessons');
+  const disposables = new DisposableStore();
+  const progressChanged = disposables.add(new Emitter<string>());
+  const lessonsChanged = disposables.add(new Emitter<void>());
+  /** The folder of each lesson, by id. */
+  const sources = new Map<string, string>();
+  /** Files are copied in turn, because a double click asks twice. */
+  const inTurn = createTurns();
+  let read: {
+    course?: Promise<Course>;
+    glossary?: Promise<readonly Term[]>;
+    lessons?: Promise<readonly Lesson[]>;
+    workspace?: Promise<Shelf> | undefined;
+  } = {};
+
+  const parseFile = async <T>(name: string, parse: (text: string, language: 'en' | 'ko') => T) =>
+    parse(await readFile(path.join(builtIn, name), 'utf8'), currentLanguage().language);
+  const course = () => (read.course ??= parseFile('course.yaml', parseCourse));
+  const glossary = () => (read.glossary ??= parseFile('glossary.md', parseGlossary));
+  const readShelf = async (parents: readonly string[], taken: Set<string>): Promise<Shelf> => {
+    const lessons: Lesson[] = [];
+    const problems = new Map<string, string>();
+    for (const parent of parents) {
+      const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // most workspaces have none
+      // one after the other, because each needs a few milliseconds to parse
+      for (const { name } of entries.filter((entry) => entry.isDirectory())) {
+        const folder = path.join(parent, name);
+        try {
+          if (taken.has(name)) throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
+          lessons.push(
+            withTerms(await readLesson(await openTextFolder(folder), currentLanguage().language), await glossary()),
+          );
+          taken.add(name);
+          sources.set(name, folder);
+        } catch (error) {
+          log.error(`lesson ${name}: ${messageOf(error)}`);
+          problems.set(`${name}/`, sayReadError(error));
+        }
+      }
+    }
+    for (const lesson of lessons) setFolderNamespace(copyOf(lesson), lesson.namespace);
+    return { lessons, problems };
+  };
+  const readBuiltIn = async () => {
+    const { lessons } = await readShelf([builtIn], new Set());
+    carryOverProgress(lessons);
+    return inPathOrder(await course(), lessons);
+  };
+  const workspace = () =>
+    (read.workspace ??= course().then((known) =>
+      readShelf(workspaceLessonFolders(), new Set(known.path.flatMap(({ lessons }) => lessons))),
+    ));
+  disposables.add(
+    watchWorkspaceLessons(() => {
+      read.workspace = undefined;
+      lessonsChanged.fire();
+    }),
+  );
+  const progressOf = (lessonId: string) => parseProgress(context.globalState.get(keyPrefix + lessonId));
+  const isDone = (lesson: Lesson) => isLessonDone(lesson, progressOf(lesson.id));
+  /** Several lessons were once one. Steps that were done there are done here. */
+  const carryOverProgress = (lessons: readonly Lesson[]) => {
+    const old = progressOf('first-app');
+    for (const lesson of lessons) {
+      const progress =
+        context.globalState.get(keyPrefix + lesson.id) === undefined ? carryOver(lesson, old) : undefined;
+      if (progress !== undefined) void context.globalState.update(keyPrefix + lesson.id, progress);
+    }
+  };
+  const sourceOf = ({ id }: Lesson) => sources.get(id) ?? path.join(builtIn, id);
+  const copyOf = ({ id }: Lesson) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
+  return {
+    course: async () => withWorkspace(await course(), await workspace()),
+    lessons: async () => [
+      ...withRecall(await (read.lessons ??= readBuiltIn()), isDone),
+      ...(await workspace()).lessons,
+    ],
+    glossary,
+    forget() {
+      read = {};
+      lessonsChanged.fire();
+    },
+    onDidChangeLessons: lessonsChanged.event,
+    progressOf,
+    allProgress() {
+      const ids = context.globalState
+        .keys()
+        .flatMap((key) => (key.startsWith(keyPrefix) ? key.slice(keyPrefix.length) : []));
+      return new Map(ids.map((id) => [id, progressOf(id)]));
+    },
+    keepProgress(lessonId, progress) {
+      void context.globalState.update(keyPrefix + lessonId, progress);
+      progressChanged.fire(lessonId);
+    },
+    onDidChangeProgress: progressChanged.event,
+    sceneOf: (lesson, session) =>
+      createLessonScene(session, lesson, sourceOf(lesson), {
+        cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
+        folder: copyOf(lesson),
+        onLog: (line) => log.info(line),
+      }),
+    async folderOf(lesson, fresh = false) {
+      await inTurn(() => copyLessonFiles(sourceOf(lesson), copyOf(lesson), fresh, lesson.repository));
+      return copyOf(lesson);
+    },
+    dispose: () => disposables.dispose(),
+  };
+}
+
+/** Adds the workspace's lessons as the last part. One with a mistake is listed as coming, with the mistake. */
+function withWorkspace(course: Course, { lessons, problems }: Shelf): Course {
+  const ids = [...lessons.map(({ id }) => id), ...problems.keys()];
+  const unread = [...problems].map(([title, needs]) => [title, { title, needs, covers: [] }] as const);
+  return ids.length === 0
+    ? course
+    : {
+        ...course,
+        path: [...course.path, { title: t('Lessons of this folder'), lessons: ids }],
+        coming: new Map([...course.coming, ...unread]),
+      };
+}

@@ -1,0 +1,74 @@
+import { apiVersionOf, type ObjectRef } from '../../../kubernetes/api/index.ts';
+import type { FoundObject, LessonCheck } from '../../lessons/index.ts';
+import type { GraphPoint, LessonStepView } from '../../protocol/index.ts';
+import { type Discovery, findResource } from '../connection/discovery.ts';
+
+/** The lesson speaks of nothing in the graph. */
+export const pointNowhere: GraphPoint = { type: 'point', marks: [], apps: [] };
+
+/** A link in a text to an object of the lesson, such as `[①](#old)` or `[kubia](#controller)`. */
+const objectLink = /\[([^\]]+)\]\(#([a-z]+)\)/g;
+const firstDigit = '①'.charCodeAt(0);
+
+/**
+ * What the graph should show for the texts that the learner sees: everything that carries a number, and what the learner
+ * points at (`object`). refOf returns undefined for an object that is not there yet.
+ */
+export function pointAt(
+  step: LessonStepView,
+  namespace: string,
+  object: string | undefined,
+  refOf: (object: string) => ObjectRef | undefined,
+): GraphPoint {
+  const marks = new Map<number, ObjectRef>();
+  const apps = new Map<string, ObjectRef>();
+  let lit: number | undefined;
+  for (const [, text = '', id = ''] of JSON.stringify(step).matchAll(objectLink)) {
+    const ref = refOf(id);
+    if (ref === undefined) continue;
+    const number = text.charCodeAt(0) - firstDigit + 1;
+    const isNumber = number >= 1 && number <= 9;
+    if (isNumber) marks.set(number, ref);
+    if (id !== object) continue;
+    if (isNumber) lit = number;
+    else apps.set(id, ref);
+  }
+  return {
+    type: 'point',
+    marks: [...marks].map(([number, ref]) => ({ number, ref })),
+    apps: [...apps.values()],
+    ...(lit === undefined ? {} : { lit }),
+    namespace,
+  };
+}
+
+/** The objects that checks name. Those that they find by a label are left out, and so are those of a second cluster. */
+export function checkedObjects(
+  checks: readonly LessonCheck[],
+  discovery: Pick<Discovery, 'resources'> | undefined,
+): readonly ObjectRef[] {
+  return checks.flatMap((check) => {
+    if (check.kind !== 'object' && check.kind !== 'condition') return [];
+    const { name, inSecondCluster } = check.resource;
+    const served = discovery && findResource(discovery, check.resource);
+    if (name === undefined || served === undefined || inSecondCluster === true) return [];
+    return { apiVersion: apiVersionOf(served), kind: served.kind, namespace: check.namespace, name };
+  });
+}
+
+/** The object in the form that the graph knows. undefined if it was not found, or the server does not have its kind. */
+export function refOfFound(
+  found: FoundObject | undefined,
+  discovery: Pick<Discovery, 'resources'> | undefined,
+): ObjectRef | undefined {
+  const served = discovery && found && findResource(discovery, found);
+  if (found === undefined || served === undefined) return undefined;
+  const { namespace, name, uid } = found;
+  return {
+    apiVersion: apiVersionOf(served),
+    kind: served.kind,
+    ...(namespace === undefined ? {} : { namespace }),
+    name,
+    uid,
+  };
+}

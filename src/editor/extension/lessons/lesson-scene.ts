@@ -1,0 +1,254 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import {
+  applications,
+  isPodReady,
+  type KubernetesObject,
+  type NewObject,
+  type Node,
+  type Pod,
+  resourceRefs,
+  StatusError,
+} from '../../../kubernetes/api/index.ts';
+import { argoCdLabel, type Disposable } from '../../../base/index.ts';
+import { type Client, createClient, unlessGone } from '../../../kubernetes/client/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
+import { withLastApplied } from '../../../tools/kubectl/index.ts';
+import {
+  type Lesson,
+  type LessonResource,
+  type LessonScene,
+  readSceneManifests,
+  valueAt,
+} from '../../lessons/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { repairAll } from '../break/break-choices.ts';
+import { repairMembers } from '../break/etcd-members.ts';
+import { findResource } from '../connection/discovery.ts';
+import type { ClusterSession } from '../connection/session.ts';
+import { byLesson, lessonCleanUp, sendManifest } from '../manifests/send-manifest.ts';
+import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
+import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
+
+/** A label of every namespace that a lesson has made. One without it is the user's, and is never used or deleted. */
+const lessonLabel = 'lab.drydock.dev/lesson';
+/** A label of the namespace of a lesson that uses the whole cluster. Its value is the lesson's id. */
+const wholeClusterLabel = 'lab.drydock.dev/whole-cluster';
+/** A label of a namespace whose scene is not complete. If the window closes meanwhile, the scene is set again. */
+const unfinishedLabel = 'lab.drydock.dev/unfinished-scene';
+/** A label of the namespace of a lesson that sets the number of control planes: how many there were before. */
+const planesBeforeLabel = 'lab.drydock.dev/control-planes-before';
+const lookPeriodMs = 50;
+const waitMsMax = 40_000;
+
+/** Why a scene could not be set or cleared. */
+export class SceneError extends Error {
+  /** taken: another lesson uses the whole cluster. in use: the user has a namespace of this name. */
+  readonly reason: 'taken' | 'in use' | 'not ready' | 'not gone';
+  /** The id of that lesson, or the object. */
+  readonly subject: string;
+
+  constructor(reason: SceneError['reason'], subject: string) {
+    super(reason === 'taken' ? `The lesson ${subject} still uses the whole cluster.` : `${subject} is ${reason}.`);
+    this.reason = reason;
+    this.subject = subject;
+  }
+}
+
+/** The latest change of a scene in each cluster. The next one waits for it. */
+const changes = new WeakMap<ClusterSession, Promise<unknown>>();
+
+/** What a lesson has in a cluster. `source` is the lesson's own folder. Disposing stops its second cluster. */
+export function createLessonScene(
+  session: ClusterSession,
+  lesson: Lesson,
+  source: string,
+  places: SecondClusterPlaces,
+): LessonScene & Disposable {
+  const second = lesson.secondCluster === undefined ? undefined : createSecondCluster(lesson.secondCluster, places);
+  const inTurn = <T>(change: () => Promise<T>) => {
+    const changed = changes.get(session)?.then(change, change) ?? change();
+    changes.set(session, changed);
+    return changed;
+  };
+  return {
+    set: () =>
+      inTurn(async () => {
+        const room = (await knownNamespaces(session.client)).find(
+          ({ metadata }) => metadata.labels?.[wholeClusterLabel],
+        );
+        const { labels = {}, uid = '' } = room?.metadata ?? {};
+        const owner = labels[wholeClusterLabel];
+        if (owner !== undefined && owner !== lesson.id) throw new SceneError('taken', owner);
+        // Such a lesson goes on as it is. Its learner may have stopped members of etcd.
+        if (labels[planesBeforeLabel] && !labels[unfinishedLabel] && !room?.metadata.deletionTimestamp) return uid;
+        await healControlPlanes(session);
+        if (await hasLostFault(session, lesson)) await clearScene(session, lesson);
+        await setScene(session, lesson, source);
+        const isServed = async () =>
+          (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
+        if (lesson.repository)
+          await until(async () => (await isServed()) !== undefined, 'not ready', applications.kind);
+        await second?.start();
+        return (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
+      }),
+    clear: () =>
+      inTurn(async () => {
+        await second?.remove();
+        await clearScene(session, lesson);
+      }),
+    informerOf(kind) {
+      const cluster = kind.inSecondCluster === true ? second?.session : session;
+      if (cluster === undefined) throw new Error('A check has inSecondCluster, but the lesson has no secondCluster.');
+      const served = findResource(cluster.discovery, kind);
+      if (served !== undefined) return cluster.objects.informer(served);
+      throw new Error(
+        `The cluster has no resource "${kind.resource}" in the group "${kind.group}". Write it like deployments.apps.`,
+      );
+    },
+    dispose: () => void inTurn(async () => second?.stop()),
+  };
+}
+
+/** Repairs the members of etcd, and waits until all control planes serve: as many as are wanted, or as there are. */
+async function healControlPlanes({ client }: ClusterSession, wanted?: number): Promise<void> {
+  await repairMembers(client);
+  await until(() => settleControlPlanes(client, wanted), 'not ready', 'ControlPlane lab');
+}
+
+const namespaceOf = ({ client }: ClusterSession, name: string) =>
+  unlessGone(client.resource(resourceRefs.Namespace).get({ name }));
+
+/** True if a restart of the cluster has ended a Fault that the lesson began with. That would solve it. */
+async function hasLostFault({ client }: ClusterSession, { id, usesWholeCluster }: Lesson): Promise<boolean> {
+  if (!usesWholeCluster) return false;
+  const { items } = await client.resource(resourceRefs.Fault).list({ labelSelector: `${lessonLabel}=${id}` });
+  return items.some(({ status }) => status?.phase === 'Ended');
+}
+
+async function setScene(session: ClusterSession, lesson: Lesson, source: string): Promise<void> {
+  const { namespace } = lesson;
+  if (namespace === 'default') return;
+  const known = await namespaceOf(session, namespace);
+  if (known?.metadata.deletionTimestamp !== undefined) throw new SceneError('not gone', `Namespace ${namespace}`);
+  if (known !== undefined && known.metadata.labels?.[lessonLabel] !== lesson.id)
+    throw new SceneError('in use', namespace);
+  if (known !== undefined && known.metadata.labels?.[unfinishedLabel] === undefined) return;
+
+  const apply = async (body: NewObject, command: string) => {
+    const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? 'v1', kind: body.kind ?? '' });
+    const place = resource.namespaced ? (body.metadata.namespace ?? namespace) : undefined;
+    return sendManifest(
+      session,
+      { resource, namespace: place, body: body as KubernetesObject },
+      { force: true },
+      byLesson + command,
+    );
+  };
+  const applyNamespace = (labels: Readonly<Record<string, string>>) =>
+    apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } }, 'kubectl create namespace');
+  const labels: Record<string, string> = { [lessonLabel]: lesson.id };
+  if (lesson.repository) labels[argoCdLabel] = 'on';
+  if (lesson.usesWholeCluster) labels[wholeClusterLabel] = lesson.id;
+  if (lesson.controlPlanes !== undefined)
+    labels[planesBeforeLabel] =
+      known?.metadata.labels?.[planesBeforeLabel] ?? String(await countControlPlanes(session.client));
+  await applyNamespace({ ...labels, [unfinishedLabel]: 'true' });
+  if (lesson.controlPlanes !== undefined) await healControlPlanes(session, lesson.controlPlanes);
+  // `kubectl apply` warns of an object without its annotation. In other lessons, that would only clutter the YAML.
+  const isAppliedAgain = lesson.steps.some(({ commands }) =>
+    commands.some(({ run }) => run.startsWith('kubectl apply')),
+  );
+  for (const file of [...lesson.start, ...lesson.broken]) {
+    const applied: KubernetesObject[] = [];
+    const text = decodeTextFile(await readFile(path.join(source, file)), file);
+    const send = (body: KubernetesObject) =>
+      apply(isAppliedAgain ? withLastApplied(body) : body, `kubectl apply -f ${path.basename(file)}`);
+    for (const { body, withStrings } of readSceneManifests(text, file))
+      applied.push(
+        await send(body).catch((error: unknown) =>
+          withStrings !== undefined && error instanceof StatusError ? send(withStrings) : Promise.reject(error),
+        ),
+      );
+    if (lesson.start.includes(file))
+      for (const object of applied)
+        await until(() => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);
+  }
+  await applyNamespace(labels);
+}
+
+/** True if an object does its job. Most kinds have nothing to wait for. */
+async function isReady(
+  session: ClusterSession,
+  { apiVersion = '', kind = '', metadata }: KubernetesObject,
+): Promise<boolean> {
+  if (kind === 'Machine') {
+    const node = (await unlessGone(session.get({ apiVersion: 'v1', kind: 'Node', name: metadata.name }))) as
+      | Node
+      | undefined;
+    return node !== undefined && (node.spec.taints ?? []).length === 0; // a node has a taint until it is ready
+  }
+  const object = await session.get({ apiVersion, kind, ...metadata });
+  if (kind === 'Pod') return isPodReady(object as Pod);
+  if (kind === 'Fault') return valueAt(object, 'status.phase') === 'Active';
+  return (valueAt(object, 'spec.replicas') ?? 0) === (valueAt(object, 'status.readyReplicas') ?? 0);
+}
+
+/** A client whose changes are not shown as the user's own. */
+const cleanerOf = ({ transport }: ClusterSession): Client =>
+  createClient({
+    request: (request) => transport.request({ ...request, command: lessonCleanUp }),
+    watch: (request, sink) => transport.watch(request, sink),
+  });
+
+async function clearScene(
+  session: ClusterSession,
+  { id, namespace, resources, usesWholeCluster, nodeLabels }: Lesson,
+): Promise<void> {
+  const client = cleanerOf(session);
+  if (usesWholeCluster) await healControlPlanes(session);
+  const room = await namespaceOf(session, namespace);
+  const isOurs = room?.metadata.labels?.[lessonLabel] === id;
+  // First, because only a cluster that works can delete a namespace.
+  if (usesWholeCluster && isOurs) {
+    await repairAll(client);
+    const planesBefore = room.metadata.labels?.[planesBeforeLabel];
+    if (planesBefore !== undefined) await healControlPlanes(session, Number(planesBefore));
+    // The cluster makes the settings of kube-proxy again, with their defaults.
+    const settings = { namespace: 'kube-system', labelSelector: `${lessonLabel}=${id}` };
+    await client.resource(resourceRefs.ConfigMap).deleteCollection(settings);
+  }
+  const nodes = client.resource(resourceRefs.Node);
+  for (const key of nodeLabels)
+    for (const { metadata } of (await nodes.list({ labelSelector: key })).items)
+      await nodes.patch({ name: metadata.name }, { metadata: { labels: { [key]: null } } });
+  if (isOurs) await remove(session, { group: '', resource: 'namespaces', name: namespace, labelSelector: undefined });
+  await Promise.all(resources.map((resource) => remove(session, resource)));
+}
+
+/** Deletes objects outside of the lesson's namespace, and waits until they are gone. */
+async function remove(session: ClusterSession, { name, labelSelector = '', ...kind }: LessonResource): Promise<void> {
+  const served = findResource(session.discovery, kind);
+  if (served === undefined) return; // a custom kind that is not defined now
+  const objects = cleanerOf(session).resource(served);
+  const place = served.namespaced ? { namespace: 'default' } : {};
+  const names =
+    name === undefined
+      ? (await objects.list({ ...place, labelSelector })).items.map(({ metadata }) => metadata.name)
+      : [name];
+  for (const key of names.map((one) => ({ name: one, ...place }))) {
+    await unlessGone(objects.delete(key, { propagationPolicy: 'Background' }));
+    await until(
+      async () => (await unlessGone(objects.get(key))) === undefined,
+      'not gone',
+      `${served.kind} ${key.name}`,
+    );
+  }
+}
+
+async function until(holds: () => Promise<boolean>, reason: SceneError['reason'], subject: string): Promise<void> {
+  for (let waitedMs = 0; !(await holds()); waitedMs += lookPeriodMs) {
+    if (waitedMs >= waitMsMax) throw new SceneError(reason, subject);
+    await realClock.sleep(lookPeriodMs);
+  }
+}

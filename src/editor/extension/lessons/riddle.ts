@@ -1,0 +1,100 @@
+import { message, type Reason } from '../../../kubernetes/health/index.ts';
+import type { Lesson, LessonStep } from '../../lessons/index.ts';
+import type { LessonStepView } from '../../protocol/index.ts';
+
+/** The objects with a mistake that the learner looks for. */
+export interface Riddle {
+  /** All objects in these namespaces. */
+  readonly namespaces: readonly string[];
+  /** The objects with these names in the namespace `default`. */
+  readonly names: readonly string[];
+  /** The id of the lesson, if the mistake may be in one of its files. */
+  readonly filesOf?: string;
+  /** The lesson has not asked for the mistake yet: a later step does. */
+  readonly isForLater?: true;
+}
+
+/**
+ * The riddle of a step, until the learner solves it or opens a hint. Most steps have none. One that a step leaves for
+ * the next step is kept all the time.
+ */
+export function riddleOf(
+  { id, namespace, resources }: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
+  { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
+  { leavesRiddle, hasNoRiddle }: Pick<LessonStep, 'leavesRiddle' | 'hasNoRiddle'>,
+): Riddle | undefined {
+  const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
+  const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
+  if (!leavesRiddle && !isPosed) return undefined;
+  const named = (isNamespace: boolean) =>
+    resources.flatMap(({ resource, name }) =>
+      name !== undefined && (resource === 'namespaces') === isNamespace ? [name] : [],
+    );
+  return {
+    namespaces: [...(namespace === 'default' ? [] : [namespace]), ...named(true)],
+    names: named(false),
+    ...(type === 'repair' ? { filesOf: id } : {}),
+    ...(isPosed ? {} : { isForLater: true }),
+  };
+}
+
+/** The reason without its cause and its way out, if that would solve the riddle. */
+export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
+  const { object, writtenAs = object, fixes } = reason;
+  const isAsked =
+    riddle.namespaces.includes(object.namespace ?? 'default') ||
+    ((object.namespace ?? 'default') === 'default' &&
+      [object.name, writtenAs.name].some((name) => riddle.names.includes(name)));
+  if (isAsked && reason.id === 'claim-waits') {
+    const { more: _, ...rest } = reason;
+    return { ...rest, short: message('no volume yet') };
+  }
+  if (!isAsked || reason.id === 'trust' || reason.health === 'none') return reason;
+  const { proof: _, ...rest } = reason;
+  return {
+    ...rest,
+    id: 'riddle',
+    sentence: message('Something is wrong here.'),
+    more: riddle.isForLater
+      ? message('That is part of the lesson, which comes to it soon. Just go on.')
+      : message('The lesson asks you to find out what. It has hints.'),
+    short: message('something is wrong'),
+    // Of a manifest that was refused, the learner can still open the file or forget it.
+    fixes: fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),
+  };
+}
+
+/** Among the names of what is kept down, this stands for the quorum of etcd. No object can have this name. */
+const quorum = '(quorum)';
+
+/**
+ * What the checks of a step need to be down: nodes and members of etcd by their names, and the quorum.
+ * Also a quorum that the learner must bring back, because the button may start another member than the step names.
+ */
+export function keptDownBy({ checks, keeps }: Pick<LessonStep, 'checks' | 'keeps'>): readonly string[] {
+  return [...checks, ...keeps].flatMap((check) => {
+    if (check.kind !== 'condition' && check.kind !== 'object') return [];
+    const { resource, name = [] } = check.resource;
+    if (check.kind === 'condition')
+      return resource === 'nodes' && check.condition === 'Ready' && check.status !== 'True' ? name : [];
+    if (resource === 'raftmembers' && check.equals.get('spec.state') === 'Stopped') return name;
+    return resource === 'controlplanes' && check.equals.has('status.hasQuorum') ? quorum : [];
+  });
+}
+
+/** The reason without the buttons that repair what is kept down, because they would undo the step. */
+export function withoutRepair(reason: Reason, keptDown: readonly string[]): Reason {
+  const { id, object, fixes } = reason;
+  if (object.kind !== 'Node' && object.kind !== 'RaftMember') return reason;
+  // Who loses the quorum by mistake needs the way back, whichever member it starts.
+  if (!keptDown.includes(id === 'no-quorum' ? quorum : object.name)) return reason;
+  return { ...reason, fixes: fixes.filter(({ kind }) => kind !== 'endFaults' && kind !== 'repair') };
+}
+
+/** Problems of meaning. Wrong YAML and misspelt fields are always shown, because the learner types them, too. */
+const answerCodes: ReadonlySet<unknown> = new Set(['rule', 'selects-nothing', 'not-there', 'same-name', 'rejected']);
+
+/** True if the editor would solve the riddle by showing a problem with this code. path: of the file's URI. */
+export function givesAnswer(riddle: Riddle | undefined, path: string, code: unknown): boolean {
+  return riddle?.filesOf !== undefined && path.includes(`/lessons/${riddle.filesOf}/`) && answerCodes.has(code);
+}

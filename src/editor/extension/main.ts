@@ -1,0 +1,138 @@
+/** Everything that the entry loads on first use. parts.ts creates the parts, and commands.ts has the commands. */
+import { messageOf } from '../../base/index.ts';
+import type { ClusterState } from '../protocol/index.ts';
+import type { CommandId } from './command-ids.ts';
+import { createCommands } from './commands.ts';
+import type { LabSession } from './connection/session.ts';
+import { createChartLenses } from './helm-charts/chart-preview.ts';
+import { applyPlanesSetting } from './lab/control-planes-setting.ts';
+import { showMissingTrust } from './lab/folder-trust.ts';
+import { findPlaces } from './lab/window-lab.ts';
+import { followCustomKinds } from './language/custom-kinds.ts';
+import { offerLessHelp } from './language/other-extensions.ts';
+import { createGlossaryHover } from './lessons/glossary-hover.ts';
+import { offerFixAll } from './manifests/fix-all.ts';
+import { createManifestLenses } from './manifests/manifest-lenses.ts';
+import { createParts, type Parts, type Registered } from './parts.ts';
+import { onSettingChange, readSettings } from './settings.ts';
+import { tellOfLab, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
+import { createStatusBar } from './status-bar/status-bar.ts';
+import { type Answer, answerQuestionsWith } from './ui/ask.ts';
+import { initialiseLanguage, t } from './ui/l10n.ts';
+import { sayProblems } from './ui/translate-health.ts';
+import { reach, watchMilestones } from './welcome/walkthrough.ts';
+import { createWorkflowLenses } from './workflows/workflow-commands.ts';
+
+/** The API that activate() returns to tests and other extensions. */
+export interface DrydockApi {
+  /** How long activation took in the extension host, in ms: the entry module and activate(). */
+  readonly activationMs: number;
+  /** Resolves with the session when the cluster is running. Does not start it. */
+  whenReady(): Promise<LabSession>;
+  /** Starts the cluster if it is not running. */
+  start(): Promise<LabSession>;
+  readonly state: ClusterState;
+  readonly session: LabSession | undefined;
+  /** The process id of the cluster host while it is running. */
+  readonly clusterPid: number | undefined;
+  /** The ids of a lesson's completed steps. */
+  lessonProgress(lessonId: string): readonly string[];
+  /**
+   * Answers modal questions instead of the user, because VS Code shows no dialogs in tests. Undefined: the user is
+   * asked again.
+   */
+  answerQuestionsWith(answer: Answer | undefined): void;
+}
+
+/** The parts, and what else the entry calls. */
+export interface Main extends Parts {
+  answerQuestionsWith: DrydockApi['answerQuestionsWith'];
+  startLanguage(): void;
+  /** Starts the cluster if it is not running. Shows errors to the user. */
+  autoStart(): void;
+  run(id: CommandId, args: readonly unknown[]): Promise<unknown>;
+}
+
+/** Creates the extension. The entry calls this once. */
+export function createMain(registered: Registered): Main {
+  const parts = createParts(registered);
+  const { keep, log, chosen, language, reasons, report, ready } = parts;
+  const commands = createCommands(parts);
+  followLanguage(parts); // first, so that the status bar finds the new language loaded
+  startWatchers(parts);
+  followPlanesSetting(parts);
+  let hasLenses = false;
+  return {
+    ...parts,
+    answerQuestionsWith,
+    startLanguage() {
+      if (!hasLenses) {
+        keep(createManifestLenses(chosen, language, reasons));
+        keep(offerFixAll(language)); // the lens of a later provider comes first
+        keep(offerLessHelp(registered.context.globalState));
+      }
+      hasLenses = true;
+      void language.start().catch((error: unknown) => log.error(messageOf(error)));
+    },
+    autoStart: () => void (chosen.other ?? report(ready)),
+    run: (id, args) => report(async () => commands[id](args)),
+  };
+}
+
+/** Starts what works without a command. */
+function startWatchers(parts: Parts): void {
+  const { registered, context, keep, cluster, chosen, language, reasons, forwards, library, lessonPanel, trust } =
+    parts;
+  keep(
+    library.onDidChangeLessons(() => {
+      void lessonPanel.retell();
+      registered.lessonsChanged.fire(undefined);
+    }),
+  );
+  keep(createGlossaryHover(library.glossary));
+  keep(createWorkflowLenses());
+  keep(createChartLenses());
+  keep(createStatusBar(chosen, reasons, registered.status));
+  keep(
+    reasons.onDidChange(() => {
+      const { length } = reasons.problems;
+      registered.clusterView.badge = length === 0 ? undefined : { value: length, tooltip: sayProblems(length, t) };
+    }),
+  );
+  keep(watchMilestones(cluster));
+  if (context.globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
+  keep(showMissingTrust(trust, registered.clusterView));
+  keep(tellOfLab(cluster));
+  keep(tellOfOtherCluster(chosen));
+  keep(chosen.onDidChange(forwards.stopAll));
+  keep(followCustomKinds(chosen, language.setCustomKinds));
+}
+
+/** Gives views and pages their texts again when the user chooses another language. */
+function followLanguage({ registered, context, keep, library, graph, welcome, language }: Parts): void {
+  const nameViews = () => {
+    registered.clusterView.title = t('Cluster');
+    registered.lessonView.title = t('Lessons');
+  };
+  nameViews(); // VS Code's own language may be another one
+  keep(
+    onSettingChange('language', () => {
+      initialiseLanguage(context.extensionPath, readSettings().language);
+      nameViews();
+      library.forget();
+      for (const { retell } of [graph, welcome, language]) void retell();
+      registered.clusterChanged.fire(undefined);
+    }),
+  );
+}
+
+/** Gives the lab as many control planes as the setting says. */
+function followPlanesSetting({ context, keep, log, cluster, report }: Parts): void {
+  const followSetting = () => {
+    const client = cluster.session?.client;
+    if (client !== undefined)
+      void report(() => applyPlanesSetting(client, findPlaces(context, log).dataDir, readSettings().controlPlanes));
+  };
+  keep(cluster.onDidChange(followSetting));
+  keep(onSettingChange('controlPlanes', followSetting));
+}

@@ -1,0 +1,67 @@
+import * as vscode from 'vscode';
+import type { ObjectRef } from '../../../kubernetes/api/index.ts';
+import { messageOf } from '../../../base/index.ts';
+import { t } from '../ui/l10n.ts';
+import { tell } from '../ui/short-notices.ts';
+import { withoutLinks } from '../ui/without-links.ts';
+import { canFixAll } from './fix-all.ts';
+
+/** What became of one manifest. */
+export type ApplyOutcome = { readonly name: string; readonly result: 'created' | 'configured' | 'unchanged' } | Failure;
+
+/** Without a message or a missing kind, the user has been told already. */
+interface Failure {
+  readonly name: string;
+  readonly result: 'failed';
+  /** The file of the manifest. */
+  readonly uri: vscode.Uri;
+  readonly message?: string;
+  readonly missing?: MissingKind;
+}
+
+/** A kind that the lab lacks, and the add-on that brings it. */
+interface MissingKind {
+  readonly addOn: string;
+  readonly kind: ObjectRef;
+}
+
+/** So many failures get a notification each. */
+const failuresMax = 3;
+
+/** Tells the user what an apply has done. If the lab lacks a kind that it can install, a button calls `install`. */
+export function tellOutcomes(outcomes: readonly ApplyOutcome[], install: (kind: ObjectRef) => Promise<void>): void {
+  const lines = outcomes.flatMap((outcome) =>
+    outcome.result === 'failed' ? [] : [`${outcome.name} ${resultText(outcome.result)}`],
+  );
+  const failed = outcomes.filter((outcome) => outcome.result === 'failed').filter(({ message }) => message);
+  if (lines.length > 0) tell(lines.length <= 5 ? lines.join(' · ') : t('{0} objects applied', lines.length));
+  for (const failure of failed.slice(0, failuresMax)) void tellFailure(failure);
+  if (failed.length > failuresMax) void tellOfMore(failed.slice(failuresMax));
+  const [missing] = outcomes.flatMap((outcome) => (outcome.result === 'failed' && outcome.missing) || []);
+  if (missing !== undefined) void offer(missing, install);
+}
+
+async function tellFailure({ name, message, uri }: Failure): Promise<void> {
+  const buttons = (await canFixAll(uri)) ? [t('Fix all problems')] : [];
+  if (await vscode.window.showErrorMessage(withoutLinks(`${name}: ${message}`), ...buttons))
+    await vscode.commands.executeCommand('drydock.fixAll', uri);
+}
+
+async function tellOfMore(failures: readonly Failure[]): Promise<void> {
+  const names = failures.map(({ name }) => name).join(', ');
+  if (await vscode.window.showErrorMessage(withoutLinks(t('Not applied either: {0}', names)), t('Show all')))
+    await vscode.commands.executeCommand('workbench.actions.view.problems');
+}
+
+async function offer({ addOn, kind }: MissingKind, install: (kind: ObjectRef) => Promise<void>): Promise<void> {
+  const choice = await vscode.window.showErrorMessage(
+    t('The kind {0} comes with {1}, which this lab has not installed yet.', kind.kind, addOn),
+    t('Install {0} and apply', addOn),
+  );
+  if (choice !== undefined)
+    await install(kind).catch((error: unknown) => vscode.window.showErrorMessage(messageOf(error)));
+}
+
+function resultText(result: 'created' | 'configured' | 'unchanged'): string {
+  return result === 'created' ? t('created') : result === 'configured' ? t('configured') : t('unchanged');
+}

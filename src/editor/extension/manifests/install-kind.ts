@@ -1,0 +1,42 @@
+import {
+  applications,
+  hasReason,
+  type ObjectRef,
+  resourceRefs,
+  splitApiVersion,
+} from '../../../kubernetes/api/index.ts';
+import { argoCdNamespace, gatewayApiLabel } from '../../../base/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import type { ClusterSession } from '../connection/session.ts';
+
+type Kind = Pick<ObjectRef, 'apiVersion' | 'kind'>;
+
+/** How long the lab may take to serve the new kind. */
+const installMsMax = 15_000;
+
+/** The add-on that would bring a kind which the lab lacks. Nothing is ever installed in another cluster. */
+export function missingAddOn({ other, discovery }: ClusterSession, { apiVersion, kind }: Kind) {
+  const { group } = splitApiVersion(apiVersion);
+  if (other !== undefined || discovery.ofGroupKind(group, kind) !== undefined) return undefined;
+  if (group === applications.group && kind === applications.kind) return 'Argo CD';
+  const isGateway = group === 'gateway.networking.k8s.io' && !discovery.resources.some((each) => each.group === group);
+  return isGateway ? 'Gateway API' : undefined;
+}
+
+/** Asks the lab for the add-on of a kind, as one does with kubectl. Waits until the kind is there, or for some time. */
+export async function installKind(session: ClusterSession, kind: Kind): Promise<void> {
+  const addOn = missingAddOn(session, kind);
+  if (addOn === undefined) return;
+  const namespaces = session.client.resource(resourceRefs.Namespace);
+  if (addOn === 'Gateway API')
+    await namespaces.patch({ name: 'kube-system' }, { metadata: { labels: { [gatewayApiLabel]: 'on' } } });
+  else
+    await namespaces.create({ metadata: { name: argoCdNamespace }, spec: {} }).catch((error: unknown) => {
+      if (!hasReason(error, 'AlreadyExists')) throw error;
+    });
+  const { group } = splitApiVersion(kind.apiVersion);
+  for (const startMs = Date.now(); Date.now() - startMs < installMsMax; ) {
+    if ((await session.refreshDiscovery()).ofGroupKind(group, kind.kind) !== undefined) return;
+    await realClock.sleep(200);
+  }
+}

@@ -1,0 +1,264 @@
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { hasReason, type KubernetesObject, type StatusError } from '../../../kubernetes/api/index.ts';
+import { messageOf } from '../../../base/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { findDefinitions, type ServedResource } from '../connection/discovery.ts';
+import { type ClusterSession, nameIn } from '../connection/session.ts';
+import { unlessGone } from '../../../kubernetes/client/index.ts';
+import type { LanguageService } from '../language/language-service.ts';
+import { afterAsking } from '../other-cluster/confirm.ts';
+import { agrees } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import type { Texts } from '../ui/read-only-texts.ts';
+import { OnlyInLab } from '../ui/report-errors.ts';
+import { tell } from '../ui/short-notices.ts';
+import { withoutLinks } from '../ui/without-links.ts';
+import { rememberAppliedFile } from './applied-files.ts';
+import { type ApplyOutcome, tellOutcomes } from './apply-outcomes.ts';
+import type { ApplyProblems } from './apply-problems.ts';
+import { isOfLesson, namespaceOfFile } from './file-namespace.ts';
+import { installKind, missingAddOn } from './install-kind.ts';
+import { type ManifestInFile, refOfFile } from './manifest-in-file.ts';
+import type { RefusedManifests } from './refused-manifests.ts';
+import { sendManifest, type Target, targetIn } from './send-manifest.ts';
+
+/** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
+const newKindMsMax = 5000;
+/** A dialog has room for so many objects. */
+const listedMax = 20;
+
+export interface ManifestActions {
+  /**
+   * Applies manifests with server-side apply, in the order of the files. Shows the results. Errors become problems on
+   * their lines.
+   */
+  apply(
+    session: ClusterSession,
+    manifests: readonly ManifestInFile[],
+    options?: ApplyOptions,
+  ): Promise<readonly ApplyOutcome[]>;
+  /** Shows what an apply would change. Uses a dry run. */
+  diff(session: ClusterSession, manifest: ManifestInFile): Promise<void>;
+  /** Asks the user, and then deletes the objects, the last one first. */
+  remove(session: ClusterSession, manifests: readonly ManifestInFile[]): Promise<void>;
+}
+
+export interface ApplyOptions {
+  /** Also takes fields that other managers own, without asking. */
+  readonly force?: boolean;
+}
+
+interface NamedTarget extends Target {
+  /** As kubectl names it: deployment.apps/web. */
+  readonly name: string;
+}
+
+/**
+ * Creates the actions. They report errors to `problems` and `refused`, and show a diff with `texts`.
+ * warnOfOutage tells the user if etcd has no quorum, and then returns true.
+ */
+export function createManifestActions(
+  language: LanguageService,
+  problems: ApplyProblems,
+  refused: RefusedManifests,
+  texts: Texts,
+  warnOfOutage: () => boolean,
+): ManifestActions {
+  const applyOne = async (
+    session: ClusterSession,
+    file: ManifestInFile,
+    options: ApplyOptions,
+  ): Promise<ApplyOutcome> => {
+    const failed = { name: nameOrPlace(file, '/'), result: 'failed', uri: file.uri } as const;
+    try {
+      const target = await targetOf(session, file);
+      const before = await live(session, target);
+      const command = `kubectl apply -f ${path.basename(file.uri.path)}`;
+      const after =
+        options.force === true
+          ? await sendManifest(session, target, options, command)
+          : await sendOrAsk(session, target, command);
+      const result =
+        before === undefined
+          ? 'created'
+          : before.metadata.resourceVersion === after.metadata.resourceVersion
+            ? 'unchanged'
+            : 'configured';
+      refused.remove(refOfFile(file, session));
+      rememberAppliedFile(refOfFile(file, session), file.uri);
+      return { name: target.name, result };
+    } catch (error) {
+      if (error instanceof vscode.CancellationError) return { ...failed, message: t('cancelled') };
+      if (warnOfOutage()) {
+        // A request that no API server has taken is lost for good, and the warning says all.
+        if (hasReason(error, 'ServiceUnavailable')) return failed;
+        return { ...failed, message: t('It may still be applied when the quorum is back.') };
+      }
+      const found = await problems.report(file.uri, file.text, file.manifest.index, error);
+      const ref = refOfFile(file, session);
+      if (file.manifest.header.name !== undefined) refused.add(session, ref, file, found);
+      const addOn = missingAddOn(session, ref);
+      if (addOn === undefined) return { ...failed, message: messageOf(error) };
+      return { ...failed, missing: { addOn, kind: ref } };
+    }
+  };
+  /** Asks the user what to do if another manager owns fields that the manifest sets. */
+  const sendOrAsk = async (
+    session: ClusterSession,
+    target: NamedTarget,
+    command: string,
+  ): Promise<KubernetesObject> => {
+    try {
+      return await sendManifest(session, target, {}, command);
+    } catch (error) {
+      if (!isOwnershipConflict(error)) throw error;
+      const message = t('Other managers own fields that {0} sets.', target.name);
+      const isOwn = session.other === undefined && isAfterKubectlApply(error);
+      if (!isOwn && !(await agrees({ message, detail: error.message, yes: t('Force') }))) throw error;
+      return sendManifest(session, target, { force: true }, command);
+    }
+  };
+  const actions: ManifestActions = {
+    async apply(session, manifests, options = {}) {
+      keepLessonsInLab(session, manifests);
+      const message =
+        manifests.length === 1 ? t('Apply {0}?', titleOf(manifests[0])) : t('Apply {0} objects?', manifests.length);
+      const outcomes: ApplyOutcome[] = [];
+      await session.asOneAction({ message, detail: listOf(session, manifests), yes: t('Apply') }, async (allowed) => {
+        for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+        for (const file of manifests) outcomes.push(await applyOne(allowed, file, options));
+      });
+      tellOutcomes(outcomes, async (kind) => {
+        await installKind(session, kind);
+        const failed = manifests.filter((_, index) => outcomes[index]?.result === 'failed');
+        await actions.apply(session, failed, options);
+      });
+      language.clusterChanged();
+      return outcomes;
+    },
+    async diff(session, file) {
+      keepLessonsInLab(session, [file]);
+      try {
+        problems.clear(file.uri, file.manifest.index);
+        const target = await targetOf(session, file);
+        const [before, after] = await Promise.all([
+          live(session, target),
+          sendManifest(session, target, { dryRun: 'All', force: true }, 'kubectl diff'),
+        ]);
+        const side = async (when: string, object: KubernetesObject | undefined) =>
+          texts.show(`${target.name} (${when}).yaml`, object === undefined ? '' : await language.yamlOf(object));
+        const sides = [await side(t('in the cluster'), before), await side(t('after apply'), after)];
+        const title = t('{0}: in the cluster ↔ after apply', target.name);
+        await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: true });
+      } catch (error) {
+        await problems.report(file.uri, file.text, file.manifest.index, error);
+        void vscode.window.showErrorMessage(withoutLinks(messageOf(error)));
+      }
+    },
+    async remove(asking, manifests) {
+      keepLessonsInLab(asking, manifests);
+      const message =
+        manifests.length === 1 ? t('Delete {0}?', titleOf(manifests[0])) : t('Delete {0} objects?', manifests.length);
+      const done: string[] = [];
+      await afterAsking(asking, { message, detail: listOf(asking, manifests), yes: t('Delete') }, async (session) => {
+        for (const file of manifests.toReversed()) {
+          try {
+            const { resource, namespace, body, name } = await targetOf(session, file);
+            const place = nameIn(session, resource, { name: body.metadata.name ?? '', namespace });
+            await session.client.resource(resource).delete(place, { propagationPolicy: 'Background' });
+            done.push(name);
+          } catch (error) {
+            void vscode.window.showErrorMessage(withoutLinks(`${titleOf(file)}: ${messageOf(error)}`));
+          }
+        }
+      });
+      language.clusterChanged();
+      if (done.length > 0) tell(t('Deleted {0}', done.join(', ')));
+    },
+  };
+  return actions;
+}
+
+/** The object of a manifest as it is in the cluster. */
+async function live(
+  session: ClusterSession,
+  { resource, namespace, body }: Target,
+): Promise<KubernetesObject | undefined> {
+  const { name } = body.metadata;
+  if (name === undefined) return undefined;
+  return unlessGone(session.client.resource(resource).get(nameIn(session, resource, { name, namespace })));
+}
+
+/** The files of lessons and of the welcome page are written for the lab. */
+export function keepLessonsInLab({ other }: ClusterSession, manifests: readonly ManifestInFile[]): void {
+  if (other !== undefined && manifests.some(({ uri }) => isOfLesson(uri)))
+    throw new OnlyInLab(t('The files of a lesson stay in the lab, and {0} is chosen.', other.name));
+}
+
+const titleOf = (file: ManifestInFile | undefined): string => (file === undefined ? '?' : nameOrPlace(file, ' '));
+
+/** The kind and name of a manifest, or its file and line if they can't be read. */
+function nameOrPlace({ uri, manifest: { header, titleRange } }: ManifestInFile, separator: string): string {
+  return header.kind === undefined || header.name === undefined
+    ? t('{0}, line {1}', path.basename(uri.path), titleRange.start.line + 1)
+    : `${header.kind}${separator}${header.name}`;
+}
+
+/** The objects for a question, each with its namespace. */
+function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): string {
+  const lines = manifests.slice(0, listedMax).map((file) => {
+    const { namespace } = refOfFile(file, session);
+    return namespace === undefined ? titleOf(file) : `${titleOf(file)} · ${t('Namespace {0}', namespace)}`;
+  });
+  return [...lines, ...(manifests.length > listedMax ? ['…'] : [])].join('\n');
+}
+
+/** Finds the resource for a manifest. Waits a little if a CustomResourceDefinition has just created its kind. */
+async function targetOf(session: ClusterSession, { uri, manifest }: ManifestInFile): Promise<NamedTarget> {
+  const { body, header } = manifest;
+  if (body === undefined) throw new Error(manifest.problem ?? t('The YAML does not parse.'));
+  const ref = { apiVersion: header.apiVersion ?? '', kind: header.kind ?? '' };
+  const resource = await resourceWithin(session, ref, ref.apiVersion.includes('.') ? newKindMsMax : 0);
+  const group = resource.group === '' ? '' : `.${resource.group}`;
+  return {
+    ...targetIn(session, resource, body as unknown as KubernetesObject, namespaceOfFile(uri)),
+    name: `${header.kind?.toLowerCase() ?? '?'}${group}/${header.name ?? header.generateName ?? '?'}`,
+  };
+}
+
+async function resourceWithin(
+  session: ClusterSession,
+  ref: { readonly apiVersion: string; readonly kind: string },
+  waitMsMax: number,
+): Promise<ServedResource> {
+  const startMs = Date.now();
+  for (;;) {
+    try {
+      return await session.resourceOf(ref);
+    } catch (error) {
+      if (Date.now() - startMs >= waitMsMax || !(await isDefined(session, ref.kind))) throw error;
+      await realClock.sleep(200);
+    }
+  }
+}
+
+/** True if a CustomResourceDefinition defines the kind, even if the server does not serve it yet. */
+async function isDefined(session: ClusterSession, kind: string): Promise<boolean> {
+  const resource = findDefinitions(session.discovery);
+  if (resource === undefined) return false;
+  // Another cluster may have too many definitions to list, or forbid it.
+  const items =
+    session.other === undefined
+      ? (await session.client.resource(resource).list()).items
+      : session.objects.informer(resource).lister.list();
+  return items.some(({ spec }) => spec.names.kind === kind);
+}
+
+const isOwnershipConflict = (error: unknown): error is StatusError =>
+  hasReason(error, 'Conflict') &&
+  (error.status.details?.causes ?? []).some((cause) => cause.reason === 'FieldManagerConflict');
+
+/** True if only `kubectl apply` owns the fields. In the lab, that was the same learner, in a terminal. */
+const isAfterKubectlApply = ({ status }: StatusError): boolean =>
+  (status.details?.causes ?? []).every(({ message }) => message?.includes('"kubectl-client-side-apply"'));

@@ -1,0 +1,65 @@
+import * as vscode from 'vscode';
+import { messageOf } from '../../../base/index.ts';
+import { type ExecChannel, openExec } from '../connection/exec-channel.ts';
+import { podPath, type ClusterSession } from '../connection/session.ts';
+import { t } from '../ui/l10n.ts';
+import type { PodContainer } from './pick-pod.ts';
+import { dim, terminalName } from './pod-logs.ts';
+
+/** Opens a terminal with a shell in a container. */
+export function openShell(session: ClusterSession, target: PodContainer): void {
+  const write = new vscode.EventEmitter<string>();
+  const close = new vscode.EventEmitter<number | void>();
+  const decoder = new TextDecoder();
+  let channel: ExecChannel | undefined;
+  let typedAhead = '';
+  let isOver = false;
+  let isClosed = false;
+  let latestSize: vscode.TerminalDimensions | undefined;
+  const query = new URLSearchParams({ container: target.container, stdin: 'true', stdout: 'true', tty: 'true' });
+  for (const word of ['sh', '-c', 'exec $(command -v bash || echo sh)']) query.append('command', word);
+  const pty: vscode.Pseudoterminal = {
+    onDidWrite: write.event,
+    onDidClose: close.event,
+    async open(size) {
+      latestSize = size;
+      const onClose = (message: string | undefined, exitCode?: number) => {
+        isOver = true;
+        if (message === undefined || exitCode !== undefined) close.fire(exitCode);
+        else write.fire(dim(message)); // the terminal stays open, so that the user can read the reason
+      };
+      try {
+        channel = await openExec(session.transport, `${podPath(target.pod.metadata)}/exec?${query.toString()}`, {
+          onOutput: (bytes) => write.fire(decoder.decode(bytes, { stream: true })),
+          onClose,
+        });
+      } catch (error) {
+        return onClose(error instanceof vscode.CancellationError ? undefined : messageOf(error));
+      }
+      if (isClosed) return channel.dispose();
+      if (latestSize !== undefined) channel.resize(latestSize.columns, latestSize.rows);
+      if (typedAhead !== '') channel.write(typedAhead);
+    },
+    handleInput(text) {
+      if (isOver) close.fire();
+      else if (channel === undefined) typedAhead += text;
+      else channel.write(text);
+    },
+    setDimensions(size) {
+      latestSize = size;
+      channel?.resize(size.columns, size.rows);
+    },
+    close() {
+      isClosed = true;
+      channel?.dispose();
+      write.dispose();
+      close.dispose();
+    },
+  };
+  const terminal = vscode.window.createTerminal({
+    name: t('Shell: {0}', terminalName(session, target)),
+    iconPath: new vscode.ThemeIcon('terminal'),
+    pty,
+  });
+  terminal.show();
+}

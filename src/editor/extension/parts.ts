@@ -1,0 +1,166 @@
+import * as vscode from 'vscode';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore } from '../../base/index.ts';
+import { refOfEntry, refOfManifest } from './command-target.ts';
+import type { ClusterSession, LabSession } from './connection/session.ts';
+import { createGraphPanel } from './graph/graph-panel.ts';
+import { createCluster } from './lab/cluster-lifecycle.ts';
+import { watchControlPlanes } from './lab/control-planes.ts';
+import { watchMissingTrust } from './lab/folder-trust.ts';
+import { showOutage } from './lab/quorum-warning.ts';
+import { createLanguageAnswers } from './language/language-answers.ts';
+import { createLanguageService } from './language/language-service.ts';
+import { createCoursePanel } from './lessons/course-panel.ts';
+import { createLessonLibrary } from './lessons/lesson-library.ts';
+import { createLessonPanel } from './lessons/lesson-panel.ts';
+import { createLessonTree, type LessonEntry } from './lessons/lesson-tree.ts';
+import { createLiveFiles } from './live-files/live-files.ts';
+import { createApplyProblems } from './manifests/apply-problems.ts';
+import { createManifestActions } from './manifests/manifest-actions.ts';
+import { createRefusedManifests } from './manifests/refused-manifests.ts';
+import { createDashboards } from './monitoring/dashboard-panel.ts';
+import { createObjectActions } from './objects/object-actions.ts';
+import { pickObject } from './objects/pick-object.ts';
+import { createForwards } from './objects/port-forward-menu.ts';
+import { createChosenCluster } from './other-cluster/chosen-cluster.ts';
+import { readSettings } from './settings.ts';
+import { createUserTerminal } from './terminal/user-terminal.ts';
+import { createClusterTree } from './tree/cluster-tree.ts';
+import type { TreeEntry } from './tree/tree-entry.ts';
+import { initialiseLanguage, t } from './ui/l10n.ts';
+import { createTexts } from './ui/read-only-texts.ts';
+import { createReporter, OnlyInLab } from './ui/report-errors.ts';
+import { withProgress } from './ui/short-notices.ts';
+import { createWelcomePanel } from './welcome/welcome-panel.ts';
+import { applyFix } from './why/apply-fix.ts';
+import { createManifestPlaces } from './why/manifest-places.ts';
+import { createReasons, type Reasons } from './why/reasons.ts';
+
+/** What the entry has registered with VS Code before it loaded this file. */
+export interface Registered {
+  readonly context: vscode.ExtensionContext;
+  readonly clusterView: vscode.TreeView<TreeEntry>;
+  readonly lessonView: vscode.TreeView<LessonEntry>;
+  readonly status: vscode.StatusBarItem;
+  readonly clusterChanged: vscode.EventEmitter<TreeEntry | undefined>;
+  readonly lessonsChanged: vscode.EventEmitter<LessonEntry | undefined>;
+  readonly filesChanged: vscode.EventEmitter<vscode.FileChangeEvent[]>;
+  readonly textChanged: vscode.EventEmitter<vscode.Uri>;
+}
+
+/** The parts of the extension. Commands and features take from it what they need. */
+export type Parts = ReturnType<typeof createParts>;
+
+/** Creates all parts and connects them, each layer on those before it. They end with the extension. */
+export function createParts(registered: Registered) {
+  const core = createCore(registered);
+  const actions = createActions(core);
+  const views = createViews({ ...core, ...actions });
+  return { ...core, ...actions, ...views, ...createTeaching({ ...core, ...actions, ...views }) };
+}
+
+type Core = ReturnType<typeof createCore>;
+type Actions = ReturnType<typeof createActions>;
+type Views = ReturnType<typeof createViews>;
+
+/** The log, the language server and the clusters: `cluster` is always the lab, and `chosen` is the one that is shown. */
+function createCore(registered: Registered) {
+  const { context } = registered;
+  const disposables = new DisposableStore();
+  context.subscriptions.push(disposables);
+  const keep = <T extends Disposable>(item: T): T => disposables.add(item);
+
+  const log = keep(vscode.window.createOutputChannel('Drydock', { log: true }));
+  initialiseLanguage(context.extensionPath, readSettings().language);
+  const cluster = keep(createCluster(context, log));
+  const chosen = keep(createChosenCluster(cluster, log));
+  const language = keep(createLanguageService(context.extensionPath, log, createLanguageAnswers(chosen)));
+  keep(chosen.onDidChange(() => language.clusterChanged()));
+  const planes = keep(watchControlPlanes(chosen));
+  const warnOfOutage = () => showOutage(planes.reason);
+  const ready = () => withProgress(t('Starting the cluster'), cluster.start);
+  /** Runs something in the chosen cluster. */
+  const withSession = async <T>(run: (session: ClusterSession) => Promise<T>): Promise<T> =>
+    run(chosen.session ?? (await (chosen.other === undefined ? ready() : chosen.start())));
+  /** Runs what only the lab can do. While another cluster is shown, the user would think that it happens there. */
+  const withLab = async <T>(run: (session: LabSession) => Promise<T>): Promise<T> => {
+    if (chosen.other !== undefined)
+      throw new OnlyInLab(t('This works only in the lab, and {0} is chosen.', chosen.other.choice.context));
+    return run(cluster.session ?? (await ready()));
+  };
+  const reporter = createReporter(log, warnOfOutage);
+  return {
+    registered,
+    context,
+    keep,
+    log,
+    cluster,
+    chosen,
+    language,
+    planes,
+    warnOfOutage,
+    ready,
+    withSession,
+    withLab,
+    ...reporter,
+  };
+}
+
+/** What the user can do with manifests and objects, and why something is wrong. */
+function createActions(core: Core) {
+  const { registered, keep, log, chosen, language, planes, warnOfOutage, withSession } = core;
+  const problems = keep(createApplyProblems(language));
+  const texts = createTexts(registered.textChanged);
+  const files = keep(createLiveFiles({ ...core, problems, texts }, registered.filesChanged));
+  const forwards = keep(createForwards(log));
+  const refused = keep(
+    createRefusedManifests((uri, index) => {
+      problems.clear(uri, index);
+      language.clusterChanged();
+    }),
+  );
+  const manifests = createManifestActions(language, problems, refused, texts, warnOfOutage);
+  const objects = createObjectActions(texts, forwards, (ref) => reasons.of(ref));
+  const reasons: Reasons = keep(
+    createReasons(chosen, planes, refused, async (fix) =>
+      applyFix(await chosen.start(), { language, manifests, objects, refused }, fix),
+    ),
+  );
+  /** Finds the object of a tree line or a manifest. Otherwise the user picks one by name. */
+  const withObject = (
+    args: readonly unknown[],
+    run: (session: ClusterSession, ref: ObjectRef) => Promise<void>,
+    kindToPick?: string,
+  ) =>
+    withSession(async (session) => {
+      const ref =
+        refOfEntry(args[0]) ??
+        (await refOfManifest({ chosen, language }, args)) ??
+        (await pickObject(session, kindToPick));
+      return ref === undefined ? undefined : run(session, ref);
+    });
+  return { texts, files, forwards, manifests, objects, reasons, withObject };
+}
+
+/** The terminal, the trees, the graph and dashboards. */
+function createViews(parts: Core & Actions) {
+  const { registered, context, keep, log, cluster, chosen, language, reasons } = parts;
+  const terminal = keep(createUserTerminal(context, cluster, log));
+  const clusterTree = keep(createClusterTree(chosen, reasons, registered.clusterChanged));
+  const library = keep(createLessonLibrary(context, log));
+  const lessonTree = keep(createLessonTree(library, registered.lessonsChanged));
+  const trust = keep(watchMissingTrust(cluster));
+  const places = keep(createManifestPlaces(language, () => chosen.session?.credentials.namespace ?? 'default'));
+  const graph = keep(createGraphPanel({ ...parts, library, trust, places }));
+  const dashboards = keep(createDashboards(parts));
+  return { terminal, clusterTree, library, lessonTree, trust, graph, dashboards };
+}
+
+/** Lessons, the course map and the welcome page. */
+function createTeaching(parts: Core & Actions & Views) {
+  const { keep } = parts;
+  const lessonPanel = keep(createLessonPanel(parts));
+  const course = keep(createCoursePanel({ ...parts, lessonPanel }));
+  const welcome = keep(createWelcomePanel({ ...parts, lessonPanel }));
+  return { lessonPanel, course, welcome };
+}

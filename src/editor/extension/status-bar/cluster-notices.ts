@@ -1,0 +1,42 @@
+import * as vscode from 'vscode';
+import type { Disposable } from '../../../base/index.ts';
+import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { t } from '../ui/l10n.ts';
+import { tell, tellUntilDisposed } from '../ui/short-notices.ts';
+import { withoutLinks } from '../ui/without-links.ts';
+
+/** Tells the user when the lab has crashed, and when it is back. */
+export function tellOfLab(cluster: Cluster): Disposable {
+  let wasLost = false;
+  return cluster.onDidChange(({ state, message }) => {
+    if (state === 'lost') {
+      wasLost = true;
+      tell(message ?? t('The cluster stopped unexpectedly.'));
+    } else if (state === 'running') {
+      if (wasLost) tell(t('The cluster is back.'));
+      wasLost = false;
+    } else if (state === 'stopped' && message !== undefined && wasLost)
+      void vscode.window.showErrorMessage(t('The cluster does not start again: {0}', message));
+  });
+}
+
+/** Tells the user why another cluster can't be used, with the ways out. */
+export function tellOfOtherCluster(chosen: ChosenCluster): Disposable {
+  let told: Disposable | undefined;
+  return chosen.onDidChange(({ state, message }) => {
+    told?.dispose();
+    if (chosen.other === undefined || message === undefined) return;
+    if (state === 'lost') {
+      told = tellUntilDisposed(message);
+      return;
+    }
+    const ways = new Map([
+      [t('Try Again'), 'drydock.reconnect'],
+      [t('Choose Cluster'), 'drydock.chooseCluster'],
+    ]);
+    void vscode.window
+      .showErrorMessage(withoutLinks(message), ...ways.keys())
+      .then((way) => way && vscode.commands.executeCommand(ways.get(way) ?? ''));
+  });
+}

@@ -1,0 +1,71 @@
+import * as vscode from 'vscode';
+import type { ObjectRef } from '../../../kubernetes/api/index.ts';
+import type { CommandId } from '../command-ids.ts';
+import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { t } from '../ui/l10n.ts';
+import { say, sayWhy } from '../ui/translate-health.ts';
+import type { Reasons } from '../why/reasons.ts';
+
+/** How many problems the menu shows. */
+const problemsMax = 5;
+
+/** Shows the menu of the status bar's entry: first the problems, which lead to the graph. */
+export async function showQuickMenu(
+  cluster: ChosenCluster,
+  reasons: Reasons,
+  showObject: (ref: ObjectRef) => void,
+): Promise<void> {
+  const problems = reasons.problems
+    .slice(0, problemsMax)
+    .map((reason) => ({ label: `$(${reason.health}) ${sayWhy(reason, t)}`, description: reason.object.name, reason }));
+  const repairs = reasons.problems
+    .flatMap(({ fixes }) => fixes.filter(({ kind }) => kind === 'repair'))
+    .map((fix) => ({ label: `$(wrench) ${say(fix.title, t)}`, fix }));
+  const name = cluster.other?.choice.context ?? t('Drydock');
+  const title =
+    cluster.session === undefined ? name : `${name} ${cluster.session.version} · ${cluster.session.credentials.server}`;
+  const picked = await vscode.window.showQuickPick([...problems, ...repairs, ...commandItems(cluster)], {
+    title,
+    placeHolder: t('What do you want to do?'),
+  });
+  if (picked === undefined) return;
+  if ('reason' in picked) showObject(picked.reason.object);
+  else if ('fix' in picked) await reasons.apply(picked.fix);
+  else await vscode.commands.executeCommand(picked.command);
+}
+
+function commandItems({ other, session, state }: ChosenCluster) {
+  const item = (icon: string, label: string, command: CommandId) => ({ label: `$(${icon}) ${label}`, command });
+  const choose = item('cloud', t('Choose Cluster'), 'drydock.chooseCluster');
+  const graph = item('type-hierarchy', t('Open Graph'), 'drydock.openGraph');
+  const forwards = item('debug-disconnect', t('Show Port-forwards'), 'drydock.stopPortForward');
+  const log = item('output', t('Show Log'), 'drydock.showLog');
+  if (other !== undefined)
+    return [
+      ...(session === undefined ? [item('refresh', t('Try Again'), 'drydock.reconnect')] : []),
+      item('server', t('Back to the Lab'), 'drydock.chooseLab'),
+      choose,
+      item('symbol-namespace', t('Choose Namespace'), 'drydock.chooseNamespace'),
+      graph,
+      forwards,
+      log,
+    ];
+  const course = [
+    item('map', t('Course Map'), 'drydock.openCourse'),
+    item('mortar-board', t('Open Lesson'), 'drydock.openLesson'),
+  ];
+  if (state === 'stopped') return [item('play', t('Start Cluster'), 'drydock.startCluster'), ...course, choose, log];
+  return [
+    graph,
+    item('graph-line', t('Open Dashboard'), 'drydock.openDashboard'),
+    item('terminal', t('Open Drydock Terminal'), 'drydock.openTerminal'),
+    item('new-file', t('New Manifest'), 'drydock.newManifest'),
+    ...course,
+    forwards,
+    choose,
+    item('debug-restart', t('Restart Cluster'), 'drydock.restartCluster'),
+    item('debug-stop', t('Stop Cluster'), 'drydock.stopCluster'),
+    item('trash', t('Reset Cluster'), 'drydock.resetCluster'),
+    log,
+  ];
+}

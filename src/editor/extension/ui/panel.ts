@@ -1,0 +1,134 @@
+import { randomBytes } from 'node:crypto';
+import * as vscode from 'vscode';
+import { DisposableStore } from '../../../base/index.ts';
+import { ProtocolError } from '../../protocol/index.ts';
+import { currentLanguage } from './l10n.ts';
+
+/** A panel's folder in webview/. Its script and its view type have this name too. */
+type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'welcome';
+
+/** What every panel needs. */
+export interface PanelTools {
+  readonly context: vscode.ExtensionContext;
+  readonly log: vscode.LogOutputChannel;
+}
+
+/** Opens a panel that has no page yet. */
+export function createPanel(
+  { context }: PanelTools,
+  name: PanelName,
+  title: string,
+  viewColumn: vscode.ViewColumn,
+  preserveFocus = false,
+): vscode.WebviewPanel {
+  const options = { ...webviewOptions(context), retainContextWhenHidden: name !== 'welcome' };
+  return vscode.window.createWebviewPanel(`drydock.${name}`, title, { viewColumn, preserveFocus }, options);
+}
+
+/** Prepares a panel that VS Code has kept during a reload. */
+export function restorePanel({ context }: PanelTools, panel: vscode.WebviewPanel): vscode.WebviewPanel {
+  panel.webview.options = webviewOptions(context);
+  return panel;
+}
+
+/** Brings a panel to the front, unless it would cover this column. The focus stays. */
+export function uncoverPanel(panel: vscode.WebviewPanel | undefined, besides: vscode.ViewColumn | undefined): void {
+  if (panel?.visible === false && panel.viewColumn !== besides) panel.reveal(undefined, true);
+}
+
+/** The page in a panel, and the channel to it. */
+export interface Page<Out> {
+  readonly panel: vscode.WebviewPanel;
+  /** Ends when the panel is closed. */
+  readonly disposables: DisposableStore;
+  /** True from the page's `ready` until the next `load`, or until the panel is closed. */
+  readonly isReady: boolean;
+  /** Starts the page anew. */
+  load(): void;
+  /** Does nothing unless the page is ready. */
+  post(message: Out): void;
+}
+
+type Problem = { readonly type: 'problem'; readonly message: string };
+
+/** A message of a page that needs an answer. */
+export type Asked<In> = Exclude<In, Problem>;
+
+/** Listens to a panel. Errors of the page and messages of a wrong form go to the log, and all others to `answer`. */
+export function connectPage<In extends { readonly type: string }, Out>(
+  { context, log }: PanelTools,
+  name: PanelName,
+  panel: vscode.WebviewPanel,
+  parse: (message: unknown) => In,
+  answer: (message: Asked<In>) => unknown,
+): Page<Out> {
+  const { webview } = panel;
+  const page = {
+    panel,
+    disposables: new DisposableStore(),
+    isReady: false,
+    load() {
+      page.isReady = false;
+      const script = vscode.Uri.joinPath(context.extensionUri, 'dist', 'webview', `${name}.js`);
+      webview.html = htmlOf(webview, script, panel.title);
+    },
+    post(message: Out) {
+      if (page.isReady) void webview.postMessage(message);
+    },
+  };
+  const receive = (raw: unknown) => {
+    try {
+      const message = parse(raw);
+      if (message.type === 'problem') return log.error(`${name}: ${(message as In & Problem).message}`);
+      if (message.type === 'ready') page.isReady = true;
+      answer(message as Asked<In>);
+    } catch (error) {
+      if (!(error instanceof ProtocolError)) throw error;
+      log.warn(`${name}: ${error.message}`);
+    }
+  };
+  panel.iconPath = vscode.Uri.joinPath(context.extensionUri, 'media', 'panel.svg');
+  page.disposables.add(webview.onDidReceiveMessage(receive));
+  panel.onDidDispose(() => {
+    page.isReady = false;
+    page.disposables.dispose();
+  });
+  return page;
+}
+
+const webviewOptions = ({ extensionUri }: vscode.ExtensionContext): vscode.WebviewOptions => ({
+  enableScripts: true,
+  localResourceRoots: [
+    vscode.Uri.joinPath(extensionUri, 'dist', 'webview'),
+    vscode.Uri.joinPath(extensionUri, 'media'),
+  ],
+});
+
+/** Only our own script may run, and nothing else may be loaded. */
+function htmlOf(webview: vscode.Webview, script: vscode.Uri, title: string): string {
+  const nonce = randomBytes(16).toString('base64');
+  const source = webview.asWebviewUri(script).toString();
+  const policy = [
+    "default-src 'none'",
+    `script-src 'nonce-${nonce}'`,
+    `style-src ${webview.cspSource} 'nonce-${nonce}'`,
+    `font-src ${webview.cspSource}`,
+    `img-src ${webview.cspSource} data:`,
+  ].join('; ');
+  return `<!DOCTYPE html>
+<html lang="${currentLanguage().language}">
+<head>
+<meta charset="UTF-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escapeHtml(title)}</title>
+</head>
+<body>
+<script nonce="${nonce}" src="${source}"></script>
+</body>
+</html>`;
+}
+
+/** Makes a text safe inside an element or an attribute. */
+export const escapeHtml = (text: string): string =>
+  text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);

@@ -1,0 +1,17 @@
+import * as vscode from 'vscode';
+import type { Disposable } from '../../../base/index.ts';
+
+const toldMs = 10_000;
+
+/** Tells the user something that needs no answer. It stands in the status bar for a while. */
+export function tell(text: string): void {
+  tellUntilDisposed(text);
+}
+
+/** Like `tell`, for something that may stop being true. */
+export const tellUntilDisposed = (text: string): Disposable => vscode.window.setStatusBarMessage(text, toldMs);
+
+/** Shows in the status bar what is going on, until `work` has ended. */
+export async function withProgress<T>(title: string, work: () => Promise<T>): Promise<T> {
+  return vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, work);
+}

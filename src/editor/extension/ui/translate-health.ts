@@ -1,0 +1,23 @@
+import type { Message, Proof, Reason } from '../../../kubernetes/health/index.ts';
+
+/** Translates a text and fills in its values, as t() does. */
+export type Translate = (text: string, ...values: readonly (string | number)[]) => string;
+
+/** A message of `src/kubernetes/health` in the user's language. */
+export const say = ({ text, values = [] }: Message, t: Translate): string => t(text, ...values);
+
+/** Why something is wrong, in one line. */
+export const sayWhy = ({ sentence, more }: Reason, t: Translate): string =>
+  more === undefined ? say(sentence, t) : `${say(sentence, t)} ${say(more, t)}`;
+
+/** How many problems there are. */
+export const sayProblems = (count: number, t: Translate): string =>
+  count === 1 ? t('1 problem') : t('{0} problems', count);
+
+/** What shows that a reason is true, in one line. */
+const sayProof = ({ label, parts, but }: Proof, t: Translate): string =>
+  `${say(label, t)}: ${parts.map(({ text }) => text).join('')}${but === undefined ? '' : ` ${sayProof(but, t)}`}`;
+
+/** Why something is wrong, and what shows it, in one or two lines. */
+export const sayAll = (reason: Reason, t: Translate): string =>
+  [sayWhy(reason, t), ...(reason.proof === undefined ? [] : [sayProof(reason.proof, t)])].join('\n');

@@ -1,0 +1,117 @@
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { type Disposable, messageOf } from '../../../base/index.ts';
+import { parseWelcomePanelMessage, type WelcomeHostMessage, type WelcomePanelMessage } from '../../protocol/index.ts';
+import { followResources } from '../connection/follow-session.ts';
+import type { GraphPanel } from '../graph/graph-panel.ts';
+import type { LessonPanel } from '../lessons/lesson-panel.ts';
+import type { Workplace } from '../lessons/lesson-workplace.ts';
+import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
+import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
+import type { Reporter } from '../ui/report-errors.ts';
+import type { Reasons } from '../why/reasons.ts';
+import { firstAppOf, firstAppResources, startFirstApp } from './first-app.ts';
+
+const firstLesson = 'first-app';
+const manifest = path.join('files', 'hello.yaml');
+
+/** The welcome page, with the graph beside it. */
+export interface WelcomePanel extends Disposable {
+  open(): void;
+  restore(panel: vscode.WebviewPanel): void;
+  /** Call this when the language has changed. */
+  retell(): void;
+}
+
+export interface WelcomeTools extends PanelTools, Workplace, Reporter {
+  readonly chosen: ChosenCluster;
+  readonly reasons: Reasons;
+  readonly graph: GraphPanel;
+  readonly lessonPanel: LessonPanel;
+}
+
+/** Creates the welcome page's manager. No page is open yet. */
+export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
+  const { cluster, chosen, reasons, library, graph, lessonPanel, complain } = tools;
+  /** The reasons are those of the chosen cluster, but the first app is in the lab. */
+  const labReasons: Pick<Reasons, 'of'> = { of: (ref) => (chosen.other === undefined ? reasons.of(ref) : undefined) };
+  let page: Page<WelcomeHostMessage> | undefined;
+
+  const manifestFile = async () => {
+    const lesson = (await library.lessons()).find(({ id }) => id === firstLesson);
+    if (lesson === undefined) throw new Error(t('There is no lesson {0}.', firstLesson));
+    return path.join(await library.folderOf(lesson), manifest);
+  };
+  /** Marks the lessons before the first one about Kubernetes, so that the course map goes on after them. */
+  const skipDocker = async (isSkipped: boolean) => {
+    const ids = (await library.lessons()).map(({ id }) => id);
+    for (const id of ids.slice(0, ids.indexOf(firstLesson)))
+      library.keepProgress(id, { ...library.progressOf(id), isSkipped });
+  };
+  const appNow = () => cluster.session && firstAppOf(cluster.session, labReasons, t);
+  const postApp = () => {
+    const app = appNow();
+    if (app !== undefined) page?.post(app);
+  };
+  const postTrouble = (error: unknown) => {
+    const app = appNow() ?? { type: 'app', isClusterEmpty: false, nodeCount: 0 };
+    page?.post({ ...app, state: 'trouble', message: messageOf(error) });
+  };
+  const retell = () => {
+    if (page === undefined) return;
+    page.panel.title = t('Welcome');
+    page.post({ type: 'init', ...currentLanguage(), cluster: cluster.state });
+    postApp();
+  };
+  const answer = async (panel: vscode.WebviewPanel, message: Asked<WelcomePanelMessage>) => {
+    switch (message.type) {
+      case 'ready':
+        return retell();
+      case 'startApp':
+        return startFirstApp(await cluster.start(), await manifestFile());
+      case 'openManifest':
+        return void (await vscode.window.showTextDocument(vscode.Uri.file(await manifestFile()), {
+          ...(panel.viewColumn === undefined ? {} : { viewColumn: panel.viewColumn }),
+        }));
+      case 'next':
+      case 'skipDocker':
+        await skipDocker(message.type === 'skipDocker');
+        await lessonPanel.open(message.type === 'next' ? 'why-containers' : firstLesson, vscode.ViewColumn.One);
+        return panel.dispose();
+      case 'setLanguage':
+        return vscode.workspace
+          .getConfiguration('drydock')
+          .update('language', message.language, vscode.ConfigurationTarget.Global);
+    }
+  };
+  const adopt = (panel: vscode.WebviewPanel) => {
+    page = connectPage(tools, 'welcome', panel, parseWelcomePanelMessage, (message) =>
+      answer(panel, message).catch(message.type === 'startApp' ? postTrouble : complain),
+    );
+    page.load();
+    for (const listener of [
+      cluster.onDidChange(({ state, message }) => page?.post({ type: 'cluster', state, message })),
+      followResources(cluster, firstAppResources, postApp),
+      reasons.onDidChange(postApp),
+    ])
+      page.disposables.add(listener);
+    graph.guide('welcome', true);
+    panel.onDidDispose(() => {
+      page = undefined;
+      graph.guide('welcome', false);
+    });
+  };
+  return {
+    open: () =>
+      page === undefined
+        ? adopt(createPanel(tools, 'welcome', t('Welcome'), vscode.ViewColumn.One))
+        : page.panel.reveal(),
+    restore(panel) {
+      page?.panel.dispose();
+      adopt(restorePanel(tools, panel));
+    },
+    retell,
+    dispose: () => page?.panel.dispose(),
+  };
+}

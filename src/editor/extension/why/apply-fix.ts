@@ -1,0 +1,219 @@
+import * as vscode from 'vscode';
+import {
+  hasReason,
+  type KubernetesObject,
+  type ObjectRef,
+  resourceRefs,
+  trackedBy,
+} from '../../../kubernetes/api/index.ts';
+import { asNew, type FieldChange, type Fix, needsNewObject, withChanges } from '../../../kubernetes/health/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { repairMembers } from '../break/etcd-members.ts';
+import type { ClusterSession } from '../connection/session.ts';
+import { unlessGone } from '../../../kubernetes/client/index.ts';
+import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
+import { findManifest } from '../manifests/find-manifest.ts';
+import { installKind } from '../manifests/install-kind.ts';
+import { keepLessonsInLab, type ManifestActions } from '../manifests/manifest-actions.ts';
+import { readManifests } from '../manifests/read-manifests.ts';
+import type { RefusedManifests } from '../manifests/refused-manifests.ts';
+import { tellSkipped } from '../manifests/skipped-notice.ts';
+import type { ObjectActions } from '../objects/object-actions.ts';
+import { placeOf } from '../other-cluster/confirm.ts';
+import { ask, type Action } from '../ui/ask.ts';
+import { t } from '../ui/l10n.ts';
+import { say } from '../ui/translate-health.ts';
+import { changeFile, editDocument, planFileChange, showDocument } from './change-file.ts';
+import { tellOfOldValue } from './old-value-notice.ts';
+
+export interface FixTools {
+  readonly language: LanguageService;
+  readonly manifests: ManifestActions;
+  readonly objects: ObjectActions;
+  readonly refused: RefusedManifests;
+}
+
+const applicationFixes = {
+  sync: 'drydock.syncApplication',
+  diff: 'drydock.diffApplication',
+  share: 'drydock.shareRepository',
+} as const;
+
+/** Does what the button of a fix says. */
+export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fix): Promise<void> {
+  const { language, objects } = tools;
+  switch (fix.kind) {
+    case 'change':
+      return changeUnlessManaged(session, tools, fix);
+    case 'create':
+      // The user fills in the values, and applies it with the line above it.
+      return showDocument(
+        await vscode.workspace.openTextDocument({ language: 'yaml', content: await language.stringify(fix.manifest) }),
+      );
+    case 'refused':
+      return forRefused(session, tools, fix.object, fix.what);
+    case 'repair':
+      return repairMembers(session.client, fix.member);
+    case 'endFaults':
+      for (const name of fix.names) await unlessGone(session.client.resource(resourceRefs.Fault).delete({ name }));
+      return;
+    case 'application':
+      return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
+    case 'trust':
+      return void (await vscode.commands.executeCommand('drydock.trustFolder'));
+    case 'open':
+      switch (fix.what) {
+        case 'log':
+          return objects.logs(session, fix.object, fix.container);
+        case 'shell':
+          return objects.shell(session, fix.object, fix.container);
+        case 'description':
+          return objects.describe(session, fix.object);
+        case 'manifest': {
+          const file = await findManifest(language, fix.object, session.credentials.namespace);
+          if (file === undefined) return objects.openYaml(session, fix.object);
+          return showDocument(
+            await vscode.workspace.openTextDocument(file.uri),
+            toVsCodeRange(file.manifest.titleRange),
+          );
+        }
+      }
+  }
+}
+
+type Change = Extract<Fix, { kind: 'change' }>;
+
+/** Finalizers are not written by people, but added by programs. */
+const isWritten = (changes: readonly FieldChange[]) => changes.every(({ path }) => path[0] !== 'metadata');
+
+/** An object of a Helm release or of an Application is changed where it comes from, unless the user insists. */
+async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix: Change): Promise<void> {
+  const { object: ref, changes } = fix;
+  const live = await unlessGone(session.get(ref));
+  const manager = live && isWritten(changes) ? managerOf({ ...live, kind: ref.kind }) : undefined;
+  if (manager === undefined)
+    return session.asOneAction(actionOf(fix), (allowed) => change(allowed, tools, ref, changes));
+  const { language } = tools;
+  const found = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const file = found && (await planFileChange(language, found, changes)) ? found : undefined;
+  const inFile = t('Change only the file');
+  const anyway = t('Change the live object anyway');
+  const fields = changes.map(({ path, value }) => `${path.join('.')}: ${JSON.stringify(value ?? null)}`);
+  const choice = await ask({
+    message: manager.who,
+    detail: [manager.where, '', say(fix.title, t), ...fields].join('\n'),
+    choices: file === undefined ? [anyway] : [inFile, anyway],
+  });
+  if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
+  if (choice !== anyway) return;
+  await session.asOneAction(actionOf(fix), (allowed) => changeLive(allowed, ref, changes));
+  if (manager.readsFiles) await tellOfOldValue(language, ref, changes);
+}
+
+/** Says who manages an object, and where a change of it belongs. */
+function managerOf(object: KubernetesObject) {
+  const { annotations, name } = object.metadata;
+  const title = `${object.kind} ${name}`;
+  const application = trackedBy(object);
+  if (application !== undefined)
+    return {
+      who: t('The Application {0} manages {1}.', application, title),
+      where: t('Make this change in its repository, and commit it. A sync undoes a change of the live object.'),
+      readsFiles: true,
+    };
+  const release = annotations?.['meta.helm.sh/release-name'];
+  if (release === undefined) return undefined;
+  return {
+    who: t('The Helm release {0} manages {1}.', release, title),
+    where: t(
+      'Make this change in values.yaml or the templates, and run helm upgrade. A change of the live object can make the next upgrade fail with a conflict.',
+    ),
+    readsFiles: false,
+  };
+}
+
+function actionOf({ title, object, changes }: Change): Action {
+  const name = `${object.kind} ${object.name}`;
+  const message = needsNewObject(object, changes) ? t('Delete {0}, and create it anew?', name) : t('Change {0}?', name);
+  return { message, detail: [say(title, t), placeOf(object).detail].join('\n').trim(), yes: t('Change') };
+}
+
+/** Mends, applies, opens or forgets a manifest that was refused. */
+async function forRefused(
+  session: ClusterSession,
+  { language, manifests, refused }: FixTools,
+  ref: ObjectRef,
+  what: Extract<Fix, { kind: 'refused' }>['what'],
+): Promise<void> {
+  const found = refused.find(ref);
+  if (found === undefined || what === 'dismiss') return refused.remove(ref);
+  const { uri, manifest, problem } = found;
+  const document = await vscode.workspace.openTextDocument(uri);
+  if (what === 'open') return showDocument(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
+  if (what === 'mend' && problem?.fix !== undefined && !(await editDocument(document, problem.fix.edit)))
+    return showDocument(document, toVsCodeRange(problem.range));
+  if (what === 'install') await installKind(session, ref);
+  const now = await readManifests(language, uri);
+  const next = now.manifests.filter((file) => file.manifest.index === manifest.index);
+  if (next.length > 0) await manifests.apply(session, next);
+  else void tellSkipped(now.skipped);
+}
+
+/** Changes the file, and applies it. Without exactly one file that it can change, it changes the live object. */
+async function change(
+  session: ClusterSession,
+  { language, manifests }: FixTools,
+  ref: ObjectRef,
+  changes: readonly FieldChange[],
+): Promise<void> {
+  const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
+  const changed = file && (await changeFile(language, file, changes));
+  if (changed === undefined) {
+    await changeLive(session, ref, changes);
+    if (isWritten(changes)) await tellOfOldValue(language, ref, changes);
+    return;
+  }
+  const isNew = needsNewObject(ref, changes);
+  if (isNew) await removeAndWait(session, ref);
+  // The user has just asked for this change, also if kubectl owns the field.
+  const [outcome] = await manifests.apply(session, [changed], { force: true });
+  // Server-side apply keeps a removed field if another manager has set it.
+  const removed = changes.filter(({ value }) => value === undefined);
+  if (outcome?.result !== 'failed' && removed.length > 0 && !isNew) await changeLive(session, ref, removed);
+}
+
+/** How often a change is tried if somebody else changes the object at the same time. */
+const triesMax = 5;
+
+/** Changes the object in the cluster. */
+async function changeLive(session: ClusterSession, ref: ObjectRef, changes: readonly FieldChange[]): Promise<void> {
+  const client = session.client.resource(await session.resourceOf(ref));
+  for (let tries = 1; ; tries++)
+    try {
+      const changed = withChanges(await session.get(ref), changes);
+      if (needsNewObject(ref, changes)) {
+        await removeAndWait(session, ref);
+        await client.create(asNew(changed));
+      } else await client.update(changed, { fieldManager: 'drydock' });
+      return;
+    } catch (error) {
+      if (tries >= triesMax || !hasReason(error, 'Conflict')) throw error;
+    }
+}
+
+const goneMsMax = 10_000;
+
+async function removeAndWait(session: ClusterSession, ref: ObjectRef): Promise<void> {
+  const client = session.client.resource(await session.resourceOf(ref));
+  const name = { name: ref.name, namespace: ref.namespace ?? session.credentials.namespace };
+  await client.delete(name, { gracePeriodSeconds: 1, propagationPolicy: 'Background' });
+  for (const startMs = Date.now(); Date.now() - startMs < goneMsMax; ) {
+    const isGone = await client.get(name).then(
+      () => false,
+      (error: unknown) => hasReason(error, 'NotFound'),
+    );
+    if (isGone) return;
+    await realClock.sleep(100);
+  }
+}

@@ -1,0 +1,107 @@
+import {
+  claimNamesOf,
+  type Event,
+  type KubernetesObject,
+  type Pod,
+  type ResourceRef,
+  labelServiceName,
+} from '../../../kubernetes/api/index.ts';
+import { byControllerUid, combinedPrefix, type Informer } from '../../../kubernetes/client/index.ts';
+import {
+  type HealthView,
+  type LogFacts,
+  type PodGroup,
+  type ViewedKinds,
+  viewedResources,
+} from '../../../kubernetes/health/index.ts';
+
+/** What the view reads from. */
+export interface HealthSources {
+  /** The informer of a resource. Asking for it starts its watch. */
+  informer<T extends KubernetesObject>(ref: ResourceRef<T>): Informer<T>;
+  /** Only the events of type Warning. */
+  warnings(): Informer<Event>;
+  logOf(pod: Pod, container: string): LogFacts | undefined;
+  isPast(ms: number): boolean;
+  /** Only for a cluster that is not the lab. False if some objects may be missing from the watch. */
+  isWhole?(ref: ResourceRef<KubernetesObject>, namespace: string | undefined): boolean;
+}
+
+const bySubject = 'subject';
+const byService = 'service';
+const byNode = 'node';
+const byClaim = 'claim';
+
+/** The cluster as the rules of `src/kubernetes/health` see it, read from watches. A kind's watch starts when a rule asks for it. */
+export function createHealthView(sources: HealthSources): HealthView {
+  const known = <K extends keyof ViewedKinds>(kind: K) => {
+    const informer = sources.informer<ViewedKinds[K]>(viewedResources[kind]);
+    return informer.hasSynced ? informer.lister : undefined;
+  };
+  const isWhole = (kind: keyof ViewedKinds, namespace: string | undefined) =>
+    sources.isWhole?.(viewedResources[kind], namespace) ?? true;
+  const pods = sources.informer(viewedResources.Pod);
+  pods.addControllerIndex();
+  pods.addIndex(byNode, ({ spec }) => spec.nodeName);
+  const slices = sources.informer(viewedResources.EndpointSlice);
+  slices.addIndex(
+    byService,
+    ({ metadata }) => `${metadata.namespace ?? ''}/${metadata.labels?.[labelServiceName] ?? ''}`,
+  );
+  let warnings: Informer<Event> | undefined;
+
+  return {
+    isOtherCluster: sources.isWhole !== undefined,
+    list: (kind, namespace) => {
+      const lister = known(kind);
+      if (!isWhole(kind, namespace)) return undefined;
+      // Many rules only ask whether a kind is known, so the list is made when it is read.
+      return (
+        lister && {
+          [Symbol.iterator]: () => (namespace === undefined ? lister.list() : lister.listNamespace(namespace)).values(),
+        }
+      );
+    },
+    get: (kind, namespace, name) => known(kind)?.get(namespace, name),
+    *podGroups(namespace): Iterable<PodGroup> {
+      for (const controller of pods.lister.indexValues(byControllerUid)) {
+        const first = pods.lister.firstByIndex(byControllerUid, controller);
+        if (first === undefined || first.metadata.namespace !== namespace) continue; // all its pods are in one namespace
+        if (controller.startsWith('orphans/'))
+          for (const pod of pods.lister.byIndex(byControllerUid, controller)) yield { first: pod, count: 1 };
+        else yield { first, count: pods.lister.countByIndex(byControllerUid, controller) };
+      }
+    },
+    slicesOf({ metadata }) {
+      return slices.hasSynced && isWhole('EndpointSlice', metadata.namespace)
+        ? slices.lister.byIndex(byService, `${metadata.namespace ?? ''}/${metadata.name}`)
+        : undefined;
+    },
+    warningsOf({ metadata }) {
+      if (warnings === undefined) {
+        warnings = sources.warnings();
+        warnings.addIndex(bySubject, ({ involvedObject }) => involvedObject.uid);
+      }
+      return warnings.lister
+        .byIndex(bySubject, metadata.uid ?? '')
+        .toSorted(newestFirst)
+        .map(asSaidFirst);
+    },
+    podsOf: (uid) => pods.lister.byIndex(byControllerUid, uid),
+    podsOn: (node) => pods.lister.byIndex(byNode, node),
+    podsUsing({ metadata }) {
+      // Most clusters have no claim, and so never pay for this index.
+      pods.addIndex(byClaim, (pod) => claimNamesOf(pod).map((name) => `${pod.metadata.namespace}/${name}`));
+      return pods.lister.byIndex(byClaim, `${metadata.namespace}/${metadata.name}`);
+    },
+    logOf: (pod, container) => sources.logOf(pod, container),
+    isPast: (ms) => sources.isPast(ms),
+  };
+}
+
+/** After some time, similar events are combined, and their message gets a prefix. The rules need not know. */
+const asSaidFirst = (event: Event): Event =>
+  event.message?.startsWith(combinedPrefix) ? { ...event, message: event.message.slice(combinedPrefix.length) } : event;
+const newestFirst = (a: Event, b: Event) => timeOf(b) - timeOf(a);
+const timeOf = ({ series, lastTimestamp, eventTime, metadata }: Event) =>
+  Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '');

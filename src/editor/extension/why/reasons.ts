@@ -1,0 +1,150 @@
+import { type Event, type ObjectRef, refKey } from '../../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
+import { type Fix, isProblem, type Reason, viewedResources } from '../../../kubernetes/health/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import { followApplications } from '../argo-cd/follow-applications.ts';
+import { podPath, type ClusterSession, isWhole } from '../connection/session.ts';
+import type { ControlPlanes } from '../lab/control-planes.ts';
+import { type Riddle, withoutAnswer, withoutRepair } from '../lessons/riddle.ts';
+import type { RefusedManifests } from '../manifests/refused-manifests.ts';
+import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
+import { createRunningFixes } from './running-fixes.ts';
+
+/** Why objects of the cluster are not as they should be, for all parts of the extension. */
+export interface Reasons extends Disposable {
+  /** Errors first. Empty while the cluster does not run. */
+  readonly current: readonly Reason[];
+  readonly onDidChange: Listen<void>;
+  /** The reasons that count as problems. Two Services in front of the same crashed pod are no problems of their own. */
+  readonly problems: readonly Reason[];
+  /** The reason of one object. For a pod, also one that it shares with others. For a Deployment, also one of its pods. */
+  of(ref: Pick<ObjectRef, 'apiVersion' | 'kind' | 'namespace' | 'name'>): Reason | undefined;
+  /** Does what the button of a fix says. Rejects with an error for the user. */
+  apply(fix: Fix): Promise<void>;
+  /** True until `apply` has ended. */
+  isRunning(fix: Fix): boolean;
+  /**
+   * From now on, all parts say that something is wrong with the objects of the riddle, but not what. Without a riddle
+   * they say it all. They offer no repair for what is in keptDown.
+   */
+  hide(riddle: Riddle | undefined, keptDown: readonly string[]): void;
+}
+
+/** The reasons are first looked for so long after the cluster is running, because its start comes first. */
+const startDelayMs = 1_000;
+/** How much of a log is read to find the line that says why a program ended. */
+const logQuery = 'tailLines=50&limitBytes=16384';
+
+/** Creates the service. It starts its watches only if somebody asks for reasons while the cluster runs. */
+export function createReasons(
+  cluster: ChosenCluster,
+  planes: ControlPlanes,
+  refused: RefusedManifests,
+  applyFix: (fix: Fix) => Promise<void>,
+): Reasons {
+  const disposables = new DisposableStore();
+  const changes = disposables.add(new Emitter<void>());
+  const fixes = createRunningFixes(applyFix, () => changes.fire());
+  let isWanted = false;
+  let session: ClusterSession | undefined;
+  let keeper: ReasonKeeper | undefined;
+  let timer: Disposable | undefined;
+  let byObject: ReadonlyMap<string, Reason> = new Map();
+  let riddle: Riddle | undefined;
+  let keptDown: readonly string[] = [];
+  let members = planes.reason;
+
+  const current = () => {
+    const found = [...refused.reasons, ...(keeper?.current ?? [])];
+    const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
+    if (cluster.other !== undefined) return all;
+    return all.map((reason) => withoutRepair(riddle === undefined ? reason : withoutAnswer(reason, riddle), keptDown));
+  };
+  const tell = () => {
+    const reasons = current().toReversed(); // of several reasons of an object, the first one counts
+    const byPod = reasons.flatMap((reason) =>
+      reason.writtenAs === undefined ? [] : [[refKey(reason.writtenAs), reason] as const],
+    );
+    const own = reasons.flatMap((reason) =>
+      [reason.object, ...(reason.alike ?? [])].map((object) => [refKey(object), reason] as const),
+    );
+    byObject = new Map([...byPod, ...own]);
+    changes.fire();
+  };
+  const follow = () => {
+    if (!isWanted || cluster.session === session) return;
+    const hadReasons = byObject.size > 0;
+    session = cluster.session;
+    timer?.dispose();
+    keeper?.dispose();
+    keeper = undefined;
+    refused.clear();
+    if (hadReasons) tell();
+    const next = session;
+    if (next !== undefined)
+      timer = realClock.schedule(startDelayMs, () => {
+        keeper = keepReasonsOf(next);
+        keeper.onDidChange(tell);
+      });
+  };
+  const want = () => {
+    if (isWanted) return;
+    isWanted = true;
+    follow();
+  };
+  disposables.add(cluster.onDidChange(follow));
+  disposables.add(refused.onDidChange(tell));
+  disposables.add(
+    planes.onDidChange(() => {
+      if (JSON.stringify(planes.reason) === JSON.stringify(members)) return;
+      members = planes.reason;
+      tell();
+    }),
+  );
+  return {
+    get current() {
+      want();
+      return current();
+    },
+    get problems() {
+      return this.current.filter(isProblem);
+    },
+    onDidChange(listener) {
+      want();
+      return changes.event(listener);
+    },
+    of(ref) {
+      want();
+      return byObject.get(refKey(ref));
+    },
+    apply: fixes.apply,
+    isRunning: fixes.isRunning,
+    hide(...next) {
+      if (JSON.stringify(next) === JSON.stringify([riddle, keptDown])) return;
+      [riddle, keptDown] = next;
+      if (byObject.size > 0) tell();
+    },
+    dispose() {
+      timer?.dispose();
+      keeper?.dispose();
+      disposables.dispose();
+    },
+  };
+}
+
+function keepReasonsOf(session: ClusterSession): ReasonKeeper {
+  const { objects, transport, other } = session;
+  return createReasonKeeper({
+    clock: { ...realClock, nowMs: () => transport.nowMs() },
+    informer: (ref) => objects.informers.informer(ref),
+    warnings: () => objects.informers.informer<Event>(viewedResources.Event, { fieldSelector: 'type=Warning' }),
+    ...(other && { isWhole: (ref, namespace) => isWhole({ other }, ref, namespace) }),
+    followApplications: (handler) => followApplications(session, handler),
+    async readLog(pod, container) {
+      const path = `${podPath(pod.metadata)}/log?container=${encodeURIComponent(container)}&${logQuery}`;
+      const log = await transport.get(path);
+      return typeof log === 'string' ? log : JSON.stringify(log); // a single line that is JSON has been parsed
+    },
+  });
+}

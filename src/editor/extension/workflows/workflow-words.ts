@@ -1,0 +1,43 @@
+import { message } from '../../../kubernetes/health/index.ts';
+import type { Translate } from '../ui/translate-health.ts';
+
+/** What a run says most often about a workflow. Like other programs, the runner itself speaks only English. */
+export const workflowMessages = [
+  message('Process completed with exit code {0}.'),
+  message('A job gets only what is committed. Your changes in these files are not: {0}'),
+  message('{0} is not a git repository. Run: {1}, then {2} and {3}'),
+  message('{0} has no commit yet. Run: {1} and {2}'),
+  message('Git is not installed, or not on the PATH. Install it from {0}, and restart VS Code.'),
+  message('{0} is not set, so the lab has made one up. To set it: {1}'),
+  message('The lab cannot run {0}.'),
+  message('On GitHub it runs an action of this repository. Put its commands into a run step.'),
+  message('On GitHub it runs that image. Use docker run in a run step.'),
+  message('On GitHub it commits or pushes. Use git commit and git push in a run step.'),
+  message('On GitHub it changes YAML files. Use sed -i in a run step.'),
+  message('On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.'),
+  message('On GitHub it uses an account of a cloud. For the registry of the lab, use docker/login-action.'),
+  message('On GitHub it installs a language or a tool. The lab runs only Node.js and shell scripts.'),
+  message('On GitHub it downloads and runs a program of the marketplace.'),
+  message('To leave the step out in the lab only, give it: {0}'),
+  message('The lab has: {0}'),
+  message('The lab has no runner for {0}. Use: {1}'),
+  message('The input {0} of {1} has no effect in the lab.'),
+  message('On GitHub this starts a BuildKit builder. The lab uses its own builder.'),
+  message('The working directory {0} does not exist. Is {1} before this step?'),
+  message('The action {0} has timed out after {1} minutes.'),
+  message('The operation was canceled.'),
+  message('Unexpected value {0}. Did you mean {1}?'),
+  message('Required property is missing: {0}'),
+].map(({ text }) => ({
+  text,
+  shape: new RegExp(`^${text.replace(/[.?]/g, '\\$&').replace(/\{\d\}/g, '(.{1,300}?)')}$`),
+}));
+
+/** A message of the runner, with each line that is known in the user's language. */
+export function sayWorkflowMessage(english: string, translate: Translate): string {
+  const say = (line: string) => {
+    const known = workflowMessages.find(({ shape }) => shape.test(line));
+    return known === undefined ? line : translate(known.text, ...(known.shape.exec(line)?.slice(1) ?? []));
+  };
+  return english.split('\n').map(say).join('\n');
+}

@@ -1,0 +1,79 @@
+import { isMap, isScalar, isSeq, type Node } from 'yaml';
+import type { FieldError } from '../../../kubernetes/api/index.ts';
+import { closest } from '../../../base/index.ts';
+import type { ManifestDocument } from '../documents/document.ts';
+import { nodeAt } from '../documents/locate-field.ts';
+import { mapsAt, textAt, valueOf } from '../documents/nodes.ts';
+import type { Fix, TextEdit, Translate } from '../problem.ts';
+import { insertField, replaceValue } from './field-edits.ts';
+import { newFieldValue } from './new-field.ts';
+import { shortPortName } from './port-name.ts';
+import { changeSelectedLabels } from './selector-fix.ts';
+
+/** The fix for an error that the rules of a kind have found, if there is an obvious one. */
+export function fixRule(
+  document: ManifestDocument,
+  field: string,
+  error: FieldError,
+  translate: Translate,
+): Fix | undefined {
+  if (error.detail.includes('does not match template')) return changeSelectedLabels(document, field, translate);
+  if (error.type === 'Required') return addMissing(document, field, translate);
+  const node = nodeAt(document, field);
+  if (!isScalar(node)) return undefined;
+  const better = error.detail.includes('no more than 15 characters')
+    ? shortPortName(String(node.value), otherPortNames(document, field))
+    : betterValue(error, String(node.value));
+  if (better === undefined || better === String(node.value)) return undefined;
+  return {
+    title: translate('Change to {0}', better),
+    edits: [replaceValue(node, better), ...usesOfPort(document, field, String(node.value), better)],
+  };
+}
+
+function betterValue({ type, detail }: FieldError, value: string): string | undefined {
+  if (type === 'NotSupported') {
+    const supported = [...detail.matchAll(/"([^"]+)"/g)].map((match) => match[1] ?? '');
+    return closest(value, supported) ?? (supported.length === 1 ? supported[0] : undefined);
+  }
+  if (/lowercase RFC 1123|RFC 1035 label|must contain only alphanumeric/i.test(detail)) {
+    const name = value
+      .toLowerCase()
+      .replace(/[^a-z0-9.-]+/g, '-')
+      .replace(/^[-.]+|[-.]+$/g, '');
+    return name === '' ? undefined : name;
+  }
+  return undefined;
+}
+
+function addMissing(document: ManifestDocument, field: string, translate: Translate): Fix | undefined {
+  const dot = field.lastIndexOf('.');
+  const key = field.slice(dot + 1);
+  const parent = dot < 0 ? document.yaml.contents : nodeAt(document, field.slice(0, dot));
+  if (!isMap(parent)) return undefined;
+  const value = newFieldValue(key, parent, document);
+  if (value === undefined) return undefined;
+  const line = `${key}: ${value}`;
+  return { title: translate('Add {0}', line), edits: [insertField(document.text, parent, [line], 'name')] };
+}
+
+/** How the other ports of the same container are called. */
+function otherPortNames(document: ManifestDocument, field: string): ReadonlySet<string> {
+  const ports = nodeAt(document, field.replace(/\[\d+\]\.name$/, ''));
+  return new Set(mapsAt(ports).flatMap((port) => textAt(port, 'name') ?? []));
+}
+
+/** Probes and hooks of the same document name the port too. */
+function usesOfPort(document: ManifestDocument, field: string, name: string, better: string): readonly TextEdit[] {
+  if (!/\.ports\[\d+\]\.name$/.test(field)) return [];
+  const edits: TextEdit[] = [];
+  const visit = (node: Node | null) => {
+    if (isSeq(node)) for (const item of node.items) visit(item as Node | null);
+    if (!isMap(node)) return;
+    const port = valueOf(node, 'port');
+    if (isScalar(port) && port.value === name) edits.push(replaceValue(port, better));
+    for (const pair of node.items) visit(pair.value as Node | null);
+  };
+  visit(document.yaml.contents);
+  return edits;
+}

@@ -1,0 +1,244 @@
+import { splitApiVersion } from '../../../kubernetes/api/index.ts';
+import { closestName } from '../../../base/index.ts';
+import type { ManifestDocument } from '../documents/document.ts';
+import { insertField } from '../fixes/field-edits.ts';
+import { addHeadlessService } from '../fixes/headless-service.ts';
+import {
+  changeTo,
+  type Fix,
+  type Problem,
+  quote,
+  shiftRange,
+  type TextRange,
+  type Translate,
+  withMeant,
+} from '../problem.ts';
+import type { Facts, Label, PodFacts, Reference, Word } from './facts.ts';
+import { isSameNamespace, type KnownManifest, type LiveObjects, type Neighbourhood } from './neighbourhood.ts';
+
+/** Kinds whose pods a Service can select. */
+const kindsWithPods = ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet', 'ReplicationController', 'ReplicaSet'] as const;
+/** Objects that every namespace or cluster has. */
+const alwaysThere: ReadonlySet<string> = new Set([
+  'ServiceAccount/default',
+  'ConfigMap/kube-root-ca.crt',
+  'Service/kubernetes',
+]);
+/** Kinds that a manifest can refer to, and that somebody has to create. */
+const checkedKinds: ReadonlySet<string> = new Set([
+  'ConfigMap',
+  'Secret',
+  'PersistentVolumeClaim',
+  'ServiceAccount',
+  'Service',
+  'Deployment',
+  'StatefulSet',
+  'ReplicaSet',
+]);
+
+/** Problems between manifests, and the kinds of live objects that could show that there is none. */
+export interface LinkProblems {
+  /** By document, with offsets into the document. */
+  readonly problems: ReadonlyMap<ManifestDocument, readonly Problem[]>;
+  readonly wantedKinds: ReadonlySet<string>;
+}
+
+/**
+ * Finds what a file's manifests need and nobody provides: neither a known manifest nor the cluster. As long as the
+ * cluster's objects are not known, only names are reported that are almost those of a known manifest.
+ */
+export function findLinkProblems(
+  file: string,
+  around: Neighbourhood,
+  live: LiveObjects,
+  translate: Translate,
+): LinkProblems {
+  const wantedKinds = new Set<string>();
+  const problems = new Map<ManifestDocument, readonly Problem[]>();
+  const check: Check = { around, live, translate, wantedKinds };
+  for (const manifest of around.manifests) {
+    if (manifest.file !== file) continue;
+    const { facts, document } = manifest;
+    const found = [
+      ...facts.references.map((reference) => missingObject(check, manifest, reference)),
+      ...facts.references.map((reference) => missingServicePort(check, facts, reference)),
+      selectsNothing(check, manifest),
+      ...missingTargetPorts(check, facts),
+      sameName(check, manifest),
+      noRequests(check, manifest),
+    ];
+    const all = [...(problems.get(document) ?? []), ...found.filter((problem) => problem !== undefined)];
+    if (all.length > 0) problems.set(document, all);
+  }
+  return { problems, wantedKinds };
+}
+
+interface Check {
+  readonly around: Neighbourhood;
+  readonly live: LiveObjects;
+  readonly translate: Translate;
+  readonly wantedKinds: Set<string>;
+}
+
+function missingObject({ around, live, translate, wantedKinds }: Check, manifest: KnownManifest, reference: Reference) {
+  const { facts } = manifest;
+  const { kind, text } = reference;
+  const namespace = reference.namespace ?? facts.namespace;
+  if (!checkedKinds.has(kind) || alwaysThere.has(`${kind}/${text}`)) return undefined;
+  if (around.named(kind, text, namespace).length > 0 || around.isGenerated(kind, text)) return undefined;
+  wantedKinds.add(kind);
+  const inCluster = live.get(kind)?.filter((object) => isSameNamespace(object.namespace, namespace));
+  if (inCluster?.some((object) => object.name === text) === true) return undefined;
+  const names = [
+    ...around
+      .ofKind(kind)
+      .flatMap((other) => (isSameNamespace(other.facts.namespace, namespace) ? (other.facts.name?.text ?? []) : [])),
+    ...(inCluster ?? []).map((object) => object.name),
+  ];
+  const meant = closestName(text, names);
+  if (meant === undefined && (inCluster === undefined || reference.isOptional)) return undefined;
+  const message = translate('There is no {0} {1}', kind, quote(text));
+  if (meant === undefined && facts.kind === 'StatefulSet' && kind === 'Service')
+    return warning('not-there', reference.range, message, addHeadlessService(manifest, text, translate));
+  return notThere(reference, message, meant, translate);
+}
+
+function missingServicePort({ around, translate }: Check, facts: Facts, { kind, text, namespace, port }: Reference) {
+  if (kind !== 'Service' || port === undefined) return undefined;
+  const [service] = around.named('Service', text, namespace ?? facts.namespace);
+  if (service === undefined || service.facts.servicePorts.includes(port.text)) return undefined;
+  const ports = service.facts.servicePorts.filter((known) => /^\d+$/.test(known) === /^\d+$/.test(port.text));
+  const meant = closestName(port.text, ports) ?? (ports.length === 1 ? ports[0] : undefined);
+  const message = translate('The Service {0} has no port {1}', quote(text), quote(port.text));
+  return notThere(port, message, meant, translate);
+}
+
+function selectsNothing({ around, live, translate, wantedKinds }: Check, { facts, file }: KnownManifest) {
+  if (around.unreadable.has(file)) return undefined;
+  const { selector, namespace } = facts;
+  const [first] = selector;
+  if (first === undefined || around.podsWith(selector, namespace).length > 0) return undefined;
+  for (const kind of kindsWithPods) wantedKinds.add(kind);
+  const inCluster = kindsWithPods
+    .flatMap((kind) => live.get(kind) ?? [])
+    .filter((object) => isSameNamespace(object.namespace, namespace))
+    .map((object) => new Map(Object.entries(object.podLabels ?? {})));
+  if (inCluster.some((labels) => selector.every(({ key, text }) => labels.get(key) === text))) return undefined;
+  const known = around.manifests.flatMap((other) =>
+    isSameNamespace(other.facts.namespace, namespace) ? other.facts.pods.map((pod) => pod.labels) : [],
+  );
+  const typo = findTypo(selector, [...known, ...inCluster]);
+  if (typo !== undefined) {
+    const { label, key, value } = typo;
+    const range = { start: label.keyRange.start, end: label.range.end };
+    const message = translate(
+      'This Service leads nowhere: no pod has the label {0}. Did you mean {1}?',
+      `${label.key}: ${label.text}`,
+      `${key}: ${value}`,
+    );
+    const edits = [
+      ...(key === label.key ? [] : [{ range: label.keyRange, newText: key }]),
+      ...(value === label.text ? [] : [{ range: label.range, newText: value }]),
+    ];
+    return warning('selects-nothing', range, message, { title: translate('Change to {0}', `${key}: ${value}`), edits });
+  }
+  if (!kindsWithPods.every((kind) => live.has(kind))) return undefined;
+  const labels = selector.map(({ key, text }) => `${key}: ${text}`).join(', ');
+  const range = { start: first.keyRange.start, end: first.range.end };
+  const beside = around.manifests.flatMap((other) => (other.file === file ? other.facts.pods.slice(0, 1) : []));
+  const meant = beside.length === 1 && selector.length === 1 ? beside[0]?.labels.get(first.key) : undefined;
+  return warning(
+    'selects-nothing',
+    range,
+    translate('This Service leads nowhere yet: no pod has the label {0}.', labels),
+    changeTo(first.range, meant, translate),
+  );
+}
+
+/** The one label of a selector that is almost a label of pods which have all the others. */
+function findTypo(selector: readonly Label[], pods: readonly ReadonlyMap<string, string>[]) {
+  for (const labels of pods) {
+    const wrong = selector.filter(({ key, text }) => labels.get(key) !== text);
+    const [label] = wrong;
+    if (label === undefined || wrong.length > 1) continue;
+    const value = labels.get(label.key);
+    if (value !== undefined && closestName(label.text, [value]) !== undefined) return { label, key: label.key, value };
+    const key = value === undefined ? closestName(label.key, labels.keys()) : undefined;
+    if (key !== undefined && labels.get(key) === label.text) return { label, key, value: label.text };
+  }
+  return undefined;
+}
+
+function missingTargetPorts({ around, translate }: Check, facts: Facts): readonly (Problem | undefined)[] {
+  const pods: readonly PodFacts[] = facts.selector.length === 0 ? [] : around.podsWith(facts.selector, facts.namespace);
+  const names = new Set(pods.flatMap((pod) => pod.portNames));
+  if (pods.length === 0) return [];
+  return facts.targetPorts.map((port: Word) => {
+    if (names.has(port.text)) return undefined;
+    const meant = closestName(port.text, names) ?? (names.size === 1 ? [...names][0] : undefined);
+    const message = translate('The pods of this Service have no port called {0}', quote(port.text));
+    return notThere(port, message, meant, translate);
+  });
+}
+
+/**
+ * Two manifests of a file with the same name: the later one changes the object of the earlier one. In two files of a
+ * folder, this is usual: each may be a step of a course, or an environment.
+ */
+function sameName({ around, translate }: Check, { file, start, facts }: KnownManifest): Problem | undefined {
+  const { name, kind, namespace, apiVersion } = facts;
+  if (name === undefined) return undefined;
+  const isThere = around
+    .named(kind, name.text, namespace)
+    .some(
+      (other) =>
+        other.file === file &&
+        other.start < start &&
+        other.facts.namespace === namespace &&
+        splitApiVersion(other.facts.apiVersion).group === splitApiVersion(apiVersion).group,
+    );
+  if (!isThere) return undefined;
+  let number = 2;
+  while (around.named(kind, `${name.text}-${number}`, namespace).length > 0) number++;
+  const message = translate(
+    'There is another {0} {1} above. Only the one that is applied last stays.',
+    kind,
+    quote(name.text),
+  );
+  return warning('same-name', name.range, message, changeTo(name.range, `${name.text}-${number}`, translate));
+}
+
+/** Kubernetes compares the CPU of pods with their requests. Without requests, it cannot scale. */
+function noRequests({ around, translate }: Check, manifest: KnownManifest) {
+  const { kind, references, namespace } = manifest.facts;
+  const [reference] = references;
+  if (kind !== 'HorizontalPodAutoscaler' || reference === undefined) return undefined;
+  if (/type:\s*(AverageValue|Pods|Object|External)/.test(manifest.document.text)) return undefined; // these compare no requests
+  const [target] = around.named(reference.kind, reference.text, namespace);
+  const containers = target?.facts.pods.flatMap((pod) => pod.withoutRequests) ?? [];
+  if (target === undefined || containers.length === 0) return undefined;
+  const by = target.start - manifest.start; // the edits are offsets into the autoscaler's own document
+  const edits = containers.map((container) => {
+    const edit = insertField(target.document.text, container, ['resources: {requests: {cpu: 100m}}'], 'image');
+    return { ...edit, range: shiftRange(edit.range, by), file: target.file };
+  });
+  return warning(
+    'not-there',
+    reference.range,
+    translate(
+      '{0} {1} does not request CPU, so it cannot be scaled by its CPU use.',
+      reference.kind,
+      quote(reference.text),
+    ),
+    { title: translate('Request CPU in {0}', reference.text), edits },
+  );
+}
+
+function warning(code: Problem['code'], range: TextRange, message: string, fix?: Fix): Problem {
+  return { range, severity: 'warning', code, message, fix };
+}
+
+/** A warning about an unknown name. It suggests the name that is probably meant. */
+function notThere({ range }: Word, message: string, meant: string | undefined, translate: Translate): Problem {
+  return warning('not-there', range, withMeant(message, meant, translate), changeTo(range, meant, translate));
+}

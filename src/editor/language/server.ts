@@ -1,0 +1,350 @@
+/** The language server: LSP over the process's own channel, around the pure features. */
+import { fileURLToPath } from 'node:url';
+import {
+  type CodeAction,
+  CodeActionKind,
+  type CompletionItem,
+  createConnection,
+  FileChangeType,
+  ProposedFeatures,
+  TextDocumentSyncKind,
+  type TextEdit,
+} from 'vscode-languageserver/node';
+import { openTextFolder } from '../../platform/real/index.ts';
+import { createClusterChecks } from './checks/cluster-checks.ts';
+import { isLiveFile } from './checks/live-file.ts';
+import { inPlainWords } from './checks/plain-words.ts';
+import type { Completion } from './completion/completion.ts';
+import { mayBeOfChart } from './documents/purpose.ts';
+import { splitDocuments } from './documents/split.ts';
+import { stringifyObject } from './documents/stringify.ts';
+import { changeFields } from './fixes/change-fields.ts';
+import { completeLesson, isLessonFile, lessonProblems } from './lesson-file.ts';
+import type { SharedWord } from './links/navigate.ts';
+import { hasSharedFix, toCompletionItem, toDiagnostic, toFixData, toMarkdown, toQuickFix } from './lsp-forms.ts';
+import { OpenCharts } from './open-charts.ts';
+import { applyEdits, differenceOf, inEnglish, type Problem, type Translate, translateWith } from './problem.ts';
+import {
+  type ChangeParams,
+  type ChangeResult,
+  type ChartResult,
+  type DryRunParams,
+  type DryRunResult,
+  type ExplainParams,
+  type ExplainResult,
+  type FileParams,
+  type KindsParams,
+  type LanguageServerOptions,
+  type LineEdit,
+  type LiveObjectsParams,
+  type LiveObjectsResult,
+  type ManifestsParams,
+  type ManifestsResult,
+  type NeighboursParams,
+  type NeighboursResult,
+  questions,
+  type RenderedResult,
+  requests,
+  type StringifyParams,
+} from './requests.ts';
+import { loadApiSchema } from './schema/api-schema.ts';
+import { withCustomKinds } from './schema/with-custom-kinds.ts';
+import { createTextFile, type Place, type TextFile } from './text-file.ts';
+import { createLanguageWorkspace, type LanguageWorkspace } from './workspace.ts';
+
+const connection = createConnection(ProposedFeatures.all);
+const files = new Map<string, TextFile>();
+/** Files that were deleted, and not edited since. VS Code may keep them open for minutes, also without a tab. */
+const deleted = new Set<string>();
+const baseSchema = loadApiSchema();
+let schema = baseSchema;
+let translate: Translate = inEnglish;
+let workspace: LanguageWorkspace = createLanguageWorkspace(baseSchema, translate);
+/** The texts of the files around the open ones, by URI. */
+let neighbours: ReadonlyMap<string, string> = new Map();
+
+/** These open the suggestions only inside the {{ }} of a chart. */
+const templateTriggers = ['.', '"', '$'];
+const fixAllKind = `${CodeActionKind.SourceFixAll}.drydock`;
+
+const schedule = (delayMs: number, run: () => void) => {
+  const timer = setTimeout(run, delayMs);
+  return { dispose: () => clearTimeout(timer) };
+};
+const checks = createClusterChecks(
+  () => workspace,
+  {
+    dryRun: async (manifest, uri) =>
+      (await connection.sendRequest<DryRunResult>(questions.dryRun, { manifest, uri } satisfies DryRunParams)).problems,
+    liveObjects: async (kind) =>
+      (await connection.sendRequest<LiveObjectsResult>(questions.liveObjects, { kind } satisfies LiveObjectsParams))
+        .objects,
+  },
+  schedule,
+  publishSoon,
+);
+const charts = new OpenCharts({
+  ask: (uri) => connection.sendRequest<ChartResult>(questions.chart, { uri } satisfies FileParams),
+  load() {
+    const file = './chart-language.js'; // a bundle of its own, which the bundler must not follow
+    return (require(file) as typeof import('./chart/main.ts')).openChart;
+  },
+  textOf: (uri) => files.get(uri)?.text,
+  schema: () => schema,
+  translate: (...message) => translate(...message),
+  schedule,
+  show: publishSoon,
+  release: changedFile,
+});
+
+connection.onInitialize((params) => {
+  const options = params.initializationOptions as LanguageServerOptions | undefined;
+  if (options?.strings !== undefined) translate = translateWith(options.strings);
+  workspace = createLanguageWorkspace(baseSchema, translate);
+  return {
+    capabilities: {
+      textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
+      completionProvider: { resolveProvider: true, triggerCharacters: [' ', ':', '-', ...templateTriggers] },
+      hoverProvider: true,
+      codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix, fixAllKind] },
+      definitionProvider: true,
+      referencesProvider: true,
+      renameProvider: { prepareProvider: true },
+    },
+  };
+});
+
+connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => {
+  setFile(uri, createTextFile(text));
+  void charts.read(uri);
+  changedFile(uri);
+  if (workspace.manifests(text).length > 0) void readNeighbours();
+});
+connection.onDidChangeTextDocument(({ textDocument: { uri }, contentChanges }) => {
+  for (const change of contentChanges) {
+    const before = files.get(uri);
+    if (before === undefined) return;
+    if ('range' in change) {
+      const range = { start: before.offsetAt(change.range.start), end: before.offsetAt(change.range.end) };
+      const file = before.withChange(change);
+      files.set(uri, file);
+      workspace.edit(uri, { range, newText: change.text }, () => file.text);
+    } else setFile(uri, createTextFile(change.text));
+  }
+  changedFile(uri);
+});
+connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
+  files.delete(uri);
+  deleted.delete(uri);
+  workspace.close(uri);
+  charts.close(uri);
+  sendProblems(uri, []);
+});
+
+/** Reads the manifests around the open files, which may have what these refer to. */
+async function readNeighbours(): Promise<void> {
+  const params: NeighboursParams = { uris: [...files.keys()].filter((uri) => uri.startsWith('file:')) };
+  if (params.uris.length === 0) return;
+  const { texts } = await connection.sendRequest<NeighboursResult>(questions.neighbours, params);
+  neighbours = new Map(Object.entries(texts));
+  workspace.setNeighbours(neighbours);
+  for (const open of files.keys()) publishSoon(open);
+}
+
+/** Files whose problems are still to be sent. If several changes arrive together, they are sent once. */
+const changed = new Set<string>();
+
+function setFile(uri: string, file: TextFile): void {
+  files.set(uri, file);
+  workspace.setText(uri, file.text);
+}
+
+function changedFile(uri: string): void {
+  deleted.delete(uri);
+  if (charts.has(uri)) return charts.changed(uri);
+  publishSoon(uri);
+  if (!isLiveFile(uri)) checks.changed(uri);
+}
+
+function publishSoon(uri: string): void {
+  if (changed.size === 0) setImmediate(publishChanged);
+  changed.add(uri);
+}
+
+function publishChanged(): void {
+  const uris = [...changed];
+  changed.clear();
+  for (const uri of uris) {
+    const file = files.get(uri);
+    if (file === undefined || deleted.has(uri)) continue;
+    if (isLessonFile(uri)) void publishLesson(uri, file);
+    else sendProblems(uri, featuresOf(uri).problems(uri));
+  }
+}
+
+async function publishLesson(uri: string, file: TextFile): Promise<void> {
+  const problems = await openTextFolder(fileURLToPath(new URL('.', uri))).then(
+    (folder) => lessonProblems(file.text, folder),
+    () => [], // the folder was deleted
+  );
+  if (files.get(uri) === file) sendProblems(uri, problems);
+}
+
+function sendProblems(uri: string, problems: readonly Problem[]): void {
+  void connection.sendDiagnostics({ uri, diagnostics: problems.map((problem) => toDiagnostic(problem, uri, textOf)) });
+}
+
+const featuresOf = (uri: string) => (charts.has(uri) ? charts : workspace);
+
+/** An open file, or one around it. */
+const textOf = (uri: string): TextFile => files.get(uri) ?? createTextFile(neighbours.get(uri) ?? '');
+
+connection.onCodeAction(({ textDocument: { uri }, context }): CodeAction[] => {
+  if (context.only?.some((kind) => fixAllKind.startsWith(kind)) === true) return fixAllAction(uri);
+  const sharing = context.diagnostics.filter(hasSharedFix).slice(0, 1);
+  const shared =
+    sharing.length === 0
+      ? undefined
+      : featuresOf(uri)
+          .problems(uri)
+          .find(({ fix }) => fix?.isShared)?.fix;
+  return [
+    ...sharing.map((diagnostic) => ({ ...diagnostic, data: shared && toFixData(shared, uri, textOf) })),
+    ...context.diagnostics.filter((diagnostic) => !hasSharedFix(diagnostic)),
+  ].flatMap((diagnostic) => toQuickFix(uri, diagnostic) ?? []);
+});
+
+function fixAllAction(uri: string): CodeAction[] {
+  const file = files.get(uri);
+  if (file === undefined || charts.has(uri)) return [];
+  const mended = workspace.fixAll(file.text);
+  if (mended === file.text) return [];
+  const { range, newText } = differenceOf(file.text, mended);
+  const edits = [{ range: file.rangeAt(range), newText }];
+  return [{ title: translate('Fix all problems'), kind: fixAllKind, edit: { changes: { [uri]: edits } } }];
+}
+
+connection.onDefinition(({ textDocument: { uri }, position }) => {
+  const inChart = charts.definition(uri, textOf(uri).offsetAt(position));
+  if (inChart === undefined) return toLocations(wordAt(uri, position)?.definitions);
+  return { uri: inChart.uri, range: createTextFile(inChart.text).rangeAt(inChart.range) };
+});
+connection.onReferences(({ textDocument: { uri }, position }) => toLocations(wordAt(uri, position)?.places));
+connection.onPrepareRename(({ textDocument: { uri }, position }) => {
+  const word = wordAt(uri, position);
+  return word === undefined ? null : { range: textOf(uri).rangeAt(word.range), placeholder: word.text };
+});
+connection.onRenameRequest(({ textDocument: { uri }, position, newName }) => {
+  const changes: Record<string, TextEdit[]> = {};
+  for (const { file, range } of wordAt(uri, position)?.places ?? [])
+    (changes[file] ??= []).push({ range: textOf(file).rangeAt(range), newText: newName });
+  return { changes };
+});
+
+function wordAt(uri: string, position: Place): SharedWord | undefined {
+  const file = files.get(uri);
+  return file === undefined ? undefined : workspace.wordAt(uri, file.offsetAt(position));
+}
+
+const toLocations = (places: SharedWord['places'] = []) =>
+  places.map(({ file, range }) => ({ uri: file, range: textOf(file).rangeAt(range) }));
+
+connection.onCompletion(({ textDocument: { uri }, position, context }): CompletionItem[] => {
+  const file = files.get(uri);
+  if (file === undefined) return [];
+  const offset = file.offsetAt(position);
+  const isForTemplate = templateTriggers.includes(context?.triggerCharacter ?? '');
+  if (isForTemplate && !charts.has(uri)) return [];
+  const items = charts.has(uri)
+    ? charts.complete(uri, offset, isForTemplate)
+    : isLessonFile(uri)
+      ? completeLesson(file.text, offset)
+      : workspace.complete(uri, offset);
+  return items.map((item) => toCompletionItem(item, file));
+});
+
+connection.onCompletionResolve(async (item) => {
+  const of = item.data as Completion['documents'];
+  const text = of === undefined ? undefined : await workspace.document(of);
+  return text === undefined ? item : { ...item, documentation: toMarkdown(text) };
+});
+
+connection.onHover(async ({ textDocument: { uri }, position }) => {
+  const file = files.get(uri);
+  if (file === undefined) return null;
+  const hover = await featuresOf(uri).hover(uri, file.offsetAt(position));
+  return hover === undefined ? null : { range: file.rangeAt(hover.range), contents: toMarkdown(hover.markdown) };
+});
+
+connection.onRequest(requests.manifests, async ({ text, bodies, uri }: ManifestsParams): Promise<ManifestsResult> => {
+  const file = createTextFile(text);
+  const source = uri ?? [...files].find(([open, known]) => charts.has(open) && known.text === text)?.[0];
+  const isInChart = source !== undefined && text.includes('{{') && (await charts.includes(source));
+  const { manifests, skipped } = workspace.contents(text, { isInChart, isForApply: bodies });
+  return {
+    manifests: manifests.map(({ body, ...manifest }) => ({
+      ...manifest,
+      range: file.rangeAt(manifest.range),
+      titleRange: file.rangeAt(manifest.titleRange),
+      ...(bodies && body !== undefined ? { body } : {}),
+    })),
+    skipped: skipped.map(({ offset, reason }) => ({ line: file.placeAt(offset).line + 1, reason })),
+  };
+});
+
+connection.onRequest(requests.explain, ({ text, index, problems }: ExplainParams): ExplainResult => {
+  const file = createTextFile(text);
+  return {
+    problems: problems.map(({ field, message }) => {
+      const fix = workspace.fixAt(text, index, field);
+      return {
+        range: file.rangeAt(workspace.locate(text, index, field)),
+        message: inPlainWords(message, field, translate),
+        ...(fix === undefined ? {} : { fix: { title: fix.title, edit: editOf(text, applyEdits(text, fix.edits)) } }),
+      };
+    }),
+  };
+});
+
+connection.onRequest(requests.change, ({ text, index, changes }: ChangeParams): ChangeResult => {
+  const { start, end } = splitDocuments(text)[index] ?? { start: 0, end: 0 };
+  const changed = text.slice(0, start) + changeFields(text.slice(start, end), changes) + text.slice(end);
+  return changed === text ? {} : { edit: editOf(text, changed) };
+});
+
+function editOf(before: string, after: string): LineEdit {
+  const { range, newText } = differenceOf(before, after);
+  return { range: createTextFile(before).rangeAt(range), newText };
+}
+
+connection.onRequest<RenderedResult, void>(
+  requests.rendered,
+  async ({ uri }: FileParams): Promise<RenderedResult> =>
+    (await charts.rendered(uri)) ?? { error: 'Chart.yaml file is missing' },
+);
+
+connection.onRequest(requests.stringify, ({ object }: StringifyParams): string => stringifyObject(object));
+
+connection.onNotification(requests.customKinds, ({ kinds }: KindsParams) => {
+  schema = withCustomKinds(baseSchema, kinds);
+  workspace.setSchema(schema);
+  for (const uri of files.keys()) publishSoon(uri);
+});
+
+connection.onNotification(requests.clusterChanged, () =>
+  checks.restart([...files.keys()].filter((uri) => !charts.has(uri))),
+);
+
+connection.onDidChangeWatchedFiles(({ changes }) => {
+  for (const { uri, type } of changes) {
+    deleted.delete(uri);
+    if (type !== FileChangeType.Deleted || !files.has(uri)) continue;
+    deleted.add(uri);
+    sendProblems(uri, []);
+  }
+  void readNeighbours();
+  if (changes.some(({ uri }) => mayBeOfChart(uri) || uri.endsWith('.tgz')))
+    for (const uri of files.keys()) void charts.read(uri);
+});
+
+connection.listen();

@@ -1,0 +1,80 @@
+import {
+  type Event,
+  type KubernetesObject,
+  parseLabelSelector,
+  type Pod,
+  type RequestTrace,
+} from '../../kubernetes/api/index.ts';
+import type { LessonKind, LessonResource } from './lesson-check.ts';
+
+/** What checks can ask about the cluster. All answers are known already, so that checks send no requests. */
+export interface ClusterView {
+  /** All known objects of a resource in a namespace. */
+  list(resource: LessonKind, namespace: string): readonly KubernetesObject[];
+  /** The lines of a pod's log that have been read so far. */
+  logLines(podUid: string): readonly string[];
+  /** The latest requests to the API server that a check asks for, oldest first. */
+  requests(checkId: string): readonly RequestTrace[];
+  /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
+  answer(checkId: string): string | undefined;
+  /** What the learner has written for a check. */
+  written(checkId: string): string | undefined;
+}
+
+export const podKind = { group: '', resource: 'pods' } as const;
+export const eventKind = { group: '', resource: 'events' } as const;
+export const packetKind = { group: 'lab.drydock.dev', resource: 'packettraces' } as const;
+export const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
+
+/** The pods with a label. */
+export function podsOf(view: ClusterView, namespace: string, labelSelector: string): readonly Pod[] {
+  return selected(view.list(podKind, namespace) as readonly Pod[], labelSelector);
+}
+
+/** The uids of the PacketTraces of a namespace that have these labels. */
+export function packetsOf(view: ClusterView, namespace: string, labelSelector: string): readonly string[] {
+  return selected(view.list(packetKind, namespace), `${labelSelector},namespace=${namespace}`).map(
+    ({ metadata }) => metadata.uid,
+  );
+}
+
+/** The objects that a lesson means by a resource with a name or a label. */
+export function objectsOf(
+  view: Pick<ClusterView, 'list'>,
+  resource: LessonResource,
+  namespace: string,
+): readonly KubernetesObject[] {
+  const all = view.list(resource, namespace);
+  return resource.name === undefined
+    ? selected(all, resource.labelSelector ?? '')
+    : all.filter((object) => object.metadata.name === resource.name);
+}
+
+/** The events about an object, oldest first. about: see EventCheck. */
+export function eventsAbout(view: ClusterView, namespace: string, about: string | undefined): readonly Event[] {
+  const events = view.list(eventKind, namespace) as readonly Event[];
+  return events
+    .filter(({ involvedObject }) => about === undefined || isAbout(involvedObject, about))
+    .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
+}
+
+function isAbout({ kind = '', name = '' }: Event['involvedObject'], about: string): boolean {
+  const [resource = '', wanted = ''] = about.split('/');
+  return `${kind.toLowerCase()}s` === resource && (wanted.endsWith('-') ? name.startsWith(wanted) : name === wanted);
+}
+
+function selected<T extends KubernetesObject>(objects: readonly T[], labelSelector: string): readonly T[] {
+  if (labelSelector.includes('…')) return []; // it has a value that the learner has not chosen yet
+  const selector = parseLabelSelector(labelSelector);
+  return objects.filter((object) => selector.matches(object.metadata.labels));
+}
+
+/** The value at a path such as spec.template.spec.containers.0.image. A dot within a key is written `\.`. */
+export function valueAt(object: object, path: string): unknown {
+  let value: unknown = object;
+  for (const key of path.split(/(?<!\\)\./).map((part) => part.replaceAll('\\.', '.'))) {
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, key)) return undefined;
+    value = (value as Record<string, unknown>)[key];
+  }
+  return value;
+}

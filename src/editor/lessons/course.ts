@@ -1,0 +1,75 @@
+import { parsePlaces, type Place } from './place.ts';
+
+/** The order of all lessons, and what is said about those that do not exist yet. */
+export interface Course {
+  /** The chapters, one for each document that the course follows. */
+  readonly chapters: readonly CourseGroup[];
+  /** The recommended order, in parts. */
+  readonly path: readonly CourseGroup[];
+  /** Lessons that do not exist yet, by id. */
+  readonly coming: ReadonlyMap<string, ComingLesson>;
+  /** Which lesson explains a reason of `src/kubernetes/health`, by the reason's id. */
+  readonly explanations: ReadonlyMap<string, Explanation>;
+}
+
+export interface Explanation {
+  readonly lesson: string;
+  /** What the link says. */
+  readonly title: string;
+}
+
+export interface CourseGroup {
+  readonly title: string;
+  /** The ids of its lessons. */
+  readonly lessons: readonly string[];
+}
+
+export interface ComingLesson {
+  readonly title: string;
+  /** What the cluster still lacks. */
+  readonly needs: string;
+  /** The ids of the concepts in concepts.yaml that it will teach. */
+  readonly covers: readonly string[];
+}
+
+/** Reads course.yaml in one language. Throws LessonError, which says where the mistake is. */
+export function parseCourse(source: string, language: 'en' | 'ko'): Course {
+  const course = parsePlaces(source, 'course.yaml');
+  course.onlyHas(['chapters', 'path', 'coming', 'explains']);
+  const textAt = (place: Place) => {
+    place.onlyHas(['en', 'ko']);
+    return place.at(language).text();
+  };
+  const groupsAt = (place: Place) =>
+    place.map((group): CourseGroup => {
+      group.onlyHas(['title', 'lessons']);
+      return { title: textAt(group.at('title')), lessons: group.at('lessons').texts() };
+    });
+  const explanationsAt = (entry: Place) => {
+    entry.onlyHas(['lesson', 'title', 'reasons']);
+    const explanation = { lesson: entry.at('lesson').text(), title: textAt(entry.at('title')) };
+    return entry.at('reasons').map((reason) => [reason.text(), explanation] as const);
+  };
+  const comingAt = (lesson: Place): ComingLesson => {
+    lesson.onlyHas(['title', 'needs', 'covers']);
+    return {
+      title: textAt(lesson.at('title')),
+      needs: textAt(lesson.at('needs')),
+      covers: lesson.at('covers').texts(),
+    };
+  };
+  const coming = course.at('coming');
+  return {
+    chapters: groupsAt(course.at('chapters')),
+    path: groupsAt(course.at('path')),
+    explanations: new Map(course.at('explains').items().flatMap(explanationsAt)),
+    coming: new Map(coming.keys().map((id) => [id, comingAt(coming.at(id))])),
+  };
+}
+
+/** All lessons in the recommended order. */
+export function inPathOrder<T extends { readonly id: string }>(course: Course, lessons: readonly T[]): readonly T[] {
+  const order = course.path.flatMap((part) => part.lessons);
+  const place = ({ id }: T) => (order.includes(id) ? order.indexOf(id) : order.length);
+  return lessons.toSorted((a, b) => place(a) - place(b));
+}

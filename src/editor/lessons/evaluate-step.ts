@@ -1,0 +1,325 @@
+import {
+  type KubernetesObject,
+  compareQuantities,
+  isQuantity,
+  parseQuantity,
+  type EndpointSlice,
+  isPodReady,
+  labelServiceName,
+  type Pod,
+  podStatusText,
+} from '../../kubernetes/api/index.ts';
+import { etcdRequestMark } from '../../base/index.ts';
+import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, sliceKind, valueAt } from './cluster-view.ts';
+import { namesBefore, objectKey } from './found-object.ts';
+import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource } from './lesson-check.ts';
+import { allChecksOf, type LessonStep } from './lesson.ts';
+import { requestKey } from './own-commands.ts';
+
+const passed: CheckResult = { passed: true };
+
+/** Why a check has not passed: an English sentence with {0}, {1}, … */
+function missing(text: string, ...values: readonly (string | number)[]): CheckResult {
+  return { passed: false, missing: { text, values } };
+}
+
+/** Records what exists when a step begins. */
+export function takeBaseline(step: LessonStep, view: ClusterView): Baseline {
+  const seen: Record<string, readonly string[]> = {};
+  const logLines: Record<string, number> = {};
+  for (const check of allChecksOf(step)) {
+    if (check.kind === 'logs') logLines[check.id] = countLines(view, check);
+    else seen[check.id] = existing(check, view);
+  }
+  for (const object of step.objects) seen[objectKey(object)] = namesBefore(object, view);
+  return { seen, logLines };
+}
+
+/** The names of what a check must not count as new. */
+function existing(check: LessonCheck, view: ClusterView): readonly string[] {
+  switch (check.kind) {
+    case 'pods':
+      return check.replaced ? countedPods(check, view).map(({ metadata }) => metadata.uid) : [];
+    case 'request':
+      return view.requests(check.id).slice(-1).map(requestKey);
+    case 'packet':
+      return packetsOf(view, check.namespace, check.labelSelector);
+    case 'restarts':
+      return podsOf(view, check.namespace, check.labelSelector).map(restartKey);
+    case 'event':
+    case 'order':
+      return eventsAbout(view, check.namespace, check.about).map(eventKey);
+    default:
+      return [];
+  }
+}
+
+/** The results of everything that a step asks the cluster, by check id. */
+export function evaluateStep(
+  step: LessonStep,
+  view: ClusterView,
+  baseline: Baseline,
+): ReadonlyMap<string, CheckResult> {
+  const results = new Map<string, CheckResult>();
+  for (const check of allChecksOf(step))
+    results.set(check.id, isDue(check, results) ? evaluateCheck(check, view, baseline) : { passed: false });
+  return results;
+}
+
+/** Lines that are logged while a check waits for an earlier one are old when its turn comes. */
+export function renewBaseline(
+  step: LessonStep,
+  view: ClusterView,
+  baseline: Baseline,
+  results: ReadonlyMap<string, CheckResult>,
+): Baseline {
+  const counts = step.checks
+    .flatMap((check) =>
+      check.kind === 'logs' && !isDue(check, results) ? [[check.id, countLines(view, check)] as const] : [],
+    )
+    .filter(([id, count]) => count !== baseline.logLines[id]);
+  return counts.length === 0
+    ? baseline
+    : { ...baseline, logLines: { ...baseline.logLines, ...Object.fromEntries(counts) } };
+}
+
+/** False while a check waits for an earlier one. */
+export function isDue({ after }: LessonCheck, results: ReadonlyMap<string, CheckResult>): boolean {
+  return after === undefined || results.get(after)?.passed === true;
+}
+
+/** Finds out if a check passes now, and if not, what is missing. */
+export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: Baseline): CheckResult {
+  const seen = baseline.seen[check.id] ?? [];
+  switch (check.kind) {
+    case 'object':
+      return evaluateObject(check, view);
+    case 'absent': {
+      const [object] = objectsOf(view, check.resource, check.namespace);
+      return object === undefined ? passed : missing('{0} is still there.', object.metadata.name);
+    }
+    case 'pods':
+      return evaluatePods(check, view, seen);
+    case 'endpoints': {
+      const ready = countReadyEndpoints(view, check.namespace, check.service);
+      return ready === Number(check.ready)
+        ? passed
+        : missing('{0} leads to {1} pods. It should lead to {2}.', check.service, ready, check.ready);
+    }
+    case 'logs':
+      return evaluateLogs(check, view, baseline);
+    case 'condition':
+      return evaluateCondition(check, view);
+    case 'event': {
+      const found = eventsAbout(view, check.namespace, check.about).some(
+        (event) =>
+          event.reason === check.reason &&
+          !seen.includes(eventKey(event)) &&
+          (check.contains === undefined || event.message?.includes(check.contains) === true),
+      );
+      return found ? passed : missing('There is no new event “{0}” yet.', check.reason);
+    }
+    case 'order':
+      return evaluateOrder(check, view, seen);
+    case 'restarts': {
+      const before = new Map(seen.map((key) => key.split('/') as [string, string]));
+      const restarted = podsOf(view, check.namespace, check.labelSelector).some(
+        (pod) => restartsOf(pod) > Number(before.get(pod.metadata.uid) ?? 0),
+      );
+      return restarted ? passed : missing('No container has been restarted in its pod yet.');
+    }
+    case 'request':
+      return evaluateRequest(check, view, seen[0] ?? '');
+    case 'packet':
+      return packetsOf(view, check.namespace, check.labelSelector).some((uid) => !seen.includes(uid))
+        ? passed
+        : missing('The network has seen no such packet yet.');
+    case 'http': {
+      const page = view.answer(check.id);
+      if (page === undefined) return missing('{0} does not answer yet.', check.url);
+      return check.contains === undefined || page.includes(check.contains)
+        ? passed
+        : missing('{0} answers, but without “{1}”.', check.url, check.contains);
+    }
+    case 'promql':
+      if (check.query.includes('…')) return missing('Your answer is missing.');
+      if (view.answer(check.id) === undefined) return missing('Prometheus does not answer yet.');
+      return view.answer(check.id) === '0' ? missing('Prometheus does not show this yet.') : passed;
+    case 'access': {
+      const answer = view.answer(check.id);
+      if (answer === (check.allowed ? 'yes' : 'no')) return passed;
+      return check.allowed
+        ? missing('{0} may not {1} {2} yet.', check.user, check.verb, check.resource.resource)
+        : missing('{0} may still {1} {2}.', check.user, check.verb, check.resource.resource);
+    }
+    case 'answer': {
+      const written = view.written(check.id)?.trim() ?? '';
+      if (written === '') return missing('Your answer is missing.');
+      const values = objectsOf(view, check.resource, check.namespace).map((object) => valueAt(object, check.path));
+      return values.some((value) => value !== undefined && String(value) === written)
+        ? passed
+        : missing('“{0}” is not the value. Look again, and copy all of it.', written);
+    }
+  }
+}
+
+function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResult {
+  const [object] = objectsOf(view, check.resource, check.namespace);
+  if (object === undefined) return notThere(check.resource, check.namespace);
+  const isStatusOld = Number(valueAt(object, 'status.observedGeneration')) < Number(object.metadata.generation);
+  for (const [path, wanted] of check.equals) {
+    const value = valueAt(object, path);
+    if (path.startsWith('status.') && isStatusOld) return { passed: false };
+    if (String(value ?? false) === String(wanted)) continue; // Kubernetes leaves out what is false
+    if (object.kind === 'DockerContainer') return otherContainer(object, path, String(wanted));
+    if (object.kind === 'ControlPlane') return otherControlPlanes(object, path, String(wanted));
+    if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
+    if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
+    return value === undefined
+      ? missing('{0} has no {1} yet. It should be {2}.', object.metadata.name, path, String(wanted))
+      : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, path, String(value), String(wanted));
+  }
+  for (const path of [...check.has, ...check.atMost.keys()])
+    if (valueAt(object, path) === undefined)
+      return path.startsWith('status.') // the learner does not write it, so its path is no help
+        ? missing('The status of {0} does not show this yet.', object.metadata.name)
+        : missing('{0} has no {1} yet.', object.metadata.name, path);
+  for (const [path, limit] of check.atMost) {
+    const value = String(valueAt(object, path));
+    if (!isQuantity(value) || compareQuantities(parseQuantity(value), parseQuantity(String(limit))) > 0)
+      return missing('{0}: {1} is {2}. It should be at most {3}.', object.metadata.name, path, value, String(limit));
+  }
+  return passed;
+}
+
+/** Several lines, or JSON: too much to quote in a sentence. */
+const isWholeFile = (value: string) => /^\{|\n/.test(value);
+
+/** A container of Docker can't be changed, so the way out is always a new one. */
+function otherContainer(object: KubernetesObject, path: string, wanted: string): CheckResult {
+  const { name } = object.metadata;
+  const awaitsEnd = path === 'status.exitCode' || wanted === 'exited';
+  if (awaitsEnd && valueAt(object, 'status.state') === 'running') return missing('“{0}” still runs.', name);
+  return path === 'status.state' || path === 'status.exitCode'
+    ? missing('“{0}” has stopped or failed. docker logs {0} may say why. Before a new try: docker rm {0}', name)
+    : missing('“{0}” was started in another way. Before a new try: docker rm -f {0}', name);
+}
+
+function otherControlPlanes(object: KubernetesObject, path: string, wanted: string): CheckResult {
+  if (path === 'status.hasQuorum')
+    return wanted === 'true' ? missing('etcd has no quorum yet.') : missing('etcd still has a quorum.');
+  const ready = Number(valueAt(object, 'status.readyReplicas') ?? 0);
+  return missing('Control planes that are ready: {0}. There should be {1}.', ready, wanted);
+}
+
+function otherMember({ metadata: { name } }: KubernetesObject, path: string, wanted: string): CheckResult {
+  if (path !== 'spec.state') return missing('The status of {0} does not show this yet.', name);
+  return wanted === 'Running' ? missing('{0} does not run.', name) : missing('{0} has not been stopped.', name);
+}
+
+function notThere({ resource, name, labelSelector }: LessonResource, namespace: string): CheckResult {
+  if (resource === 'dockercontainers') return missing('There is no container called “{0}” yet.', name ?? '');
+  if (resource === 'dockerimages') return missing('The image is not there yet.');
+  return missing('There is no {0} in the namespace {1} yet.', `${resource}/${name ?? labelSelector ?? ''}`, namespace);
+}
+
+function countedPods({ namespace, labelSelector, node }: CheckOf<'pods'>, view: ClusterView): readonly Pod[] {
+  return podsOf(view, namespace, labelSelector).filter(({ spec }) => node === undefined || spec.nodeName === node);
+}
+
+function evaluatePods(check: CheckOf<'pods'>, view: ClusterView, before: readonly string[]): CheckResult {
+  const pods = countedPods(check, view);
+  const names = (some: readonly Pod[]) => some.map(({ metadata }) => metadata.name).join(', ');
+  if (check.none) return pods.length === 0 ? passed : missing('Still there: {0}', names(pods));
+  const alive = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const remaining = alive.filter(({ metadata }) => before.includes(metadata.uid));
+  if (check.replaced && remaining.length > 0) return missing('Still there: {0}', names(remaining));
+  if (check.replaced && before.length === 0) return missing('No pod has been replaced yet.');
+  if (check.ready === undefined) return passed;
+  const ready = alive.filter(isPodReady).length;
+  if (ready === Number(check.ready)) return passed;
+  const waiting = alive.find((pod) => !isPodReady(pod));
+  if (waiting === undefined) return missing('{0} pods are ready. There should be {1}.', ready, check.ready);
+  const { name } = waiting.metadata;
+  return missing('{0} pods are ready. There should be {1}. {2}: {3}', ready, check.ready, name, podStatusText(waiting));
+}
+
+function evaluateLogs(check: CheckOf<'logs'>, view: ClusterView, baseline: Baseline): CheckResult {
+  if (!check.inEach) {
+    const lines = countLines(view, check) - (check.grows ? (baseline.logLines[check.id] ?? 0) : 0);
+    if (lines > 0) return passed;
+    return check.contains.startsWith(etcdRequestMark)
+      ? missing('etcd has seen no such request yet.')
+      : missing('The log has no new line with “{0}” yet.', check.contains);
+  }
+  const pods = podsOf(view, check.namespace, check.labelSelector);
+  const found = pods.filter((pod) => view.logLines(pod.metadata.uid).some((line) => line.includes(check.contains)));
+  return pods.length > 0 && found.length === pods.length
+    ? passed
+    : missing('“{0}” is in the logs of {1} of {2} pods.', check.contains, found.length, pods.length);
+}
+
+function countLines(view: ClusterView, check: CheckOf<'logs'>): number {
+  let count = 0;
+  for (const pod of podsOf(view, check.namespace, check.labelSelector))
+    for (const line of view.logLines(pod.metadata.uid)) if (line.includes(check.contains)) count++;
+  return count;
+}
+
+function evaluateCondition(check: CheckOf<'condition'>, view: ClusterView): CheckResult {
+  const [object] = objectsOf(view, check.resource, check.namespace);
+  if (object === undefined) return notThere(check.resource, check.namespace);
+  const conditions = valueAt(object, 'status.conditions') as
+    | readonly { readonly type: string; readonly status: string }[]
+    | undefined;
+  const status = conditions?.find(({ type }) => type === check.condition)?.status;
+  if (status === undefined) return missing('{0} has no condition {1} yet.', object.metadata.name, check.condition);
+  return status === check.status
+    ? passed
+    : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, check.condition, status, check.status);
+}
+
+function evaluateOrder(check: CheckOf<'order'>, view: ClusterView, seen: readonly string[]): CheckResult {
+  const reasons = eventsAbout(view, check.namespace, check.about)
+    .filter((event) => !seen.includes(eventKey(event)))
+    .map(({ reason }) => reason);
+  let found = 0;
+  for (const reason of reasons) if (reason === check.reasons[found]) found++;
+  const next = check.reasons[found];
+  if (next === undefined) return passed;
+  return missing('The event “{0}” comes next. {1} of {2} are there.', next, found, check.reasons.length);
+}
+
+function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, latest: string): CheckResult {
+  const requests = view.requests(check.id);
+  const selector = (text: string | undefined) => text?.replaceAll(' ', '');
+  const found = requests
+    .slice(requests.findLastIndex((request) => requestKey(request) === latest) + 1)
+    .some(
+      ({ spec, status }) =>
+        (check.labelSelector === undefined || selector(check.labelSelector) === selector(spec.labelSelector)) &&
+        (check.code === undefined || check.code === status.code),
+    );
+  const wanted = [check.command || check.verb, check.resource, check.labelSelector].filter(
+    (part) => part !== undefined,
+  );
+  return found ? passed : missing('The cluster has seen no such request yet: {0}', wanted.join(' '));
+}
+
+function countReadyEndpoints(view: ClusterView, namespace: string, service: string): number {
+  let ready = 0;
+  for (const slice of view.list(sliceKind, namespace) as readonly EndpointSlice[]) {
+    if (slice.metadata.labels?.[labelServiceName] !== service) continue;
+    for (const endpoint of slice.endpoints) if (endpoint.conditions?.ready !== false) ready++;
+  }
+  return ready;
+}
+
+/** An event that happens again has another key. */
+const eventKey = ({ metadata }: KubernetesObject) => `${metadata.uid}/${metadata.resourceVersion}`;
+
+const restartKey = (pod: Pod) => `${pod.metadata.uid}/${restartsOf(pod)}`;
+
+function restartsOf(pod: Pod): number {
+  return (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
+}

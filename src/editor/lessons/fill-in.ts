@@ -1,0 +1,18 @@
+import { ownValue, withParticles } from '../../base/index.ts';
+
+/** `{{copies}}`, `{{pod}}` or `{{pod.status.podIP}}`. */
+export const placeholder = /\{\{([a-z]+(?:\.[\w-]+)*)\}\}/g;
+
+/** Replaces each `{{name}}` in all texts of a value, also in lists, maps and objects. Unknown names become `…`. */
+export function fillIn<T>(value: T, values: Readonly<Record<string, string>>): T {
+  return replaceIn(value, values) as T; // texts stay texts, so the form of the value is the same
+}
+
+function replaceIn(value: unknown, values: Readonly<Record<string, string>>): unknown {
+  if (typeof value === 'string')
+    return withParticles(value.replace(placeholder, (_, name: string) => ownValue(values, name) ?? '…'));
+  if (Array.isArray(value)) return value.map((item) => replaceIn(item, values));
+  if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, replaceIn(item, values)]));
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, replaceIn(item, values)]));
+}

@@ -1,0 +1,268 @@
+import { type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
+import type { Client, Informer } from '../../kubernetes/client/index.ts';
+import type { ClusterView } from './cluster-view.ts';
+import { evaluateStep, isDue, renewBaseline, takeBaseline } from './evaluate-step.ts';
+import { findObject, type FoundObject, objectKey } from './found-object.ts';
+import { createInquiry, type LessonReach, needsInquiry } from './poll-checks.ts';
+import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
+import type { Baseline, CheckResult, LessonKind } from './lesson-check.ts';
+import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
+import { followCommands, withCommands } from './own-commands.ts';
+import { type LessonProgress, noProgress } from './progress.ts';
+import { isLessonDone, isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
+import { WatchedObjects } from './watched-objects.ts';
+
+/** How often logs and other answers are asked for while a step waits for them, in ms. */
+const inquiryPeriodMs = 700;
+
+/** What a lesson has in the cluster. */
+export interface LessonScene {
+  /**
+   * Makes what the first step needs, unless it is there. Resolves with an id that changes whenever the scene is made
+   * anew. Rejects with the reason if it can't.
+   */
+  set(): Promise<string>;
+  /** Deletes everything that the lesson has made, and resolves when it is gone. */
+  clear(): Promise<void>;
+  /** A running informer. Call it after `set`. Throws if the cluster does not have the kind. */
+  informerOf(kind: LessonKind): Informer<KubernetesObject>;
+}
+
+export interface LessonSessionOptions {
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  readonly client: Client;
+  readonly scene: LessonScene;
+  readonly reach: LessonReach;
+  /** Calls run after a delay, like Clock.schedule. */
+  readonly schedule: (delayMs: number, run: () => void) => Disposable;
+}
+
+/** The state of a lesson that the panel shows. */
+export interface LessonState {
+  /** With the learner's own values in it. */
+  readonly lesson: Lesson;
+  readonly progress: LessonProgress;
+  /** The step that the learner looks at. */
+  readonly step: LessonStep;
+  /** The results of this step's checks, by check id. Empty for a step that is done. */
+  readonly results: ReadonlyMap<string, CheckResult>;
+  /**
+   * Checks wait until the scene is set, because its objects would count as new. An Error says why it is not.
+   * lost: what the learner has made in earlier steps is gone, so the lesson has to start over.
+   */
+  readonly scene: 'setting' | 'set' | 'lost' | Error;
+}
+
+/** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
+export interface LessonSession extends Disposable {
+  readonly state: LessonState;
+  readonly onChange: Listen<LessonState>;
+  choose(questionId: string, optionId: string): void;
+  /** Keeps what the learner writes: a value (LessonAsk), an answer (a check's id), or a sentence (''). */
+  write(part: string, text: string): void;
+  /** Shows the other answer beside the learner's sentence. */
+  compare(): void;
+  revealHint(): void;
+  writeNote(text: string): void;
+  /** Goes to the next step. Does nothing if this one is not done. */
+  next(): void;
+  /** Opens a step. All steps before it have to be done. */
+  open(stepId: string): void;
+  /** Deletes the lesson's objects in the cluster. The progress stays. Rejects with StatusError. */
+  cleanUp(): Promise<void>;
+  /** Deletes the progress and the lesson's objects in the cluster, and sets the scene again. The note stays. */
+  reset(): Promise<void>;
+}
+
+/** The state of a lesson whose cluster does not run. */
+export function stateWithoutCluster(lesson: Lesson, progress: LessonProgress): LessonState {
+  const filled = personalLesson(lesson, progress);
+  return { lesson: filled, progress, step: shownStepOf(filled, progress), results: new Map(), scene: 'set' };
+}
+
+/** Starts a session. Checks are evaluated when the cluster changes, and when the learner does something. */
+export function startLessonSession(options: LessonSessionOptions): LessonSession {
+  const store = new DisposableStore();
+  const changed = store.add(new Emitter<LessonState>());
+  const watched = store.add(new WatchedObjects());
+  let inquiry = createInquiry(options.client, options.reach);
+  /** True when the shown step's inquiry has asked for everything at least once. */
+  let hasAsked = false;
+  let newCommands: (() => Promise<readonly string[]>) | undefined;
+  let progress = options.progress;
+  let lesson = personalLesson(options.lesson, progress);
+  let results: ReadonlyMap<string, CheckResult> = new Map();
+  let scene: LessonState['scene'] = 'set';
+  /** Counts the calls of setScene. Only the latest one decides. */
+  let sceneTurn = 0;
+  let scheduled: Disposable | undefined;
+  let inquiryTimer: Disposable | undefined;
+
+  const view: ClusterView = {
+    list: (kind, namespace) => watched.list(kind, namespace),
+    logLines: (uid) => inquiry.logLines(uid),
+    requests: (checkId) => inquiry.requests(checkId),
+    answer: (checkId) => inquiry.answer(checkId),
+    written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
+  };
+  const state = (): LessonState => ({ lesson, progress, step: shownStepOf(lesson, progress), results, scene });
+
+  function evaluateSoon(): void {
+    scheduled ??= options.schedule(0, () => {
+      scheduled = undefined;
+      evaluate();
+    });
+  }
+
+  function evaluate(): void {
+    const { step } = state();
+    if (store.isDisposed || progress.doneSteps.includes(step.id)) return;
+    const checks = allChecksOf(step);
+    if (scene !== 'set' && checks.length + step.objects.length > 0) return;
+    if (needsInquiry(checks) || newCommands !== undefined) {
+      inquiryTimer ??= options.schedule(0, () => void inquire());
+      if (!hasAsked) return;
+    }
+    const known = progress.baseline?.stepId === step.id ? progress.baseline.value : undefined;
+    if (known === undefined && !inquiry.hasLogs(checks, view)) return;
+    const outcome = advance(step, view, progress, known);
+    results = outcome.results;
+    if (outcome.progress.doneSteps.includes(step.id)) void noteCommands(); // the one that has solved it
+    if (outcome.progress === progress) changed.fire(state());
+    else keep(outcome.progress);
+  }
+
+  async function inquire(): Promise<void> {
+    const asking = inquiry;
+    // Only a page costs the learner's app something. All else is always asked, because baselines need it.
+    const checks = allChecksOf(state().step).filter((check) => check.kind !== 'http' || isDue(check, results));
+    await Promise.all([asking.ask(checks, view), noteCommands()]);
+    if (store.isDisposed || asking !== inquiry) return;
+    hasAsked = true;
+    inquiryTimer = options.schedule(inquiryPeriodMs, () => {
+      inquiryTimer = undefined;
+      evaluateSoon();
+    });
+    evaluateSoon();
+  }
+
+  async function noteCommands(): Promise<void> {
+    const added = (await newCommands?.()) ?? [];
+    if (added.length > 0 && scene === 'set') keep({ ...progress, commands: withCommands(progress.commands, added) });
+  }
+
+  /** Keeps new progress, and looks at the step again. */
+  function keep(next: LessonProgress): void {
+    progress = next;
+    lesson = personalLesson(options.lesson, progress);
+    changed.fire(state());
+    evaluateSoon();
+  }
+
+  function change(next: LessonProgress): void {
+    if (next !== progress) keep(next);
+  }
+
+  /** Forgets what was asked for the step before. */
+  function beginStep(next: LessonProgress): void {
+    inquiry = createInquiry(options.client, options.reach);
+    inquiryTimer?.dispose();
+    inquiryTimer = undefined;
+    hasAsked = false;
+    results = new Map();
+    keep(next);
+  }
+
+  /** Never rejects: an error becomes the state of the scene. */
+  async function setScene(before?: () => Promise<void>): Promise<void> {
+    const turn = ++sceneTurn;
+    scene = 'setting';
+    changed.fire(state());
+    try {
+      await before?.();
+      const sceneId = await options.scene.set();
+      if (store.isDisposed) return;
+      await watched.follow(lesson, (kind) => options.scene.informerOf(kind), evaluateSoon);
+      if (turn !== sceneTurn) return;
+      newCommands = isBrokenCluster(lesson) ? followCommands(options.client) : undefined;
+      const isOther = (progress.sceneId ?? sceneId) !== sceneId;
+      scene = isOther && isHalfBuilt(lesson, progress) ? 'lost' : 'set';
+      if (scene === 'set' && progress.sceneId !== sceneId)
+        progress = { ...progress, sceneId, baseline: isOther ? undefined : progress.baseline };
+    } catch (error) {
+      if (turn !== sceneTurn) return;
+      scene = error instanceof Error ? error : new Error(String(error));
+    }
+    beginStep(progress);
+  }
+
+  if (!isLessonDone(lesson, progress)) void setScene();
+  return {
+    get state() {
+      return state();
+    },
+    onChange: changed.event,
+    choose: (questionId, optionId) => change(withChoice(progress, state().step, questionId, optionId)),
+    write: (part, text) => change(withText(progress, state().step, part, text)),
+    compare: () => change(withCompared(progress, state().step)),
+    revealHint: () => change(withNextHint(progress, state().step)),
+    writeNote: (note) => keep({ ...progress, note }),
+    next() {
+      const { step } = state();
+      const following = lesson.steps[lesson.steps.indexOf(step) + 1];
+      if (progress.doneSteps.includes(step.id) && following !== undefined) this.open(following.id);
+    },
+    open(stepId) {
+      if (mayOpen(lesson, stepId, progress)) beginStep({ ...progress, shownStep: stepId });
+    },
+    async cleanUp() {
+      await options.scene.clear();
+      keep({ ...progress, isCleanedUp: true });
+    },
+    reset: () =>
+      setScene(async () => {
+        await options.scene.clear();
+        beginStep({ ...noProgress, note: progress.note });
+      }),
+    dispose() {
+      scheduled?.dispose();
+      inquiryTimer?.dispose();
+      store.dispose();
+    },
+  };
+}
+
+/** Evaluates a step. Returns the same progress if nothing is new. known: the step's baseline, if it has one yet. */
+function advance(
+  step: LessonStep,
+  view: ClusterView,
+  before: LessonProgress,
+  known: Baseline | undefined,
+): Pick<LessonState, 'progress' | 'results'> {
+  const baseline = known ?? takeBaseline(step, view);
+  const results = evaluateStep(step, view, baseline);
+  const value = renewBaseline(step, view, baseline, results);
+  let progress = withFound(before, step, view, baseline);
+  if (value !== known) progress = { ...progress, baseline: { stepId: step.id, value } };
+  if (!isStepDone(step, progress, results)) return { progress, results };
+  const doneSteps = [...progress.doneSteps, step.id];
+  return { progress: { ...progress, shownStep: step.id, doneSteps, baseline: undefined }, results: new Map() };
+}
+
+/** True if some steps that use the cluster are done, and others are not. */
+function isHalfBuilt({ steps }: Lesson, { doneSteps }: LessonProgress): boolean {
+  return new Set(steps.filter(({ checks }) => checks.length > 0).map(({ id }) => doneSteps.includes(id))).size === 2;
+}
+
+/** Keeps the live objects that the texts name from this step on. */
+function withFound(progress: LessonProgress, step: LessonStep, view: ClusterView, { seen }: Baseline): LessonProgress {
+  if (step.objects.length === 0) return progress;
+  const found: Record<string, FoundObject> = { ...progress.found };
+  for (const wanted of step.objects) {
+    const object = findObject(wanted, view, seen[objectKey(wanted)] ?? [], found[wanted.id]);
+    if (object !== undefined) found[wanted.id] = object;
+  }
+  return JSON.stringify(found) === JSON.stringify(progress.found) ? progress : { ...progress, found };
+}

@@ -1,0 +1,273 @@
+import { compileRegex, messageOf } from '../../base/index.ts';
+import { placeholder } from './fill-in.ts';
+import type { LessonResource } from './lesson-check.ts';
+import { fields } from './lesson-fields.ts';
+import {
+  type Lesson,
+  type LessonAsk,
+  type LessonCommand,
+  type LessonObject,
+  type LessonOption,
+  type LessonPicture,
+  type LessonQuestion,
+  type LessonStep,
+  type StepType,
+  allChecksOf,
+  stepTypes,
+} from './lesson.ts';
+import { parseCheck, resourceAt } from './parse-check.ts';
+import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
+import { parsePlaces, type Place } from './place.ts';
+
+/** A name that can be a folder and a namespace. */
+const plainName = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+
+/** What the steps of a lesson are read from, besides lesson.yaml. */
+interface Sources {
+  readonly words: Words;
+  readonly namespace: string;
+  readonly files: LessonFiles;
+  /** The paths in `{{id.path}}`, by id. */
+  readonly told: ReadonlyMap<string, ReadonlySet<string>>;
+}
+
+/** The files of a lesson's folder, by path. Only pictures need their text. */
+export type LessonFiles = ReadonlyMap<string, string>;
+
+/** Reads lesson.yaml and the texts of one language. Throws LessonError, which says where the mistake is. */
+export function parseLesson(structureText: string, wordsText: string, files: LessonFiles = new Map()): Lesson {
+  const structure = parsePlaces(structureText);
+  structure.onlyHas(fields.lesson);
+  const words = parseWords(wordsText);
+  const namespace = structure.has('namespace') ? structure.at('namespace').like(plainName, 'my-lesson') : 'default';
+  if (namespace.startsWith('kube-'))
+    structure.at('namespace').fail('this namespace belongs to Kubernetes, and a reset would delete it');
+  for (const field of ['start', 'broken', 'usesWholeCluster', 'repository'])
+    if (namespace === 'default' && structure.has(field))
+      structure.at(field).fail(`${field} needs a namespace of the lesson's own`);
+  const steps: LessonStep[] = [];
+  const told = pathsIn([structureText, wordsText, ...files.values()].join('\n'));
+  for (const place of structure.at('steps').items())
+    steps.push(parseStep(place, steps, { words, namespace, files, told }));
+  if (steps.length === 0) structure.fail('the lesson has no steps');
+  for (const section of words.sections.values())
+    if (!steps.some((step) => step.id === section.id))
+      throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);
+  checkNames(wordsText, steps);
+  const minutes = structure.at('minutes');
+  return {
+    id: structure.at('id').like(plainName, 'my-lesson'),
+    minutes: typeof minutes.value === 'number' ? minutes.value : minutes.fail('minutes has to be a number'),
+    title: words.title,
+    summary: words.summary,
+    namespace,
+    start: structure.at('start').map((file) => fileAt(file, 'start', files)),
+    broken: structure.at('broken').map((file) => fileAt(file, 'start', files)),
+    usesWholeCluster: structure.at('usesWholeCluster').flag(),
+    controlPlanes: structure.has('controlPlanes') ? controlPlanesOf(structure) : undefined,
+    nodeLabels: structure.at('nodeLabels').texts(),
+    secondCluster: structure.has('secondCluster')
+      ? structure.at('secondCluster').like(plainName, 'harbour')
+      : undefined,
+    repository: structure.at('repository').flag(),
+    resources: structure.at('resources').map(parseOwnResource),
+    steps,
+  };
+}
+
+function parseOwnResource(place: Place): LessonResource {
+  const resource = resourceAt(place);
+  if (resource.name === undefined && resource.labelSelector === undefined)
+    place.fail(`a reset would delete all ${resource.resource}: add a name or a label`);
+  return resource;
+}
+
+function controlPlanesOf(structure: Place): number {
+  const place = structure.at('controlPlanes');
+  if (!structure.at('usesWholeCluster').flag()) place.fail('controlPlanes needs usesWholeCluster');
+  return [1, 3, 5].find((count) => count === place.value) ?? place.fail('controlPlanes has to be 1, 3 or 5');
+}
+
+/** The path of a file that exists in a folder of the lesson. */
+function fileAt(place: Place, folder: string, files: LessonFiles): string {
+  const path = place.text();
+  if (!path.startsWith(`${folder}/`)) place.fail(`"${path}" has to be in the folder ${folder}/`);
+  return files.has(path) ? path : place.fail(`the lesson has no file "${path}"`);
+}
+
+/** The paths in `{{id.path}}`, by id. */
+function pathsIn(text: string): ReadonlyMap<string, ReadonlySet<string>> {
+  const paths = new Map<string, Set<string>>();
+  for (const [, name = ''] of text.matchAll(placeholder)) {
+    const [id = '', ...path] = name.split('.');
+    if (path.length > 0) paths.set(id, (paths.get(id) ?? new Set()).add(path.join('.')));
+  }
+  return paths;
+}
+
+/** Every `{{id}}` and every link to `#id` in the texts has to mean a value or an object of the lesson. */
+function checkNames(wordsText: string, steps: readonly LessonStep[]): void {
+  const objects = new Set(steps.flatMap((step) => step.objects.map(({ id }) => id)));
+  const asks = new Set(steps.flatMap((step) => step.asks.map(({ id }) => id)));
+  for (const [index, line] of wordsText.split('\n').entries()) {
+    for (const [, name = ''] of line.matchAll(placeholder))
+      if (!objects.has(name.split('.')[0] ?? '') && !asks.has(name))
+        throw wrong(index + 1, `lesson.yaml has no value or object for "{{${name}}}"`);
+    for (const [, id = ''] of line.matchAll(/\]\(#([^)]*)\)/g))
+      if (!objects.has(id)) throw wrong(index + 1, `lesson.yaml has no object "${id}"`);
+  }
+}
+
+function parseStep(
+  place: Place,
+  before: readonly LessonStep[],
+  { words, namespace, files, told }: Sources,
+): LessonStep {
+  place.onlyHas(fields.steps);
+  const id = place.at('id').text();
+  if (before.some((step) => step.id === id)) place.at('id').fail(`there are two steps "${id}"`);
+  const section = words.sections.get(id) ?? place.at('id').fail(`the texts have no step "${id}"`);
+  const type = place.at('type').text() as StepType;
+  if (!stepTypes.includes(type)) place.at('type').fail(`"${type}" is not one of ${stepTypes.join(', ')}`);
+  const used = new Set<string>();
+  const textOf = (at: Place) => (name: string) => {
+    used.add(name);
+    return section.named.get(name)?.text ?? at.fail(`the texts of the step "${id}" have no line "- ${name}: …"`);
+  };
+  const checksAt = (line: 'check' | 'keep' | 'mistake') =>
+    place.at(`${line}s`).map((check) => parseCheck(check, namespace, (name) => textOf(check)(`${line} ${name}`)));
+  const commands = place.at('commands').map(parseCommand);
+  const step: LessonStep = {
+    id,
+    type,
+    title: section.title,
+    body: section.body,
+    questions: [
+      ...(place.has('options') ? [parseQuestion(place, type, '', textOf)] : []),
+      ...place.at('questions').map((question) => parseQuestion(question, type, question.at('id').text(), textOf)),
+    ],
+    asks: place.at('ask').map((ask) => parseAsk(ask, textOf(ask))),
+    commands,
+    files: place.at('files').map((file) => fileAt(file, 'files', files)),
+    checks: checksAt('check'),
+    keeps: checksAt('keep'),
+    mistakes: checksAt('mistake'),
+    objects: place.at('objects').map((object) => parseObject(object, namespace, told)),
+    hints: hintsOf(section, commands),
+    result: section.result,
+    today: section.today,
+    picture: parsePicture(place.at('picture'), section, files),
+    covers: place.at('covers').texts(),
+    compare: section.compare,
+    guess: parseGuess(place.at('guess'), before),
+    hasNoRiddle: place.at('hasNoRiddle').flag(),
+    leavesRiddle: place.at('leavesRiddle').flag(),
+    was: place.at('was').optionalText(),
+  };
+  for (const [name, { line }] of section.named)
+    if (!used.has(name)) throw wrong(line, `lesson.yaml has no "${name}" in the step "${id}"`);
+  checkForm(place, step);
+  return step;
+}
+
+function parsePicture(place: Place, { id, line, picture }: Section, files: LessonFiles): LessonPicture | undefined {
+  if (place.value === undefined && picture === undefined) return undefined;
+  if (place.value === undefined) throw wrong(line, `lesson.yaml has no picture in the step "${id}"`);
+  return {
+    svg: files.get(fileAt(place, 'pictures', files)) ?? '',
+    description: picture ?? place.fail(`the texts of the step "${id}" have no line "- picture: …"`),
+  };
+}
+
+function parseGuess(place: Place, before: readonly LessonStep[]): string | undefined {
+  const id = place.optionalText();
+  if (id !== undefined && !before.some((step) => step.id === id && step.type === 'predict'))
+    place.fail(`no predict step "${id}" comes before this step`);
+  return id;
+}
+
+/** The last hint is the whole answer: the solution in the texts, or else the step's commands. */
+function hintsOf({ hints, solution }: Section, commands: readonly LessonCommand[]): readonly string[] {
+  const answer = solution ?? commands.map(({ run }) => `\`${run}\``).join('\n\n');
+  return answer === '' ? hints : [...hints, answer];
+}
+
+/** A step has to have what its type promises. */
+function checkForm(place: Place, step: LessonStep): void {
+  const { type, questions, checks, compare } = step;
+  const ids = new Set<string>();
+  for (const { id, after } of allChecksOf(step)) {
+    if (ids.has(id)) place.fail(`the step has two checks "${id}"`);
+    if (after !== undefined && !ids.has(after)) place.fail(`no check "${after}" comes before the check "${id}"`);
+    ids.add(id);
+  }
+  if (type === 'predict' && questions.length !== 1) place.fail('a predict step needs options');
+  if ((type === 'do' || type === 'repair') && checks.length === 0) place.fail(`a ${type} step needs checks`);
+  if (type === 'observe' && questions.length + checks.length === 0)
+    place.fail('an observe step needs options or checks');
+  if (type === 'explain' && compare === undefined)
+    place.fail('an explain step needs a line "- compare: …" in the texts');
+}
+
+function parseQuestion(
+  place: Place,
+  type: StepType,
+  id: string,
+  textOf: (at: Place) => (name: string) => string,
+): LessonQuestion {
+  if (id !== '') place.onlyHas(fields.questions);
+  const name = (option: string) => (id === '' ? option : `${id}.${option}`);
+  const right = place.at('right').text();
+  const options = place.at('options').map((option): LessonOption => {
+    const key = option.text();
+    const isRight = key === right;
+    return {
+      id: key,
+      isRight,
+      text: textOf(option)(`option ${name(key)}`),
+      reply: isRight ? '' : textOf(option)(`reply ${name(key)}`),
+    };
+  });
+  if (options.length < 2) place.at('options').fail(`a ${type} step needs at least two options`);
+  if (!options.some((option) => option.isRight)) place.at('right').fail(`"${right}" is not one of the options`);
+  return { id, text: id === '' ? '' : textOf(place)(`question ${id}`), options };
+}
+
+function parseObject(place: Place, namespace: string, told: ReadonlyMap<string, ReadonlySet<string>>): LessonObject {
+  place.onlyHas(fields.objects);
+  const which = (['new', 'gone'] as const).find((name) => place.has(name)) ?? 'any';
+  const id = place.at('id').text();
+  return {
+    id,
+    which,
+    resource: resourceAt(place.at(which === 'any' ? 'object' : which)),
+    namespace: place.at('namespace').optionalText() ?? namespace,
+    paths: [...(told.get(id) ?? [])],
+  };
+}
+
+function parseAsk(place: Place, textOf: (name: string) => string): LessonAsk {
+  place.onlyHas(fields.ask);
+  const id = place.at('id').like(/^[a-z]+$/, 'name');
+  const text = textOf(`ask ${id}`);
+  const pattern = `^(?:${place.at('pattern').text()})$`;
+  try {
+    // Not a RegExp, whose time can explode.
+    const compiled = compileRegex(pattern);
+    return { id, text, pattern, fits: (value) => compiled.test(value) };
+  } catch (error) {
+    return place.at('pattern').fail(messageOf(error));
+  }
+}
+
+function parseCommand(place: Place): LessonCommand {
+  if (typeof place.value === 'string')
+    return { run: place.text(), shown: place.text(), hasButton: false, keepsRunning: false };
+  place.onlyHas(fields.commands);
+  return {
+    run: place.at('run').text(),
+    shown: place.at('shown').value === '' ? '' : (place.at('shown').optionalText() ?? place.at('run').text()),
+    hasButton: place.at('hasButton').value === true,
+    keepsRunning: place.at('keepsRunning').value === true,
+  };
+}

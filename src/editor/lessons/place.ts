@@ -1,0 +1,142 @@
+import { type Document, isNode, LineCounter, parseDocument } from 'yaml';
+import { messageOf } from '../../base/index.ts';
+import { readLessonYaml } from './yaml-12.ts';
+
+/** The error for a mistake in a lesson's files. The message says where it is. */
+export class LessonError extends Error {
+  readonly file: string;
+  /** The first line is 1. */
+  readonly line: number;
+  /** The message without the place. */
+  readonly problem: string;
+
+  constructor(file: string, line: number, problem: string) {
+    super(`${file}, line ${line}: ${problem}`);
+    this.file = file;
+    this.line = line;
+    this.problem = problem;
+  }
+}
+
+/**
+ * A value in lesson.yaml or course.yaml that knows its line. Each method throws a LessonError with the line if the form
+ * is wrong.
+ */
+export class Place {
+  readonly value: unknown;
+  private readonly document: Document;
+  private readonly lines: LineCounter;
+  private readonly path: readonly (string | number)[];
+  private readonly file: string;
+
+  constructor(
+    file: string,
+    document: Document,
+    lines: LineCounter,
+    path: readonly (string | number)[],
+    value: unknown,
+  ) {
+    this.file = file;
+    this.document = document;
+    this.lines = lines;
+    this.path = path;
+    this.value = value;
+  }
+
+  /** The place of a field. Its value is undefined if the field is missing. */
+  at(key: string | number): Place {
+    const { value } = this;
+    const child =
+      typeof value === 'object' && value !== null && Object.hasOwn(value, key)
+        ? (value as Record<string | number, unknown>)[key]
+        : undefined;
+    return new Place(this.file, this.document, this.lines, [...this.path, key], child);
+  }
+
+  has(key: string): boolean {
+    return this.at(key).value !== undefined;
+  }
+
+  /** Throws if the mapping has a field that is not in the list. It is probably misspelled. */
+  onlyHas(known: readonly string[]): void {
+    for (const key of this.keys())
+      if (!known.includes(key)) this.at(key).fail(`unknown field "${key}". Known are ${known.join(', ')}`);
+  }
+
+  text(): string {
+    return typeof this.value === 'string' && this.value !== ''
+      ? this.value
+      : this.fail(`${this.name} has to be a text`);
+  }
+
+  optionalText(): string | undefined {
+    return this.value === undefined ? undefined : this.text();
+  }
+
+  /** The items of a list. A missing list has none. */
+  items(): readonly Place[] {
+    if (this.value === undefined) return [];
+    if (!Array.isArray(this.value)) return this.fail(`${this.name} has to be a list`);
+    return this.value.map((_, index) => this.at(index));
+  }
+
+  /** Reads each item of a list. */
+  map<T>(read: (item: Place) => T): readonly T[] {
+    return this.items().map(read);
+  }
+
+  /** A list of texts. A missing list has none. */
+  texts(): readonly string[] {
+    return this.map((item) => item.text());
+  }
+
+  /** The names of a mapping's fields. A missing mapping has none. */
+  keys(): readonly string[] {
+    if (this.value === undefined) return [];
+    return typeof this.value !== 'object' || this.value === null || Array.isArray(this.value)
+      ? this.fail(`${this.name} has to be a mapping`)
+      : Object.keys(this.value);
+  }
+
+  /** A missing flag is false. */
+  flag(): boolean {
+    return this.value === undefined || typeof this.value === 'boolean'
+      ? this.value === true
+      : this.fail(`${this.name} has to be true or false`);
+  }
+
+  /** A text of a certain form. `example` shows the form in the error. */
+  like(form: RegExp, example: string): string {
+    return form.test(this.text()) ? this.text() : this.fail(`"${this.text()}" has to be like "${example}"`);
+  }
+
+  fail(message: string): never {
+    throw new LessonError(this.file, this.line(), message);
+  }
+
+  private get name(): string {
+    return String(this.path.at(-1) ?? 'the file');
+  }
+
+  /** The line of this value, or of the nearest thing around it that exists. */
+  private line(): number {
+    for (let length = this.path.length; length >= 0; length--) {
+      const node = this.document.getIn(this.path.slice(0, length), true);
+      if (isNode(node) && node.range) return this.lines.linePos(node.range[0]).line;
+    }
+    return 1;
+  }
+}
+
+/** Reads a YAML file of the lessons. */
+export function parsePlaces(source: string, file = 'lesson.yaml'): Place {
+  const lines = new LineCounter();
+  const document = parseDocument(source, { lineCounter: lines, prettyErrors: false, merge: true });
+  const [error] = document.errors;
+  if (error !== undefined) throw new LessonError(file, lines.linePos(error.pos[0]).line, error.message);
+  try {
+    return new Place(file, document, lines, [], readLessonYaml(source, document));
+  } catch (cause) {
+    throw new LessonError(file, 1, messageOf(cause)); // an alias without its anchor, or too many aliases
+  }
+}

@@ -1,0 +1,173 @@
+import {
+  isPodReady,
+  type NewObject,
+  type Pod,
+  type RequestTrace,
+  resourceRefs,
+  type SubjectAccessReview,
+} from '../../kubernetes/api/index.ts';
+import type { Client } from '../../kubernetes/client/index.ts';
+import { type ClusterView, podsOf } from './cluster-view.ts';
+import type { CheckOf, LessonCheck } from './lesson-check.ts';
+
+/** How checks reach what no watch of an object shows. */
+export interface LessonReach {
+  /** Reads a pod's log from a time on, with the time before each line. Rejects if there is none yet. */
+  readLog(namespace: string, pod: string, sinceTime: string | undefined, container: string): Promise<string>;
+  /** Reads a page from this machine. Rejects if nothing answers. */
+  readPage(url: string): Promise<string>;
+  /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
+  countSeries(namespace: string, query: string): Promise<number>;
+  /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */
+  runInPod(namespace: string, pod: string, command: readonly string[]): Promise<string>;
+}
+
+/** The answers that have been collected so far. */
+export type Answers = Pick<ClusterView, 'logLines' | 'requests' | 'answer'>;
+
+/** Collects what the checks of one step need beyond objects. */
+export interface Inquiry extends Answers {
+  /** Asks for everything once. Never rejects: what fails has no answer, and is asked again the next time. */
+  ask(checks: readonly LessonCheck[], view: ClusterView): Promise<void>;
+  /** True if the log of each pod that runs has been read. Until then, old lines would count as new. */
+  hasLogs(checks: readonly LessonCheck[], view: ClusterView): boolean;
+}
+
+/** What was read of a log. A log may be long, so only new lines are read again, and only those that count are kept. */
+interface LogSoFar {
+  readonly lines: readonly string[];
+  /** The last line if it has no end yet. It is read again, because it may grow. */
+  readonly unfinished: readonly string[];
+  /** The time of the newest finished line, and how many lines have this time. */
+  readonly lastTime: string | undefined;
+  readonly lastCount: number;
+}
+
+const emptyLog: LogSoFar = { lines: [], unfinished: [], lastTime: undefined, lastCount: 0 };
+
+const asked: readonly LessonCheck['kind'][] = ['logs', 'request', 'http', 'promql', 'access'];
+
+/** True if a step needs an inquiry. */
+export function needsInquiry(checks: readonly LessonCheck[]): boolean {
+  return checks.some(({ kind }) => asked.includes(kind));
+}
+
+/** Creates an inquiry without answers. */
+export function createInquiry(client: Client, reach: LessonReach): Inquiry {
+  const logs = new Map<string, LogSoFar>();
+  let answers = new Map<string, string | undefined>();
+  const requests = new Map<string, readonly RequestTrace[]>();
+
+  const readLogs = async (checks: readonly LessonCheck[], view: ClusterView) => {
+    const wanted = checks.flatMap((check) => (check.kind === 'logs' ? check.contains : []));
+    for (const { metadata, spec } of logPods(checks, view)) {
+      const log = logs.get(metadata.uid) ?? emptyLog;
+      const text = await reach
+        .readLog(metadata.namespace ?? '', metadata.name, log.lastTime, spec.containers[0]?.name ?? '')
+        .catch(() => undefined);
+      if (text !== undefined) logs.set(metadata.uid, withNewLines(log, text, wanted));
+    }
+  };
+  const readPage = async (check: CheckOf<'http'>, view: ClusterView) => {
+    if (check.from === undefined) return reach.readPage(check.url);
+    const pod = podsOf(view, check.namespace, check.from).find(isPodReady);
+    if (pod === undefined) throw new Error('no pod can ask');
+    return reach.runInPod(check.namespace, pod.metadata.name, ['curl', '-s', '-m', '2', check.url]);
+  };
+  /** The first answer that does not fit, or else the last one. */
+  const readPages = async (check: CheckOf<'http'>, view: ClusterView) => {
+    let page = await readPage(check, view);
+    for (let count = 1; count < check.times && page.includes(check.contains ?? ''); count++)
+      page = await readPage(check, view);
+    return page;
+  };
+  const readRequests = async (check: CheckOf<'request'>) => {
+    const { user, verb, resource, inNamespace: namespace, name, command } = check;
+    const fieldSelector = Object.entries({ user, verb, resource, namespace, name, command })
+      .flatMap(([field, value]) => (value === undefined ? [] : `spec.${field}=${value}`))
+      .join();
+    const { items } = await client.resource(resourceRefs.RequestTrace).list({ fieldSelector });
+    // The editor tries manifests while they are typed. The learner has not sent those requests.
+    requests.set(
+      check.id,
+      items.filter(({ spec }) => spec.dryRun !== true || spec.command !== undefined),
+    );
+  };
+  const mayAccess = async ({ user, verb, resource, namespace }: CheckOf<'access'>) => {
+    const review: NewObject<SubjectAccessReview> = {
+      apiVersion: 'authorization.k8s.io/v1',
+      kind: 'SubjectAccessReview',
+      metadata: {},
+      spec: {
+        user,
+        groups: groupsOf(user),
+        resourceAttributes: { namespace, verb, group: resource.group, resource: resource.resource },
+      },
+    };
+    const { status } = await client.resource(resourceRefs.SubjectAccessReview).create(review);
+    return status?.allowed === true ? 'yes' : 'no';
+  };
+  return {
+    async ask(checks, view) {
+      await readLogs(checks, view);
+      // In order, and published together: a step must not see a new right beside an old "may not".
+      const found: typeof answers = new Map();
+      const noAnswer = () => undefined;
+      for (const check of checks) {
+        if (check.kind === 'request') await readRequests(check).catch(noAnswer);
+        else if (check.kind === 'http') found.set(check.id, await readPages(check, view).catch(noAnswer));
+        else if (check.kind === 'promql')
+          found.set(check.id, await reach.countSeries(check.namespace, check.query).then(String, noAnswer));
+        else if (check.kind === 'access') found.set(check.id, await mayAccess(check).catch(noAnswer));
+      }
+      // If a right has changed meanwhile, the answers may never have been true together.
+      for (const check of checks)
+        if (check.kind === 'access' && found.get(check.id) !== (await mayAccess(check).catch(noAnswer))) return;
+      answers = found;
+    },
+    hasLogs: (checks, view) =>
+      logPods(checks, view).every((pod) => logs.has(pod.metadata.uid) || pod.status?.phase !== 'Running'),
+    logLines(uid) {
+      const { lines, unfinished } = logs.get(uid) ?? emptyLog;
+      return [...lines, ...unfinished];
+    },
+    requests: (checkId) => requests.get(checkId) ?? [],
+    answer: (checkId) => answers.get(checkId),
+  };
+}
+
+/** The groups that the API server gives to a user with this name. */
+function groupsOf(user: string): readonly string[] {
+  const [, namespace] = /^system:serviceaccount:([^:]+):/.exec(user) ?? [];
+  const ofAccount = namespace === undefined ? [] : ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
+  return ['system:authenticated', ...ofAccount];
+}
+
+/** Adds the lines that contain a wanted text. The text starts with the lines of log.lastTime, which are known. */
+function withNewLines(log: LogSoFar, text: string, wanted: readonly string[]): LogSoFar {
+  let { lastTime, lastCount } = log;
+  let known = lastCount;
+  const added: string[] = [];
+  const lines = text.split('\n');
+  const last = lines.pop() ?? '';
+  for (const line of lines) {
+    const time = line.slice(0, line.indexOf(' '));
+    if (time === log.lastTime && known-- > 0) continue;
+    lastCount = time === lastTime ? lastCount + 1 : 1;
+    lastTime = time;
+    if (wanted.some((part) => line.includes(part, time.length + 1))) added.push(line.slice(time.length + 1));
+  }
+  return {
+    lines: added.length === 0 ? log.lines : [...log.lines, ...added],
+    unfinished: last === '' ? [] : [last.slice(last.indexOf(' ') + 1)],
+    lastTime,
+    lastCount,
+  };
+}
+
+function logPods(checks: readonly LessonCheck[], view: ClusterView): readonly Pod[] {
+  const pods = checks.flatMap((check) =>
+    check.kind === 'logs' ? podsOf(view, check.namespace, check.labelSelector) : [],
+  );
+  return [...new Set(pods)];
+}

@@ -1,0 +1,70 @@
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore } from '../../base/index.ts';
+import type { Informer } from '../../kubernetes/client/index.ts';
+import { eventKind, packetKind, podKind, sliceKind } from './cluster-view.ts';
+import type { LessonCheck, LessonKind } from './lesson-check.ts';
+import { allChecksOf, type Lesson } from './lesson.ts';
+
+/** The objects of all kinds that a lesson's checks and texts need. */
+export class WatchedObjects implements Disposable {
+  private readonly informers = new Map<string, Informer<KubernetesObject>>();
+  private handlers = new DisposableStore();
+
+  /** Starts to watch, or starts anew. Resolves when all objects are known. */
+  async follow(
+    lesson: Lesson,
+    informerOf: (kind: LessonKind) => Informer<KubernetesObject>,
+    onChange: () => void,
+  ): Promise<void> {
+    this.handlers.dispose();
+    this.handlers = new DisposableStore();
+    for (const [key, kind] of watchedKinds(lesson)) {
+      const informer = informerOf(kind);
+      this.informers.set(key, informer);
+      this.handlers.add(informer.addEventHandler({ onBatchEnd: onChange }));
+    }
+    await Promise.all([...this.informers.values()].map((informer) => informer.waitForSync()));
+  }
+
+  /** Objects without a namespace count as objects of every namespace. */
+  list(kind: LessonKind, namespace: string): readonly KubernetesObject[] {
+    const all = this.informers.get(kindKey(kind))?.lister.list() ?? [];
+    return all.filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace);
+  }
+
+  dispose(): void {
+    this.handlers.dispose();
+  }
+}
+
+function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
+  const kinds = steps.flatMap((step) => [
+    ...step.objects.map(({ resource }) => resource),
+    ...allChecksOf(step).flatMap((check) => kindOf(check) ?? []),
+  ]);
+  return new Map(kinds.map((kind) => [kindKey(kind), kind]));
+}
+
+function kindOf(check: LessonCheck): LessonKind | undefined {
+  switch (check.kind) {
+    case 'object':
+    case 'absent':
+    case 'condition':
+    case 'answer':
+      return check.resource;
+    case 'endpoints':
+      return sliceKind;
+    case 'event':
+    case 'order':
+      return eventKind;
+    case 'packet':
+      return packetKind;
+    case 'request':
+    case 'access':
+      return undefined;
+    default:
+      return podKind;
+  }
+}
+
+const kindKey = ({ resource, group, inSecondCluster = false }: LessonKind) => `${resource}.${group} ${inSecondCluster}`;

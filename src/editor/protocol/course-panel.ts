@@ -1,0 +1,69 @@
+import type { TermView } from './lesson-panel.ts';
+import { fromEveryPanel, type Strings } from './panel.ts';
+import { type MessageOf, parseMessage, parseText } from '../../formats/messages/parse.ts';
+
+/** A lesson on the course map. */
+export interface CourseLessonView {
+  readonly id: string;
+  readonly title: string;
+  /** For a lesson that is coming: what is missing. */
+  readonly summary: string;
+  readonly state: 'new' | 'skipped' | 'begun' | 'done' | 'coming';
+  readonly isBrokenCluster: boolean;
+  readonly minutes: number;
+  readonly stepCount: number;
+  readonly doneCount: number;
+  /** The ids of the terms that it uses. */
+  readonly terms: readonly string[];
+  /** Its texts and commands in lower case, for the search. */
+  readonly words: string;
+}
+
+/** What the learner has really done in a lesson. All texts are plain. */
+export interface LessonRecord {
+  readonly title: string;
+  /** How far the learner has come. */
+  readonly state: string;
+  readonly sections: readonly { readonly title: string; readonly lines: readonly string[] }[];
+}
+
+/** A chapter, or a part of the recommended path. */
+export interface CourseGroupView {
+  readonly title: string;
+  readonly lessons: readonly string[];
+}
+
+export interface CourseView {
+  readonly lessons: readonly CourseLessonView[];
+  readonly path: readonly CourseGroupView[];
+  readonly chapters: readonly CourseGroupView[];
+  readonly glossary: readonly TermView[];
+  readonly records: readonly LessonRecord[];
+}
+
+export type CoursePage = 'path' | 'chapters' | 'glossary' | 'record';
+
+/** Extension → course map. */
+export interface CourseHostMessage {
+  readonly language: 'en' | 'ko';
+  readonly strings: Strings;
+  readonly course: CourseView;
+  /** Turn to this page. */
+  readonly page?: CoursePage | undefined;
+}
+
+const fromPanel = {
+  ...fromEveryPanel,
+  openLesson: { lessonId: parseText },
+  // What can be done with the progress of the whole course:
+  print: {},
+  export: {},
+  import: {},
+  reset: {},
+};
+
+/** Course map → extension. */
+export type CoursePanelMessage = MessageOf<typeof fromPanel>;
+
+/** Checks a message from the course map. Throws ProtocolError. */
+export const parseCoursePanelMessage = (message: unknown): CoursePanelMessage => parseMessage(fromPanel, message);

@@ -1,0 +1,229 @@
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+import type { CpuUse, GraphItem } from '../graph/index.ts';
+import type { ProofPart } from '../../kubernetes/health/index.ts';
+import type { GraphPacket } from './packet.ts';
+import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
+import {
+  type Fields,
+  type MessageOf,
+  oneOf,
+  parseCount,
+  parseFields,
+  parseFlag,
+  parseMessage,
+  parseObjectRef,
+  parseOptionalText,
+  parseText,
+  ProtocolError,
+} from '../../formats/messages/parse.ts';
+import type { GraphMoments, GraphPast, GraphStory, PastObject } from './past.ts';
+import type { GraphMembers, GraphRaft } from './raft.ts';
+
+/** Changes to the set of objects, in the order in which they happened. Batches hold at most graphBatchMax objects. */
+export interface GraphObjects {
+  readonly type: 'objects';
+  /**
+   * True: the panel forgets all objects first. For the first batch, and after the connection to the cluster was lost.
+   */
+  readonly reset: boolean;
+  readonly upserted: readonly GraphItem[];
+  /** The uids of deleted objects. */
+  readonly deleted: readonly string[];
+  /** True if more batches of the first load follow. The panel draws when this is false. */
+  readonly more: boolean;
+}
+
+/**
+ * The most objects in one message. This is about 50 kB, which the extension host serialises in less than a millisecond.
+ */
+export const graphBatchMax = 100;
+
+/** Why an object is not as it should be, in the user's language. */
+export interface GraphReason {
+  readonly id: string;
+  /** none: nothing is wrong, and this only tells what the object does. */
+  readonly health: 'warning' | 'error' | 'none';
+  readonly object: ObjectRef;
+  /** Other objects with the same reason, e.g. all pods of a ReplicaSet. */
+  readonly alike?: readonly ObjectRef[];
+  readonly sentence: string;
+  readonly more?: string;
+  /** At most four words, for the pod itself. */
+  readonly short: string;
+  readonly proof?: { readonly label: string; readonly parts: readonly ProofPart[] };
+  /** The texts of the buttons. The first is the main one, and the third is a link. */
+  readonly fixes: readonly string[];
+  /** The position of the fix that is at work now. */
+  readonly running?: number;
+  /** Another reason explains this one. It is no problem of its own. */
+  readonly isFollowUp?: true;
+  /** The manifest was refused, so the object may not be there. */
+  readonly isRefused?: true;
+  /** The lesson that explains it. */
+  readonly lesson?: { readonly id: string; readonly title: string };
+}
+
+/** All reasons that are known now, at most graphReasonsMax. Problems come first, and errors before warnings. */
+export interface GraphReasons {
+  readonly type: 'reasons';
+  readonly reasons: readonly GraphReason[];
+  /** How many problems there are, as the status bar says it. */
+  readonly problemCount: number;
+}
+
+/** These are about 100 kB, which the extension host translates and serialises in a millisecond. */
+export const graphReasonsMax = 200;
+
+/** What the cluster lets the user do beyond Kubernetes' own API. */
+export interface GraphAbilities {
+  readonly type: 'abilities';
+  /** The user can break things on purpose. */
+  readonly canBreak: boolean;
+  /** The user can make time run faster. */
+  readonly canHurry: boolean;
+}
+
+/** What can be broken or repaired about a node or a pod now, in the user's language. */
+export interface GraphChoices {
+  readonly type: 'choices';
+  readonly ref: ObjectRef;
+  readonly choices: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly detail: string;
+    /** Choices of one group stand together. */
+    readonly group: string;
+  }[];
+}
+
+/** What a lesson's text speaks of. */
+export interface GraphPoint {
+  readonly type: 'point';
+  /** ① and ② of the text. The graph shows the same numbers, also at a pod that was deleted. */
+  readonly marks: readonly { readonly number: number; readonly ref: ObjectRef }[];
+  /** Objects whose rows light up, because the user points at their names in the text. */
+  readonly apps: readonly ObjectRef[];
+  /** The number in the text that the user points at. */
+  readonly lit?: number;
+  /** The objects that the step checks. The graph keeps the row of the first one in sight. */
+  readonly checked?: readonly ObjectRef[];
+  /** True while the learner has to find out which component is stopped. */
+  readonly hidesFaults?: boolean;
+  /** The lesson is about metrics, so pods show their CPU use. */
+  readonly showsCpu?: boolean;
+  /** The id of the lesson. */
+  readonly lesson?: string;
+  /** The lesson's own namespace. Apps in others are folded to a line. */
+  readonly namespace?: string;
+}
+
+/** What the pods use now. Empty if nobody knows. */
+export interface GraphCpu {
+  readonly type: 'cpu';
+  readonly use: CpuUse;
+}
+
+/** Extension → graph panel. */
+export type GraphHostMessage =
+  | PanelInit
+  | PanelCluster
+  | GraphObjects
+  | GraphReasons
+  | GraphAbilities
+  | GraphChoices
+  | GraphPoint
+  | GraphCpu
+  | GraphMembers
+  | GraphRaft
+  | GraphMoments
+  | GraphPacket
+  | GraphPast
+  | GraphStory
+  /** Select this object and show it. A RaftMember opens the Raft view. undefined clears the selection. */
+  | { readonly type: 'select'; readonly ref: ObjectRef | undefined }
+  /** Says if the welcome page or a lesson guides the user. An empty graph then offers no first steps of its own. */
+  | { readonly type: 'guided'; readonly isGuided: boolean }
+  /** Show the tab with the story of this request. */
+  | { readonly type: 'showStory'; readonly revision: string }
+  /** The cluster was restored. The past that the user has looked at is the present now. */
+  | { readonly type: 'restored' };
+
+/** What the user can do with an object from the graph. `details` opens the description. */
+const graphActions = ['details', 'openYaml', 'logs', 'shell', 'scale', 'delete', 'sync', 'diff', 'history'] as const;
+export type GraphAction = (typeof graphActions)[number];
+
+const fromPanel = {
+  ...fromEveryPanel,
+  startCluster: {},
+  /** The user wants to trust the folder of the waiting programs. */
+  trustFolder: {},
+  /** The first steps that an empty graph offers, and the way from a pod of etcd to its members. */
+  begin: { with: oneOf('openLesson', 'newManifest', 'showRaft') },
+  action: { action: oneOf(...graphActions), ref: parseObjectRef },
+  /** The user takes a way out. `reason` is the reason's id, and `fix` the position of the button, from 0. */
+  fix: { reason: parseText, object: parseObjectRef, fix: parseCount },
+  /** The user reads a reason. Its proof may get the file and line. */
+  locate: { reason: parseText, object: parseObjectRef },
+  /** The user opens the lesson that explains a reason. */
+  learn: { lesson: parseText },
+  /** The user wants to know what can be broken or repaired about a node or a pod. The answer is GraphChoices. */
+  askChoices: { ref: parseObjectRef },
+  /** The user has chosen one of them. */
+  choose: { ref: parseObjectRef, id: parseText },
+  /** The user makes time run faster or as usual. */
+  hurry: { speed: parseSpeed },
+  /** The user wants to follow a packet, perhaps from or to an object. The extension asks for the rest. */
+  askPacket: { ref: parseOptionalRef },
+  /** The user wants to know which way the packet that is shown would take now. */
+  askPacketAgain: {},
+  /** The panel wants GraphCpu from now on, or no longer. */
+  watchCpu: { isOn: parseFlag },
+  /** The user has opened or closed the Raft view. */
+  watchRaft: { isOpen: parseFlag },
+  /** The panel has drawn a GraphRaft, and can take the next. */
+  raftDrawn: {},
+  /** The user takes what the Raft view offers: one or three control planes, or the way back to a quorum. */
+  takeOffer: { what: oneOf('one', 'three', 'repair') },
+  /** The user looks at the cluster as it was at a revision. */
+  look: { revision: parseRevision },
+  /** The user wants the cluster to be as it was at a revision. */
+  restore: { revision: parseRevision },
+  /** The user wants to follow the request that led to a revision. */
+  follow: { revision: parseRevision },
+  /** The user wants to see an object as it was. */
+  openPast: { object: parsePastObject },
+};
+
+/** Graph panel → extension. */
+export type GraphPanelMessage = MessageOf<typeof fromPanel>;
+
+/** Checks a message from the graph panel. Throws ProtocolError. */
+export const parseGraphPanelMessage = (message: unknown): GraphPanelMessage => parseMessage(fromPanel, message);
+
+function parseSpeed(fields: Fields, name: string): number {
+  const speed = parseCount(fields, name);
+  if (speed < 1 || speed > 20) throw new ProtocolError(`${name} must be from 1 to 20`);
+  return speed;
+}
+
+function parseOptionalRef(fields: Fields, name: string): ObjectRef | undefined {
+  return fields[name] === undefined ? undefined : parseObjectRef(fields, name);
+}
+
+function parseRevision(fields: Fields, name: string): string {
+  const revision = parseText(fields, name);
+  if (!/^\d{1,15}$/.test(revision)) throw new ProtocolError(`${name} must be a number`);
+  return revision;
+}
+
+function parsePastObject(fields: Fields, name: string): PastObject {
+  const object = parseFields(fields[name]);
+  const namespace = parseOptionalText(object, 'namespace');
+  return {
+    group: parseText(object, 'group'),
+    resource: parseText(object, 'resource'),
+    ...(namespace === undefined ? {} : { namespace }),
+    name: parseText(object, 'name'),
+    revision: parseRevision(object, 'revision'),
+  };
+}

@@ -1,0 +1,173 @@
+import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
+import {
+  type Fields,
+  type MessageOf,
+  parseMessage,
+  parseOptionalText,
+  parseText,
+  ProtocolError,
+} from '../../formats/messages/parse.ts';
+
+/** One check of a step, as the panel shows it. */
+export interface LessonCheckView {
+  readonly id: string;
+  readonly text: string;
+  readonly isPassed: boolean;
+  /** A sentence that says why the check has not passed yet. */
+  readonly missing?: string;
+  /** Only if the learner has to write an answer: what is written so far. */
+  readonly answer?: string;
+}
+
+/** A question with its options. */
+export interface LessonQuestionView {
+  readonly id: string;
+  /** Empty if the step's text asks the question. */
+  readonly text: string;
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+  readonly choice?: string;
+  /** The answer to the choice. Absent while a guess is still open. */
+  readonly reply?: { readonly isRight: boolean; readonly text: string };
+}
+
+/** A value that the learner chooses, e.g. a number of pods. */
+export interface LessonAskView {
+  readonly id: string;
+  readonly text: string;
+  /** The value has to match this regular expression. */
+  readonly pattern: string;
+  readonly value?: string;
+}
+
+/** A word of the glossary. Texts link to it with `term:id`. */
+export interface TermView {
+  readonly id: string;
+  readonly name: string;
+  /** The name in the other language. */
+  readonly otherName: string;
+  readonly meaning: string;
+}
+
+/** The step that the learner sees. Texts are Markdown in the user's language. */
+export interface LessonStepView {
+  readonly id: string;
+  readonly type: 'predict' | 'do' | 'observe' | 'explain' | 'repair' | 'recap';
+  readonly title: string;
+  readonly body: string;
+  readonly isDone: boolean;
+  /** What the learner expected, from an earlier step. */
+  readonly guess?: { readonly text: string; readonly isRight: boolean; readonly reply: string };
+  readonly questions: readonly LessonQuestionView[];
+  readonly asks: readonly LessonAskView[];
+  /**
+   * Shell commands. The panel offers to run those with a button. The extension refuses to run others. An empty one marks
+   * the place of a hidden command.
+   */
+  readonly commands: readonly { readonly run: string; readonly hasButton: boolean }[];
+  /** The learner has something to type, perhaps without seeing a command. */
+  readonly needsTerminal: boolean;
+  /** Stands above the commands if VS Code will ask something before it opens a terminal. */
+  readonly terminalNotice?: string | undefined;
+  /** A command that the learner types keeps its terminal busy, so another one is needed. */
+  readonly needsSecondTerminal: boolean;
+  /** Files that the panel offers to open with a button, because the text has no link to them. */
+  readonly files: readonly string[];
+  readonly checks: readonly LessonCheckView[];
+  /** Only if the learner writes a sentence. `other` is there after both have been compared. */
+  readonly sentence?: { readonly text: string; readonly other?: string };
+  /** Only the hints that the learner has opened. */
+  readonly hints: readonly string[];
+  readonly hintCount: number;
+  /** Only if the step is done. */
+  readonly result?: string;
+  /** The box "Then and now". Only if the step is done. */
+  readonly today?: string | undefined;
+  readonly picture?: { readonly svg: string; readonly description: string } | undefined;
+  /** What the learner has asked of a broken cluster. Only when it is repaired. */
+  readonly ownCommands?: readonly string[] | undefined;
+  /** The answers to wrong turns and short cuts that the cluster shows now. */
+  readonly advice: readonly string[];
+  /** The terms that the texts link to. */
+  readonly terms: readonly TermView[];
+  /** What has to happen before the next step. Empty if the step is done. */
+  readonly missing: readonly string[];
+}
+
+/** A lesson as the panel shows it. */
+export interface LessonView {
+  readonly id: string;
+  readonly title: string;
+  readonly steps: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly isDone: boolean;
+    readonly isOpen: boolean;
+  }[];
+  readonly step: LessonStepView;
+  /** The lesson is done, and its objects are deleted. */
+  readonly isCleanedUp: boolean;
+  readonly note: string;
+  /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
+  readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
+  readonly nextLesson?: { readonly id: string; readonly title: string };
+}
+
+/** Extension → lesson panel. */
+export type LessonHostMessage =
+  | PanelInit
+  | PanelCluster
+  /** The whole lesson. Sent when the panel opens and after each change. */
+  | { readonly type: 'lesson'; readonly lesson: LessonView }
+  /** An action of the learner failed, e.g. the reset of the lesson. */
+  | { readonly type: 'failed'; readonly message: string };
+
+const fromPanel = {
+  ...fromEveryPanel,
+  startCluster: {},
+  /** The user wants to trust the folder of the waiting programs. */
+  trustFolder: {},
+  /** Run a command in the lesson's terminal. It must be one of the shown step's commands. */
+  runCommand: { command: parseText },
+  openTerminal: {},
+  openSecondTerminal: {},
+  /** Choose an option of a question. */
+  choose: { question: parseText, option: parseText },
+  /** Keep what the learner has written: for a value or a check by its id, or the step's sentence (''). */
+  write: { part: parseText, text: parseText },
+  compare: {},
+  revealHint: {},
+  /** Keep the learner's notes on the lesson. */
+  note: { text: parseText },
+  next: {},
+  /** Open a step of the lesson. All steps before it are done. */
+  openStep: { stepId: parseText },
+  /** Remove the lesson's obstacle if that is possible, and try again. */
+  setScene: {},
+  /** Delete the lesson's objects. */
+  cleanUp: {},
+  /** Delete the lesson's objects and the progress. The extension asks first. */
+  reset: {},
+  /** Open the learner's own copy of a file of the lesson, and mark the first line that has the text `lineWith`. */
+  openFile: { path: parseText, lineWith: parseOptionalText },
+  openLesson: { lessonId: parseText },
+  openCourse: {},
+  openRecord: {},
+  /** Show an object in the graph that the lesson's text names by this id. */
+  showObject: { object: parseText },
+  /** The learner's pointer or focus is at an object's name in the text. Undefined: no longer. */
+  point: { object: parseOptionalText },
+  /** Open a page of the official documentation in a browser. VS Code asks the user first. */
+  openLink: { url: parseHttpsUrl },
+};
+
+/** Lesson panel → extension. */
+export type LessonPanelMessage = MessageOf<typeof fromPanel>;
+
+/** Checks a message from the lesson panel. Throws ProtocolError. */
+export const parseLessonPanelMessage = (message: unknown): LessonPanelMessage => parseMessage(fromPanel, message);
+
+function parseHttpsUrl(fields: Fields, name: string): string {
+  const url = parseText(fields, name);
+  if (!url.startsWith('https://')) throw new ProtocolError(`${name} must begin with https://`);
+  return url;
+}

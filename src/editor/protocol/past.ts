@@ -1,0 +1,85 @@
+import type { SchedulingDecision } from '../../kubernetes/api/index.ts';
+import type { GraphItem } from '../graph/index.ts';
+
+/** A mark or a step on the time line. */
+export interface GraphMoment {
+  readonly revision: string;
+  readonly timeMs: number;
+  /** start: no older revision can be shown. progress: pods came, went or became ready. */
+  readonly type: 'start' | 'change' | 'trouble' | 'progress';
+  readonly readyPods: number;
+  /** What happened, in the user's language. '' for start and for the progress of pods. */
+  readonly text: string;
+}
+
+/** Moments of the cluster's past, oldest first. */
+export interface GraphMoments {
+  readonly type: 'moments';
+  /** True: the panel forgets the others first. */
+  readonly reset: boolean;
+  readonly moments: readonly GraphMoment[];
+}
+
+/**
+ * Objects as they were at a revision, at most graphBatchMax, or why they can't be shown, in the user's language. The
+ * panel shows them when it has the last batch.
+ */
+export interface GraphPast {
+  readonly type: 'past';
+  readonly revision: string;
+  /** True: the panel forgets the batches before this one first. */
+  readonly reset: boolean;
+  readonly items: readonly GraphItem[];
+  readonly more: boolean;
+  readonly problem?: string;
+}
+
+/** An object as it was at a revision. */
+export interface PastObject {
+  /** '' for the core group. */
+  readonly group: string;
+  readonly resource: string;
+  readonly namespace?: string;
+  readonly name: string;
+  readonly revision: string;
+}
+
+/** A stop of a request. All texts are in the user's language. */
+export interface GraphStop {
+  readonly id: string;
+  /** Milliseconds after the request's start. */
+  readonly atMs: number;
+  /** False for what happens inside the API server. */
+  readonly isOutside: boolean;
+  readonly title: string;
+  readonly line: string;
+  readonly heading: string;
+  readonly text: string;
+  readonly object?: PastObject;
+  readonly code?: readonly { readonly text: string; readonly isNew?: true }[];
+  readonly decision?: SchedulingDecision;
+}
+
+/** Where the time of a request went. */
+export interface GraphPhase {
+  readonly label: string;
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly isControlPlane?: true;
+}
+
+/** What one request set off. */
+export interface GraphStory {
+  readonly type: 'story';
+  readonly revision: string;
+  /** Absent if the cluster has forgotten the request. */
+  readonly story?: {
+    readonly command: string;
+    readonly summary: string;
+    readonly phases: readonly GraphPhase[];
+    readonly stops: readonly GraphStop[];
+    /** The sentence for the moment when the sender got its answer, and when that was. */
+    readonly answered: string;
+    readonly answeredMs: number;
+  };
+}

@@ -1,0 +1,37 @@
+import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
+import { type MessageOf, oneOf, parseMessage } from '../../formats/messages/parse.ts';
+
+/** The state of the learner's first app. */
+export interface WelcomeApp {
+  readonly type: 'app';
+  /** trouble: the pod does not start, or the app could not be created. */
+  readonly state: 'none' | 'starting' | 'running' | 'trouble';
+  /** True if the user has no pods in the cluster yet. */
+  readonly isClusterEmpty: boolean;
+  readonly nodeCount: number;
+  /** The pod's node, once the scheduler has chosen it. */
+  readonly node?: string;
+  /** What is wrong, for the state trouble. */
+  readonly message?: string;
+}
+
+/** Extension → welcome page. */
+export type WelcomeHostMessage = PanelInit | PanelCluster | WelcomeApp;
+
+const fromPanel = {
+  ...fromEveryPanel,
+  /** Apply the first app's manifest. */
+  startApp: {},
+  openManifest: {},
+  /** Begin the course. */
+  next: {},
+  /** Begin the course after the lessons about Docker. */
+  skipDocker: {},
+  setLanguage: { language: oneOf('en', 'ko') },
+};
+
+/** Welcome page → extension. */
+export type WelcomePanelMessage = MessageOf<typeof fromPanel>;
+
+/** Checks a message from the welcome page. Throws ProtocolError. */
+export const parseWelcomePanelMessage = (message: unknown): WelcomePanelMessage => parseMessage(fromPanel, message);

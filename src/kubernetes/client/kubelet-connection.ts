@@ -1,0 +1,75 @@
+import type { ByteDuplex, ByteReader, ByteWriter } from '../../base/index.ts';
+
+/** What the API server requests from a kubelet: logs, streams and usage of pods. Kubernetes: the kubelet's HTTPS server. */
+export interface KubeletConnection {
+  /** Reads a container's log as text. Rejects with StatusError; with 400 and upstream's text if no log exists yet. */
+  readLog(pod: PodName, container: string, options: LogOptions): Promise<ByteReader>;
+  /** Runs a command in a running container. Resolves with its exit code. Rejects with StatusError if it can't start. */
+  exec(pod: PodName, container: string, command: readonly string[], streams: ProcessStreams): Promise<ExitResult>;
+  /** Connects to the container's main process until it ends; with stdinOnce, until stdin ends. */
+  attach(pod: PodName, container: string, streams: ProcessStreams): Promise<ExitResult>;
+  /** Connects to a port on the pod's own loopback. Rejects if nothing listens there. */
+  portForward(pod: PodName, port: number): Promise<ByteDuplex>;
+  /** What the running containers of a pod use. Kubernetes: /metrics/resource. */
+  usage(pod: PodName): readonly ContainerUsage[];
+  /** The text of /metrics, /metrics/resource or /metrics/cadvisor. Undefined for other paths. */
+  metrics(path: string): string | undefined;
+}
+
+export interface ContainerUsage {
+  readonly name: string;
+  /** How many processors were busy on average in the last `windowMs`. */
+  readonly cores: number;
+  readonly windowMs: number;
+  readonly memoryBytes: number;
+}
+
+export interface PodName {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid?: string;
+}
+
+export interface LogOptions {
+  readonly follow?: boolean;
+  readonly previous?: boolean;
+  readonly timestamps?: boolean;
+  readonly tailLines?: number;
+  readonly sinceSeconds?: number;
+  /** RFC 3339. */
+  readonly sinceTime?: string;
+  readonly limitBytes?: number;
+}
+
+/** The standard streams of a process in a container. With tty there is no stderr. */
+export interface ProcessStreams {
+  readonly stdin?: ByteReader;
+  readonly stdout?: ByteWriter;
+  readonly stderr?: ByteWriter;
+  readonly tty: boolean;
+  /** The folders of the user who asks. If one of them is not trusted, Node.js programs do not start. */
+  readonly folders?: readonly string[];
+  /** Registers a listener for changes of the terminal size. */
+  readonly onResize?: (listener: (size: TerminalSize) => void) => void;
+}
+
+export interface TerminalSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+export interface ExitResult {
+  readonly exitCode: number;
+}
+
+/** Finds the kubelet of a node. */
+export interface KubeletConnector {
+  /** Returns undefined if no kubelet runs on this node. */
+  connect(nodeName: string): KubeletConnection | undefined;
+}
+
+/** Opens connections into the cluster network, for the pods/services proxy, port-forward to a Service and webhooks. */
+export interface ClusterDialer {
+  /** Rejects with an error like SocketError (code ECONNREFUSED or EHOSTUNREACH) if it can't connect. */
+  dial(ip: string, port: number): Promise<ByteDuplex>;
+}

@@ -1,0 +1,32 @@
+import { shortText } from '../../base/index.ts';
+
+/** What a program has told in its log, as far as it helps. */
+export interface LogFacts {
+  /** The line that says best why the program ended. Undefined if the log is empty. */
+  readonly line?: string;
+  /** The port on which the program says that it listens. */
+  readonly port?: number;
+}
+
+/** Lines that follow an error and say nothing to a beginner: stack frames, carets, Node.js's version, ends of objects. */
+const noise =
+  /^\s*(at |\^+\s*$|Node\.js v\d|[{}\])]*\s*$|goroutine \d|exit status \d|File "|npm (ERR!|error))|^\s+\w+: .*,?$/;
+const error = /\b(\w*Error|\w*Exception|panic|fatal|ERROR|FATAL|cannot|can't|could not|not found|No such)\b/;
+const listens = /\b(?:listen\w*|running|started|serving|ready)\b.*?(?:\bport\W{1,3}|[:\]]|\bon )(\d{2,5})\b/i;
+/** Longer lines are cut after this many characters. */
+const lengthMax = 300;
+
+/** Reads the end of a container's log. */
+export function logFacts(logEnd: string): LogFacts {
+  const lines = logEnd.split('\n').filter((line) => line.trim() !== '');
+  const line = (
+    lines.findLast((candidate) => error.test(candidate) && !noise.test(candidate)) ??
+    lines.findLast((candidate) => !noise.test(candidate)) ??
+    lines.at(-1)
+  )?.trim();
+  const port = lines.map((candidate) => listens.exec(candidate)?.[1]).findLast((found) => found !== undefined);
+  return {
+    ...(line === undefined ? {} : { line: shortText(line, lengthMax) }),
+    ...(port === undefined ? {} : { port: Number(port) }),
+  };
+}

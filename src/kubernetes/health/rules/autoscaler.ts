@@ -1,0 +1,133 @@
+import {
+  type Deployment,
+  type HorizontalPodAutoscaler,
+  type MetricSpec,
+  type MetricStatus,
+  metricsText,
+  quantityMilliValue,
+} from '../../api/index.ts';
+import { closestName } from '../../../base/index.ts';
+import { changeField, changeTo, openManifest } from '../fixes.ts';
+import { message } from '../message.ts';
+import { inManifest, kubernetesSays, markWrong, quote } from '../proofs.ts';
+import type { FieldChange, Reason } from '../reason.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+
+/** New pods have no metrics for a while. */
+const quietMs = 60_000;
+const scalableKinds = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'] as const;
+
+/** An autoscaler that can't do its work, or that may not add the pods that are needed. */
+export function autoscalerReason(autoscaler: HorizontalPodAutoscaler, view: HealthView): Reason | undefined {
+  const conditionOf = (wanted: string) => autoscaler.status?.conditions?.find(({ type }) => type === wanted);
+  const [able, active] = [conditionOf('AbleToScale'), conditionOf('ScalingActive')];
+  if (able?.reason === 'FailedGetScale') return noTarget(autoscaler, able.message ?? '', view);
+  if (active?.status !== 'False')
+    return conditionOf('ScalingLimited')?.reason === 'TooManyReplicas' ? atMaximum(autoscaler) : undefined;
+  if (active.reason === 'ScalingDisabled') return undefined;
+  const { message: text = '', lastTransitionTime = '' } = active;
+  const lacking = noRequests(autoscaler, text, view);
+  if (lacking !== undefined || text.includes('missing request')) return lacking;
+  if (!view.isPast(Date.parse(lastTransitionTime) + quietMs)) return undefined;
+  const object = refOf(autoscaler, 'HorizontalPodAutoscaler');
+  return {
+    id: 'autoscaler-blind',
+    health: 'warning',
+    object,
+    sentence: message('The autoscaler cannot tell how many pods are needed.'),
+    short: message('does not scale'),
+    proof: kubernetesSays(text),
+    fixes: [openManifest(object)],
+  };
+}
+
+function noTarget(autoscaler: HorizontalPodAutoscaler, text: string, view: HealthView): Reason | undefined {
+  const object = refOf(autoscaler, 'HorizontalPodAutoscaler');
+  const { kind, name } = autoscaler.spec.scaleTargetRef;
+  const known = scalableKinds.find((each) => each === kind);
+  const names = Array.from((known && view.list(known, object.namespace)) ?? [], ({ metadata }) => metadata.name);
+  const isMissing = text.endsWith('" not found');
+  if (isMissing && names.includes(name)) return undefined; // the controller has not looked again yet
+  const near = isMissing ? closestName(name, names) : undefined;
+  const path = ['spec', 'scaleTargetRef', 'name'];
+  return {
+    id: 'autoscaler-target',
+    health: 'warning',
+    object,
+    sentence: message('The autoscaler cannot find {0} “{1}”.', kind, name),
+    ...(near === undefined ? {} : { more: message('Did you mean {0}?', near) }),
+    short: message('target missing'),
+    proof: near === undefined ? kubernetesSays(text) : { label: inManifest, parts: markWrong(name, near) },
+    fixes: [...changeTo(near, object, path), openManifest(object)],
+  };
+}
+
+/** Returns undefined if a request is not the problem, or if new pods get one already. */
+function noRequests(autoscaler: HorizontalPodAutoscaler, text: string, view: HealthView): Reason | undefined {
+  const [, resource, container] = /missing request for (cpu|memory) in container (\S+)/.exec(text) ?? [];
+  if (resource === undefined || container === undefined) return undefined;
+  const object = refOf(autoscaler, 'HorizontalPodAutoscaler');
+  const { kind, name } = autoscaler.spec.scaleTargetRef;
+  const known = scalableKinds.find((each) => each === kind);
+  const target = known && (view.get(known, object.namespace, name) as Deployment | undefined);
+  const value = resource === 'cpu' ? '100m' : '128Mi';
+  const changes = (['containers', 'initContainers'] as const).flatMap((list) =>
+    (target?.spec.template.spec?.[list] ?? []).flatMap(
+      ({ resources, restartPolicy }, index): readonly FieldChange[] => {
+        // A limit counts as the request too.
+        const isSet = (resources?.requests?.[resource] ?? resources?.limits?.[resource]) !== undefined;
+        if (isSet || (list === 'initContainers' && restartPolicy !== 'Always')) return [];
+        return [{ path: ['spec', 'template', 'spec', list, index, 'resources', 'requests', resource], value }];
+      },
+    ),
+  );
+  if (target !== undefined && changes.length === 0) return undefined;
+  const written = known && target && refOf(target, known);
+  // The pods of other kinds do not change with their template.
+  const canFix = written !== undefined && (kind === 'Deployment' || kind === 'StatefulSet');
+  const title = message('Request {0}', `${resource}: ${value}`);
+  return {
+    id: 'autoscaler-requests',
+    health: 'warning',
+    object,
+    sentence: message('The autoscaler cannot tell how busy the pods are.'),
+    more: message('It counts in percent of the request, and the container {0} requests no {1}.', container, resource),
+    short: message('no request'),
+    proof: { label: message('Measured / wanted'), parts: [{ text: metricsText(autoscaler), isWrong: true }] },
+    fixes: [
+      ...(canFix ? [{ kind: 'change', title, object: written, changes } as const] : []),
+      openManifest(written ?? object),
+    ],
+  };
+}
+
+function atMaximum(autoscaler: HorizontalPodAutoscaler): Reason | undefined {
+  const { spec, status } = autoscaler;
+  const { maxReplicas, metrics = [] } = spec;
+  // The condition stays for five minutes after the load has gone.
+  if (status?.currentReplicas !== maxReplicas) return undefined;
+  if (!metrics.some((metric, index) => isAboveTarget(metric, status.currentMetrics?.[index]))) return undefined;
+  const object = refOf(autoscaler, 'HorizontalPodAutoscaler');
+  const more = Math.min(maxReplicas * 2, maxReplicas + 10);
+  return {
+    id: 'autoscaler-maximum',
+    health: 'warning',
+    object,
+    sentence: message('More pods are needed, but the autoscaler may not go above {0}.', maxReplicas),
+    short: message('at its maximum'),
+    proof: quote(message('Measured / wanted'), metricsText(autoscaler)),
+    fixes: [
+      ...changeField(message('Allow {0} pods', more), object, ['spec', 'maxReplicas'], more),
+      openManifest(object),
+    ],
+  };
+}
+
+function isAboveTarget(metric: MetricSpec, status: MetricStatus | undefined): boolean {
+  return (['resource', 'containerResource', 'pods', 'object', 'external'] as const).some((source) =>
+    (['averageUtilization', 'averageValue', 'value'] as const).some((field) => {
+      const [wanted, current] = [metric[source]?.target[field], status?.[source]?.current[field]];
+      return wanted !== undefined && quantityMilliValue(String(current ?? 0)) > quantityMilliValue(String(wanted));
+    }),
+  );
+}

@@ -1,0 +1,129 @@
+import type { Pod } from '../../api/index.ts';
+import { builtInAddOn } from '../../../base/index.ts';
+import { containersOf, fieldIn } from '../containers-of.ts';
+import { changeField, changeTo, openSource } from '../fixes.ts';
+import { message, type Message } from '../message.ts';
+import { sourceOf } from '../pod-source.ts';
+import { inManifest, nodeSays, quote, wrongField } from '../proofs.ts';
+import type { Proof, Reason } from '../reason.ts';
+import { similarImage } from '../similar-images.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+
+const waitsForImage: ReadonlySet<string> = new Set([
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'InvalidImageName',
+  'ErrImageNeverPull',
+]);
+
+/** A container whose image can't be fetched. */
+export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
+  const container = containersOf(pod).find(({ status }) => waitsForImage.has(status.state?.waiting?.reason ?? ''));
+  if (container === undefined) return undefined;
+  const { reason = '', message: said = '' } = container.status.state?.waiting ?? {};
+  const image = container.spec.image ?? '';
+  const source = sourceOf(pod, view);
+  const about = { object: refOf(pod, 'Pod'), health: 'error' as const, fixes: openSource(source) };
+  const asItIs: Proof = nodeSays(withoutRetry(said));
+  if (reason === 'InvalidImageName')
+    return {
+      ...about,
+      id: 'image-invalid',
+      sentence: message('“{0}” cannot be the name of an image.', image),
+      short: message('no such image'),
+      proof: asItIs,
+    };
+  if (reason === 'ErrImageNeverPull')
+    return {
+      ...about,
+      id: 'image-never-pulled',
+      sentence: message('The image {0} is not on this node, and the pod may not fetch it.', image),
+      more: message('Its imagePullPolicy is Never.'),
+      short: message('image not here'),
+      proof: asItIs,
+      fixes: changeField(
+        message('Let it fetch the image'),
+        source?.ref,
+        fieldIn(source, container, 'imagePullPolicy'),
+        'IfNotPresent',
+      ),
+    };
+  if (!/not found|does not exist|manifest unknown/.test(said))
+    return {
+      ...about,
+      id: 'image-unreachable',
+      sentence: message('The image {0} cannot be fetched.', image),
+      short: message('image not fetched'),
+      proof: asItIs,
+    };
+  if (view.isOtherCluster)
+    return {
+      ...about,
+      id: 'image-name',
+      sentence: message('There is no image called “{0}”.', image),
+      short: message('no such image'),
+      proof: asItIs,
+    };
+  const addOn = builtInAddOn(image);
+  if (addOn !== undefined)
+    return {
+      ...about,
+      id: 'image-built-in',
+      sentence: message('This lab has its own {0} built in, so nothing needs installing.', addOn),
+      more: message(
+        'The installed one cannot run, and gets in the way. Undo it with {0} and the same file.',
+        'kubectl delete -f',
+      ),
+      short: message('already built in'),
+      proof: quote(inManifest, `image: ${image}`),
+    };
+  const meant = /did you mean ([^\s?]+)\?/.exec(said)?.[1];
+  const [name, tag] = splitImage(image);
+  if (meant === undefined) {
+    const proof = whatThereIs(said);
+    const hasOtherTags = proof?.parts[0]?.text.startsWith(`${name}:`) === true;
+    return {
+      ...about,
+      id: 'image-not-here',
+      sentence: message('This lab does not have the image {0}.', hasOtherTags ? image : name),
+      ...(!hasOtherTags && { more: adviceFor(name) }),
+      short: message('image not in this lab'),
+      proof: proof ?? asItIs,
+    };
+  }
+  const hasName = splitImage(meant)[0] === name;
+  return {
+    ...about,
+    id: hasName ? 'image-tag' : 'image-name',
+    sentence:
+      hasName && tag !== ''
+        ? message('The image {0} has no version “{1}”.', name, tag)
+        : message('There is no image called “{0}”.', image),
+    more: message('Did you mean {0}?', meant),
+    short: message('no such image'),
+    proof: wrongField('image', image, meant),
+    fixes: [...changeTo(meant, source?.ref, fieldIn(source, container, 'image')), ...about.fixes],
+  };
+}
+
+function adviceFor(name: string): Message {
+  const similar = similarImage(name);
+  return similar === undefined
+    ? message('If you have built it yourself, push it to the registry first.')
+    : message('It has {0}, which serves a similar purpose.', similar);
+}
+
+/** The lab's registry lists its images. */
+function whatThereIs(said: string): Proof | undefined {
+  const list = /registry has(?: among others)?: (.*)$/.exec(said)?.[1];
+  return list === undefined ? undefined : quote(message('This lab has'), list);
+}
+
+/** While the node waits, its message repeats the last error after its own words. */
+const withoutRetry = (text: string) => text.replace(/^Back-off pulling image "[^"]*": \w+: /, '');
+
+/** Splits an image into its name and its tag or digest. */
+function splitImage(image: string): readonly [name: string, tag: string] {
+  const [, name = image, tag = ''] = /^(.*?)(?::([^:/@]+))?(?:@.*)?$/.exec(image) ?? [];
+  return [name, tag];
+}

@@ -1,0 +1,123 @@
+import { deprecatedNodeLabels, type Node, type Pod, podCondition, tolerates } from '../../api/index.ts';
+import { closestName } from '../../../base/index.ts';
+import { changeField, changeInSpec, openSource } from '../fixes.ts';
+import { message } from '../message.ts';
+import { type PodSource, sourceOf } from '../pod-source.ts';
+import { markWrong, quote } from '../proofs.ts';
+import type { Fix, Proof, Reason } from '../reason.ts';
+import { type HealthView, refOf } from '../viewed-objects.ts';
+import { resourceReason } from './pending-resources.ts';
+import { placementReason } from './pending-placement.ts';
+
+/** A pod that the scheduler can't place. Its message counts the nodes that failed for each cause. */
+export function pendingReason(pod: Pod, view: HealthView): Reason | undefined {
+  const { status, reason, message: said = '' } = podCondition(pod, 'PodScheduled') ?? {};
+  if (status !== 'False' || reason !== 'Unschedulable') return undefined;
+  const nodes = [...(view.list('Node') ?? [])];
+  const asItIs: Proof = quote(message('The scheduler says'), said);
+  const about = { health: 'warning' as const, object: refOf(pod, 'Pod'), proof: asItIs };
+  const source = sourceOf(pod, view);
+  const open = openSource(source);
+  // These filters run late: the nodes that they refused have passed the checks of taints and labels.
+  const placement = placementReason(pod, said, nodes, source);
+  if (placement !== undefined) return { ...about, ...placement, fixes: [...placement.fixes, ...open] };
+  const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
+  // It does not help to tolerate or to open a node that has no room either.
+  const taint = tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, nodes) : undefined;
+  if (taint !== undefined) {
+    const own = (pod.spec.tolerations ?? []).filter(({ key = '' }) => !key.startsWith('node.kubernetes.io/'));
+    const tolerations = [...own, { key: taint.key, operator: 'Exists', effect: taint.effect }];
+    return {
+      ...about,
+      id: 'pending-taint',
+      sentence: message('No node lets this pod in.'),
+      more: message('The taint {0} keeps away all pods that do not tolerate it.', taint.key),
+      short: message('no node lets it in'),
+      fixes: [...changeInSpec(message('Tolerate it'), source, ['tolerations'], tolerations), ...open],
+    };
+  }
+  const closed = nodes.filter(({ spec }) => spec?.unschedulable === true);
+  const [firstClosed] = closed;
+  if (tooMuch === undefined && said.includes('were unschedulable') && firstClosed !== undefined) {
+    const ref = refOf(firstClosed, 'Node');
+    return {
+      ...about,
+      id: 'pending-cordon',
+      sentence: message('No node takes this pod.'),
+      more:
+        closed.length === 1
+          ? message('{0} is closed for new pods (cordoned).', ref.name)
+          : message('{0} nodes are closed for new pods (cordoned).', closed.length),
+      short: message('no open node'),
+      fixes: changeField(message('Open {0} again', ref.name), ref, ['spec', 'unschedulable'], undefined),
+    };
+  }
+  if (said.includes('node affinity/selector')) {
+    const unmatched = selectorReason(pod, nodes, source);
+    return { ...about, ...unmatched, fixes: [...unmatched.fixes, ...open] };
+  }
+  if (tooMuch !== undefined) return { ...about, ...tooMuch, fixes: [...tooMuch.fixes, ...open].slice(0, 2) };
+  return {
+    ...about,
+    id: 'pending',
+    sentence: message('No node can take this pod.'),
+    short: message('no node'),
+    fixes: open,
+  };
+}
+
+/** A taint that keeps the pod away, if it is one that a person has set. The scheduler's message does not name it. */
+function taintToTolerate(pod: Pod, nodes: readonly Node[]) {
+  return nodes
+    .flatMap(({ spec }) => spec?.taints ?? [])
+    .find(
+      (taint) =>
+        taint.effect !== 'PreferNoSchedule' &&
+        !taint.key.startsWith('node.kubernetes.io/') &&
+        !tolerates(pod.spec.tolerations, taint),
+    );
+}
+
+function selectorReason(
+  pod: Pod,
+  nodes: readonly Node[],
+  source: PodSource | undefined,
+): Omit<Reason, 'health' | 'object'> {
+  const base = {
+    id: 'pending-selector',
+    sentence: message('No node has the labels that this pod asks for.'),
+    short: message('no node matches'),
+    fixes: [],
+  };
+  const label = message('The pod asks for');
+  for (const [key, value] of Object.entries(pod.spec.nodeSelector ?? {})) {
+    const values = new Set(nodes.map(({ metadata }) => metadata.labels?.[key]).filter((has) => has !== undefined));
+    if (values.has(value)) continue;
+    // Kubernetes has replaced some labels, such as node-role.kubernetes.io/master.
+    const newKey = /use "([^"]+)" instead/.exec(deprecatedNodeLabels.get(key) ?? '')?.[1];
+    if (values.size === 0 && newKey !== undefined)
+      return {
+        ...base,
+        more: message('Kubernetes has replaced the label {0} by {1}.', key, newKey),
+        proof: { label, parts: [{ text: key, isWrong: true }, { text: `=${value}` }] },
+        fixes: source === undefined ? [] : [renameLabel(source, key, newKey, value)],
+      };
+    const near = closestName(value, values);
+    if (near === undefined) return { ...base, proof: { label, parts: [{ text: `${key}=` }, { text: value }] } };
+    const but = { label: message('but nodes have'), parts: [{ text: `${key}=` }, ...markWrong(near, value)] };
+    return {
+      ...base,
+      proof: { label, parts: [{ text: `${key}=` }, ...markWrong(value, near)], but },
+      fixes: changeInSpec(message('Change to {0}', `${key}=${near}`), source, ['nodeSelector', key], near),
+    };
+  }
+  return base;
+}
+
+function renameLabel({ ref, path }: PodSource, key: string, newKey: string, value: string): Fix {
+  const changes = [
+    { path: [...path, 'nodeSelector', key], value: undefined },
+    { path: [...path, 'nodeSelector', newKey], value },
+  ];
+  return { kind: 'change', title: message('Change to {0}', newKey), object: ref, changes };
+}

@@ -1,0 +1,136 @@
+import { claimNamesOf, type Pod, podCondition } from '../../api/index.ts';
+import { closestName } from '../../../base/index.ts';
+import { changeTo, createObject, openSource } from '../fixes.ts';
+import { message } from '../message.ts';
+import { sourceOf } from '../pod-source.ts';
+import { inManifest, kubernetesSays, markWrong } from '../proofs.ts';
+import type { Fix, Reason } from '../reason.ts';
+import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
+import { claimQuietMs, claimReason } from './claim.ts';
+
+type Finding = Pick<Reason, 'id' | 'sentence' | 'short'> & Partial<Reason>;
+
+/** A pod that waits for a claim or a volume. */
+export function podVolumeReason(pod: Pod, view: HealthView): Reason | undefined {
+  if (pod.status?.phase !== 'Pending' || pod.spec.volumes === undefined) return undefined;
+  const isPlaced = pod.spec.nodeName !== undefined;
+  const said = isPlaced ? mountMessage(pod, view) : podCondition(pod, 'PodScheduled')?.message;
+  const finding = said === undefined ? undefined : (aboutClaim(said, pod, view) ?? aboutVolume(said));
+  if (said === undefined || finding === undefined) return undefined;
+  const source = sourceOf(pod, view);
+  return {
+    health: 'warning',
+    object: refOf(pod, 'Pod'),
+    proof: kubernetesSays(said),
+    ...finding,
+    fixes: [...(finding.fixes ?? []), ...openSource(source)].slice(0, 2),
+  };
+}
+
+/** True while a new pod may wait for its claims without a problem: they are often made a moment after it. */
+export function waitsBrieflyForClaims(pod: Pod, view: HealthView): boolean {
+  const said = podCondition(pod, 'PodScheduled')?.message ?? '';
+  return /unbound immediate|waiting for ephemeral volume/.test(said) && !isOlderThan(pod, claimQuietMs, view);
+}
+
+/** Once the pod has its sandbox, its volumes are mounted, and older warnings about them are history. */
+function mountMessage(pod: Pod, view: HealthView): string | undefined {
+  if (podCondition(pod, 'PodReadyToStartContainers')?.status === 'True') return undefined;
+  return view.warningsOf(pod).find(({ reason }) => reason === 'FailedMount' || reason === 'FailedAttachVolume')
+    ?.message;
+}
+
+function aboutClaim(said: string, pod: Pod, view: HealthView): Finding | undefined {
+  if (!/persistentvolume|persistent volumes|\bPVC\b/i.test(said)) return undefined;
+  const { namespace } = pod.metadata;
+  const missing = /persistentvolumeclaims? "([^"]+)" not found/.exec(said)?.[1];
+  if (missing !== undefined) return missingClaim(missing, pod, view);
+  for (const name of claimNamesOf(pod)) {
+    const claim = view.get('PersistentVolumeClaim', namespace, name);
+    const waits = {
+      id: 'pending-claim',
+      sentence: message('This pod waits for its claim {0}.', name),
+      short: message('waits for its claim'),
+    };
+    if (claim?.metadata.deletionTimestamp !== undefined)
+      return { ...waits, more: message('The claim was deleted, so no new pod may use it.') };
+    const cause = claim && claimReason(claim, view);
+    if (cause !== undefined) return { ...cause, ...waits, object: refOf(pod, 'Pod'), cause: cause.object };
+  }
+  return undefined;
+}
+
+function missingClaim(name: string, pod: Pod, view: HealthView): Finding {
+  const { namespace } = pod.metadata;
+  const near = closestName(
+    name,
+    [...(view.list('PersistentVolumeClaim', namespace) ?? [])].map(({ metadata }) => metadata.name),
+  );
+  const source = sourceOf(pod, view);
+  const index =
+    pod.spec.volumes?.findIndex(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name) ?? 0;
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const manifest = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace }, spec };
+  const create: Fix = createObject(name, manifest);
+  const about = {
+    id: 'claim-missing',
+    sentence: message('There is no {0} called “{1}”.', 'PersistentVolumeClaim', name),
+    short: message('no such claim'),
+  };
+  // A StatefulSet's claims have similar names, and its pods have more volumes than its template.
+  if (near === undefined || source?.ref.kind === 'StatefulSet') return { ...about, fixes: [create] };
+  const path = source && [...source.path, 'volumes', index, 'persistentVolumeClaim', 'claimName'];
+  return {
+    ...about,
+    more: message('Did you mean {0}?', near),
+    proof: { label: inManifest, parts: markWrong(name, near) },
+    fixes: changeTo(near, source?.ref, path),
+  };
+}
+
+function aboutVolume(said: string): Finding | undefined {
+  const taken = {
+    id: 'volume-taken',
+    sentence: message('Another pod has the volume that this pod needs.'),
+    short: message('volume in use'),
+  };
+  if (said.includes('Multi-Attach'))
+    return {
+      ...taken,
+      more: message(
+        'ReadWriteOnce means one node at a time. Run one replica with the strategy Recreate, or use a claim with ReadWriteMany.',
+      ),
+    };
+  if (said.includes('ReadWriteOncePod'))
+    return { ...taken, more: message('ReadWriteOncePod means one pod at a time.') };
+  if (
+    /PersistentVolume's node affinity|no available volume zone|available persistent volumes to bind|NodeAffinity check/.test(
+      said,
+    )
+  )
+    return {
+      id: 'volume-elsewhere',
+      sentence: message('No node has both room for this pod and its volume.'),
+      more: message('Some volumes can be used only on one node, or in one zone.'),
+      short: message('volume is elsewhere'),
+    };
+  const failed = { health: 'error', short: message('no volume') } as const;
+  const [, checked, local] = /hostPath type check failed: (.+) is not a|path "(.+)" does not exist/.exec(said) ?? [];
+  if ((checked ?? local) !== undefined)
+    return {
+      ...failed,
+      id: 'volume-path',
+      sentence: message('The node does not have {0}.', checked ?? local ?? ''),
+      more: message(
+        'This path is on the node, not on your computer. A hostPath with the type DirectoryOrCreate makes a folder there.',
+      ),
+    };
+  const [, kind, driver] = /volumes of kind (\w+) are not available|driver name (\S+) not found/.exec(said) ?? [];
+  if ((kind ?? driver) === undefined) return undefined;
+  return {
+    ...failed,
+    id: 'volume-unavailable',
+    sentence: message('This cluster has no storage of the kind {0}.', kind ?? driver ?? ''),
+    more: message('Use a PersistentVolumeClaim of the default class instead.'),
+  };
+}

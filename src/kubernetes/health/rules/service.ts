@@ -1,0 +1,137 @@
+import { type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
+import { closest } from '../../../base/index.ts';
+import { changeField, changeTo, openManifest } from '../fixes.ts';
+import { portOf } from '../listening-port.ts';
+import { message } from '../message.ts';
+import { nearestLabel, nearProof } from '../near-label.ts';
+import { firstReason } from '../pod-reason.ts';
+import { isOneLetterOff, quote, wrongField } from '../proofs.ts';
+import type { Reason } from '../reason.ts';
+import { type HealthView, isOlderThan, type PodGroup, refOf } from '../viewed-objects.ts';
+import { isWanted } from '../wanted-pods.ts';
+
+/** So long after it was made, a Service may be without pods: they are often applied after it. */
+const quietMs = 5_000;
+
+/** A Service that has a selector, but leads to no pod that answers. */
+export function serviceReason(service: Service, view: HealthView): Reason | undefined {
+  const { selector, type } = service.spec;
+  if (selector === undefined || Object.keys(selector).length === 0 || type === 'ExternalName') return undefined;
+  const slices = [...(view.slicesOf(service) ?? [])];
+  const endpoints = slices.flatMap((slice) => slice.endpoints ?? []);
+  const ready = endpoints.find(({ conditions }) => conditions?.ready !== false);
+  const namespace = service.metadata.namespace ?? '';
+  const podOf = ({ targetRef }: Endpoint) => view.get('Pod', namespace, targetRef?.name ?? '');
+  if (ready !== undefined) return portReason(service, podOf(ready), view);
+  if (view.slicesOf(service) === undefined) return undefined;
+  if (!isOlderThan(service, quietMs, view)) return undefined;
+
+  const matches = selectorOfMap(selector);
+  const groups = [...view.podGroups(namespace)];
+  const own = groups.filter(({ first }) => matches.matches(first.metadata.labels)).map(({ first }) => first);
+  if (own.length > 0 || endpoints.length > 0) {
+    const pods = endpoints.slice(0, podsMax).map(podOf);
+    return notReady(service, firstReason([...pods.filter((pod) => pod !== undefined), ...own], view));
+  }
+  return isWanted(matches, namespace, view) ? undefined : selectsNothing(service, selector, groups);
+}
+
+const podsMax = 5;
+
+/** The pods are there, but none is ready. While they start, nothing is wrong. */
+function notReady(service: Service, cause: Reason | undefined): Reason | undefined {
+  if (cause === undefined) return undefined;
+  return {
+    id: 'service-not-ready',
+    health: 'warning',
+    object: refOf(service, 'Service'),
+    sentence: message('No pod behind this Service is ready.'),
+    more: cause.sentence,
+    short: message('no pod is ready'),
+    ...(cause.proof === undefined ? {} : { proof: cause.proof }),
+    fixes: cause.fixes,
+    cause: cause.object,
+  };
+}
+
+/** A Service whose pods are ready, but do not listen where it sends its requests. */
+function portReason(service: Service, pod: Pod | undefined, view: HealthView): Reason | undefined {
+  if (pod === undefined) return undefined;
+  const declared = pod.spec.containers.flatMap(({ ports }) => ports ?? []);
+  const object = refOf(service, 'Service');
+  for (const [index, { port, targetPort = port, protocol = 'TCP' }] of (service.spec.ports ?? []).entries()) {
+    if (protocol !== 'TCP') continue;
+    const about = {
+      health: 'warning' as const,
+      object,
+      sentence: message('This Service leads nowhere.'),
+      short: message('wrong port'),
+    };
+    const path = ['spec', 'ports', index, 'targetPort'];
+    if (typeof targetPort === 'string') {
+      const names = declared.map(({ name }) => name).filter((name) => name !== undefined);
+      if (names.includes(targetPort)) continue;
+      const right = closest(targetPort, names) ?? declared[0]?.containerPort;
+      return {
+        ...about,
+        id: 'service-port-name',
+        more: message('Its pods have no port called “{0}”.', targetPort),
+        proof: wrongField('targetPort', targetPort, typeof right === 'string' ? right : undefined),
+        fixes: [...changeTo(right, object, path), openManifest(object)],
+      };
+    }
+    // A port need not be declared. So this is a mistake only if the program is known to listen elsewhere.
+    const [container] = pod.spec.containers;
+    if (pod.spec.containers.length !== 1 || container === undefined) continue;
+    if (declared.length === 0 || declared.some(({ containerPort }) => containerPort === targetPort)) continue;
+    const listensOn = portOf(pod, container, view);
+    if (listensOn === undefined || !declared.some(({ containerPort }) => containerPort === listensOn)) continue;
+    return {
+      ...about,
+      id: 'service-port',
+      more: message('It sends requests to port {0}; the program listens on {1}.', targetPort, listensOn),
+      proof: wrongField('targetPort', String(targetPort)),
+      fixes: [...changeTo(listensOn, object, path), openManifest(object)],
+    };
+  }
+  return undefined;
+}
+
+function selectsNothing(
+  service: Service,
+  selector: Readonly<Record<string, string>>,
+  groups: readonly PodGroup[],
+): Reason {
+  const object = refOf(service, 'Service');
+  const about = {
+    health: 'warning' as const,
+    object,
+    sentence: message('This Service leads nowhere.'),
+    short: message('no pods'),
+  };
+  const looksFor = Object.entries(selector)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(',');
+  const near = nearestLabel(selector, groups);
+  if (near === undefined)
+    return {
+      ...about,
+      id: 'service-no-pods',
+      more: message('No pod has the labels that it looks for.'),
+      proof: quote(message('Service looks for'), looksFor),
+      fixes: [openManifest(object)],
+    };
+  const { key, value, has } = near;
+  return {
+    ...about,
+    id: 'service-label',
+    more: isOneLetterOff(value, has)
+      ? message('No pod has the label that it looks for. One letter is off.')
+      : message('No pod has the label that it looks for, but one is almost the same.'),
+    proof: nearProof(message('Service looks for'), near),
+    fixes: [
+      ...changeField(message('Change to {0}', `${key}=${has}`), object, ['spec', 'selector', key], has),
+      openManifest(object),
+    ],
+  };
+}

@@ -1,0 +1,32 @@
+import path from 'node:path';
+import { defaultDataFolder } from './data-folder.ts';
+import { collectGarbageAtExit } from '../../platform/real/garbage/index.ts';
+import { cacheFolder } from '../../platform/real/systems/index.ts';
+import { keepMemorySmall, withDefaultFlags } from './memory.ts';
+import { runCached } from './run-cached.ts';
+
+/** After this time the cluster is up and has run most of its functions. */
+const saveAfterMs = 20_000;
+
+if (process.argv[2] === 'docker-env') process.argv.splice(2, 1, 'docker', 'env');
+if (process.argv[2] === 'restore') process.argv.splice(2, 1, 'kubectl', '--drydock-restore');
+const verb = process.argv[2];
+
+if (verb === 'kubectl' || verb === 'helm' || verb === 'docker' || verb === 'etcdctl' || verb === 'workflow') {
+  process.argv.splice(2, 1);
+  // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
+  // DRYDOCK_KUBECONFIG to its own.
+  process.env['KUBECONFIG'] = process.env['DRYDOCK_KUBECONFIG'] ?? path.join(defaultDataFolder(), 'kubeconfig');
+  // In a VS Code terminal, only flags can name another etcd. A shell's profile may name one that is in production.
+  if (process.env['DRYDOCK_LAB'] !== undefined)
+    for (const name of ['ENDPOINTS', 'CACERT', 'CERT', 'KEY', 'USER', 'PASSWORD'])
+      delete process.env[`ETCDCTL_${name}`];
+  process.env['DRYDOCK_LAB'] ??= defaultDataFolder();
+  const client = runCached(path.join(__dirname, `${verb}.js`), cacheFolder());
+  if (!client.isCached) process.once('exit', () => client.save());
+} else {
+  const program = runCached(path.join(__dirname, 'drydock.js'), cacheFolder());
+  if (!program.isCached) setTimeout(() => withDefaultFlags(program.save), saveAfterMs).unref();
+  keepMemorySmall();
+}
+collectGarbageAtExit();

@@ -1,0 +1,44 @@
+import { messageOf } from '../../base/index.ts';
+import { DamagedDataError, folderKubeconfig } from '../cluster/index.ts';
+import { createRealWorld } from '../../platform/real/index.ts';
+import { printEtcdVariables } from './etcd-env.ts';
+import { printFiles } from './list-etcd-files.ts';
+import { runUp } from './up.ts';
+import { parseKubeconfigOptions, parseUpOptions, usage, UsageError } from './options.ts';
+import { tellWindow } from './tell-window.ts';
+
+const [verb, ...args] = process.argv.slice(2);
+if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOptions(args)));
+else if (verb === 'kubeconfig' && !args.includes('--help')) void orExit(printKubeconfig);
+else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
+else if (verb === 'files' && !args.includes('--help')) void orExit(() => printFiles(args));
+else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
+  exit(verb === undefined ? 2 : 0, usage);
+else if (verb === 'etcdutl')
+  exit(2, "Drydock has no etcdutl. As in etcd 3.4, 'snapshot status' and 'snapshot restore' are in: drydock etcdctl");
+else exit(2, `unknown command ${JSON.stringify(verb.slice(0, 80))}; try: drydock up`);
+
+async function printKubeconfig(): Promise<void> {
+  const { folder, dataFolder } = parseKubeconfigOptions(args);
+  process.stdout.write(await folderKubeconfig(createRealWorld(dataFolder), folder));
+}
+
+/** Runs a command. Reports an error in one line for the user, and to the window that has started this program. */
+async function orExit(run: () => Promise<void>): Promise<void> {
+  try {
+    await run();
+  } catch (error) {
+    await tellWindow(
+      error instanceof DamagedDataError
+        ? { type: 'damaged', report: error.report }
+        : { type: 'failed', message: messageOf(error) },
+    );
+    if (error instanceof UsageError) exit(2, error.message);
+    exit(1, messageOf(error));
+  }
+}
+
+function exit(code: number, message: string): never {
+  process.stderr.write(`${message}\n`);
+  process.exit(code);
+}

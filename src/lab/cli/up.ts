@@ -1,0 +1,208 @@
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { chmod, readFile, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { decodeTextFile, readYaml } from '../../formats/index.ts';
+import {
+  type AuditPolicy,
+  parseAuditPolicy,
+  parseTokenFile,
+  readAuthenticationConfiguration,
+} from '../../control-plane/apiserver/index.ts';
+import { codeOf, messageOf } from '../../base/index.ts';
+import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
+import { DiskError } from '../../platform/index.ts';
+import {
+  createPackages,
+  createRealWorld,
+  createRepoServer,
+  isAlive,
+  lockHolder,
+  realClock,
+} from '../../platform/real/index.ts';
+import { cacheFolder } from '../../platform/real/systems/index.ts';
+import { readStoreOptions } from './store-options.ts';
+import type { UpOptions } from './options.ts';
+import { tellWindow } from './tell-window.ts';
+
+/** The process ends after this time, even if something is still running. */
+const stopMsMax = 1800;
+
+/** How often to try again if another process uses the folder. */
+const tryAgainMs = 200;
+
+/** Runs a cluster until a signal ends it (exit code 0). Rejects with one line for the user if it fails. */
+export async function runUp(options: UpOptions): Promise<void> {
+  const scratchFolder = makeScratchFolder();
+  process.once('exit', () => removeScratch(scratchFolder));
+  const end = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => end.abort());
+  // The extension starts this program with a message channel. When the channel closes, the window is closed, and the
+  // cluster is no longer needed.
+  process.once('disconnect', () => end.abort());
+  // By default Node.js opens its debugger on this signal. Any program could then do everything that this user can do.
+  process.on('SIGUSR1', () => undefined);
+  // The program that reads these streams may have ended too. The cluster must still stop normally.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+  const folder = options.dataFolder ?? scratchFolder;
+  makeFolder(folder);
+  const authentication = await readAuthentication(options);
+  const policy = options.auditPolicyFile === undefined ? undefined : readAuditPolicy(options.auditPolicyFile);
+  const storeOptions = await readStoreOptions(options);
+  const start = () =>
+    (options.nodes === 0 ? startFurtherApiServer : startHost)({
+      ...storeOptions,
+      world: createRealWorld(folder),
+      folder,
+      persistent: options.dataFolder !== undefined,
+      salvage: options.salvage,
+      ...(options.restoreFrom === undefined ? {} : { snapshot: readSnapshot(options.restoreFrom) }),
+      port: options.port,
+      nodes: options.nodes,
+      controlPlanes: options.controlPlanes,
+      binPacking: options.binPacking,
+      unknownImages: options.unknownImages,
+      preloadPath: path.join(__dirname, 'pod-preload.js'),
+      repoServer: createRepoServer(path.join(__dirname, 'repo-server.js')),
+      programsFolder: path.join(scratchFolder, 'programs'),
+      packages: createPackages({
+        cacheFolder: path.join(cacheFolder(), 'packages'),
+        scratchFolder,
+        downloads: options.downloads,
+        environment: process.env,
+      }),
+      log: (line) => process.stderr.write(`${line}\n`),
+      authentication,
+      ...(policy === undefined
+        ? {}
+        : { audit: { policy, file: options.auditLogFile ?? path.join(folder, 'audit', 'audit.log') } }),
+    });
+  const starting = options.wait ? whenFree(folder, start, end.signal) : start();
+  const stop = async () => {
+    setTimeout(() => process.exit(0), stopMsMax);
+    await starting.then((host) => host?.stop()).catch(() => undefined);
+    process.exit(0);
+  };
+  if (end.signal.aborted) return stop();
+  end.signal.addEventListener('abort', () => void stop());
+  const host = await starting;
+  if (host === undefined) return;
+  const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
+  makeFolder(path.dirname(kubeconfig));
+  await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
+  await chmod(kubeconfig, 0o600); // writeFile sets the mode only for a new file
+  await Promise.all([sayReady(host, kubeconfig), rejectIfFailed(host)]);
+}
+
+async function sayReady(host: Pick<ClusterHost, 'ready' | 'server'>, kubeconfig: string): Promise<void> {
+  await host.ready;
+  process.stdout.write(`${JSON.stringify({ ready: true, server: host.server, kubeconfig, pid: process.pid })}\n`);
+  await tellWindow({ type: 'ready', kubeconfig });
+}
+
+/** Gives a host that has failed the time to save its state. */
+async function rejectIfFailed(host: Pick<ClusterHost, 'failed' | 'stop'>): Promise<void> {
+  const failure = await host.failed;
+  if (failure === undefined) return;
+  await Promise.race([host.stop(), realClock.sleep(stopMsMax)]);
+  throw failure;
+}
+
+/**
+ * Starts as soon as no other process uses the folder. Tells the window for which process it waits. Returns undefined
+ * if the signal comes first.
+ */
+async function whenFree(
+  folder: string,
+  start: () => Promise<Omit<ClusterHost, 'cluster'>>,
+  signal: AbortSignal,
+): Promise<Omit<ClusterHost, 'cluster'> | undefined> {
+  let toldPid: number | undefined;
+  while (!signal.aborted) {
+    try {
+      return await start();
+    } catch (error) {
+      if (!(error instanceof DiskError && error.code === 'ELOCKED')) throw error;
+      const holderPid = await lockHolder(folder);
+      if (holderPid !== undefined && holderPid !== toldPid) {
+        process.stderr.write(`${error.message}; waiting for it\n`);
+        await tellWindow({ type: 'waiting', holderPid });
+        toldPid = holderPid;
+      }
+      await realClock.sleep(tryAgainMs, signal);
+    }
+  }
+  return undefined;
+}
+
+/** Reads a snapshot, or the database in a folder of `etcdctl snapshot restore`. Throws with one line for the user. */
+function readSnapshot(place: string): Uint8Array {
+  const isFolder = statSync(place, { throwIfNoEntry: false })?.isDirectory() === true;
+  const file = isFolder ? path.join(place, 'member', 'snap', 'db') : place;
+  if (!existsSync(file)) throw new Error(`--restore: there is no file ${file}`);
+  return readFileSync(file);
+}
+
+const readText = async (file: string): Promise<string> => decodeTextFile(await readFile(file), file);
+
+/** Reads who may log in besides the administrator. Rejects with one line for the user. */
+async function readAuthentication({ tokenFile, authenticationFile }: UpOptions) {
+  return {
+    ...(tokenFile === undefined ? {} : { tokens: parseTokenFile(await readText(tokenFile), tokenFile) }),
+    ...(authenticationFile === undefined
+      ? {}
+      : {
+          authenticationConfiguration: readAuthenticationConfiguration(readYaml(await readText(authenticationFile))),
+        }),
+  };
+}
+
+/**
+ * Reads an audit policy. Throws an Error in kube-apiserver's words. Kubernetes: audit/policy/reader.go,
+ * LoadPolicyFromFile.
+ */
+function readAuditPolicy(file: string): AuditPolicy {
+  let text: string;
+  try {
+    text = decodeTextFile(readFileSync(file), file);
+  } catch (error) {
+    const missing = codeOf(error) === 'ENOENT';
+    throw new Error(
+      `loading audit policy file: failed to read file path ${JSON.stringify(file)}: ${missing ? `open ${file}: no such file or directory` : messageOf(error)}`,
+    );
+  }
+  try {
+    return parseAuditPolicy(text, (line) => process.stderr.write(`${line}\n`));
+  } catch (error) {
+    throw new Error(`loading audit policy file: ${messageOf(error)}: from file ${file}`);
+  }
+}
+
+/** Makes a folder for temporary files. Deletes the folders of hosts that were killed. */
+function makeScratchFolder(): string {
+  for (const name of readdirSync(tmpdir())) {
+    const processId = Number(/^drydock-run-(\d+)-/.exec(name)?.[1]);
+    if (processId === process.pid || (Number.isInteger(processId) && !isAlive(processId)))
+      removeScratch(path.join(tmpdir(), name));
+  }
+  return mkdtempSync(path.join(tmpdir(), `drydock-run-${process.pid}-`));
+}
+
+/** Deletes a folder. If a program still uses it, or it belongs to another user, the next start tries again. */
+function removeScratch(folder: string): void {
+  try {
+    rmSync(folder, { recursive: true, force: true });
+  } catch {
+    // the next start tries again
+  }
+}
+
+/**
+ * Makes a folder and its parents. Node.js's own recursive mkdir never returns if the system refuses without a reason,
+ * as in /proc.
+ */
+function makeFolder(folder: string): void {
+  if (existsSync(folder)) return;
+  makeFolder(path.dirname(folder));
+  mkdirSync(folder, { mode: 0o700 });
+}

@@ -1,0 +1,145 @@
+import { createDeferred, type Disposable, DisposableStore, joinDuplexes } from '../../base/index.ts';
+import { hasReason } from '../../kubernetes/api/index.ts';
+import type { Transport } from '../../kubernetes/client/index.ts';
+import {
+  createRuntime,
+  type Disks,
+  type ImageRegistry,
+  type ImageStore,
+  type RuntimeOptions,
+} from '../../nodes/containers/index.ts';
+import { type Kubelet, type StaticPod, startKubelet } from '../../nodes/kubelet/index.ts';
+import {
+  type Network,
+  type NetworkNode,
+  type ServiceCatalog,
+  startProxy,
+  type Troubles,
+} from '../../nodes/network/index.ts';
+import type { Clock, World } from '../../platform/index.ts';
+import type { ComponentPorts, OpenPorts } from './component-ports.ts';
+import { ControlWire } from '../controllers/node-api-connection.ts';
+import type { Damage } from '../controllers/fault-effects.ts';
+import { apiAddress, nodeSettings } from './node-settings.ts';
+import { createSwitch, type Switch } from './switch.ts';
+import { drydockVersion, type RunningPlane, type SystemLogs } from './system-pods.ts';
+
+/** The part of a cluster's spec that describes its nodes. */
+export interface MachinesSpec {
+  /** From 1 to 5,000. The nodes are called node-1, node-2, …, and the control plane runs on the first one. */
+  readonly nodes: number;
+  readonly runtime?: RuntimeOptions;
+  /** Shows the components of the control plane as pods in kube-system. Default true. */
+  readonly systemPods?: boolean;
+  /** The port of the real machine on which the API is served. Pods reach it as kubernetes.default. */
+  readonly apiPort?: () => number | undefined;
+  readonly log?: (line: string) => void;
+}
+
+export interface MachinesOptions {
+  /** Its clock is the cluster's. */
+  readonly world: World;
+  readonly machineClock: Clock;
+  readonly spec: MachinesSpec;
+  readonly network: Network;
+  readonly disks: Disks;
+  readonly catalog: ServiceCatalog;
+  readonly troubles: Troubles<Damage>;
+  readonly logs: SystemLogs;
+  readonly planes: () => readonly RunningPlane[];
+  readonly proxyTransport: Transport;
+  readonly openPorts: OpenPorts;
+  /** Connects a node's kubelet to the API server. */
+  readonly transportOf: (node: string) => Transport;
+}
+
+/** What runs on a machine that is on. */
+export interface BootedMachine {
+  readonly kubelet: Kubelet;
+  readonly ports: ComponentPorts;
+  /** Resolves when its Node is Ready, or turns out to be unreadable. The cure for that needs a running cluster. */
+  readonly settled: Promise<void>;
+  readonly proxy: Switch;
+  readonly parts: DisposableStore;
+  readonly fillMemory: (podUid: string) => string | undefined;
+}
+
+interface Hardware {
+  readonly index: number;
+  readonly images: ImageStore;
+  readonly registry: ImageRegistry;
+  readonly staticPods: readonly StaticPod[];
+  readonly onError: (error: unknown) => void;
+}
+
+/** Connects a machine to the network, and starts its container runtime, kubelet and proxy. */
+export function bootMachine(options: MachinesOptions, machine: Hardware): BootedMachine {
+  const { world, machineClock, spec, network, catalog, troubles, logs, proxyTransport, transportOf } = options;
+  const { registry, staticPods } = machine;
+  const settings = nodeSettings(machine.index);
+  const { name } = settings;
+  const parts = new DisposableStore();
+  const node = network.addNode(settings);
+  if (machine.index === 0) parts.add(exposeApi(node, options));
+  const proxy = createSwitch(() =>
+    startProxy({
+      transport: proxyTransport,
+      world,
+      network,
+      nodeName: name,
+      catalog,
+      log: (line) => logs.proxy.info(line),
+    }),
+  );
+  const { runtime, images, fillMemory } = createRuntime({
+    world,
+    cni: node.cni,
+    nodeName: name,
+    machine: { cpus: settings.cpu, memoryBytes: settings.memoryBytes },
+    registry,
+    images: machine.images,
+    options: spec.runtime ?? {},
+  });
+  const unreadable = createDeferred<void>();
+  const kubelet = parts.add(
+    startKubelet({
+      transport: new ControlWire(transportOf(name), name, `${apiAddress.ip}:${apiAddress.port}`, troubles),
+      world,
+      machineClock,
+      node: settings,
+      runtime,
+      images,
+      disks: options.disks,
+      dialer: node.dialer,
+      runtimeVersion: drydockVersion,
+      staticPods,
+      onError(error) {
+        if (hasReason(error, 'StorageReadError')) unreadable.resolve();
+        machine.onError(error);
+      },
+    }),
+  );
+  parts.add(proxy);
+  const ports = parts.add(options.openPorts(node, kubelet.connection));
+  const settled = Promise.race([kubelet.ready, unreadable.promise]);
+  return { kubelet, ports, settled, proxy, parts, fillMemory };
+}
+
+/** Connects the Service default/kubernetes to the real API server, through the API's port on the first node. */
+function exposeApi(node: NetworkNode, { world, spec, network, troubles }: MachinesOptions): Disposable {
+  if (spec.apiPort === undefined) return { dispose: () => undefined };
+  /** Resolves when something that the owner of this address has sent arrives at the control plane. */
+  const arrivalFrom = async (ip: string) => {
+    const sender = network.ownerOf(ip)?.nodeName ?? '';
+    if (troubles.current !== undefined) await troubles.arrival((current) => current.controlDelayMs(sender));
+  };
+  return node.host.listen(apiAddress.port, (connection) => {
+    const port = spec.apiPort?.();
+    if (port === undefined) return connection.writer.abort(new Error('the API server is not ready yet'));
+    const connected = arrivalFrom(connection.remoteIp).then(() => world.sockets.connect(port));
+    connected.then(
+      (socket) => joinDuplexes(connection, socket),
+      (error: unknown) => connection.writer.abort(error instanceof Error ? error : new Error(String(error))),
+    );
+  });
+}

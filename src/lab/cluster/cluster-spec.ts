@@ -1,0 +1,65 @@
+import type {
+  ApiServerOptions,
+  Outbound,
+  SignatureVerifier,
+  TokenSigner,
+  UserInfo,
+} from '../../control-plane/apiserver/index.ts';
+import type { ClusterDialer, Transport } from '../../kubernetes/client/index.ts';
+import type { CertificateSigner } from '../../control-plane/controllers/index.ts';
+import type { Store } from '../../control-plane/etcd/index.ts';
+import type { Disk, RepoServer } from '../../platform/index.ts';
+import type { MachinesSpec } from './boot-machine.ts';
+import type { DockerLists } from '../controllers/shown-objects.ts';
+
+/** What a cluster is made of. */
+export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {
+  /** The health of the members of an etcd in other processes. */
+  readonly etcdHealth?: ApiServerOptions['components'] | undefined;
+  /**
+   * Called when etcd is open, before any API server starts. If it rejects, the start fails. catchUp puts the cluster's
+   * time forward to at least timeMs.
+   */
+  readonly checkStore?: (store: Store, catchUp: (timeMs: number) => void) => Promise<void>;
+  /** 1, 3 or 5. Default: as many as etcd has members, which is one at first. */
+  readonly controlPlanes?: number | undefined;
+  /** The certificate authority of the API server, as PEM, for pods. Default: none. */
+  readonly authorityPem?: string;
+  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
+  readonly binPacking?: boolean;
+  /** What Docker has. Default: nothing. */
+  readonly docker?: DockerLists;
+  /** Reads git repositories. Default: the cluster has no Applications. */
+  readonly repoServer?: RepoServer | undefined;
+  readonly tokenSigner?: TokenSigner;
+  /** Users who may log in besides the administrator: with static tokens, or with tokens of other issuers. */
+  readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration' | 'signatures'>;
+  /** Signs the certificates of approved requests. Default: requests can be approved, but no certificate is issued. */
+  readonly certificateSigner?: CertificateSigner;
+  /** Checks that a certificate request is signed with its own key. Default: this is not checked. */
+  readonly verifySignature?: SignatureVerifier;
+  /** The folder where the moments of the cluster's past are kept. Default: they end with the cluster. */
+  readonly momentsDisk?: Disk;
+  /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */
+  readonly volumesDisk?: Disk;
+  /**
+   * The folder with the file that says how far the cluster's time is ahead. Default: each start begins with the
+   * machine's time.
+   */
+  readonly clockDisk?: Disk;
+  /**
+   * The certificate authority, as PEM, of the certificate that the API server shows to aggregated servers. Default:
+   * none.
+   */
+  readonly frontProxyCa?: string;
+  /**
+   * How the API server calls webhooks and aggregated servers. The dialer reaches their Services in the cluster's
+   * network. Default: it can't call them.
+   */
+  readonly outbound?: (dialer: ClusterDialer) => Outbound;
+  /**
+   * Wraps the connection of every component to the API server, but not the administrator's: to slow it down, cut it or
+   * trace it.
+   */
+  readonly overTransport?: (transport: Transport, user: UserInfo) => Transport;
+}

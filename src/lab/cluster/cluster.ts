@@ -1,0 +1,246 @@
+import { DisposableStore, toDisposable } from '../../base/index.ts';
+import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
+import {
+  type Client,
+  createClient,
+  type KubeletConnector,
+  type Transport,
+  unlessGone,
+} from '../../kubernetes/client/index.ts';
+import { createClusterLogs } from './cluster-logs.ts';
+import { startNetworkServices } from './network-services.ts';
+import {
+  dockerResourcesOf,
+  leadingComponentsOf,
+  openDisks,
+  serverSettingsOf,
+  serviceCidr,
+} from './component-settings.ts';
+import { installStorage } from './storage-addon.ts';
+import type { Store } from '../../control-plane/etcd/index.ts';
+import { createNetwork, LoadBalancers, type Network, Troubles } from '../../nodes/network/index.ts';
+import { Decisions } from '../../control-plane/scheduler/index.ts';
+import { type AdjustableClock, type Clock, createAdjustableClock, type World } from '../../platform/index.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
+import { componentPorts } from './component-ports.ts';
+import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control-planes/index.ts';
+import { writeClockStatus } from '../controllers/clock.ts';
+import { connectionMetrics } from '../controllers/connection-metrics.ts';
+import { type Damage, noDamage } from '../controllers/fault-effects.ts';
+import { startLab } from '../controllers/index.ts';
+import { keepTime } from '../controllers/kept-time.ts';
+import { PacketTraces } from '../controllers/packet-traces.ts';
+import { TrafficFlows } from '../controllers/traffic-flows.ts';
+import { createMachines } from './machines.ts';
+import { markControlPlane } from './mark-control-plane.ts';
+import { installNetwork } from './network-addon.ts';
+import { controlPlaneNode, nodeSourceAfter, podRangeFor } from './node-settings.ts';
+import { restoreObjects, labFactsOf } from './restore/restore-objects.ts';
+
+const authenticated = 'system:authenticated';
+
+export interface Cluster {
+  /** The time in the cluster. A Clock object can make it run faster. */
+  readonly clock: AdjustableClock;
+  /** The load balancer in front of all API servers. */
+  readonly apiServer: ApiServer;
+  readonly controlPlanes: ControlPlanes;
+  readonly network: Network;
+  readonly kubelets: KubeletConnector;
+  /** Connects to the API server as the administrator, in this process. */
+  readonly adminTransport: Transport;
+  /** Resolves when all nodes are Ready. */
+  readonly ready: Promise<void>;
+  /**
+   * Cuts a node's power: its kubelet, proxy and pods end at once, without telling the API server. Does nothing if the
+   * node is off.
+   */
+  stopNode(name: string): Promise<void>;
+  /**
+   * Switches a node on again. It still has its images, and runs the pods that are bound to it. Does nothing if the node
+   * is on.
+   */
+  startNode(name: string): void;
+  /** Stops every component and leaves no timer, listener or process. The caller closes a store that it has given. */
+  stop(): Promise<void>;
+}
+
+interface ClusterOptions {
+  readonly world: World;
+  /** With a store of the lab's own, more control planes keep their data in memory. */
+  readonly store: Store | EtcdHome;
+  readonly spec: ClusterSpec;
+}
+
+const admin: UserInfo = { name: 'kubernetes-admin', groups: ['system:masters', authenticated] };
+/** Carries out the lab's own objects, such as faults. */
+const labUser: UserInfo = { name: 'system:lab', groups: ['system:masters', authenticated] };
+
+/** Makes a cluster from a world and a store, and starts it. Resolves when the API answers. */
+export async function startCluster({ world: machineWorld, store, spec }: ClusterOptions): Promise<Cluster> {
+  const machineClock = machineWorld.clock;
+  const clock = createAdjustableClock(machineClock);
+  const world = { ...machineWorld, clock };
+  const components = new DisposableStore();
+  const { keptTime, catchUp } = await continueTime(components, spec, clock, machineClock);
+  const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
+  const clusterCidr = podRangeFor(spec.nodes).cidr;
+  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
+  const loadBalancers = components.add(new LoadBalancers(world.sockets, network));
+  const outbound = spec.outbound?.(network);
+  const decisions = new Decisions();
+  const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
+  const restores = restoreObjects(world, {
+    lab: labFactsOf(spec),
+    clock,
+    machineClock,
+    catchUp,
+    planes: () => planes,
+    withoutNodes: (work) => machines.whileOff(work),
+    async onRestored(revision) {
+      moments.noteRestore(revision);
+      await installStorage(labClient); // the restored state may be older than the add-ons
+      await finishSetup();
+      await unlessGone(writeClockStatus(labClient, clock, machineClock)); // the time may have jumped
+    },
+  });
+  const serverOptions: Omit<ApiServerOptions, 'world' | 'store'> = {
+    labResources: new Map<string, ComputedResource>([
+      ['restores.lab.drydock.dev', restores],
+      ['trafficflows.lab.drydock.dev', trafficFlows],
+      ['packettraces.lab.drydock.dev', new PacketTraces(network, clock, () => labClient)],
+      ...dockerResourcesOf(spec),
+    ]),
+    kubelets: { connect: (name) => machines.kubelets.connect(name) },
+    metricsServers: connectionMetrics(network, clock, () => labClient),
+    schedulingDecisions: () => decisions,
+    outbound,
+    ...serverSettingsOf(spec),
+  };
+  const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
+  const started = await startControlPlanes({
+    world: { clock, machineClock, random: world.random },
+    store,
+    count: spec.controlPlanes,
+    checkStore: async (opened) => spec.checkStore?.(opened, catchUp),
+    apiServer: serverOptions,
+    node: controlPlaneNode,
+    logsOf: logs.ofPlane,
+    overTransport,
+  }).catch((error: unknown) => {
+    components.dispose();
+    throw error;
+  });
+  const { planes, moments } = started;
+  const { apiServer } = planes;
+  const labClient: Client = createClient(apiServer.transportFor(labUser));
+
+  const disks = openDisks(spec, machineClock);
+  await installStorage(labClient);
+
+  const transportFor = (user: UserInfo) => overTransport(apiServer.transportFor(user), user);
+  const transportAs = (name: string, ...groups: string[]) => transportFor({ name, groups: [...groups, authenticated] });
+  const troubles = new Troubles<Damage>(clock);
+  components.add(toDisposable(() => troubles.set(undefined)));
+  const proxyTransport = transportAs('system:kube-proxy');
+  const { catalog, dns } = startNetworkServices(components, {
+    world,
+    spec,
+    network,
+    logs,
+    labClient,
+    proxyTransport,
+    policyTransport: transportAs('system:network-policy'),
+    onPolicyChange: () => trafficFlows.judgeAgain(),
+  });
+  const leading = leadingComponentsOf(spec, { world, loadBalancers, clusterCidr, disks, decisions });
+  planes.run(leading);
+  components.add(toDisposable(() => planes.run({})));
+
+  const machines = createMachines({
+    world,
+    machineClock,
+    spec,
+    network,
+    disks,
+    catalog,
+    troubles,
+    logs,
+    planes: () => planes.planes.filter(({ isSwitchedOff }) => !isSwitchedOff),
+    proxyTransport,
+    openPorts: componentPorts(world, planes),
+    transportOf: (name) => transportAs(`system:node:${name}`, 'system:nodes'),
+  });
+  components.add(planes.onChange(machines.showPlanes));
+  const applyDamage = (next: Damage) => {
+    troubles.set(next === noDamage ? undefined : next);
+    network.setTrouble(next.network);
+    dns.set(!next.components.has('coredns'));
+    planes.run(Object.fromEntries(Object.entries(leading).filter(([name]) => !next.components.has(name))));
+    machines.applyDamage(next);
+  };
+  let isStopping = false;
+  const adminTransport = apiServer.transportFor(admin);
+  const finishSetup = async () => {
+    components.add(markControlPlane(apiServer.transportFor(labUser), controlPlaneNode));
+    if (spec.systemPods !== false) await installNetwork(labClient, network.dnsIp, clusterCidr);
+  };
+  await finishSetup();
+  const ready = machines.ready();
+  void ready.then(() => {
+    if (isStopping) return;
+    components.add(
+      startLab({
+        client: labClient,
+        clock,
+        machineClock,
+        onSpeed: () => keptTime?.save(),
+        apply: applyDamage,
+        fillMemory: machines.fillMemory,
+        add: machines.add,
+        remove: machines.remove,
+        nodeSource: nodeSourceAfter(spec.nodes),
+        onError: (error) => spec.log?.(`lab: ${String(error)}`),
+      }),
+    );
+  });
+  return {
+    clock,
+    apiServer,
+    controlPlanes: planes,
+    network,
+    kubelets: machines.kubelets,
+    adminTransport,
+    ready,
+    stopNode: machines.stop,
+    startNode: machines.start,
+    async stop() {
+      isStopping = true;
+      await machines.stopAll();
+      components.dispose();
+      await started.stop();
+      await disks.close();
+    },
+  };
+}
+
+/** Goes on with the time that the lab has gained before. catchUp puts the time forward, also for the next start. */
+async function continueTime(
+  components: DisposableStore,
+  spec: ClusterSpec,
+  clock: AdjustableClock,
+  machineClock: Clock,
+) {
+  const keptTime =
+    spec.clockDisk &&
+    components.add(
+      await keepTime(spec.clockDisk, clock, machineClock, (error) =>
+        spec.log?.(`the time that was gained can't be kept: ${String(error)}`),
+      ),
+    );
+  const catchUp = (timeMs: number) => {
+    clock.putForwardTo(timeMs);
+    keptTime?.save();
+  };
+  return { keptTime, catchUp };
+}

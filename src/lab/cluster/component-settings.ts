@@ -1,0 +1,67 @@
+import type { ApiServerOptions } from '../../control-plane/apiserver/index.ts';
+import { Disks } from '../../nodes/containers/index.ts';
+import type { LoadBalancers } from '../../nodes/network/index.ts';
+import type { Decisions } from '../../control-plane/scheduler/index.ts';
+import type { Clock, World } from '../../platform/index.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
+import { leadingComponents } from './control-planes/index.ts';
+import { createDockerLists } from '../controllers/shown-objects.ts';
+import { apiAddress } from './node-settings.ts';
+
+export const serviceCidr = '10.96.0.0/12';
+
+/** What a spec means for every API server. */
+export function serverSettingsOf(spec: ClusterSpec): Omit<ApiServerOptions, 'world' | 'store'> {
+  return {
+    encryption: spec.encryption,
+    components: () => spec.etcdHealth?.() ?? new Map(),
+    momentsDisk: spec.momentsDisk,
+    frontProxyCa: spec.frontProxyCa,
+    address: apiAddress,
+    serviceRange: serviceCidr,
+    // Courses are written for kind and minikube, where pods get no zone label. `kubectl expose pod` would select by it.
+    admission: { podTopologyLabels: false },
+    ...spec.authentication,
+    tokenSigner: spec.tokenSigner,
+    verifySignature: spec.verifySignature,
+    clientCa: spec.authorityPem,
+  };
+}
+
+/** The lists of Docker's images and containers, by the names of their resources. */
+export function dockerResourcesOf({ docker = createDockerLists() }: ClusterSpec) {
+  return Object.entries(docker).map(([name, list]) => [`${name}.lab.drydock.dev`, list] as const);
+}
+
+interface Surroundings {
+  readonly world: World;
+  readonly loadBalancers: LoadBalancers;
+  readonly clusterCidr: string;
+  readonly disks: Disks;
+  readonly decisions: Decisions;
+}
+
+/** The controller manager and the scheduler, as a spec wants them. */
+export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surroundings) {
+  const { world, loadBalancers, clusterCidr, disks, decisions } = surroundings;
+  return leadingComponents({
+    world,
+    controllers: {
+      rootCertificatePem: spec.authorityPem ?? '',
+      loadBalancers,
+      clusterCidr,
+      repoServer: spec.repoServer,
+      disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
+      certificateSigner: spec.certificateSigner,
+      signToken: spec.tokenSigner?.sign,
+    },
+    scheduler: { strategy: spec.binPacking === true ? 'MostAllocated' : 'LeastAllocated', decisions },
+  });
+}
+
+/** The disks behind volumes. They are in memory, unless the spec has a folder for them. */
+export function openDisks(spec: ClusterSpec, machineClock: Clock): Disks {
+  const onError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
+  const onDamage = (text: string) => spec.log?.(`in the folder volumes, ${text}`);
+  return new Disks(spec.volumesDisk && { disk: spec.volumesDisk, clock: machineClock, onError, onDamage });
+}

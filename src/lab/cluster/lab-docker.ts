@@ -1,0 +1,142 @@
+import {
+  type DockerContainer,
+  type DockerEngine,
+  type DockerImage,
+  foldersOfGroups,
+  formatTime,
+} from '../../kubernetes/api/index.ts';
+import type { Certificates } from '../../control-plane/apiserver/http/index.ts';
+import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
+import { createClient, createFolderTrust, createInformerFactory } from '../../kubernetes/client/index.ts';
+import { familiarName, kernelRelease, parseImageReference, type RuntimeOptions } from '../../nodes/containers/index.ts';
+import { type Engine, type EngineOptions, loadEngine, openDoor } from '../docker-engine/index.ts';
+import { openMachineFolder } from '../../platform/real/index.ts';
+import type { Cluster } from './cluster.ts';
+import { createDockerLists, type DockerLists, type Shown } from '../controllers/shown-objects.ts';
+
+const apiVersion = 'lab.drydock.dev/v1alpha1';
+
+export interface LabDockerOptions extends Omit<EngineOptions, 'isTrusted' | 'sleep' | 'openFolder'> {
+  /** The place of the world's disk on this machine. */
+  readonly folder: string | undefined;
+  readonly certificates: Certificates;
+  /** Resolves when the cluster's API answers. It knows which folders are trusted. */
+  readonly cluster: Promise<Cluster>;
+}
+
+/** The lab's Docker, as far as the cluster knows it. */
+export interface LabDocker extends Disposable, Required<Pick<RuntimeOptions, 'pushedImage'>> {
+  readonly lists: DockerLists;
+  stopContainers(): Promise<void>;
+}
+
+/** Listens for Docker's clients. The engine starts at their first request, or at once if it has been used before. */
+export async function startLabDocker(options: LabDockerOptions): Promise<LabDocker> {
+  const { world, certificates } = options;
+  const parts = new DisposableStore();
+  const lists = createDockerLists();
+  const { dockerengines: engines, dockercontainers: containers, dockerimages: images } = lists;
+  const open = async () => {
+    const { adminTransport, clock } = await options.cluster;
+    const factory = parts.add(createInformerFactory({ client: createClient(adminTransport), clock: world.clock }));
+    factory.start();
+    const trust = createFolderTrust(factory, () => undefined);
+    await trust.known(['any']);
+    const opened = await loadEngine({
+      ...options,
+      openFolder: openMachineFolder,
+      isTrusted: trust.isTrusted,
+      sleep: (delayMs) => clock.sleep(delayMs),
+    });
+    containers.set(containersOf(opened));
+    images.set(imagesOf(opened));
+    opened.onEvent(({ Type }) =>
+      Type === 'image' ? images.set(imagesOf(opened)) : containers.set(containersOf(opened)),
+    );
+    return opened;
+  };
+  let opening: Promise<Engine> | undefined;
+  const engine = () => (opening ??= open());
+  const ifOpen = async () => opening?.catch(() => undefined);
+  if ((await world.disk.list('')).includes('blobs')) engine().catch((error: unknown) => options.log(messageOf(error)));
+  const { host, socket } = parts.add(
+    await openDoor({
+      authorityPem: certificates.authority.certificatePem,
+      server: certificates.server,
+      folder: options.folder,
+      admit: (groups) => (groups.includes('system:masters') ? foldersOfGroups(groups) : undefined),
+      log: options.log,
+      engine,
+    }),
+  );
+  const object: DockerEngine = {
+    apiVersion,
+    kind: 'DockerEngine',
+    metadata: {
+      name: 'local',
+      uid: world.random.uuid(),
+      resourceVersion: '',
+      creationTimestamp: formatTime(world.clock.nowMs()),
+    },
+    status: { host, ...(socket === undefined ? {} : { socket }), kernel: kernelRelease },
+  };
+  engines.set([{ object }]);
+  return {
+    lists,
+    pushedImage: async (reference) => (await ifOpen())?.hub.forNode(reference),
+    stopContainers: async () => (await ifOpen())?.containers.close(),
+    dispose: () => parts.dispose(),
+  };
+}
+
+function containersOf({ containers }: Engine): readonly Shown[] {
+  return containers.all.map((container) => {
+    const { id, name, config, state, exitCode, createdMs } = container.record;
+    const object: DockerContainer = {
+      apiVersion,
+      kind: 'DockerContainer',
+      metadata: { name, uid: id, labels: config.Labels, resourceVersion: '', creationTimestamp: formatTime(createdMs) },
+      status: {
+        image: config.Image,
+        command: [...(config.Entrypoint ?? []), ...(config.Cmd ?? [])].join(' '),
+        state,
+        ...(state === 'exited' || state === 'restarting' ? { exitCode } : {}),
+        ports: container.ports.map(({ hostPort, containerPort }) => `${hostPort}:${containerPort}`),
+      },
+    };
+    return { object, remove: () => containers.remove(container, { force: true, volumes: true }) };
+  });
+}
+
+function imagesOf({ images, hub, collectGarbage }: Engine): readonly Shown[] {
+  const objectOf = (
+    place: DockerImage['status']['place'],
+    longName: string,
+    digest: string,
+    created: string,
+  ): DockerImage => {
+    const [image, id] = [familiarName(longName), digest.replace('sha256:', '').slice(0, 12)];
+    const name = `${place}:${image.replaceAll('/', '~')}`;
+    const labels = { place, name: parseImageReference(longName).repository.split('/').at(-1) ?? '' };
+    const metadata = {
+      name,
+      uid: `${name}@${id}`,
+      labels,
+      resourceVersion: '',
+      creationTimestamp: formatTime(Date.parse(created) || 0),
+    };
+    return { apiVersion, kind: 'DockerImage', metadata, status: { image, id, place } };
+  };
+  return [
+    ...[...images.byId.values()].flatMap(({ id, names, created }) =>
+      names.map((name) => ({
+        object: objectOf('machine', name, id, created),
+        remove: () => images.remove(name, true).finally(collectGarbage),
+      })),
+    ),
+    ...[...hub.pushed].map(([name, { id, created }]) => ({
+      object: objectOf('registry', name, id, created),
+      remove: () => hub.remove(name).finally(collectGarbage),
+    })),
+  ];
+}

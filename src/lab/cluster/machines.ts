@@ -1,0 +1,179 @@
+import type { Disposable } from '../../base/index.ts';
+import { nodeNumber, type Pod } from '../../kubernetes/api/index.ts';
+import type { KubeletConnector } from '../../kubernetes/client/index.ts';
+import { createRegistry, type ImageStore, imageCatalog } from '../../nodes/containers/index.ts';
+import type { StaticPod } from '../../nodes/kubelet/index.ts';
+import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
+import { type Damage, lost, noDamage } from '../controllers/fault-effects.ts';
+import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
+import { systemPods } from './system-pods.ts';
+
+const secondLookMs = 2000;
+
+/** A node as a machine that may be on or off. Its disk keeps its content. */
+interface Machine {
+  readonly index: number;
+  readonly images: ImageStore;
+  running: RunningMachine | undefined;
+}
+
+interface RunningMachine extends BootedMachine {
+  /** True if a fault stopped the kubelet. The containers still run. */
+  isHeadless: boolean;
+  /** The names of its static pods, in one text. */
+  staticPodNames: string;
+}
+
+/** The machines behind the nodes. */
+export interface Machines {
+  readonly kubelets: KubeletConnector;
+  /** Resolves when the nodes that are on now are Ready, except those whose Node in etcd can't be read. */
+  ready(): Promise<void>;
+  start(name: string): void;
+  stop(name: string): Promise<void>;
+  /** Stops all machines. None starts again. */
+  stopAll(): Promise<void>;
+  /** Stops all machines, does some work, and starts them again, also if the work fails. */
+  whileOff(work: () => Promise<void>): Promise<void>;
+  /**
+   * Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it, because its Node may
+   * have been deleted.
+   */
+  add(name: string, isNew: boolean): string | undefined;
+  /** Removes a machine. Returns false if the cluster started with it. */
+  remove(name: string): Promise<boolean>;
+  /** Makes all machines as broken as the faults say. */
+  applyDamage(next: Damage): void;
+  /** Shows the pods of the control planes that run now. A write may fail during an election, so it looks again later. */
+  showPlanes(): void;
+  /** Kills a container of the pod as if its memory were full. Returns the container's name, if one was running. */
+  fillMemory(pod: Pod): string | undefined;
+}
+
+/** Creates as many machines as the spec says, and switches them on. */
+export function createMachines(options: MachinesOptions): Machines {
+  const { machineClock, spec, network, logs } = options;
+  const registry = createRegistry(imageCatalog);
+  const machines = new Map<string, Machine>();
+  const addMachine = (index: number) =>
+    machines.set(nodeSettings(index).name, { index, images: new Map(), running: undefined });
+  for (let index = 0; index < spec.nodes; index++) addMachine(index);
+  /** What faults have broken. */
+  let damage = noDamage;
+  let isStopping = false;
+  let secondLook: Disposable | undefined;
+  let isOff = false;
+  const staticPodsOf = (name: string, index: number) => {
+    const isStopped = (part: string) =>
+      part === 'kube-proxy' ? damage.isProxyStopped(name) : damage.components.has(part);
+    return spec.systemPods === false ? [] : systemPods(index, logs, options.planes(), isStopped);
+  };
+  const componentsOf = (node: string, pods: readonly StaticPod[]) =>
+    pods.map(({ name }) => name).concat(damage.isKubeletStopped(node) ? [] : 'kubelet');
+  const showStaticPods = (name: string, isForced: boolean) => {
+    const { index = 0, running } = machines.get(name) ?? {};
+    const pods = staticPodsOf(name, index);
+    running?.ports.set(componentsOf(name, pods));
+    if (running === undefined || (namesOf(pods) === running.staticPodNames && !isForced)) return;
+    running.staticPodNames = namesOf(pods);
+    running.kubelet.setStaticPods(pods);
+  };
+  const startNode = (name: string) => {
+    const machine = machines.get(name);
+    if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
+    const staticPods = staticPodsOf(name, machine.index);
+    const onError = (error: unknown) => {
+      if (!isStopping) spec.log?.(`kubelet ${name}: ${String(error)}`);
+    };
+    const booted = bootMachine(options, { ...machine, registry, staticPods, onError });
+    booted.ports.set(componentsOf(name, staticPods));
+    machine.running = { ...booted, isHeadless: false, staticPodNames: namesOf(staticPods) };
+    if (damage !== noDamage) breakNode(name);
+  };
+  const stopNode = async (name: string) => {
+    const machine = machines.get(name);
+    const running = machine?.running;
+    if (machine === undefined || running === undefined) return;
+    machine.running = undefined;
+    await running.kubelet.powerOff();
+    running.parts.dispose();
+    if (machine.running === undefined) network.removeNode(name);
+  };
+  /** Makes a running node as broken as the faults say. */
+  const breakNode = (name: string) => {
+    const running = machines.get(name)?.running;
+    if (running === undefined) return;
+    if (damage.isStopped(name)) return void stopNode(name);
+    running.proxy.set(!damage.isProxyStopped(name));
+    running.kubelet.forcePressures(damage.pressuresOf(name));
+    showStaticPods(name, false);
+    if (running.isHeadless === damage.isKubeletStopped(name)) return;
+    running.isHeadless = !running.isHeadless;
+    if (running.isHeadless) running.kubelet.dispose();
+    else void stopNode(name).then(() => startNode(name)); // a new kubelet does not know the old containers
+  };
+  for (const name of machines.keys()) startNode(name);
+  return {
+    kubelets: {
+      connect(name) {
+        const running = machines.get(name)?.running;
+        return running?.isHeadless === true || damage.controlDelayMs(name) === lost
+          ? undefined
+          : running?.kubelet.connection;
+      },
+    },
+    ready: () => Promise.all([...machines.values()].map(({ running }) => running?.settled)).then(() => undefined),
+    start: startNode,
+    stop: stopNode,
+    async stopAll() {
+      isStopping = true;
+      secondLook?.dispose();
+      await Promise.all([...machines.keys()].map(stopNode));
+    },
+    async whileOff(work) {
+      isOff = true;
+      try {
+        await Promise.all([...machines.keys()].map(stopNode));
+        await work();
+      } finally {
+        isOff = false;
+        for (const name of machines.keys()) startNode(name);
+      }
+    },
+    add(name, isNew) {
+      const number = nodeNumber(name) ?? 0;
+      const { cidr, nodesMax } = podRangeFor(spec.nodes);
+      if (number > nodesMax)
+        return `The pods' addresses ${cidr} end at node-${nodesMax}. A cluster that starts with more than ${smallNodesMax} nodes has more.`;
+      if (machines.has(name) && isNew) void stopNode(name).then(() => startNode(name));
+      else {
+        if (!machines.has(name)) addMachine(number - 1);
+        startNode(name);
+      }
+      return undefined;
+    },
+    async remove(name) {
+      if ((machines.get(name)?.index ?? 0) < spec.nodes) return false;
+      await stopNode(name);
+      await options.disks.remove('node', name);
+      return machines.delete(name);
+    },
+    applyDamage(next) {
+      const before = damage;
+      damage = next;
+      for (const name of machines.keys()) {
+        if (before.isStopped(name)) startNode(name);
+        breakNode(name);
+      }
+    },
+    showPlanes() {
+      showStaticPods(controlPlaneNode, false);
+      secondLook?.dispose();
+      if (options.planes().length > 1 && !isStopping)
+        secondLook = machineClock.schedule(secondLookMs, () => showStaticPods(controlPlaneNode, true));
+    },
+    fillMemory: ({ spec: { nodeName: name = '' }, metadata: { uid } }) => machines.get(name)?.running?.fillMemory(uid),
+  };
+}
+
+const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).join();

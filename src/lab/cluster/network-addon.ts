@@ -1,0 +1,138 @@
+import { type ConfigMap, configMaps, hasReason, services } from '../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
+import { type Client, createEventRecorder, createInformerFactory } from '../../kubernetes/client/index.ts';
+import {
+  defaultCorefile,
+  defaultProxyConfigText,
+  type Network,
+  parseProxyConfig,
+  type ServiceCatalog,
+} from '../../nodes/network/index.ts';
+import type { Clock } from '../../platform/index.ts';
+import type { ComponentLog } from './component-log.ts';
+
+const namespace = 'kube-system';
+const dnsSettings = 'coredns';
+const cniSettings = 'kube-flannel-cfg';
+const proxySettings = 'kube-proxy';
+const proxyKey = 'config.conf';
+const cniKey = 'net-conf.json';
+
+/** Creates the Service of DNS, and the settings of DNS, kube-proxy and the pod network, as kubeadm and flannel do. */
+export async function installNetwork(client: Client, dnsIp: string, clusterCidr: string): Promise<void> {
+  const labels = { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' };
+  const settings = (name: string, data: Record<string, string>) =>
+    client.resource(configMaps).create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data });
+  const creations = [
+    client.resource(services).create({
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'kube-dns', namespace, labels },
+      spec: {
+        clusterIP: dnsIp,
+        selector: { 'k8s-app': 'kube-dns' },
+        ports: [
+          { name: 'dns', port: 53, protocol: 'UDP', targetPort: 53 },
+          { name: 'dns-tcp', port: 53, protocol: 'TCP', targetPort: 53 },
+        ],
+      },
+    }),
+    settings(dnsSettings, { Corefile: defaultCorefile }),
+    createProxySettings(client),
+    settings(cniSettings, {
+      [cniKey]: `${JSON.stringify({ Network: clusterCidr, Backend: { Type: 'host-gw' } }, undefined, 2)}\n`,
+    }),
+  ];
+  const ignoreExisting = (error: unknown) => {
+    // Another Service may have the address. And etcdctl may have damaged the object or its namespace.
+    if (!hasReason(error, 'AlreadyExists', 'Invalid', 'StorageReadError', 'NotFound')) throw error;
+  };
+  await Promise.all(creations.map((creation) => creation.catch(ignoreExisting)));
+}
+
+function createProxySettings(client: Client): Promise<ConfigMap> {
+  const data = { [proxyKey]: defaultProxyConfigText };
+  return client.resource(configMaps).create({ metadata: { name: proxySettings, namespace }, data });
+}
+
+export interface NetworkAddonOptions {
+  readonly client: Client;
+  readonly clock: Clock;
+  readonly network: Network;
+  readonly catalog: ServiceCatalog;
+  readonly dnsLog: ComponentLog;
+  readonly proxyLog: ComponentLog;
+}
+
+/**
+ * Applies the ConfigMaps of CoreDNS, kube-proxy and flannel whenever they change. If one is wrong, it gets an event, and
+ * the old settings stay. They also stay if it is deleted; only kube-proxy's is then made again with its defaults.
+ */
+export function followNetworkSettings(options: NetworkAddonOptions): Disposable {
+  const { client, clock, network, dnsLog } = options;
+  const store = new DisposableStore();
+  let corefile = defaultCorefile;
+  options.proxyLog.info(`Using ${options.catalog.table.config.mode} Proxier`);
+  const recorder = store.add(createEventRecorder({ client, clock, component: 'network' }));
+  const applyCorefile = (text = '') => {
+    if (text === corefile) return undefined;
+    corefile = text;
+    const problem = network.configureDns(text);
+    if (problem === undefined) dnsLog.info('[INFO] Reloading complete');
+    else dnsLog.error(`[ERROR] Restart failed: ${problem}`);
+    return problem;
+  };
+  const appliers: Readonly<Record<string, (data: Readonly<Record<string, string>>) => string | undefined>> = {
+    [dnsSettings]: (data) => applyCorefile(data['Corefile']),
+    [proxySettings]: (data) => applyProxyConfig(options, data[proxyKey]),
+    [cniSettings]: (data) => applyBackend(network, data[cniKey]),
+  };
+  const apply = ({ metadata: { name, uid }, data = {} }: ConfigMap) => {
+    const problem = appliers[name]?.(data);
+    if (problem === undefined) return;
+    const message = `${problem}. The old settings stay.`;
+    recorder.event(
+      { apiVersion: 'v1', kind: 'ConfigMap', namespace, name, uid },
+      'Warning',
+      'InvalidSettings',
+      message,
+    );
+  };
+  const informers = store.add(createInformerFactory({ client, clock }));
+  for (const name of Object.keys(appliers)) {
+    const informer = informers.informer(configMaps, { namespace, fieldSelector: `metadata.name=${name}` });
+    const onDelete = () => {
+      // It fails if somebody has made a new one meanwhile.
+      if (name === proxySettings) createProxySettings(client).catch(() => undefined);
+    };
+    store.add(informer.addEventHandler({ onAdd: apply, onUpdate: (_old, settings) => apply(settings), onDelete }));
+  }
+  informers.start();
+  return store;
+}
+
+/** Returns the problem, if there is one. */
+function applyProxyConfig({ catalog, proxyLog }: NetworkAddonOptions, text: string | undefined): string | undefined {
+  const config = text === undefined ? { problem: 'the ConfigMap has no such key' } : parseProxyConfig(text);
+  if ('problem' in config) return `${proxyKey}: ${config.problem}`;
+  const { mode, scheduler } = config;
+  if (mode === catalog.table.config.mode && scheduler === catalog.table.config.scheduler) return undefined;
+  catalog.configure(config);
+  proxyLog.info(`Using ${mode} Proxier${mode === 'ipvs' ? ` with the scheduler ${scheduler}` : ''}`);
+  if (mode === 'userspace') proxyLog.info('Kubernetes 1.26 removed this mode. The lab has it to show how it worked.');
+  return undefined;
+}
+
+/** Returns the problem, if there is one. */
+function applyBackend(network: Network, text = ''): string | undefined {
+  let type: unknown;
+  try {
+    type = (JSON.parse(text) as { Backend?: { Type?: unknown } } | null)?.Backend?.Type;
+  } catch (error) {
+    return `${cniKey} is not JSON: ${messageOf(error)}`;
+  }
+  if (type !== 'host-gw' && type !== 'vxlan')
+    return `unknown backend type: ${JSON.stringify(type ?? '')}. This lab has "host-gw" and "vxlan"`;
+  network.setBackend(type);
+  return undefined;
+}

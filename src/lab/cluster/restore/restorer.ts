@@ -1,0 +1,102 @@
+import { decodeBase64 } from '../../../base/index.ts';
+import { formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
+import { BackupError } from '../../../control-plane/etcd/backup/index.ts';
+import { type Store, StoreError } from '../../../control-plane/etcd/index.ts';
+import type { Clock } from '../../../platform/index.ts';
+import type { ControlPlanes } from '../control-planes/index.ts';
+import type { LabFacts, Source } from './plan.ts';
+import { isFromAnotherLab, sourceAt, sourceIn } from './sources.ts';
+import { timeOf } from './source-time.ts';
+import { summaryOf } from './summary.ts';
+import { planRestore, writeChanges } from './write.ts';
+
+export interface RestorerOptions {
+  readonly lab: LabFacts;
+  /** The cluster's clock, which may run faster than the machine's. */
+  readonly clock: Clock;
+  readonly machineClock: Clock;
+  /** Puts the cluster's time forward to at least this, in milliseconds since 1970. */
+  readonly catchUp: (timeMs: number) => void;
+  readonly planes: () => Pick<ControlPlanes, 'store' | 'refusal' | 'replace'>;
+  /** Switches all nodes off for some work. */
+  readonly withoutNodes: (work: () => Promise<void>) => Promise<void>;
+  /** Called when all runs again, with the revision of the restore's write. */
+  readonly onRestored: (revision: number) => Promise<void>;
+}
+
+/** Carries out a Restore, for a user who acts for these folders. Rejects with a StatusError. */
+export type Restorer = (spec: Restore['spec'], folders: readonly string[], isDryRun: boolean) => Promise<Status>;
+
+type Status = NonNullable<Restore['status']>;
+
+/** Creates the restorer of a running lab. The caller runs one restore at a time. */
+export function createRestorer(options: RestorerOptions): Restorer {
+  const { lab, clock, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
+  const pause = () => machineClock.sleep(0);
+  /** The state before the last restore. The store forgets its Secrets after some minutes. */
+  let wayBack: Source | undefined;
+
+  const sourceOf = ({ revision, snapshot = '' }: Restore['spec']) => {
+    if (revision) return wayBack?.revision === Number(revision) ? wayBack : sourceAt(planes().store, Number(revision));
+    return sourceIn(decodeBase64(snapshot) ?? new Uint8Array(0), pause);
+  };
+  const restore: Restorer = async (spec, folders, isDryRun) => {
+    const refusal = planes().refusal();
+    if (refusal !== undefined) {
+      const way = refusal.includes('no quorum') ? '\nOr stop the lab, and run: drydock up --restore FILE' : '';
+      throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}${way}`);
+    }
+    const source = await sourceOf(spec);
+    // The cluster's own past has its notes already.
+    const job = { source, lab, pause, folders: spec.revision ? [] : folders };
+    const facts = {
+      revision: String(source.revision),
+      keepsSecrets: !source.hasSecrets,
+      fromAnotherLab: !spec.revision && isFromAnotherLab(source, lab),
+    };
+    // What can be refused is refused before anything stops.
+    let plan = await planRestore({ ...job, store: planes().store });
+    if (isDryRun) return { ...facts, ...summaryOf(plan.changes) };
+    let written = 0;
+    let moved = {};
+    const write = async (store: Store) => {
+      plan = await planRestore({ ...job, store });
+      written = await writeChanges({ ...job, store }, plan.changes);
+      wayBack = plan.before;
+      // The time never goes back, so a folder that is not trusted may not move it.
+      if (spec.revision || folders.length > 0) return;
+      const timeMs = timeOf(source, machineClock.nowMs());
+      if (timeMs > clock.nowMs()) moved = { clockMovedTo: formatTime(timeMs) };
+      catchUp(timeMs);
+    };
+    await withoutNodes(() => planes().replace(write));
+    await onRestored(written);
+    return { ...facts, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
+  };
+  return (spec, folders, isDryRun) =>
+    restore(spec, folders, isDryRun).catch((error: unknown) => Promise.reject(refusalOf(error, spec)));
+}
+
+/** Restores a snapshot into a store that no API server uses yet. Throws BackupError or StoreError. */
+export async function restoreAtStart(
+  store: Store,
+  snapshot: Uint8Array,
+  { lab, machineClock, catchUp }: Pick<RestorerOptions, 'lab' | 'machineClock' | 'catchUp'>,
+): Promise<Source> {
+  const pause = async () => undefined;
+  const source = await sourceIn(snapshot, pause);
+  const job = { store, source, lab, pause, folders: [] };
+  await writeChanges(job, (await planRestore(job)).changes);
+  catchUp(timeOf(source, machineClock.nowMs()));
+  return source;
+}
+
+function refusalOf(error: unknown, { revision }: Restore['spec']): unknown {
+  if (error instanceof BackupError) return newStatusError(400, 'BadRequest', error.message);
+  if (!(error instanceof StoreError)) return error;
+  if (error.code === 'compacted')
+    return newStatusError(410, 'Expired', `the cluster no longer knows how it was at revision ${revision}`);
+  if (error.code === 'future-revision')
+    return newStatusError(400, 'BadRequest', `there is no revision ${revision} yet`);
+  return newStatusError(503, 'ServiceUnavailable', error.message);
+}

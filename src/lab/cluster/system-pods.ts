@@ -1,0 +1,51 @@
+import type { LogOptions } from '../../kubernetes/client/index.ts';
+import type { StaticPod } from '../../nodes/kubelet/index.ts';
+import { dnsPodIp } from '../../nodes/network/index.ts';
+import type { ComponentLog } from './component-log.ts';
+import type { PlaneLogs } from './control-planes/index.ts';
+
+/** Tutorials run etcdctl inside etcd's pod. */
+const etcdHint =
+  'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates';
+
+/** The version of Drydock. Kubelets report it as the version of their container runtime. */
+export const drydockVersion = '0.1.0';
+
+/** The logs of the components that run as pods, besides those of the control planes. */
+export type SystemLogs = Readonly<Record<'dns' | 'proxy', ComponentLog>>;
+
+/** A control plane that runs. */
+export interface RunningPlane {
+  readonly number: number;
+  readonly logs: PlaneLogs;
+}
+
+/**
+ * The components on a node, with kubeadm's names. DNS and proxies are static pods too, because they run in the host's
+ * process. All control planes are on the first node, and the pods of the later ones have their number: etcd-2-node-1.
+ */
+export function systemPods(
+  index: number,
+  logs: SystemLogs,
+  planes: readonly RunningPlane[],
+  isStopped: (component: string) => boolean,
+): readonly StaticPod[] {
+  const pod = (component: string, log: ComponentLog, labels: Record<string, string>, number = 1): StaticPod[] => {
+    const name = number === 1 ? component : `${component}-${number}`;
+    const image = `drydock/${component}:${drydockVersion}`;
+    const readLog = (options: LogOptions) => log.read(options);
+    const execHint = component === 'etcd' ? etcdHint : undefined;
+    return isStopped(component) ? [] : [{ name, image, command: [component], labels, execHint, readLog }];
+  };
+  const proxy = pod('kube-proxy', logs.proxy, { 'k8s-app': 'kube-proxy' });
+  if (index > 0) return proxy;
+  return [
+    ...planes.flatMap(({ number, logs }) =>
+      Object.entries(logs).flatMap(([component, log]) =>
+        pod(component, log, { component, tier: 'control-plane' }, number),
+      ),
+    ),
+    ...pod('coredns', logs.dns, { 'k8s-app': 'kube-dns' }).map((dns) => ({ ...dns, podIp: dnsPodIp })),
+    ...proxy,
+  ];
+}

@@ -1,0 +1,136 @@
+import { encodeText } from '../../../base/index.ts';
+import {
+  baseName,
+  containerUser,
+  type FileSystem,
+  type FileSystemNode,
+  fileBytes,
+  hasPattern,
+  joinPath,
+  matchesPattern,
+  resolvePath,
+} from '../../../nodes/containers/index.ts';
+import { refuse } from '../docker-error.ts';
+import { digestOf } from '../files/blobs.ts';
+import { changesOf, copyOf, putNode, slicesOf } from '../files/file-tree.ts';
+import { readTar } from '../files/tar-archive.ts';
+import type { Pause } from '../engine-options.ts';
+import { type HereDocument, type Instruction, jsonForm, withVariables, wordsOf } from './parse-dockerfile.ts';
+
+/** What a COPY or ADD will do. */
+export interface Copy {
+  readonly digest: string;
+  into(files: FileSystem, workingFolder: string): Promise<void>;
+}
+
+/** Finds the files that an instruction names. Throws DockerError if one is missing. */
+export async function planCopy(
+  { name, rest, flags, documents }: Instruction,
+  variables: ReadonlyMap<string, string>,
+  source: FileSystem,
+  pause: Pause,
+): Promise<Copy> {
+  const expand = (text: string) => wordsOf(text, variables).join(' ');
+  const from = documents.length === 0 ? source : withDocuments(source, documents, variables);
+  const words = jsonForm(rest)?.map(expand) ?? wordsOf(rest, variables);
+  const patterns = words.map((word) => (documents.length === 0 ? word : word.replace(/^<<-?/, '')));
+  const target = patterns.pop() ?? '';
+  const fail = (words: string) => refuse(400, `${name} failed: ${words}`);
+  if (patterns.length === 0)
+    refuse(
+      400,
+      `${name} requires at least two arguments, but only one was provided. Destination could not be determined`,
+    );
+  const paths = new Set<string>();
+  for (const pattern of patterns) {
+    if (pattern.includes('://')) fail('the lab is offline. Put the file beside the Dockerfile, and name it there');
+    if (/^\.\.(\/|$)/.test(pattern)) fail(`forbidden path outside the build context: ${pattern} ()`);
+    const found = await matching(from, pattern, pause);
+    const where = flags.has('from') ? '' : 'file not found in build context or excluded by .dockerignore: ';
+    if (found.length === 0 && !hasPattern(pattern))
+      fail(`${where}stat ${resolvePath('/', pattern).slice(1)}: file does not exist`);
+    for (const path of found) paths.add(path);
+  }
+  if (paths.size === 0) fail('no source files were specified');
+  const isIntoFolder = /(^|\/)\.?$/.test(target);
+  if (paths.size > 1 && !isIntoFolder)
+    refuse(
+      400,
+      `When using ${name} with more than one source file, the destination must be a directory and end with a /`,
+    );
+
+  return {
+    digest: await digestOfFiles(from, paths, pause),
+    async into(files, workingFolder) {
+      const place = resolvePath(workingFolder, target);
+      const { uid, gid } = containerUser(files.rootVolume.root, expand(flags.get('chown') ?? 'root'), undefined);
+      const owner = flags.has('from') && !flags.has('chown') ? {} : { uid, gid };
+      const mode = flags.has('chmod')
+        ? { mode: Number.parseInt(flags.get('chmod') ?? '', 8) || fail('--chmod needs a number like 755') }
+        : {};
+      const put = (path: string, node: FileSystemNode) =>
+        putNode(files, path, { ...node, ...owner, ...mode } as FileSystemNode, pause);
+      for (const path of paths) {
+        const { node } = from.get(path);
+        const isFolderThere = files.find(place)?.node.kind === 'folder';
+        if (name === 'ADD' && node.kind === 'file' && /\.(tar|tgz|tar\.gz)$/.test(path)) {
+          await readTar(slicesOf(fileBytes(node)), files, pause, { folder: place });
+          continue;
+        }
+        if (!isFolderThere && (node.kind === 'folder' || !isIntoFolder)) await put(place, node);
+        if (isFolderThere || node.kind === 'folder' || isIntoFolder)
+          for (const entry of entriesOf(from, path)) if (entry.node) await put(joinPath(place, entry.path), entry.node);
+      }
+    },
+  };
+}
+
+/** Changes if a name, a mode or a byte at these paths changes, but not with their dates. */
+export function digestOfFiles(from: FileSystem, paths: Iterable<string>, pause: Pause): Promise<string> {
+  const parts = function* () {
+    for (const source of paths)
+      for (const { path, node } of entriesOf(from, source)) {
+        yield path + JSON.stringify(node, ['kind', 'mode', 'target', 'lengthBytes']);
+        if (node?.kind === 'file') yield* slicesOf(fileBytes(node));
+      }
+  };
+  return digestOf(parts(), pause);
+}
+
+function entriesOf(from: FileSystem, path: string) {
+  const { node } = from.get(path);
+  return node.kind === 'folder' ? changesOf(node) : [{ path: baseName(path), node }];
+}
+
+/** The files with one more for each here-document. */
+function withDocuments(
+  source: FileSystem,
+  documents: readonly HereDocument[],
+  variables: ReadonlyMap<string, string>,
+): FileSystem {
+  const files = copyOf(source.rootVolume.root);
+  for (const { name, text, isLiteral } of documents)
+    files.writeFile(`/${name}`, encodeText(isLiteral ? text : withVariables(text, variables)));
+  return files;
+}
+
+/** The paths that a pattern like src/*.js names. */
+async function matching(files: FileSystem, pattern: string, pause: Pause): Promise<readonly string[]> {
+  let paths = ['/'];
+  for (const part of resolvePath('/', pattern).split('/').filter(Boolean)) {
+    const next: string[] = [];
+    // Links could lead to the same folder again and again.
+    const folders = new Set(
+      paths.map((path) => files.find(path)).flatMap((found) => (found?.node.kind === 'folder' ? found.path : [])),
+    );
+    for (const folder of folders)
+      for (const name of files.list(folder)) {
+        const work = matchesPattern(part, name);
+        let step = work.next();
+        for (await pause(); step.done !== true; await pause()) step = work.next();
+        if (step.value) next.push(joinPath(folder, name));
+      }
+    paths = next;
+  }
+  return paths;
+}

@@ -1,0 +1,186 @@
+import { messageOf } from '../../../base/index.ts';
+import { shortId } from '../../../formats/docker-api-values.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import type { Engine } from '../engine.ts';
+import { byIdPrefix, checkName, newId, newName } from '../identifiers.ts';
+import type { LocalImage } from '../images/local-images.ts';
+import type { KeptMap } from '../kept-map.ts';
+import { anonymousLabel } from '../named-volumes.ts';
+import { commandOf, type CreateRequest, withImageDefaults } from '../run-config.ts';
+import { allFolders } from '../engine-options.ts';
+import { mountsOf } from './container-mounts.ts';
+import type { ContainerRecord } from './container-record.ts';
+import { DockerContainer } from './docker-container.ts';
+import { wantedPorts } from './published-ports.ts';
+
+/** As many as a node has pods. */
+const containersMax = 110;
+/** How long a container may take to end when the lab stops. */
+const closingGraceMs = 700;
+
+/** All containers of the engine. */
+export class ContainerList {
+  readonly records: KeptMap<ContainerRecord>;
+  isClosing = false;
+  private readonly byId = new Map<string, DockerContainer>();
+  private readonly engine: () => Engine;
+
+  constructor(engine: () => Engine, records: KeptMap<ContainerRecord>) {
+    this.engine = engine;
+    this.records = records;
+  }
+
+  /** The newest first. */
+  get all(): readonly DockerContainer[] {
+    return [...this.byId.values()].reverse();
+  }
+
+  /** Takes over the containers of the last start. Those with a restart policy run again. */
+  resume(): void {
+    const { around } = this.engine();
+    for (const record of this.records.values()) {
+      const container = new DockerContainer(this.engine(), record);
+      this.byId.set(record.id, container);
+      if (container.isRunning)
+        Object.assign(record, { state: 'exited', exitCode: 255, finishedMs: around.world.clock.nowMs() });
+      const { Name } = record.host.RestartPolicy;
+      const report = (error: unknown) => around.log(`docker: ${record.name}: ${messageOf(error)}`);
+      if (record.state === 'created') continue;
+      if (record.host.AutoRemove) this.remove(container, { force: false, volumes: true }).catch(report);
+      else if (Name === 'always' || (Name === 'unless-stopped' && !record.isStopped)) container.start().catch(report);
+    }
+  }
+
+  /** Finds a container by its name or the beginning of its id. */
+  get(text: string): DockerContainer {
+    return (
+      this.named(text.replace(/^\//, '')) ?? byIdPrefix(this.byId, text) ?? refuse(404, `No such container: ${text}`)
+    );
+  }
+
+  withVolume(name: string): readonly DockerContainer[] {
+    return this.all.filter(({ record }) => record.mounts.some(({ Source }) => Source === name));
+  }
+
+  /** Throws DockerError if a container can't get this name. */
+  checkNewName(name: string): void {
+    checkName('container', name);
+    const other = this.named(name);
+    if (other !== undefined)
+      refuse(
+        409,
+        `Conflict. The container name "/${name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`,
+      );
+  }
+
+  async create(
+    wantedName: string,
+    request: CreateRequest,
+    image: LocalImage,
+    from: readonly string[],
+  ): Promise<DockerContainer> {
+    const { around, volumes } = this.engine();
+    const id = newId(around.world.random);
+    const name = wantedName || newName(around.world.random, (other) => this.named(other) !== undefined);
+    const whole = withImageDefaults({ ...request, Hostname: request.Hostname || shortId(id) }, image.config);
+    const { HostConfig: host, NetworkingConfig: _, ...config } = whole;
+    const folders = allFolders(from, image.folders);
+    const checkRoom = () => {
+      this.checkNewName(name);
+      if (this.byId.size >= containersMax)
+        refuse(507, `the lab keeps ${containersMax} containers. Make room with: docker container prune`);
+    };
+    checkRoom();
+    checkRequest(whole);
+    const networks = this.networksOf(whole);
+    const shared = host.VolumesFrom.map((text) => text.split(':')).flatMap(([other = '', mode]) =>
+      this.get(other).record.mounts.map((mount) => ({ ...mount, ReadOnly: mount.ReadOnly || mode === 'ro' })),
+    );
+    const wanted = mountsOf(whole, shared);
+    if (wanted.some(({ Type }) => Type === 'bind') && !around.isTrusted(folders))
+      refuseUntilTrusted('Containers can use your files once you trust this folder');
+    const mounts = await Promise.all(
+      wanted.map(async (mount) =>
+        mount.Type === 'volume' ? { ...mount, Source: (await volumes.ensure(mount.Source, {}, folders)).Name } : mount,
+      ),
+    );
+    checkRoom(); // another request may have come in between
+    const additions = [...commandOf(request), ...request.Env, ...request.WorkingDir, ...mounts];
+    const record: ContainerRecord = {
+      ...{ id, name, config, host, mounts, networks, folders },
+      createdMs: around.world.clock.nowMs(),
+      imageId: image.id,
+      runsImageAsIs: image.isOfLab === true && additions.length === 0 && !request.OpenStdin,
+      state: 'created',
+      startedMs: 0,
+      finishedMs: 0,
+      exitCode: 0,
+      isOutOfMemory: false,
+      restartCount: 0,
+      isStopped: false,
+    };
+    const container = new DockerContainer(this.engine(), record);
+    this.byId.set(id, container);
+    this.records.set(id, record);
+    await container.changed('create');
+    return container;
+  }
+
+  /** Removes a container. `volumes`: also its volumes that have no name of their own. */
+  async remove(container: DockerContainer, how: { readonly force: boolean; readonly volumes: boolean }): Promise<void> {
+    const { around, volumes } = this.engine();
+    const { id, record } = container;
+    if (how.force) await container.stop(0);
+    await container.inTurn(async () => {
+      if (container.isRunning)
+        refuse(
+          409,
+          `cannot remove container "${record.name}": container is ${record.state}: stop the container before removing or force remove`,
+        );
+      if (!this.byId.delete(id)) return;
+      this.records.delete(id);
+      for (const volume of how.volumes ? record.mounts.flatMap(({ Source }) => volumes.byName.get(Source) ?? []) : [])
+        if (anonymousLabel in volume.Labels && this.withVolume(volume.Name).length === 0) await volumes.remove(volume);
+      await around.world.disk.remove(`layers/${id}.tar`);
+      await container.changed('destroy');
+    });
+  }
+
+  /** Ends all containers, and keeps their files. */
+  async close(): Promise<void> {
+    this.isClosing = true;
+    await Promise.all(this.all.map(({ inTurn }) => inTurn(() => Promise.resolve()))); // some may be starting
+    await Promise.all(this.all.filter(({ isRunning }) => isRunning).map((container) => container.stop(closingGraceMs)));
+  }
+
+  private named(name: string): DockerContainer | undefined {
+    return this.all.find(({ record }) => record.name === name);
+  }
+
+  private networksOf({ HostConfig, NetworkingConfig }: CreateRequest): ContainerRecord['networks'] {
+    const wanted = { [HostConfig.NetworkMode || 'default']: { Aliases: [] }, ...NetworkingConfig.EndpointsConfig };
+    return Object.fromEntries(
+      Object.entries(wanted).map(([name, { Aliases }]) => [this.engine().bridges.get(name).Name, Aliases]),
+    );
+  }
+}
+
+function checkRequest(request: CreateRequest): void {
+  const { HostConfig: host, WorkingDir } = request;
+  const policy = host.RestartPolicy.Name || 'no';
+  if (commandOf(request).length === 0) refuse(400, 'no command specified');
+  if (!/^(\/|$)/.test(WorkingDir))
+    refuse(400, `the working directory '${WorkingDir}' is invalid, it needs to be an absolute path`);
+  if (!['no', 'always', 'on-failure', 'unless-stopped'].includes(policy))
+    refuse(
+      400,
+      `invalid restart policy: unknown policy '${policy}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
+    );
+  if (host.AutoRemove && policy !== 'no') refuse(400, "can't create 'AutoRemove' container with restart policy");
+  if (/^(host$|container:)/.test(host.NetworkMode))
+    refuse(
+      400,
+      `the lab does not have --network ${host.NetworkMode}. Publish a port with -p, or use docker network create`,
+    );
+  wantedPorts({ config: request, host });
+}

@@ -1,0 +1,100 @@
+import { type DisposableStore, messageOf } from '../../../base/index.ts';
+import { type FolderNode, type Mount, resolvePath, Volume } from '../../../nodes/containers/index.ts';
+import { refuse } from '../docker-error.ts';
+import type { Engine } from '../engine.ts';
+import { bindFolder, type BoundFolder } from '../files/bound-folder.ts';
+import { changesOf, copyOf, filesOf, putNode } from '../files/file-tree.ts';
+import type { KeptTree } from '../files/kept-tree.ts';
+import type { CreateRequest } from '../run-config.ts';
+
+const mountsMax = 32;
+
+/** Type is bind, volume or tmpfs. Source is a path of the machine or the name of a volume. */
+export type MountSpec = CreateRequest['HostConfig']['Mounts'][number];
+
+/** A mount of a running container. */
+export interface OpenMount extends Mount, KeptTree {
+  readonly volume: Volume;
+  readonly isBind: boolean;
+  readonly bound?: BoundFolder;
+  readonly source: string;
+}
+
+/** All mounts that a request asks for, outer ones first. `shared` are those of --volumes-from. */
+export function mountsOf({ HostConfig, Volumes }: CreateRequest, shared: readonly MountSpec[]): readonly MountSpec[] {
+  const empty = (Type: string) => (Target: string) => ({ Type, Source: '', Target, ReadOnly: false });
+  const byTarget = new Map<string, MountSpec>();
+  for (const mount of [
+    ...Object.keys(Volumes).map(empty('volume')),
+    ...shared,
+    ...Object.keys(HostConfig.Tmpfs).map(empty('tmpfs')),
+    ...HostConfig.Binds.map(parseBind),
+    ...HostConfig.Mounts,
+  ]) {
+    const wrong = (words: string) => refuse(400, `invalid mount config for type "${mount.Type}": ${words}`);
+    const Target = resolvePath('/', mount.Target);
+    if (!['bind', 'volume', 'tmpfs'].includes(mount.Type)) wrong('mount type unknown');
+    if (!mount.Target.startsWith('/')) wrong(`invalid mount path: '${mount.Target}' mount path must be absolute`);
+    if (Target === '/') wrong("invalid specification: destination can't be '/'");
+    byTarget.set(Target, { ...mount, Target });
+  }
+  if (byTarget.size > mountsMax) refuse(400, `a container may have at most ${mountsMax} mounts in the lab`);
+  return [...byTarget.values()].sort((a, b) => a.Target.length - b.Target.length);
+}
+
+/** Reads source:target[:options]. The source may begin with a drive, as in C:\site. */
+function parseBind(bind: string): MountSpec {
+  const [, Source = '', Target = '', options = ''] =
+    /^((?:[a-z]:[\\/])?[^:]+):(\/[^:]*)(?::([\w,]+))?$/i.exec(bind) ??
+    refuse(400, `invalid volume specification: '${bind}'`);
+  return {
+    Type: /[\\/]/.test(Source) ? 'bind' : 'volume',
+    Source,
+    Target,
+    ReadOnly: options.split(',').includes('ro'),
+  };
+}
+
+/** Tells the user's folders of each other while a container runs, because it can move files between them. */
+export function introduceFolders(mounts: readonly OpenMount[], running: DisposableStore): void {
+  const folders = new Set(mounts.flatMap(({ bound, readOnly }) => (readOnly ? [] : (bound ?? []))));
+  for (const folder of folders)
+    for (const other of folders) if (other !== folder) running.add(folder.addNeighbour(other));
+}
+
+/** Opens a mount. An empty volume gets what the image has at its place. */
+export async function openMount(
+  { around, volumes, containers }: Engine,
+  spec: MountSpec,
+  image: FolderNode,
+): Promise<OpenMount> {
+  const mount = {
+    containerPath: spec.Target,
+    readOnly: spec.ReadOnly,
+    isBind: spec.Type === 'bind',
+    source: spec.Source,
+  };
+  if (spec.Type === 'tmpfs') return { ...mount, volume: new Volume(), save: () => Promise.resolve() };
+  const shared = containers.all
+    .flatMap(({ open }) => open?.mounts ?? [])
+    .find(({ isBind, source }) => isBind && source === spec.Source);
+  if (mount.isBind && shared !== undefined) {
+    await shared.save().catch(() => undefined); // gets the user's latest changes. The other container reports errors.
+    return { ...shared, ...mount };
+  }
+  if (mount.isBind)
+    try {
+      const folder = await around.openFolder(spec.Source);
+      const part = folder.onlyFile === undefined ? {} : { subPath: folder.onlyFile };
+      const bound = await bindFolder(folder, around.pause);
+      return { ...mount, ...part, volume: bound.volume, save: bound.save, bound };
+    } catch (error) {
+      return refuse(400, `error while mounting '${spec.Source}': ${messageOf(error)}`);
+    }
+  const tree = await volumes.open(spec.Source);
+  const hidden = copyOf(image).find(spec.Target)?.node;
+  if (tree.volume.root.entries.size === 0 && hidden?.kind === 'folder')
+    for (const { path, node } of changesOf(hidden))
+      if (node) await putNode(filesOf(tree.volume), `/${path}`, node, around.pause);
+  return { ...mount, ...tree };
+}

@@ -1,0 +1,323 @@
+import {
+  createTurns,
+  type Disposable,
+  DisposableStore,
+  Emitter,
+  encodeText,
+  messageOf,
+  toDisposable,
+} from '../../../base/index.ts';
+import {
+  type Container,
+  ContainerLog,
+  type ExecStreams,
+  FileSystem,
+  type FolderNode,
+  type LogStream,
+  parseSignal,
+  RuntimeError,
+  type SignalName,
+  type FileSystemNode,
+  toMountPoint,
+} from '../../../nodes/containers/index.ts';
+import { shortId } from '../../../formats/docker-api-values.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import type { Engine } from '../engine.ts';
+import { changesOf, type TreeEntry } from '../files/file-tree.ts';
+import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
+import { introduceFolders, type OpenMount, openMount } from './container-mounts.ts';
+import type { ContainerRecord } from './container-record.ts';
+import { createTask } from './create-task.ts';
+import { checkHealth, type Health } from './health-check.ts';
+import { type PublishedPort, publishPorts } from './published-ports.ts';
+
+/** How often files go to disk while a container runs, and how often a folder of the user is compared. */
+const saveMs = 5000;
+const bindMs = 500;
+/** The pause before a restart doubles from the first value to the second, unless the run was long. */
+const restartMs = { first: 100, max: 60_000, longRun: 10_000 };
+
+type Listener = (stream: LogStream, chunk: Uint8Array) => Promise<void>;
+
+/** A container of Docker. Unlike a pod's, it keeps its files and its log from one run to the next. */
+export class DockerContainer {
+  readonly id: string;
+  readonly record: ContainerRecord;
+  readonly log = new ContainerLog();
+  /** Fires with the action of each event: start, die, destroy … */
+  readonly events = new Emitter<string>();
+  readonly resized = new Emitter<{ readonly columns: number; readonly rows: number }>();
+  /** Starts, ends and the removal happen one after the other. */
+  readonly inTurn = createTurns();
+  /** The current run. */
+  task: Container | undefined;
+  /** Resolves when the current run has ended, and its files are on disk. */
+  exited: Promise<void> = Promise.resolve();
+  ports: readonly PublishedPort[] = [];
+  health: Health | undefined;
+  /** The files of the current run. */
+  open: { readonly root: FolderNode; readonly layer: KeptTree; readonly mounts: readonly OpenMount[] } | undefined;
+  /** Those of `RUN --mount`, if the container is a step of a build. */
+  buildMounts: readonly OpenMount[] = [];
+  private readonly engine: Engine;
+  private readonly listeners = new Set<Listener>();
+  private restartTimer: Disposable | undefined;
+  private restartPauseMs = 0;
+  private reported = '';
+  /** True during `docker restart`, which must not remove a container with --rm. */
+  private isComingBack = false;
+
+  constructor(engine: Engine, record: ContainerRecord) {
+    this.engine = engine;
+    this.record = record;
+    this.id = record.id;
+    this.log.end(0);
+  }
+
+  get isRunning(): boolean {
+    return this.record.state === 'running' || this.record.state === 'restarting';
+  }
+
+  /** The current run. Throws DockerError if there is none. */
+  get runningTask(): Container {
+    return this.task ?? refuse(409, `container ${this.id} is not running`);
+  }
+
+  /** Sends all later output to a listener, until it rejects. */
+  listen(listener: Listener): Disposable {
+    this.listeners.add(listener);
+    return toDisposable(() => this.listeners.delete(listener));
+  }
+
+  /**
+   * Call this before a request reaches into the container. An untrusted folder may enter only its own containers: others
+   * may have the user's files, or a Node.js program that would run what it gets.
+   */
+  touch(folders: readonly string[]): void {
+    if (!this.engine.around.isTrusted(folders.filter((folder) => !this.record.folders.includes(folder))))
+      refuseUntilTrusted('You can enter this container once you trust this folder');
+    if (folders.length > 0) this.record.runsImageAsIs = false;
+  }
+
+  /** Starts the container unless it runs. */
+  start(): Promise<void> {
+    return this.inTurn(async () => {
+      const { engine, record } = this;
+      if (engine.containers.get(this.id).task !== undefined) return;
+      if (engine.containers.isClosing) refuse(503, 'the lab is stopping');
+      this.restartTimer?.dispose();
+      const running = new DisposableStore();
+      try {
+        this.open = await this.openFiles();
+        const { root, layer, mounts } = this.open;
+        introduceFolders(mounts, running);
+        running.add(toDisposable(() => engine.bridges.leave(this.id)));
+        this.joinNetworks();
+        const ports = await publishPorts(engine, record, running);
+        const task = await createTask(
+          engine,
+          record,
+          { root, mounts, layer: layer.volume, onOutput: this.output },
+          running,
+        );
+        this.log.reopen();
+        await engine.runtime.runtime.startContainer(task.id);
+        Object.assign(record, { state: 'running', startedMs: this.nowMs(), exitCode: 0, isStopped: false });
+        [this.task, this.ports] = [task, ports];
+        this.exited = task.exited.then(() => this.inTurn(() => this.finish(task, running))).catch(this.report);
+        this.watch([{ ...layer, isBind: false }, ...mounts], running);
+      } catch (error) {
+        this.endRun(running);
+        if (record.state === 'restarting') record.state = 'exited';
+        record.exitCode = /not found|no such file/.test(messageOf(error)) ? 127 : 128;
+        await this.changed('fail');
+        this.removeIfWanted();
+        if (!(error instanceof RuntimeError)) throw error;
+        refuse(400, error.message.replace('failed to create containerd task', 'failed to create task for container'));
+      }
+      await this.changed('start');
+    });
+  }
+
+  /** Sends the stop signal, and SIGKILL after graceMs. Resolves when the container has ended. */
+  async stop(graceMs: number, signal?: SignalName): Promise<void> {
+    await this.inTurn(async () => {
+      this.record.isStopped = !this.engine.containers.isClosing;
+      this.restartTimer?.dispose();
+      if (this.record.state !== 'restarting') return;
+      this.record.state = 'exited';
+      await this.changed('die');
+    });
+    if (this.task === undefined) return;
+    const { task, exited } = this;
+    const timer = this.engine.around.world.clock.schedule(graceMs, () => task.signal('KILL'));
+    task.signal(graceMs === 0 ? 'KILL' : (signal ?? parseSignal(this.record.config.StopSignal) ?? 'TERM'));
+    await exited;
+    timer.dispose();
+    this.tell('stop');
+  }
+
+  async restart(graceMs: number, signal?: SignalName): Promise<void> {
+    this.isComingBack = true;
+    await this.stop(graceMs, signal);
+    this.isComingBack = false;
+    await this.start();
+    this.tell('restart');
+  }
+
+  async kill(signal: SignalName): Promise<void> {
+    if (!this.isRunning) refuse(409, `cannot kill container: ${this.record.name}: container ${this.id} is not running`);
+    this.tell('kill');
+    return signal === 'KILL' ? this.stop(0) : this.task?.signal(signal);
+  }
+
+  /** Runs another program in the container. Resolves with its exit code. */
+  readonly exec = async (command: readonly string[], io: ExecStreams): Promise<number> =>
+    this.engine.runtime.runtime.exec(this.runningTask.id, command, io);
+
+  /** Works on the container's files as root, also while it does not run. `work` adds what it writes to `copied`. */
+  withFiles<T>(work: (files: FileSystem, copied: Set<FileSystemNode>) => Promise<T>): Promise<T> {
+    return this.inTurn(async () => {
+      const { layer, mounts } = this.open ?? (await this.openFiles());
+      const points = mounts.map((mount) => [mount.containerPath, toMountPoint(mount, () => mount.volume, 0)] as const);
+      void this.task?.system.files; // until these are made, programs read the image's own files
+      const copied = new Set<FileSystemNode>();
+      const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()), copied);
+      await layer.save();
+      for (const saved of await Promise.allSettled(
+        mounts.map((mount) => mount.bound?.saveCopy(copied) ?? mount.save()),
+      ))
+        if (saved.status === 'rejected') throw saved.reason;
+      return result;
+    });
+  }
+
+  /** What the container has changed in the files of its image. */
+  async changes(): Promise<Iterable<TreeEntry>> {
+    const { root, layer } = this.open ?? (await this.openLayer());
+    return changesOf(layer.volume.root, root);
+  }
+
+  /** The size of the files that it has written. */
+  async sizeBytes(): Promise<number> {
+    return (this.open ?? (await this.openLayer())).layer.volume.usedBytes;
+  }
+
+  /** Makes the networks of the record those of the running container. */
+  joinNetworks(): void {
+    const { name, networks, config } = this.record;
+    const names = [name, shortId(this.id), config.Hostname];
+    this.engine.bridges.join(
+      this.id,
+      Object.entries(networks).map(([network, aliases]) => [network, [...names, ...aliases]]),
+    );
+  }
+
+  /** Keeps the record, and reports what has happened. */
+  changed(action: string): Promise<void> {
+    return this.engine.containers.records.save().finally(() => this.tell(action));
+  }
+
+  private tell(action: string): void {
+    const { name, config, exitCode } = this.record;
+    const ending = action === 'die' ? { exitCode: String(exitCode) } : {};
+    this.events.fire(action);
+    if (action === 'fail') return; // Docker has no such event
+    this.engine.around.tell('container', action, this.id, { ...config.Labels, image: config.Image, name, ...ending });
+  }
+
+  private async openLayer() {
+    const { format, images, around } = this.engine;
+    const root = await format.treeOf(images.get(this.record.imageId));
+    return { root, layer: await openKeptTree(around, `layers/${this.id}.tar`, root) };
+  }
+
+  private async openFiles() {
+    const { engine, record } = this;
+    const { root, layer } = await this.openLayer();
+    const mounts = await Promise.all(record.mounts.map((spec) => openMount(engine, spec, root)));
+    return { root, layer, mounts: [...mounts, ...this.buildMounts] };
+  }
+
+  /** Saves files and checks the health while the container runs. */
+  private watch(trees: readonly Pick<OpenMount, 'save' | 'isBind'>[], running: DisposableStore): void {
+    const { clock } = this.engine.around.world;
+    const ended = new AbortController();
+    running.add(toDisposable(() => ended.abort()));
+    const keepSaving = async ({ save, isBind }: (typeof trees)[number]) => {
+      for (let tookMs = 0; ; ) {
+        await clock.sleep(Math.max(isBind ? bindMs : saveMs, 10 * tookMs), ended.signal);
+        if (ended.signal.aborted) return;
+        const startMs = clock.elapsedMs();
+        await save().catch(this.report);
+        tookMs = clock.elapsedMs() - startMs;
+      }
+    };
+    const keepChecking = async () => {
+      for await (const health of checkHealth(this.record, this.exec, clock, ended.signal)) {
+        const isNews = health.Status !== 'starting' && health.Status !== this.health?.Status;
+        this.health = health;
+        if (isNews) this.tell(`health_status: ${health.Status}`);
+      }
+    };
+    void Promise.all([...trees.map(keepSaving), keepChecking()]);
+  }
+
+  private endRun(running: DisposableStore): void {
+    running.dispose();
+    this.log.end(this.nowMs());
+    [this.task, this.open, this.ports] = [undefined, undefined, []];
+  }
+
+  private async finish({ state }: Container, running: DisposableStore): Promise<void> {
+    const { record, open } = this;
+    for (const tree of open === undefined ? [] : [open.layer, ...open.mounts]) await tree.save().catch(this.report);
+    this.endRun(running);
+    const { exitCode = 0, reason } = state;
+    const { Name, MaximumRetryCount } = record.host.RestartPolicy;
+    const retries = Name === 'on-failure' && exitCode !== 0 && record.restartCount < (MaximumRetryCount || Infinity);
+    const restarts =
+      !record.isStopped &&
+      !this.engine.containers.isClosing &&
+      (retries || Name === 'always' || Name === 'unless-stopped');
+    Object.assign(record, { exitCode, finishedMs: this.nowMs(), isOutOfMemory: reason === 'OOMKilled' });
+    record.state = restarts ? 'restarting' : 'exited';
+    if (restarts) {
+      record.restartCount++;
+      if (record.finishedMs - record.startedMs >= restartMs.longRun) this.restartPauseMs = 0;
+      this.restartPauseMs = Math.min(restartMs.max, 2 * this.restartPauseMs || restartMs.first);
+      this.restartTimer = this.engine.around.world.clock.schedule(
+        this.restartPauseMs,
+        () => void this.start().catch(this.report),
+      );
+    } else this.removeIfWanted();
+    await this.changed('die');
+  }
+
+  private removeIfWanted(): void {
+    if (this.record.host.AutoRemove && !this.isComingBack)
+      this.engine.containers.remove(this, { force: false, volumes: true }).catch(this.report);
+  }
+
+  private readonly output = (stream: LogStream, chunk: Uint8Array) => {
+    this.log.append(stream, chunk, this.nowMs());
+    if (this.listeners.size === 0) return undefined;
+    const sent = [...this.listeners].map((listener) =>
+      listener(stream, chunk).catch(() => this.listeners.delete(listener)),
+    );
+    return Promise.all(sent).then(() => undefined);
+  };
+
+  /** Tells the user of a failure that no request waits for, once, in the container's output and in the lab's log. */
+  private readonly report = (error: unknown) => {
+    const line = `drydock: ${this.record.name}: ${messageOf(error)}`;
+    if (line === this.reported) return;
+    this.reported = line;
+    this.engine.around.log(line);
+    void this.output('stderr', encodeText(`${line}\n`));
+  };
+
+  private nowMs(): number {
+    return this.engine.around.world.clock.nowMs();
+  }
+}

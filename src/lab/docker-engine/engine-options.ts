@@ -1,0 +1,48 @@
+import type { RuntimeOptions } from '../../nodes/containers/index.ts';
+import type { MachineFolder, World } from '../../platform/index.ts';
+import { refuse } from './docker-error.ts';
+
+/** What the engine needs from the lab. */
+export interface EngineOptions {
+  /** Its disk is the engine's own folder. */
+  readonly world: World;
+  readonly runtime: RuntimeOptions;
+  /** True if the user trusts all these folders. */
+  isTrusted(folders: readonly string[]): boolean;
+  /** Opens a folder or file of the user for `-v`. */
+  openFolder(path: string): Promise<MachineFolder>;
+  /** Waits in the cluster's time, which can run faster. */
+  sleep(delayMs: number): Promise<void>;
+  log(line: string): void;
+}
+
+/** What all parts of the engine share. */
+export interface Surroundings extends EngineOptions {
+  readonly pause: Pause;
+  /** Reports a change to `docker events` and to the lab's API. */
+  tell(type: string, action: string, id: string, attributes?: Readonly<Record<string, string>>): void;
+}
+
+/** Await this in every long loop. It lets the cluster work, and throws DockerError if memory is short. */
+export type Pause = () => Promise<void> | undefined;
+
+const turnMs = 4;
+const memoryShareMax = 0.5;
+
+/** Makes the pause that all work of the engine shares. */
+export function createPause({ clock, processes }: World): Pause {
+  let sinceMs = 0;
+  let pausing: Promise<void> | undefined;
+  return () => {
+    if (pausing !== undefined || clock.elapsedMs() - sinceMs < turnMs) return pausing;
+    const { usedBytes, bytesMax } = processes.ownMemory();
+    if (usedBytes > bytesMax * memoryShareMax) refuse(507, "the lab's memory is full: remove containers and volumes");
+    return (pausing = clock.sleep(0).then(() => {
+      sinceMs = clock.elapsedMs();
+      pausing = undefined;
+    }));
+  };
+}
+
+/** The folders of all lists, each once. */
+export const allFolders = (...lists: readonly (readonly string[])[]): readonly string[] => [...new Set(lists.flat())];

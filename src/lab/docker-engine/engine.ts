@@ -1,0 +1,87 @@
+import { Emitter, type Listen } from '../../base/index.ts';
+import { createRegistry, createRuntime, type ImageStore } from '../../nodes/containers/index.ts';
+import { Bridges, predefined } from './bridge-networks.ts';
+import { ContainerList } from './containers/container-list.ts';
+import { openBlobs } from './files/blobs.ts';
+import { Hub } from './images/hub-registry.ts';
+import { LocalImages } from './images/local-images.ts';
+import { blobsOf, ImageFormat } from './images/oci-image.ts';
+import { openKeptMap } from './kept-map.ts';
+import { NamedVolumes } from './named-volumes.ts';
+import { createPause, type EngineOptions, type Surroundings } from './engine-options.ts';
+
+/** The machine that containers see. */
+export const engineMachine = { cpus: 4, memoryBytes: 8 * 1024 ** 3 };
+/** How many events `docker events --since` can show. */
+const eventsMax = 256;
+
+export interface EngineEvent {
+  readonly Type: string;
+  readonly Action: string;
+  readonly Actor: { readonly ID: string; readonly Attributes: Readonly<Record<string, string>> };
+  readonly timeMs: number;
+}
+
+/** Docker on the learner's machine, and the lab's registry. */
+export interface Engine {
+  readonly around: Surroundings;
+  readonly format: ImageFormat;
+  readonly hub: Hub;
+  readonly images: LocalImages;
+  readonly containers: ContainerList;
+  readonly volumes: NamedVolumes;
+  readonly bridges: Bridges;
+  readonly runtime: ReturnType<typeof createRuntime>;
+  /** What the runtime takes for the image of each running container. */
+  readonly taskImages: ImageStore;
+  readonly pastEvents: readonly EngineEvent[];
+  readonly onEvent: Listen<EngineEvent>;
+  /** Removes the blobs that no image needs. */
+  collectGarbage(): Promise<void>;
+}
+
+/** Opens the engine's folder. Rejects if one of its tables is damaged. */
+export async function openEngine(options: EngineOptions): Promise<Engine> {
+  const { world } = options;
+  const events = new Emitter<EngineEvent>();
+  const pastEvents: EngineEvent[] = [];
+  const around: Surroundings = {
+    ...options,
+    pause: createPause(world),
+    tell(Type, Action, ID, Attributes = {}) {
+      const event = { Type, Action, Actor: { ID, Attributes }, timeMs: world.clock.nowMs() };
+      if (pastEvents.push(event) > eventsMax) pastEvents.shift();
+      events.fire(event);
+    },
+  };
+  const table = <T>(name: string) => openKeptMap<T>(world.disk, `${name}.json`);
+  const format = new ImageFormat(await openBlobs(around), around.pause);
+  const hub = new Hub(around, format, await table('registry'));
+  const containers = new ContainerList(() => engine, await table('containers'));
+  const images = new LocalImages(around, await table('images'), (id) =>
+    containers.all.filter(({ record }) => record.imageId === id),
+  );
+  const bridges = new Bridges(around, await table('networks'));
+  const taskImages: ImageStore = new Map();
+  const engine: Engine = {
+    ...{ around, format, hub, images, containers, bridges, taskImages, pastEvents },
+    volumes: new NamedVolumes(around, await table('volumes')),
+    runtime: createRuntime({
+      world,
+      cni: bridges,
+      nodeName: 'docker',
+      machine: engineMachine,
+      registry: createRegistry({ families: [], images: [] }), // the engine pulls by itself
+      images: taskImages,
+      options: options.runtime,
+    }),
+    onEvent: events.event,
+    collectGarbage: () =>
+      format.blobs.keepOnly(new Set([...images.byId.values(), ...hub.pushed.values()].flatMap(blobsOf))),
+  };
+  if (bridges.byId.size === 0)
+    await Promise.all([...predefined].map(([name, driver]) => bridges.create(name, {}, driver)));
+  await engine.collectGarbage();
+  containers.resume();
+  return engine;
+}

@@ -1,0 +1,50 @@
+/** The requests that make new images: `docker build` and `docker commit`. */
+import { parseImageReference } from '../../../nodes/containers/index.ts';
+import { Builder } from '../build/builder.ts';
+import { refuse } from '../docker-error.ts';
+import { copyOf, emptyTree } from '../files/file-tree.ts';
+import { readTar } from '../files/tar-archive.ts';
+import { timeText } from '../identifiers.ts';
+import { mapOf, orNull, parseAs, text } from '../json-shapes.ts';
+import { runConfig } from '../run-config.ts';
+import type { Routes } from './api-call.ts';
+import { tagged, withTag } from './image-routes.ts';
+
+export const buildRoutes: Routes = {
+  async 'POST /build'(engine, call) {
+    if (call.text('version') === '2') refuse(400, 'the lab has only the classic builder. Set DOCKER_BUILDKIT=0');
+    if (call.text('remote') !== '') refuse(400, 'the lab is offline. Build from a folder');
+    const context = copyOf(emptyTree);
+    await readTar(call.chunks, context, engine.around.pause);
+    const { id } = await new Builder(engine, {
+      context,
+      dockerfile: call.text('dockerfile') || 'Dockerfile',
+      tags: call.query.getAll('t').filter(Boolean).map(parseImageReference).map(tagged),
+      args: new Map(Object.entries(parseAs(mapOf(orNull(text)), call.text('buildargs'), 'buildargs'))),
+      labels: parseAs(mapOf(text), call.text('labels'), 'labels'),
+      target: call.text('target'),
+      usesCache: !call.flag('nocache'),
+      folders: call.folders,
+      progress: call.flag('q') ? () => Promise.resolve() : call.progress,
+      closed: call.closed,
+    }).build();
+    if (call.flag('q')) await call.progress({ stream: `${id}\n` });
+  },
+  // The classic builder's cache is its images, which have their own prune.
+  'POST /build/prune': () => ({ CachesDeleted: null, SpaceReclaimed: 0 }),
+  async 'POST /commit'({ containers, images, format, around }, call) {
+    const container = containers.get(call.text('container'));
+    container.touch(call.folders);
+    const { imageId, config, folders } = container.record;
+    if (call.text('changes') !== '') refuse(501, 'the lab does not have commit --change. Use a Dockerfile');
+    const names = call.text('repo') === '' ? [] : [tagged(withTag(call.text('repo'), call))];
+    const step = {
+      created: timeText(around.world.clock.nowMs()),
+      createdBy: 'docker commit',
+      config: runConfig(config, ''),
+    };
+    const image = await format.extend(images.get(imageId), { ...step, changes: await container.changes() });
+    await images.add({ ...image, parent: imageId, folders }, names);
+    call.send(201, { Id: image.id });
+  },
+};

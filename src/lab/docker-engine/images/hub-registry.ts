@@ -1,0 +1,122 @@
+import {
+  buildImage,
+  createRegistry,
+  familiarName,
+  otherLanguageText,
+  type Image,
+  imageCatalog,
+  ImageError,
+  type ImageReference,
+  parseImageReference,
+  untrustedText,
+} from '../../../nodes/containers/index.ts';
+import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import { changesOf } from '../files/file-tree.ts';
+import type { KeptMap } from '../kept-map.ts';
+import { fromImageConfig, toImageConfig } from '../run-config.ts';
+import type { Surroundings } from '../engine-options.ts';
+import { type ImageFormat, type OciImage, sizeOf } from './oci-image.ts';
+
+/** The lab's own images all have this date, so that their ids are the same for everybody. */
+const catalogDate = '2026-01-01T00:00:00Z';
+const pushedMax = 200;
+
+/** The lab's registry, which stands for Docker Hub and all others: the lab's own images, and those that were pushed. */
+export class Hub {
+  /** By long name. */
+  readonly pushed: KeptMap<OciImage>;
+  private readonly around: Surroundings;
+  private readonly format: ImageFormat;
+  private readonly catalog = createRegistry(imageCatalog);
+  /** The names of the lab's own images that were asked for, by the digest of their manifest. */
+  private readonly served = new Map<string, string>();
+
+  constructor(around: Surroundings, format: ImageFormat, pushed: KeptMap<OciImage>) {
+    this.around = around;
+    this.format = format;
+    this.pushed = pushed;
+  }
+
+  findPushed(reference: ImageReference): OciImage | undefined {
+    const { name, repository, digest } = this.catalog.originalOf(reference) ?? reference;
+    const hasDigest = ([other, { manifest }]: [string, OciImage]) =>
+      manifest.digest === digest && parseImageReference(other).repository === repository;
+    return this.pushed.get(name) ?? [...this.pushed].find(hasDigest)?.[1];
+  }
+
+  /** Throws DockerError with what the user may have meant. */
+  async get(reference: ImageReference): Promise<OciImage> {
+    const pushed = this.findPushed(reference);
+    if (pushed !== undefined) return pushed;
+    const name = this.served.get(reference.digest ?? '') ?? reference.name;
+    const { config, layers = [] } = this.ownImage(name, this.catalog.originalOf(reference) ?? reference);
+    const step = { created: catalogDate, config: fromImageConfig(config) };
+    let image: OciImage | undefined;
+    for (const layer of layers) {
+      const changes = changesOf(buildImage({ config: {}, layers: [layer] }).root);
+      image = await this.format.extend(image, { ...step, createdBy: '# files of the lab', changes });
+    }
+    image = await this.format.extend(image, { ...step, createdBy: `CMD ${JSON.stringify(config.command)}` });
+    this.served.set(image.manifest.digest, name);
+    return image;
+  }
+
+  /** A pushed image as a node runs it. */
+  async forNode(reference: ImageReference): Promise<Image | undefined> {
+    const image = this.findPushed(reference);
+    if (image === undefined) return undefined;
+    const [config, root] = [toImageConfig(image.config), await this.format.treeOf(image)];
+    return { config, root, digest: image.manifest.digest, sizeBytes: sizeOf(image), isPushed: true };
+  }
+
+  /** Throws DockerError if nobody may push there. `folders` are those that the request and its image came from. */
+  checkPush(reference: ImageReference, folders: readonly string[]): void {
+    const { repository } = reference;
+    const isMirror = this.catalog.originalOf(reference) !== undefined;
+    if (isMirror || repository.startsWith('docker.io/library/') || this.catalog.repositories().has(repository))
+      refuse(403, 'denied: requested access to the resource is denied');
+    // Pods of trusted folders would run it.
+    if (!this.around.isTrusted(folders)) refuseUntilTrusted(`denied: ${untrustedText}`);
+  }
+
+  async put({ name }: ImageReference, image: OciImage): Promise<void> {
+    if (this.pushed.size >= pushedMax && !this.pushed.has(name))
+      refuse(403, `denied: the registry keeps ${pushedMax} tags. Make room with: kubectl delete dockerimages --all`);
+    await this.pushed.set(name, image).save();
+    this.around.tell('image', 'push', familiarName(name));
+  }
+
+  async remove(name: string): Promise<void> {
+    if (this.pushed.delete(name)) await this.pushed.save();
+    this.around.tell('image', 'untag', familiarName(name));
+  }
+
+  /** All repositories with their tags. Of the lab's own images, only the newest tags. */
+  repositories(): ReadonlyMap<string, readonly string[]> {
+    const all = new Map([...this.catalog.repositories()].map(([name, tags]) => [name, tags.newest()]));
+    for (const { repository, tag } of [...this.pushed.keys()].map(parseImageReference))
+      all.set(repository, (all.get(repository) ?? []).concat(tag ?? []));
+    return all;
+  }
+
+  private ownImage(name: string, { repository }: ImageReference): Image {
+    try {
+      return this.catalog.resolve(name);
+    } catch (error) {
+      if (!(error instanceof ImageError)) throw error;
+      if (error.message.endsWith(otherLanguageText)) refuse(404, `${familiarName(repository)}: ${otherLanguageText}`);
+      const meant = /did you mean (\S+\?)/.exec(error.message)?.[1];
+      const tags = this.repositories().get(repository);
+      const [words, help] =
+        tags === undefined
+          ? [
+              `pull access denied for ${familiarName(repository)}, repository does not exist or may require 'docker login'`,
+              meant === undefined
+                ? 'The lab is offline. It has the images that docker search finds'
+                : `Did you mean ${meant}`,
+            ]
+          : [`manifest for ${familiarName(name)} not found: manifest unknown`, `There are the tags ${tags.join(', ')}`];
+      return refuse(404, `${words}. ${help}`);
+    }
+  }
+}

@@ -1,0 +1,130 @@
+import { decodeText, encodeText } from '../../../base/index.ts';
+import type { FolderNode } from '../../../nodes/containers/index.ts';
+import { refuse } from '../docker-error.ts';
+import type { Blobs, Descriptor } from '../files/blobs.ts';
+import { copyOf, emptyTree, slicesOf, type TreeEntry } from '../files/file-tree.ts';
+import { readTar, writeTar } from '../files/tar-archive.ts';
+import { type RunConfig, runConfig } from '../run-config.ts';
+import { count, flag, listOf, parseAs, struct, text, texts } from '../json-shapes.ts';
+import type { Pause } from '../engine-options.ts';
+
+const layersMax = 127;
+/** The size of a manifest or a config. */
+const documentBytesMax = 256 * 1024;
+const oci = 'application/vnd.oci.image';
+
+const descriptor = struct({ mediaType: text, digest: text, size: count });
+const createdKey = 'org.opencontainers.image.created';
+const annotationsShape = struct({ [createdKey]: text });
+const manifestShape = struct({
+  mediaType: text,
+  config: descriptor,
+  layers: listOf(descriptor),
+  annotations: annotationsShape,
+});
+const historyLine = struct({ created: text, created_by: text, empty_layer: flag });
+const configShape = struct({
+  created: text,
+  config: runConfig,
+  rootfs: struct({ diff_ids: texts }),
+  history: listOf(historyLine),
+});
+
+/** An image as its manifest and config describe it. OCI: image-spec. */
+export interface OciImage extends ReturnType<typeof configShape> {
+  /** The digest of its config. */
+  readonly id: string;
+  readonly manifest: ReturnType<typeof descriptor>;
+  readonly layers: readonly ReturnType<typeof descriptor>[];
+}
+
+/** What one step adds to an image. */
+export interface ImageStep {
+  readonly created: string;
+  readonly createdBy: string;
+  readonly config: RunConfig;
+  /** The new layer, if the step has one. */
+  readonly changes?: Iterable<TreeEntry> | undefined;
+}
+
+export const sizeOf = ({ layers }: OciImage): number => layers.reduce((sum, { size }) => sum + size, 0);
+export const blobsOf = ({ id, manifest, layers }: OciImage) => [id, ...[manifest, ...layers].map((one) => one.digest)];
+
+/** Reads and writes images as blobs. */
+export class ImageFormat {
+  readonly blobs: Blobs;
+  private readonly pause: Pause;
+  /** Trees that are in use, by the digests of their layers. */
+  private readonly trees = new Map<string, WeakRef<FolderNode>>();
+
+  constructor(blobs: Blobs, pause: Pause) {
+    this.blobs = blobs;
+    this.pause = pause;
+  }
+
+  /** Reads the image of a manifest. Throws DockerError if a part is missing. */
+  async read(digest: string): Promise<OciImage> {
+    const { mediaType, config, layers, annotations } = parseAs(manifestShape, await this.document(digest), 'manifest');
+    if (config.digest === '') refuse(400, 'the lab takes images for one platform, not lists of them');
+    if (layers.length > layersMax) refuse(400, 'max depth exceeded');
+    for (const layer of layers)
+      if (this.blobs.sizeOf(layer.digest) !== layer.size) refuse(400, `blob unknown to registry: ${layer.digest}`);
+    const described = parseAs(configShape, await this.document(config.digest), 'config');
+    return {
+      ...described,
+      created: described.created || annotations[createdKey], // the config of a Helm chart has no time
+      id: config.digest,
+      manifest: { mediaType: mediaType || `${oci}.manifest.v1+json`, digest, size: this.blobs.sizeOf(digest) ?? 0 },
+      layers,
+    };
+  }
+
+  /** Makes a new image from another one, or from nothing. */
+  async extend(base: OciImage | undefined, { created, createdBy, config, changes }: ImageStep): Promise<OciImage> {
+    const added = changes === undefined ? [] : [await this.blobs.put(writeTar(changes, this.pause))];
+    const configBlob = await this.putJson({
+      architecture: 'amd64',
+      os: 'linux',
+      created,
+      config,
+      rootfs: { type: 'layers', diff_ids: [...(base?.rootfs.diff_ids ?? []), ...added.map(({ digest }) => digest)] },
+      history: [...(base?.history ?? []), { created, created_by: createdBy, empty_layer: changes === undefined }],
+    });
+    return this.assemble(configBlob, [...(base?.layers ?? []), ...added]);
+  }
+
+  /** Makes an image of blobs that exist. */
+  async assemble(configBlob: Descriptor, layers: readonly Descriptor[]): Promise<OciImage> {
+    const manifest = await this.putJson({
+      schemaVersion: 2,
+      mediaType: `${oci}.manifest.v1+json`,
+      config: { mediaType: `${oci}.config.v1+json`, ...configBlob },
+      layers: layers.map((blob) => ({ mediaType: `${oci}.layer.v1.tar`, ...blob })),
+    });
+    return this.read(manifest.digest);
+  }
+
+  /** The files of an image. Never change them. */
+  async treeOf({ layers }: Pick<OciImage, 'layers'>): Promise<FolderNode> {
+    const last = layers.at(-1);
+    if (last === undefined) return emptyTree;
+    const key = layers.map(({ digest }) => digest).join();
+    const known = this.trees.get(key)?.deref();
+    if (known !== undefined) return known;
+    const files = copyOf(await this.treeOf({ layers: layers.slice(0, -1) }));
+    await readTar(slicesOf(await this.blobs.get(last.digest)), files, this.pause, { isLayer: true });
+    for (const [other, tree] of this.trees) if (tree.deref() === undefined) this.trees.delete(other);
+    this.trees.set(key, new WeakRef(files.rootVolume.root));
+    return files.rootVolume.root;
+  }
+
+  private putJson(value: object): Promise<Descriptor> {
+    return this.blobs.put([encodeText(JSON.stringify(value))]);
+  }
+
+  private async document(digest: string): Promise<string> {
+    if ((this.blobs.sizeOf(digest) ?? 0) > documentBytesMax)
+      refuse(413, `the description of an image may have at most ${documentBytesMax / 1024} KiB`);
+    return decodeText(await this.blobs.get(digest));
+  }
+}

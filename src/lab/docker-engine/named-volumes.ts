@@ -1,0 +1,88 @@
+import { refuse, refuseUntilTrusted } from './docker-error.ts';
+import { Journal, Volume } from '../../nodes/containers/index.ts';
+import { treeBytesMax } from './files/file-tree.ts';
+import { type KeptTree, openKeptTree } from './files/kept-tree.ts';
+import { checkName, newId, timeText } from './identifiers.ts';
+import type { KeptMap } from './kept-map.ts';
+import type { Surroundings } from './engine-options.ts';
+
+const volumesMax = 200;
+export const anonymousLabel = 'com.docker.volume.anonymous';
+
+export interface NamedVolume {
+  readonly Name: string;
+  readonly CreatedAt: string;
+  readonly Labels: Readonly<Record<string, string>>;
+  /** Its place on disk. Names can't serve, because many file systems ignore their case. */
+  readonly file: string;
+  /** The folders that have made it, if they were not trusted then. */
+  readonly folders: readonly string[];
+}
+
+/** Docker's volumes. Each is read from disk when a container first needs it. */
+export class NamedVolumes {
+  readonly byName: KeptMap<NamedVolume>;
+  private readonly around: Surroundings;
+  private readonly trees = new Map<string, Promise<KeptTree>>();
+  private readonly journals = new Map<string, Journal>();
+
+  constructor(around: Surroundings, byName: KeptMap<NamedVolume>) {
+    this.around = around;
+    this.byName = byName;
+  }
+
+  get(name: string): NamedVolume {
+    return this.byName.get(name) ?? refuse(404, `get ${name}: no such volume`);
+  }
+
+  /** Creates a volume unless it exists. Without a name, it gets a random one. */
+  async ensure(name: string, labels: NamedVolume['Labels'], folders: readonly string[]): Promise<NamedVolume> {
+    const { random, clock } = this.around.world;
+    let volume = this.byName.get(name);
+    if (volume === undefined) {
+      const id = newId(random);
+      checkName('volume', name || id);
+      if (this.byName.size >= volumesMax)
+        refuse(507, `the lab keeps ${volumesMax} volumes. Make room with: docker volume prune`);
+      const Labels = name === '' ? { ...labels, [anonymousLabel]: '' } : labels;
+      volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.journal`, folders };
+      this.around.tell('volume', 'create', volume.Name);
+    }
+    const own = volume.folders;
+    if (!this.around.isTrusted(folders.filter((folder) => !own.includes(folder))))
+      refuseUntilTrusted(`You can use the volume ${name} once you trust this folder`);
+    await this.byName.set(volume.Name, volume).save();
+    return volume;
+  }
+
+  open(name: string): Promise<KeptTree> {
+    const tree = this.trees.get(name) ?? this.load(this.get(name).file);
+    this.trees.set(name, tree);
+    tree.catch(() => this.trees.delete(name));
+    return tree;
+  }
+
+  /** No container may use it. */
+  async remove({ Name, file }: NamedVolume): Promise<void> {
+    this.byName.delete(Name);
+    this.trees.delete(Name);
+    await this.journals.get(file)?.close();
+    this.journals.delete(file);
+    await this.byName.save();
+    await this.around.world.disk.remove(file);
+    this.around.tell('volume', 'destroy', Name);
+  }
+
+  /** A volume is kept like a claim of the cluster. Those of earlier versions of the lab are archives, like layers. */
+  private async load(file: string): Promise<KeptTree> {
+    if (file.endsWith('.tar')) return openKeptTree(this.around, file);
+    const { world, log } = this.around;
+    const volume = new Volume(undefined, { bytesMax: treeBytesMax });
+    const onError = (error: unknown) => log(`${file}: ${String(error)}`);
+    const journal = new Journal(volume, file, { ...world, onError, onDamage: log });
+    await journal.load();
+    journal.watch();
+    this.journals.set(file, journal);
+    return { volume, save: () => journal.save() };
+  }
+}

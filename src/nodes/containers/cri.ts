@@ -1,0 +1,274 @@
+import type { ByteDuplex, ByteReader, ByteWriter, Disposable } from '../../base/index.ts';
+import type { PortMapping, Traffic } from '../network/index.ts';
+import type { Volume } from './files/volume.ts';
+import type { Privileges } from './process/capabilities.ts';
+import type { RunAs } from './process/user.ts';
+
+/**
+ * The interface of the container runtime for the kubelet: pod sandboxes and containers. Kubernetes: the CRI,
+ * cri-api/runtime/v1.
+ */
+export interface RuntimeService {
+  /**
+   * Creates the pod's sandbox: a network namespace with an IP, a hostname and shared volumes. Resolves with its id and
+   * IP.
+   */
+  runPodSandbox(config: PodSandboxConfig): Promise<PodSandbox>;
+  /** Stops everything in the sandbox and releases its IP. Idempotent. */
+  stopPodSandbox(sandboxId: string): Promise<void>;
+  /** Removes the sandbox with its containers and logs. Idempotent. */
+  removePodSandbox(sandboxId: string): Promise<void>;
+  createContainer(sandboxId: string, config: ContainerConfig): Promise<string>;
+  startContainer(containerId: string): Promise<void>;
+  /** Sends SIGTERM (or stopSignal), and SIGKILL after graceMs. Resolves when the process has ended. Idempotent. */
+  stopContainer(containerId: string, graceMs: number): Promise<void>;
+  removeContainer(containerId: string): Promise<void>;
+  /** Changes the limits of a container, if it still exists. */
+  updateContainerResources(containerId: string, limits: ContainerLimits): void;
+  containerStatus(containerId: string): ContainerState | undefined;
+  /** The bytes in each of the pod's shared folders, by name. */
+  sharedFolderBytes(sandboxId: string): ReadonlyMap<string, number>;
+  /** Calls the listener when containers may need much more memory, disk or processes. Idle containers cause no call. */
+  onGrowth(listener: () => void): Disposable;
+  /** What a container uses. Undefined if it does not run. */
+  containerStats(containerId: string): ContainerStats | undefined;
+  /** What all containers use together. */
+  machineStats(): MachineStats;
+  /** What went through a pod's own network interface. Undefined if it has none. */
+  sandboxTraffic(sandboxId: string): Traffic | undefined;
+  listContainers(sandboxId: string): readonly ContainerState[];
+  /**
+   * Calls the listener for each start and end of a container, in order, after its state has changed. Kubernetes: PLEG,
+   * evented.
+   */
+  onContainerEvent(listener: (event: ContainerEvent) => void): Disposable;
+  /**
+   * Runs a command in a running container. Rejects with a RuntimeError if the container does not run or the command is
+   * not found.
+   */
+  exec(containerId: string, command: readonly string[], io: ExecStreams): Promise<number>;
+  /** Connects to the main process's streams until it ends. */
+  attach(containerId: string, io: ExecStreams): Promise<number>;
+  /** Reads a container's log. With `follow`, it ends when the container has ended and everything was read. */
+  readLog(containerId: string, options: ContainerLogOptions): ByteReader;
+  /** Connects to a port on the sandbox's loopback. */
+  portForward(sandboxId: string, port: number): Promise<ByteDuplex>;
+}
+
+export interface ImageService {
+  /** Makes sure that the image is on the node. Rejects with ImageError. */
+  pullImage(image: string): Promise<ImageState>;
+  /** Returns the image if it is already on the node. */
+  imageStatus(image: string): ImageState | undefined;
+  listImages(): readonly ImageState[];
+  /** Removes an image with all its names. Containers that use it go on. */
+  removeImage(imageId: string): void;
+}
+
+export interface ImageState {
+  /** The name with the digest, e.g. docker.io/luksa/kubia@sha256:…. The pod's status shows it as imageID. */
+  readonly id: string;
+  /** All names in their long form, e.g. docker.io/luksa/kubia:latest. */
+  readonly tags: readonly string[];
+  readonly sizeBytes: number;
+  /** The user that the image names: a name, or numbers such as 65535:65535. Undefined: root. */
+  readonly user?: string;
+}
+
+/** A pull failed. The message of `NotFound` lists what the registry has. */
+export class ImageError extends Error {
+  readonly code: 'NotFound' | 'InvalidName' | 'Unavailable';
+  constructor(code: ImageError['code'], message: string) {
+    super(message);
+    this.name = 'ImageError';
+    this.code = code;
+  }
+}
+
+/** The runtime refused a request. */
+export class RuntimeError extends Error {
+  readonly code: 'NotFound' | 'NotRunning' | 'CommandNotFound' | 'CannotRun' | 'Untrusted';
+  constructor(code: RuntimeError['code'], message: string) {
+    super(message);
+    this.name = 'RuntimeError';
+    this.code = code;
+  }
+}
+
+export interface PodSandboxConfig {
+  readonly namespace: string;
+  readonly name: string;
+  readonly uid: string;
+  readonly hostname: string;
+  /** The hostname with its domain, if the pod has a subdomain. */
+  readonly fullName?: string;
+  readonly hostNetwork: boolean;
+  readonly labels: Readonly<Record<string, string>>;
+  /** The search and nameserver lines of /etc/resolv.conf. Empty: the cluster's default. */
+  readonly dnsSearches: readonly string[];
+  /** Lines to add to /etc/hosts: an IP and its names. */
+  readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];
+  /** Settings of the kernel, by their names with dots. */
+  readonly sysctls?: Readonly<Record<string, string>>;
+  /** True if the containers see each other's processes. */
+  readonly sharesProcesses?: boolean;
+  /** Which ports of the node lead to which ports of the container. */
+  readonly portMappings: readonly PortMapping[];
+}
+
+export interface PodSandbox {
+  readonly id: string;
+  readonly ip: string;
+}
+
+export interface ContainerLimits {
+  readonly memoryLimitBytes?: number;
+  /** It slows down the lab's own programs, but not Node.js. */
+  readonly cpuLimitCores?: number;
+}
+
+export interface ContainerConfig extends ContainerLimits {
+  readonly name: string;
+  /** The restart count. Together with the name it identifies one run. */
+  readonly attempt: number;
+  readonly image: string;
+  /** The pod's command and args, with $(VAR) already replaced. Undefined: the image's own. */
+  readonly command?: readonly string[];
+  readonly args?: readonly string[];
+  readonly workingDir?: string;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly mounts: readonly Mount[];
+  readonly stdin: boolean;
+  readonly stdinOnce: boolean;
+  readonly tty: boolean;
+  /** The file for the process's termination message. Default: /dev/termination-log. */
+  readonly terminationMessagePath: string;
+  readonly readOnlyRootFilesystem: boolean;
+  /** The user and the groups of the container's processes. Default: those of the image. */
+  readonly runAs?: RunAs;
+  /** Default: containerd's capabilities. */
+  readonly privileges?: Privileges;
+  /** The id of a container whose processes this one sees. */
+  readonly targetId?: string;
+  /** Says if Node.js programs that are not part of the image may run. Default: they may. */
+  readonly trust?: ContainerTrust;
+  /** For Docker: the image's files with the changes of earlier runs. Default: a new layer. */
+  readonly layer?: Volume;
+  /** For Docker: takes the output instead of the log. The program waits for the result. */
+  readonly onOutput?: (stream: 'stdout' | 'stderr', chunk: Uint8Array) => Promise<void> | undefined;
+}
+
+/**
+ * Node.js programs run as processes of this machine. So programs from an unknown folder wait until somebody trusts it.
+ */
+export interface ContainerTrust {
+  /**
+   * Returns true if the programs may run. Called at each start of a program, because trust may be given at any time.
+   */
+  readonly isGiven: () => boolean;
+  /** True if the pod changes nothing about the image: no command, arguments, variables, files or input of its own. */
+  readonly runsImageAsIs: boolean;
+  /** Commands that the kubelet will run in the container, for probes and hooks. */
+  readonly commands: readonly (readonly string[])[];
+}
+
+export interface Mount {
+  readonly containerPath: string;
+  readonly readOnly: boolean;
+  /** The name of a folder that the pod's containers share (emptyDir). */
+  readonly sharedFolder?: string;
+  /** The size of that folder, if it is smaller than the lab's limit. */
+  readonly sharedBytesMax?: number;
+  /** Or a folder that outlives the pod. */
+  readonly volume?: Volume;
+  /** Or the files of an image that is on the node. They can only be read. */
+  readonly image?: string;
+  /** Or the logs of the node's containers, in the folders `pods` and `containers`. */
+  readonly isNodeLogs?: true;
+  /** The device that `df` shows for that folder. */
+  readonly source?: string;
+  /**
+   * Or files with their content (configMap, secret, downwardAPI, projected), by their path below containerPath. The
+   * kubelet changes this map when a mounted object changes, so read it each time a file is opened or listed.
+   */
+  readonly files?: ReadonlyMap<string, Uint8Array>;
+  /** The permission bits of one of these files. Without it, all files have 0o644. */
+  readonly fileMode?: (path: string) => number;
+  /** The group that owns the folder or files, and may read them (fsGroup). Default: root's. */
+  readonly group?: number;
+  /** Mounts only this path of the folder or files. */
+  readonly subPath?: string;
+}
+
+export interface ContainerState {
+  readonly id: string;
+  readonly sandboxId: string;
+  readonly name: string;
+  readonly attempt: number;
+  readonly image: string;
+  readonly imageId: string;
+  /** Whom the first process starts as. */
+  readonly user?: { readonly uid: number; readonly gid: number; readonly groups: readonly number[] };
+  readonly state: 'created' | 'running' | 'exited';
+  readonly createdAtMs: number;
+  readonly startedAtMs?: number;
+  readonly finishedAtMs?: number;
+  readonly exitCode?: number;
+  /**
+   * 'Completed', 'Error', 'OOMKilled', 'StartError' (the process could not start, exit code 128) or 'Untrusted' (it
+   * came to a Node.js program that may not run yet).
+   */
+  readonly reason?: string;
+  /** The termination message, with at most 4,096 bytes. */
+  readonly message?: string;
+}
+
+export interface ContainerStats {
+  /** The processor time since the container was created. */
+  readonly cpuMs: number;
+  /** How many processors were busy on average in the last `windowMs`: 15 to 20 seconds, or the container's age. */
+  readonly cores: number;
+  readonly windowMs: number;
+  readonly memoryBytes: number;
+  /** Its log, and what it has written outside of volumes. */
+  readonly diskBytes: number;
+  readonly processes: number;
+}
+
+/** The processor time also counts the containers that have ended. */
+export type MachineStats = Pick<ContainerStats, 'cpuMs' | 'memoryBytes'>;
+
+export interface ContainerEvent {
+  /** limited: the container has come to one of the lab's limits for the first time. */
+  readonly type: 'started' | 'exited' | 'limited';
+  readonly sandboxId: string;
+  readonly containerId: string;
+  /** Which limit, in a sentence. */
+  readonly message?: string;
+}
+
+export interface ExecStreams {
+  /** Returns true if this request may start Node.js programs. Default: the container's own trust decides. */
+  readonly isTrusted?: () => boolean;
+  /** Variables besides the container's, and another working folder. */
+  readonly environment?: ReadonlyMap<string, string>;
+  readonly workingFolder?: string;
+  /** Another user than the container's, as NAME or NAME:GROUP. */
+  readonly user?: string;
+  /** Kills the command when it aborts. */
+  readonly signal?: AbortSignal;
+  readonly stdin?: ByteReader;
+  readonly stdout?: ByteWriter;
+  readonly stderr?: ByteWriter;
+  readonly tty: boolean;
+  readonly onResize?: (listener: (size: { readonly columns: number; readonly rows: number }) => void) => void;
+}
+
+export interface ContainerLogOptions {
+  readonly follow: boolean;
+  readonly timestamps: boolean;
+  readonly tailLines?: number;
+  readonly sinceMs?: number;
+  readonly untilMs?: number;
+  readonly limitBytes?: number;
+}

@@ -1,0 +1,120 @@
+import { Emitter, encodeText, sha256 } from '../../../base/index.ts';
+import { FileError } from '../files/inodes.ts';
+import { Volume, type VolumePool } from '../files/volume.ts';
+import { Journal, type JournalPlace } from './journal.ts';
+
+/** The most that one disk holds, whatever its claim says, and all disks together. Their files are in memory. */
+export const diskBytesMax = 256 * 1024 * 1024;
+const allDisksBytesMax = 512 * 1024 * 1024;
+/** What an empty disk counts, so that their number is limited too. */
+const emptyDiskBytes = 16 * 1024;
+/** With more notes than this, new ones are about the whole disk. */
+const notesMax = 256;
+
+/** Whose disk it is: that of a claim by its volumeHandle, of a node by its name, or of an NFS server by its address. */
+export type DiskKind = 'claim' | 'node' | 'nfs';
+
+/** Files that outlive pods, and the lab. */
+export class LabDisk {
+  readonly volume: Volume;
+  readonly journal: Journal | undefined;
+  /** Each is the name of a folder that was not trusted, a space, and the path where its pod could write. */
+  private readonly notes = new Set<string>();
+
+  constructor(file: string, pool: VolumePool, place: JournalPlace | undefined) {
+    this.volume = new Volume(undefined, { bytesMax: diskBytesMax, pool });
+    this.journal = place && new Journal(this.volume, file, place, this.notes);
+  }
+
+  /** Notes that pods from these folders can write at a path. The note is saved no later than their files. */
+  noteWriters(path: string, folders: readonly string[]): void {
+    const before = this.notes.size;
+    for (const folder of folders) this.notes.add(`${folder} ${before < notesMax ? asFolder(path) : '/'}`);
+    if (this.notes.size > before) this.journal?.changed();
+  }
+
+  /** The folders whose pods may have written files at or below a path. */
+  writersAt(path: string): readonly string[] {
+    return [...this.notes].flatMap((note) => {
+      const space = note.indexOf(' ');
+      const [there, here] = [note.slice(space + 1), asFolder(path)];
+      return there.startsWith(here) || here.startsWith(there) ? [note.slice(0, space)] : [];
+    });
+  }
+}
+
+const asFolder = (path: string) => (path.endsWith('/') ? path : `${path}/`);
+
+/** The storage of the lab, which all nodes can reach. It reads nothing before the first disk is used. */
+export class Disks {
+  /** Fires with the volumeHandle of a claim's disk that was made larger. */
+  readonly grown = new Emitter<string>();
+  private readonly place: JournalPlace | undefined;
+  private readonly pool: VolumePool = { usedBytes: 0, bytesMax: allDisksBytesMax };
+  private readonly byFile = new Map<string, LabDisk>();
+  private loading: Promise<void> | undefined;
+
+  /** Without a place, the files end with the lab. */
+  constructor(place?: JournalPlace) {
+    this.place = place;
+  }
+
+  /** Returns a disk. A new one is empty. Rejects with FileError ENOSPC if the lab's storage is full, or DiskError. */
+  async open(kind: DiskKind, name: string): Promise<LabDisk> {
+    await this.load();
+    const file = fileOf(kind, name);
+    const known = this.byFile.get(file);
+    if (known !== undefined) return known;
+    if (this.pool.usedBytes + emptyDiskBytes > this.pool.bytesMax) throw new FileError('ENOSPC');
+    return this.add(file, new LabDisk(file, this.pool, this.place));
+  }
+
+  /** Deletes a disk with its files, if it exists. */
+  async remove(kind: DiskKind, name: string): Promise<void> {
+    await this.loading?.catch(() => undefined); // open() reports it
+    const file = fileOf(kind, name);
+    const disk = this.byFile.get(file);
+    this.byFile.delete(file);
+    if (disk !== undefined) this.pool.usedBytes -= emptyDiskBytes;
+    disk?.volume.leavePool();
+    await disk?.journal?.close();
+    await this.place?.disk.remove(file);
+  }
+
+  /** Saves all changes, and then no more. */
+  async close(): Promise<void> {
+    for (const { journal } of this.byFile.values()) {
+      await journal?.save().catch(this.place?.onError);
+      await journal?.close();
+    }
+  }
+
+  /** All disks are read, because the limit is for all of them. */
+  private load(): Promise<void> {
+    const readAll = async () => {
+      for (const file of (await this.place?.disk.list('')) ?? []) {
+        if (file.endsWith('.tmp')) await this.place?.disk.remove(file); // a crash has left it
+        if (!file.endsWith(fileEnd) || this.byFile.has(file)) continue;
+        const disk = new LabDisk(file, this.pool, this.place);
+        await disk.journal?.load();
+        this.add(file, disk);
+      }
+    };
+    return (this.loading ??= readAll().catch((error: unknown) => {
+      this.loading = undefined;
+      throw error;
+    }));
+  }
+
+  private add(file: string, disk: LabDisk): LabDisk {
+    this.pool.usedBytes += emptyDiskBytes;
+    this.byFile.set(file, disk);
+    disk.journal?.watch();
+    return disk;
+  }
+}
+
+const fileEnd = '.journal';
+
+/** Users choose the names, so a name never becomes a path of the machine. */
+const fileOf = (kind: DiskKind, name: string) => `${kind}-${sha256(encodeText(name)).slice(0, 32)}${fileEnd}`;

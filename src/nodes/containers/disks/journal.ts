@@ -1,0 +1,192 @@
+import { concatBytes, createTurns, type Disposable } from '../../../base/index.ts';
+import type { Clock, Disk } from '../../../platform/index.ts';
+import type { Volume } from '../files/volume.ts';
+import { ChangeLog, type ChangeRecord } from './change-log.ts';
+import { decodeFrames, encodeFrame, encodeLastFrame, hasEndOfSave } from './frames.ts';
+
+/** Where journals are kept. */
+export interface JournalPlace {
+  readonly disk: Disk;
+  /** The machine's clock: files must be saved while the lab's time stands still. */
+  readonly clock: Clock;
+  readonly onError: (error: unknown) => void;
+  /** Called with a text for the log when a journal is found damaged. */
+  readonly onDamage: (text: string) => void;
+}
+
+/** A change that nobody waits for is saved after this time. After a failure, the journal waits longer. */
+const saveDelayMs = 200;
+const retryDelayMs = 5_000;
+/** So much is made in one turn of the event loop. Each record counts with `recordBytes`, besides its data. */
+const turnBytes = 512 * 1024;
+/** So much has one checksum. Damage costs the whole frame. */
+const frameBytes = 8 * 1024;
+const recordBytes = 256;
+/** After so many turns the rest goes into one. Else a program that never stops writing could prevent every save. */
+const turnsMax = 1024;
+/** A journal is written anew when it is longer than twice its volume, plus this. */
+const slackBytes = 64 * 1024;
+
+/**
+ * Keeps a volume in one file of the machine. A save appends what has changed. After a crash, the volume is as it was at
+ * the end of one save: never a mix of two moments.
+ */
+export class Journal {
+  /** Texts that are saved with the files. Call changed() after adding one. */
+  readonly notes: Set<string>;
+  private readonly volume: Volume;
+  private readonly file: string;
+  private readonly place: JournalPlace;
+  private readonly log: ChangeLog;
+  private readonly inTurn = createTurns();
+  /** Undefined: the file is missing, damaged or has a torn end, so nothing may be appended. */
+  private lengthBytes: number | undefined;
+  private damage: string | undefined;
+  private isChanged = false;
+  private isClosed = false;
+  private timer: Disposable | undefined;
+
+  constructor(volume: Volume, file: string, place: JournalPlace, notes = new Set<string>()) {
+    this.volume = volume;
+    this.file = file;
+    this.place = place;
+    this.notes = notes;
+    this.log = new ChangeLog(volume, () => this.changed());
+  }
+
+  /** Fills the empty volume from the file, if there is one. A damaged file is copied and reported. */
+  async load(): Promise<void> {
+    const bytes = await this.place.disk.read(this.file);
+    await this.volume.restore(async () => {
+      if (bytes !== undefined) await this.replay(bytes);
+    });
+  }
+
+  /** What load() has said about damage. Only the first caller gets it. */
+  takeDamage(): string | undefined {
+    const { damage } = this;
+    this.damage = undefined;
+    return damage;
+  }
+
+  /** From now on, every change of the volume is saved. */
+  watch(): void {
+    this.volume.watcher = this.log;
+    this.volume.sync = () => this.save();
+  }
+
+  changed(delayMs = saveDelayMs): void {
+    this.isChanged = true;
+    if (this.isClosed) return;
+    this.timer ??= this.place.clock.schedule(delayMs, () => this.save().catch(this.place.onError));
+  }
+
+  /** Resolves when all changes so far are on disk. Rejects with DiskError. */
+  save(): Promise<void> {
+    return this.inTurn(async () => {
+      this.stopTimer();
+      if (!this.isChanged || this.isClosed) return;
+      try {
+        await this.write();
+      } catch (error) {
+        this.lengthBytes = undefined;
+        this.stopTimer();
+        this.changed(retryDelayMs);
+        throw error;
+      }
+    });
+  }
+
+  /** Saves nothing more. Resolves when a save that has begun is over. */
+  close(): Promise<void> {
+    this.isClosed = true;
+    this.stopTimer();
+    return this.inTurn(async () => undefined);
+  }
+
+  private async replay(bytes: Uint8Array): Promise<void> {
+    const { disk, clock } = this.place;
+    const replay = this.log.replayer();
+    const unfinished: (readonly ChangeRecord[])[] = [];
+    let [readBytes, savedBytes, workBytes] = [0, 0, 0];
+    const pause = () => {
+      workBytes = 0;
+      return clock.sleep(0);
+    };
+    const finish = async (isWhole: boolean) => {
+      for (const record of unfinished.splice(0).flat()) {
+        replay(record, isWhole);
+        if ((workBytes += sizeOf(record)) >= turnBytes) await pause();
+      }
+    };
+    for (const { records, notes, earlyNotes, end } of decodeFrames(bytes, disk.crc32)) {
+      unfinished.push(records);
+      for (const note of notes ?? earlyNotes ?? []) this.notes.add(note);
+      if ((workBytes += end - readBytes) >= turnBytes) await pause();
+      readBytes = end;
+      if (notes === undefined) continue;
+      await finish(true);
+      savedBytes = end;
+      if (end === bytes.length) this.lengthBytes = end;
+    }
+    // The first save is written in one step, so no crash can tear it. It has no earlier moment to go back to.
+    if (savedBytes === 0) await finish(false);
+    else if (!hasEndOfSave(bytes.subarray(readBytes))) return;
+    const copy = `${this.file}.${(disk.crc32(bytes) >>> 0).toString(16)}.damaged`;
+    await disk.writeAtomic(copy, bytes);
+    const loss = savedBytes === 0 ? 'Files may be missing or cut short' : 'The volume is as it was at an earlier time';
+    this.damage = `${this.file} is damaged after byte ${readBytes} of ${bytes.length}. ${loss}. The damaged file is kept as ${copy}`;
+    this.place.onDamage(this.damage);
+  }
+
+  private stopTimer(): void {
+    this.timer?.dispose();
+    this.timer = undefined;
+  }
+
+  private async write(): Promise<void> {
+    const { disk } = this.place;
+    if (this.lengthBytes === undefined || this.lengthBytes > 2 * this.volume.weightBytes + slackBytes) {
+      this.log.startOver();
+      this.lengthBytes = 0;
+      return disk.writeAtomic(this.file, this.frames());
+    }
+    const file = await disk.openAppend(this.file);
+    try {
+      for await (const frame of this.frames()) await file.append(frame);
+      await file.sync();
+    } finally {
+      await file.close();
+    }
+  }
+
+  private async *frames(): AsyncGenerator<Uint8Array> {
+    const { crc32 } = this.place.disk;
+    const frames: Uint8Array[] = [];
+    const records: ChangeRecord[] = [];
+    let [inFrameBytes, inTurnBytes, turns] = [0, 0, 0];
+    const endFrame = () => {
+      const early = frames.length === 0 && this.notes.size > 0 ? { earlyNotes: [...this.notes] } : {};
+      frames.push(encodeFrame({ records: records.splice(0), ...early }, crc32));
+      inTurnBytes += inFrameBytes;
+      inFrameBytes = 0;
+    };
+    const endTurn = () => {
+      const bytes = concatBytes(frames.splice(0));
+      this.lengthBytes = (this.lengthBytes ?? 0) + bytes.length;
+      inTurnBytes = 0;
+      return bytes;
+    };
+    for (const record of this.log.records()) {
+      records.push(record);
+      if ((inFrameBytes += sizeOf(record)) >= frameBytes) endFrame();
+      if (inTurnBytes >= turnBytes && turns++ < turnsMax) yield endTurn();
+    }
+    this.isChanged = false;
+    if (records.length > 0) endFrame();
+    frames.push(encodeLastFrame([...this.notes], crc32));
+    yield endTurn();
+  }
+}
+
+const sizeOf = (record: ChangeRecord) => recordBytes + ('bytes' in record ? record.bytes.length : 0);

@@ -1,0 +1,187 @@
+import type { User } from '../process/capabilities.ts';
+import type { FileSystem } from './file-system.ts';
+import { encodeText } from '../../../base/index.ts';
+
+/** An entry of a folder. If a node belongs to an image or another volume, a writer must copy it first. */
+export type FileSystemNode = FileNode | FolderNode | LinkNode | DeviceNode;
+
+/** The file's content is data[0, lengthBytes). `data` may be longer, so that appending is fast. */
+export interface FileNode {
+  readonly kind: 'file';
+  /** The permission bits, e.g. 0o644. */
+  mode: number;
+  modifiedAtMs: number;
+  data: Uint8Array;
+  lengthBytes: number;
+  /** Its number of hard links. Undefined: one. Each counts the bytes, because it is a copy in an archive. */
+  names?: number;
+  /** The user and the group that own the file. Undefined: root. */
+  uid?: number;
+  gid?: number;
+  /** The volume that may change this node. Undefined: the node belongs to an image. */
+  readonly owner: object | undefined;
+  /** Makes the content when the file is read (/proc, configMap). */
+  readonly generate?: () => Uint8Array;
+}
+
+export interface FolderNode {
+  readonly kind: 'folder';
+  mode: number;
+  modifiedAtMs: number;
+  uid?: number;
+  gid?: number;
+  readonly entries: FolderEntries;
+  readonly owner: object | undefined;
+}
+
+/** The entries of a folder. A Map fits. Folders of /proc and configMaps compute their entries each time. */
+export interface FolderEntries {
+  get(name: string): FileSystemNode | undefined;
+  set(name: string, node: FileSystemNode): unknown;
+  delete(name: string): boolean;
+  keys(): Iterable<string>;
+  readonly size: number;
+}
+
+export interface LinkNode {
+  readonly kind: 'link';
+  readonly target: string;
+  /** Set if the link leads to the root of another container, and not to `target`. Throws FileError. */
+  readonly enter?: (user: User) => FileSystem;
+  readonly modifiedAtMs: number;
+  uid?: number;
+  gid?: number;
+}
+
+export interface DeviceNode {
+  readonly kind: 'device';
+  readonly uid?: undefined;
+  readonly gid?: undefined;
+  readonly device: DeviceName;
+}
+
+export type DeviceName = 'null' | 'zero' | 'full' | 'urandom' | 'stdin' | 'stdout' | 'stderr' | 'tty';
+
+const errorTexts = {
+  ENOENT: 'No such file or directory',
+  ENOTDIR: 'Not a directory',
+  EISDIR: 'Is a directory',
+  EEXIST: 'File exists',
+  ENOTEMPTY: 'Directory not empty',
+  EROFS: 'Read-only file system',
+  ENOSPC: 'No space left on device',
+  ELOOP: 'Too many levels of symbolic links',
+  EACCES: 'Permission denied',
+  ENXIO: 'No such device or address',
+  EINVAL: 'Invalid argument',
+  EXDEV: 'Invalid cross-device link',
+  EBUSY: 'Resource busy',
+  EBADF: 'Bad file descriptor',
+  EMFILE: 'Too many open files',
+  EIO: 'Input/output error',
+  EPERM: 'Operation not permitted',
+  EAGAIN: 'Resource temporarily unavailable',
+  ESRCH: 'No such process',
+  ENAMETOOLONG: 'File name too long',
+};
+
+export type FileErrorCode = keyof typeof errorTexts;
+
+/** A file operation failed. The message is strerror's text, because programs print it as on Linux. */
+export class FileError extends Error {
+  readonly code: FileErrorCode;
+  constructor(code: FileErrorCode) {
+    super(errorTexts[code]);
+    this.name = 'FileError';
+    this.code = code;
+  }
+}
+
+const noBytes = new Uint8Array(0);
+
+/** Creates a file that belongs to `owner`. */
+export function createFileNode(
+  owner: object | undefined,
+  data: Uint8Array = noBytes,
+  mode = 0o644,
+  modifiedAtMs = 0,
+): FileNode {
+  return { kind: 'file', mode, modifiedAtMs, data, lengthBytes: data.length, owner };
+}
+
+/** Creates an empty folder that belongs to `owner`. */
+export function createFolderNode(owner: object | undefined, mode = 0o755, modifiedAtMs = 0): FolderNode {
+  return { kind: 'folder', mode, modifiedAtMs, entries: new Map(), owner };
+}
+
+/** Creates a folder that nobody can change. It asks for its names and entries at each look. */
+export function createGeneratedFolder(
+  keys: () => readonly string[],
+  get: FolderEntries['get'],
+  mode = 0o555,
+  modifiedAtMs = 0,
+): FolderNode {
+  const refuse = () => {
+    throw new FileError('EROFS');
+  };
+  const entries: FolderEntries = {
+    get,
+    keys,
+    set: refuse,
+    delete: refuse,
+    get size() {
+      return keys().length;
+    },
+  };
+  return { kind: 'folder', mode, modifiedAtMs, entries, owner: undefined };
+}
+
+/** Creates a read-only file whose content is made at each read. */
+export function createGeneratedFile(generate: () => Uint8Array, mode = 0o444): FileNode {
+  return { kind: 'file', mode, modifiedAtMs: 0, data: noBytes, lengthBytes: 0, owner: undefined, generate };
+}
+
+/** The node at a path below a folder. It follows no link, and `..` is a name like any other. */
+export function nodeBelow(root: FolderNode, path: string): FileSystemNode | undefined {
+  let node: FileSystemNode | undefined = root;
+  for (const name of path.split('/'))
+    if (name !== '') node = node?.kind === 'folder' ? node.entries.get(name) : undefined;
+  return node;
+}
+
+/** What a node counts in its volume for being a link: the bytes of its target. */
+export const linkBytes = (node: FileSystemNode): number => (node.kind === 'link' ? encodeText(node.target).length : 0);
+
+/** Says who owns a node. For root, nothing is stored. */
+export function setOwner(node: FileSystemNode, uid: number, gid: number): void {
+  if (node.kind === 'device') return;
+  if (uid !== (node.uid ?? 0)) node.uid = uid;
+  if (gid !== (node.gid ?? 0)) node.gid = gid;
+}
+
+const contentNumbers = new WeakMap<Uint8Array, number>();
+let lastContentNumber = 0;
+
+/** A short text that changes when a file's content changes. It does not read the content. */
+export function contentStamp(node: FileNode): string {
+  const data = node.generate?.() ?? node.data;
+  if (!contentNumbers.has(data)) contentNumbers.set(data, ++lastContentNumber);
+  // Only a volume changes bytes in their place.
+  return `${contentNumbers.get(data)} ${node.lengthBytes} ${node.owner === undefined ? '' : node.modifiedAtMs}`;
+}
+
+/** The current bytes of a file. Do not change them. */
+export function fileBytes(node: FileNode): Uint8Array {
+  if (node.generate !== undefined) return node.generate();
+  return node.lengthBytes === node.data.length ? node.data : node.data.subarray(0, node.lengthBytes);
+}
+
+/** Returns undefined if the work throws FileError. */
+export function unlessFileError<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return undefined;
+  }
+}

@@ -1,0 +1,47 @@
+export * from './cri.ts';
+export { untrustedText } from './process/trust.ts';
+export { fetchNodeVersion } from './nodejs/node-versions.ts';
+export type { Privileges } from './process/capabilities.ts';
+export { createRuntime } from './create-runtime.ts';
+export type { RuntimeOptions, RuntimeSpec } from './runtime-spec.ts';
+export {
+  type Image,
+  type ImageConfig,
+  type ImageSpec,
+  type Layer,
+  type LayerEntry,
+  buildImage,
+} from './images/image.ts';
+export { type ImageRegistry, createRegistry } from './images/image-registry.ts';
+export type { ImageStore } from './images/image-service.ts';
+export { catalog as imageCatalog } from './images/catalog/catalog.ts';
+export {
+  familiarName,
+  imageNameLengthMax,
+  type ImageReference,
+  parseImageReference,
+} from '../../formats/image-reference.ts';
+export { diskBytesMax, Disks, type LabDisk } from './disks/disks.ts';
+// What Docker needs besides the CRI.
+export { Journal } from './disks/journal.ts';
+export type { Container } from './container.ts';
+export { FileSystem } from './files/file-system.ts';
+export { toMountPoint } from './files/mounts.ts';
+export {
+  createFileNode,
+  createFolderNode,
+  FileError,
+  type FileSystemNode,
+  fileBytes,
+  type FolderNode,
+} from './files/inodes.ts';
+export { baseName, folderName, joinPath, resolvePath } from './files/path.ts';
+export { kernelRelease } from './files/proc.ts';
+export { Volume } from './files/volume.ts';
+export { otherLanguageText } from './images/not-found.ts';
+export { ContainerLog, type LogStream } from './logs/container-log.ts';
+export { parseSignal, type SignalName } from './process/signals.ts';
+export { containerUser } from './process/user.ts';
+export { hasPattern, matchesPattern } from './shell/glob-pattern.ts';
+export { formatLogTime } from './strftime.ts';
+export type { AgentMessage, RunnerMessage } from './programs/apps/workflow-agent.ts';

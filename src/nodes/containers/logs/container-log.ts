@@ -1,0 +1,201 @@
+import { type ByteReader, concatBytes, createDeferred, type Deferred, encodeText } from '../../../base/index.ts';
+import { formatLogTime } from '../strftime.ts';
+import type { ContainerLogOptions } from '../cri.ts';
+
+/**
+ * The maximum size of a container's log, in bytes. The oldest lines are removed first. Kubernetes: containerLogMaxSize.
+ */
+const logBytesMax = 10 * 1024 * 1024;
+/** The memory that a record needs besides its text. It counts for the size of the log. */
+const recordBytes = 250;
+/** Longer lines are split into parts, as in containerd. */
+const logLineBytesMax = 16 * 1024;
+
+const readBytesMax = 64 * 1024;
+const newline = 10;
+
+export type LogStream = 'stdout' | 'stderr';
+
+/** What a container has written at one moment. */
+export interface LogRecord {
+  readonly timeMs: number;
+  readonly stream: LogStream;
+  /** One or more complete lines with their line ends, or a part of a long line. */
+  readonly bytes: Uint8Array;
+}
+
+/**
+ * A container's log. A line gets its time and becomes visible when its line end arrives, or when the container ends.
+ * Kubernetes: the CRI log file, and kubelet's kuberuntime/logs, which reads it.
+ */
+export class ContainerLog {
+  private records: LogRecord[] = [];
+  /** How many records were removed so far. This is also the sequence number of records[0]. */
+  private dropped = 0;
+  private totalBytes = 0;
+  private openLines: { stdout?: Uint8Array; stderr?: Uint8Array } | undefined;
+  private ended = false;
+  private follower: ((record: LogRecord) => void) | undefined;
+  private waiting: Deferred<void> | undefined;
+
+  /** True if old lines were removed. */
+  get hasRotated(): boolean {
+    return this.dropped > 0;
+  }
+
+  /** The size of the text that is kept. */
+  get textBytes(): number {
+    return this.totalBytes - this.records.length * recordBytes;
+  }
+
+  append(stream: LogStream, chunk: Uint8Array, timeMs: number): void {
+    const open = this.openLines?.[stream];
+    const bytes = open === undefined ? chunk : concatBytes([open, chunk]);
+    const end = bytes.lastIndexOf(newline) + 1;
+    let rest = end === 0 ? bytes : bytes.subarray(end);
+    if (end > 0) this.add({ timeMs, stream, bytes: bytes.subarray(0, end) });
+    while (rest.length >= logLineBytesMax) {
+      this.add({ timeMs, stream, bytes: rest.subarray(0, logLineBytesMax) });
+      rest = rest.subarray(logLineBytesMax);
+    }
+    if (rest.length > 0) this.openLines = { ...this.openLines, [stream]: rest };
+    else if (open !== undefined) delete this.openLines?.[stream];
+  }
+
+  /** Call this when the container has ended. It closes incomplete lines and ends all followers. */
+  end(timeMs: number): void {
+    for (const [stream, bytes] of Object.entries(this.openLines ?? {}))
+      this.add({ timeMs, stream: stream as LogStream, bytes });
+    this.openLines = undefined;
+    this.ended = true;
+    this.wake();
+  }
+
+  /** Call this when a container of Docker starts again. */
+  reopen(): void {
+    this.ended = false;
+  }
+
+  /** Gives the newest records, up to a size, and then every new one to one follower. */
+  follow(bytesMax: number, follower: (record: LogRecord) => void): void {
+    let size = 0;
+    const older = this.records.findLastIndex(({ bytes }) => (size += recordBytes + bytes.length) > bytesMax);
+    this.records.slice(older + 1).forEach(follower);
+    this.follower = follower;
+  }
+
+  /** `wrap` changes each piece, to tell the streams apart. */
+  read(options: ContainerLogOptions, wrap = (_: LogStream, bytes: Uint8Array) => bytes): ByteReader {
+    let position =
+      options.tailLines === undefined ? { sequence: this.dropped, offset: 0 } : this.tailPosition(options.tailLines);
+    // Without `follow`, this reads the log as it is now. So it ends even if the program writes quickly, and it misses
+    // nothing.
+    const asked = options.follow ? undefined : [...this.records];
+    const askedDropped = this.dropped;
+    let bytesLeft = options.limitBytes ?? Number.POSITIVE_INFINITY;
+    let atLineStart = true;
+    let cancelled = false;
+    const next = (): Uint8Array | undefined => {
+      const parts: Uint8Array[] = [];
+      let size = 0;
+      while (size < readBytesMax && size < bytesLeft) {
+        const records = asked ?? this.records;
+        const dropped = asked === undefined ? this.dropped : askedDropped;
+        // These records were removed before the follower read them.
+        if (position.sequence < dropped) position = { sequence: dropped, offset: 0 };
+        const record = records[position.sequence - dropped];
+        if (record === undefined) break;
+        const bytes = record.bytes.subarray(position.offset);
+        position = { sequence: position.sequence + 1, offset: 0 };
+        if (options.sinceMs !== undefined && record.timeMs < options.sinceMs) continue;
+        if (options.untilMs !== undefined && record.timeMs > options.untilMs) continue;
+        const part = wrap(record.stream, options.timestamps ? stampLines(bytes, record.timeMs, atLineStart) : bytes);
+        atLineStart = bytes[bytes.length - 1] === newline;
+        parts.push(part);
+        size += part.length;
+      }
+      if (size === 0) return undefined;
+      const joined = concatBytes(parts);
+      const cut = joined.length > bytesLeft ? joined.subarray(0, bytesLeft) : joined;
+      bytesLeft -= cut.length;
+      return cut;
+    };
+    return {
+      read: async () => {
+        while (!cancelled && bytesLeft > 0) {
+          const chunk = next();
+          if (chunk !== undefined) return chunk;
+          if (!options.follow || this.ended) return undefined;
+          this.waiting ??= createDeferred();
+          await this.waiting.promise;
+        }
+        return undefined;
+      },
+      cancel: () => {
+        cancelled = true;
+        this.wake();
+      },
+    };
+  }
+
+  /** The position where the last lines begin. An incomplete last line counts too. */
+  private tailPosition(tailLines: number): { sequence: number; offset: number } {
+    let left = tailLines;
+    if (left <= 0) return { sequence: this.dropped + this.records.length, offset: 0 };
+    let isLast = true;
+    for (let index = this.records.length - 1; index >= 0; index--) {
+      const { bytes } = this.records[index] as LogRecord;
+      for (let offset = bytes.length - 1; offset >= 0; offset--) {
+        if (bytes[offset] === newline && !isLast) {
+          left--;
+          if (left === 0)
+            return offset + 1 < bytes.length
+              ? { sequence: this.dropped + index, offset: offset + 1 }
+              : { sequence: this.dropped + index + 1, offset: 0 };
+        }
+        isLast = false;
+      }
+    }
+    return { sequence: this.dropped, offset: 0 };
+  }
+
+  private add(record: LogRecord): void {
+    this.records.push(record);
+    this.follower?.(record);
+    this.totalBytes += recordBytes + record.bytes.length;
+    if (this.totalBytes > logBytesMax) this.rotate();
+    this.wake();
+  }
+
+  private rotate(): void {
+    let count = 0;
+    while (this.totalBytes > logBytesMax * 0.9 && count < this.records.length - 1) {
+      this.totalBytes -= recordBytes + (this.records[count] as LogRecord).bytes.length;
+      count++;
+    }
+    this.records = this.records.slice(count);
+    this.dropped += count;
+  }
+
+  private wake(): void {
+    const waiting = this.waiting;
+    this.waiting = undefined;
+    waiting?.resolve();
+  }
+}
+
+function stampLines(bytes: Uint8Array, timeMs: number, atLineStart: boolean): Uint8Array {
+  const stamp = encodeText(`${formatLogTime(timeMs)} `);
+  const parts: Uint8Array[] = [];
+  let start = 0;
+  let needsStamp = atLineStart;
+  while (start < bytes.length) {
+    const end = bytes.indexOf(newline, start);
+    const stop = end < 0 ? bytes.length : end + 1;
+    if (needsStamp) parts.push(stamp);
+    parts.push(bytes.subarray(start, stop));
+    needsStamp = true;
+    start = stop;
+  }
+  return concatBytes(parts);
+}

@@ -1,0 +1,28 @@
+import type { Packages } from '../../../platform/index.ts';
+import type { Program } from '../process/process.ts';
+import { loaded } from '../programs/lazy-program.ts';
+import { becomeProgram } from '../programs/other-commands.ts';
+
+/** The programs of the node image besides `node`, by their names. */
+export function createNpmPrograms(packages: Packages | undefined): readonly (readonly [string, Program])[] {
+  const managers = (['npm', 'npx', 'yarn', 'pnpm'] as const).map((name): [string, Program] => [
+    name,
+    async (process) => (await loaded(process, import('./npm-commands.ts'))).runManager(name, process, packages),
+  ]);
+  return [
+    ...managers,
+    ['node-entrypoint', nodeEntrypoint],
+    ['corepack', async (process) => (await loaded(process, import('./place-packages.ts'))).addPnpm(process)],
+  ];
+}
+
+/** docker-entrypoint.sh. Options, and files that are not programs, go to `node`. */
+const nodeEntrypoint: Program = (process) => {
+  const args = process.args.slice(1);
+  const find = (command: readonly string[]) =>
+    process.system.findExecutable(command, process.variable('PATH'), process.workingFolder);
+  let found = find(args);
+  if ('error' in found) found = find([found.error === 'exec format error' ? '/bin/sh' : 'node', ...args]);
+  if ('error' in found) return process.complain('/usr/local/bin/docker-entrypoint.sh: 11: exec: node: not found', 127);
+  return becomeProgram(process, found);
+};

@@ -1,0 +1,30 @@
+import { dirname, join } from 'node:path';
+import type { ChildProcess, World } from '../../../platform/index.ts';
+import type { ProcessFiles } from '../nodejs/node-program.ts';
+import type { Process } from '../process/process.ts';
+
+/**
+ * Starts a program of `dist/postgres`. It may read only that folder. It shares the process's standard error, and ends
+ * with the process.
+ */
+export async function startChild(
+  world: World,
+  processFiles: ProcessFiles,
+  process: Process,
+  { file, memoryBytesMax }: { readonly file: string; readonly memoryBytesMax: number },
+): Promise<ChildProcess> {
+  const folder = await world.processes.makeFolder(processFiles.rootFolder);
+  const codeFolder = join(dirname(processFiles.preloadPath), 'postgres');
+  const entryPath = join(codeFolder, file);
+  const child = world.processes.fork({ entryPath, folder, codeFolder, heapMiBMax: 512, memoryBytesMax });
+  void child.exited.then(() => folder.remove());
+  process.onExit(() => {
+    child.kill('SIGKILL');
+    child.stdout.cancel();
+  });
+  void (async () => {
+    for (let chunk = await child.stderr.read(); chunk !== undefined; chunk = await child.stderr.read())
+      process.post(2, chunk);
+  })().catch(() => undefined);
+  return child;
+}

@@ -1,0 +1,404 @@
+import {
+  concatBytes,
+  createDeferred,
+  decodeText,
+  encodeText,
+  messageOf,
+  StreamClosedError,
+} from '../../../base/index.ts';
+import { FileError } from '../files/inodes.ts';
+import { resolvePath } from '../files/path.ts';
+import type { OpenFile } from './open-file.ts';
+import { type SignalName, endsProcess, signalNumbers } from './signals.ts';
+import type { System } from './system.ts';
+import type { SteadyUse } from './usage.ts';
+
+/** After so many steps (commands, reads, writes), a container's processes pause. */
+export const stepsPerSlice = 512;
+/** After so many bytes, they pause too. */
+export const bytesPerSlice = 1024 * 1024;
+/**
+ * The length of this pause, in the machine's time. So a busy loop leaves most of the machine to the cluster. It is also
+ * the processor time that the slice is reckoned with, so such a loop uses one processor.
+ */
+export const slicePauseMs = 5;
+/** How many processes one container may have at a time. Kubernetes: podPidsLimit. */
+export const processesMax = 1024;
+
+/** Thrown inside a killed program to stop it. Only the process itself may catch it. */
+export class ProcessKilled extends Error {
+  constructor() {
+    super('killed');
+    this.name = 'ProcessKilled';
+  }
+}
+
+/**
+ * A program of the lab. It resolves with its exit code. 'resident' means that it runs until process.finish is called.
+ */
+export type Program = (process: Process) => Promise<number> | number | 'resident';
+
+/** Says if a process and its children may run Node.js programs. */
+export interface ProcessTrust {
+  isGiven(): boolean;
+  /** True if the pod is not trusted, and may run only because it leaves an image of the lab as it is. */
+  isOnlyForImage?(): boolean;
+  /** Called after a program was refused. */
+  onRefused?(): void;
+}
+
+export interface ProcessSpec {
+  /** The arguments, starting with the program's name. */
+  readonly args: readonly string[];
+  /** A function is called when the program first reads a variable. Each Service adds seven of them to every pod. */
+  readonly environment: ReadonlyMap<string, string> | (() => ReadonlyMap<string, string>);
+  readonly workingFolder: string;
+  /** The open files by descriptor number. The process releases them when it ends. */
+  readonly files: readonly (OpenFile | undefined)[];
+  readonly parent?: Process;
+  /** The process group, which gets the signal of Ctrl-C. Default: a new group. */
+  readonly group?: number;
+  /** Default: the trust of the parent. */
+  readonly trust?: ProcessTrust | undefined;
+}
+
+/** One process in a container. A program acts only through this class, so that it can be stopped at any time. */
+export class Process {
+  readonly system: System;
+  readonly pid: number;
+  readonly parent: Process | undefined;
+  readonly group: number;
+  /** Undefined: it may run everything. */
+  readonly trust: ProcessTrust | undefined;
+  readonly startedAtMs: number;
+  args: readonly string[];
+  /** What the program has put before its arguments, for `ps`. Linux: setproctitle. */
+  title: string | undefined;
+  workingFolder: string;
+  /** Set when the process has ended: 0 to 255, or 128 + n after signal n. */
+  exitCode: number | undefined;
+  /** True if the process was ended because it used too much memory. */
+  ranOutOfMemory = false;
+  /** The processor time that its steps are reckoned with. */
+  cpuMs = 0;
+  /** The same for its children that have ended, and for theirs. */
+  childrenCpuMs = 0;
+  private variables: ProcessSpec['environment'];
+  private files: (OpenFile | undefined)[];
+  private handlers: { [Name in SignalName]?: (() => void) | 'ignore' | undefined } | undefined;
+  private waiting: Set<() => void> | undefined;
+  private exitListeners: ((code: number) => void)[] | undefined;
+
+  constructor(system: System, pid: number, spec: ProcessSpec) {
+    this.system = system;
+    this.pid = pid;
+    this.parent = spec.parent;
+    this.group = spec.group ?? pid;
+    this.trust = spec.trust ?? spec.parent?.trust;
+    this.args = spec.args;
+    this.variables = spec.environment;
+    this.workingFolder = spec.workingFolder;
+    this.files = [...spec.files];
+    this.startedAtMs = system.nowMs();
+  }
+
+  /** The command line that other processes see. */
+  get shownArgs(): readonly string[] {
+    return this.title === undefined ? this.args : [[this.title, ...this.args].join(' ')];
+  }
+
+  get environment(): ReadonlyMap<string, string> {
+    if (typeof this.variables === 'function') this.variables = this.variables();
+    return this.variables;
+  }
+
+  set environment(variables: ReadonlyMap<string, string>) {
+    this.variables = variables;
+  }
+
+  /** Starts the program. */
+  start(program: Program): void {
+    let result: Promise<number> | number | 'resident';
+    try {
+      result = program(this);
+    } catch (error) {
+      this.fail(error);
+      return;
+    }
+    if (result === 'resident') return;
+    if (typeof result === 'number') this.finish(result);
+    else
+      result.then(
+        (code) => this.finish(code),
+        (error: unknown) => this.fail(error),
+      );
+  }
+
+  /** Ends the process. Only the first call has an effect. */
+  finish(code: number): void {
+    if (this.exitCode !== undefined) return;
+    this.exitCode = code & 255;
+    if (this.parent !== undefined) this.parent.childrenCpuMs += this.cpuMs + this.childrenCpuMs;
+    const files = this.files;
+    this.files = [];
+    for (const file of files) file?.release();
+    const waiting = this.waiting;
+    this.waiting = undefined;
+    if (waiting !== undefined) for (const cancel of waiting) cancel();
+    this.handlers = undefined;
+    const listeners = this.exitListeners;
+    this.exitListeners = undefined;
+    this.system.forget(this);
+    if (listeners !== undefined) for (const listener of listeners) listener(this.exitCode);
+  }
+
+  /** Calls the listener once when the process ends, or at once if it has ended. */
+  onExit(listener: (code: number) => void): void {
+    if (this.exitCode !== undefined) listener(this.exitCode);
+    else if (this.exitListeners === undefined) this.exitListeners = [listener];
+    else this.exitListeners.push(listener);
+  }
+
+  /** Resolves with the exit code. */
+  get exited(): Promise<number> {
+    return new Promise((resolve) => this.onExit(resolve));
+  }
+
+  // --- signals
+
+  /** Sends a signal to the program's handler, or does what the signal does by default. */
+  signal(name: SignalName): void {
+    if (this.exitCode !== undefined) return;
+    if (name !== 'KILL' && name !== 'STOP') {
+      const handler = this.handlers?.[name];
+      if (handler === 'ignore') return;
+      if (handler !== undefined) {
+        handler();
+        return;
+      }
+      if (!endsProcess(name)) return;
+      if (this.pid === 1 && this.system.ignoresSignalsAtInit) return;
+    }
+    if (name !== 'STOP') this.finish(128 + signalNumbers[name]);
+  }
+
+  /** Like signal, for a signal that a process sends. Linux protects PID 1 from a KILL of its own container. */
+  signalFrom(sender: Process, name: SignalName): void {
+    if (name !== 'KILL' || this.pid !== 1 || sender.pid === 1) this.signal(name);
+  }
+
+  /** Sets what a signal does. Undefined restores the default. */
+  handle(name: SignalName, handler: (() => void) | 'ignore' | undefined): void {
+    if (this.exitCode !== undefined) return;
+    (this.handlers ??= {})[name] = handler;
+  }
+
+  // --- waiting
+
+  /** Waits for something outside the process. Rejects with ProcessKilled as soon as the process ends. */
+  block<T>(outside: Promise<T>, onCancel?: () => void): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const cancel = () => {
+        onCancel?.();
+        reject(new ProcessKilled());
+      };
+      if (this.exitCode !== undefined) {
+        outside.catch(() => undefined); // the process has ended, so the result is not needed
+        return cancel();
+      }
+      const waiting = (this.waiting ??= new Set());
+      waiting.add(cancel);
+      outside.then(
+        (value) => {
+          waiting.delete(cancel);
+          resolve(value);
+        },
+        (error: unknown) => {
+          waiting.delete(cancel);
+          reject(error instanceof Error ? error : new Error(String(error)));
+        },
+      );
+    });
+  }
+
+  sleep(delayMs: number): Promise<void> {
+    const woken = createDeferred<void>();
+    const timer = this.system.clock.schedule(delayMs, woken.resolve);
+    return this.block(woken.promise, () => timer.dispose());
+  }
+
+  /**
+   * Counts work. Returns a promise if the container has to pause. Work is counted and not only timed (`giveWay`),
+   * because in a simulated world no time passes while a program computes.
+   */
+  step(bytes = 0): Promise<void> | undefined {
+    if (this.exitCode !== undefined) throw new ProcessKilled();
+    const pauseMs = this.system.takeStep(this, bytes);
+    return pauseMs > 0 ? this.sleep(pauseMs) : undefined;
+  }
+
+  /** Counts work that has a fixed price, and lets its time pass. Very short times are not worth a timer. */
+  compute(cpuMs: number): Promise<void> | undefined {
+    this.cpuMs += cpuMs;
+    const takesMs = this.system.usage.charge(cpuMs, this.system.nowMs());
+    return takesMs >= slicePauseMs ? this.sleep(takesMs) : undefined;
+  }
+
+  /** Says what this process uses from now on. */
+  use(use: SteadyUse): void {
+    if (this.exitCode !== undefined) return;
+    this.system.usage.setSteady(this.pid, use, this.system.nowMs());
+    this.system.host.onGrowth();
+  }
+
+  // --- descriptors
+
+  file(descriptor: number): OpenFile | undefined {
+    return this.files[descriptor];
+  }
+
+  /** Puts a file at a descriptor and closes the old one. The process now owns this reference to the file. */
+  setFile(descriptor: number, file: OpenFile | undefined): void {
+    if (this.exitCode !== undefined) {
+      file?.release();
+      return;
+    }
+    this.files[descriptor]?.release();
+    this.files[descriptor] = file;
+  }
+
+  /** The descriptors for a child process. It shares the files, which count one more reference each. */
+  inheritFiles(): (OpenFile | undefined)[] {
+    return this.files.map((file) => file?.retain());
+  }
+
+  /** Reads the next bytes of a descriptor. Returns undefined at its end. */
+  async read(descriptor = 0): Promise<Uint8Array | undefined> {
+    await this.step();
+    const file = this.files[descriptor];
+    if (file === undefined) throw new FileError('EBADF');
+    const pending = file.read();
+    const chunk = await this.block(pending.chunk, () => {
+      pending.cancel();
+      pending.chunk.catch(() => undefined); // cancelled here
+    });
+    if (chunk !== undefined) await this.step(chunk.length);
+    return chunk;
+  }
+
+  /** Writes all data. If the reader has closed, the process ends by SIGPIPE. */
+  async write(descriptor: number, data: Uint8Array | string): Promise<void> {
+    const chunk = typeof data === 'string' ? encodeOutput(data) : data;
+    const pause = this.step(chunk.length);
+    if (pause !== undefined) await pause;
+    if (chunk.length === 0) return;
+    const file = this.files[descriptor];
+    if (file === undefined) throw new FileError('EBADF');
+    try {
+      const room = file.write(chunk);
+      if (room !== undefined) await this.block(room);
+    } catch (error) {
+      if (!(error instanceof StreamClosedError)) throw error;
+      this.signal('PIPE');
+      if (this.exitCode !== undefined) throw new ProcessKilled();
+      throw new BrokenPipeError();
+    }
+  }
+
+  /** Writes without waiting. Data that can't be written is lost. */
+  post(descriptor: number, data: Uint8Array | string): void {
+    this.write(descriptor, data).catch(() => undefined);
+  }
+
+  /** Writes text to standard output. */
+  print(text: string): Promise<void> {
+    return this.write(1, text);
+  }
+
+  /** Writes a message as a line to standard error. Returns exitCode, for `return process.complain(…)`. */
+  async complain(message: string, exitCode = 1): Promise<number> {
+    await this.write(2, `${message}\n`);
+    return exitCode;
+  }
+
+  /** Reads a descriptor to its end. Throws MemoryLimitError if there is more than bytesMax. */
+  async readAll(descriptor = 0, bytesMax = readAllBytesMax): Promise<Uint8Array> {
+    const chunks: Uint8Array[] = [];
+    let size = 0;
+    for (let chunk = await this.read(descriptor); chunk !== undefined; chunk = await this.read(descriptor)) {
+      size += chunk.length;
+      if (size > bytesMax) throw new MemoryLimitError(bytesMax);
+      chunks.push(chunk);
+    }
+    return concatBytes(chunks);
+  }
+
+  async readAllText(descriptor = 0): Promise<string> {
+    return decodeText(await this.readAll(descriptor));
+  }
+
+  // --- files
+
+  /** Makes a path absolute, starting from the working folder. */
+  path(path: string): string {
+    return path.startsWith('/') ? path : path === '' ? '' : resolveFrom(this.workingFolder, path);
+  }
+
+  variable(name: string): string | undefined {
+    return this.environment.get(name);
+  }
+
+  private fail(error: unknown): void {
+    if (error instanceof ProcessKilled) this.finish(137);
+    else if (error instanceof BrokenPipeError) this.finish(1);
+    else if (error instanceof MemoryLimitError) {
+      this.system.noteOutOfMemory(this);
+      this.finish(137);
+    } else {
+      const text = messageOf(error);
+      const name = this.args[0] ?? 'process';
+      try {
+        void Promise.resolve(this.files[2]?.write(encodeText(`${name}: ${text}\n`))).catch(() => undefined);
+      } catch {
+        // standard error is closed, so the error can't be shown
+      }
+      this.finish(1);
+    }
+  }
+}
+
+/** How many bytes one program may hold at once (a sorted file, a command substitution). */
+export const readAllBytesMax = 32 * 1024 * 1024;
+
+/** A program needs more memory than it may have. Its process ends as if the out-of-memory killer had ended it. */
+export class MemoryLimitError extends Error {
+  constructor(bytesMax: number) {
+    super(`out of memory: a program may hold ${bytesMax / 1024 ** 2} MiB`);
+    this.name = 'MemoryLimitError';
+  }
+}
+
+/** EPIPE, for a process that ignores SIGPIPE. */
+class BrokenPipeError extends Error {
+  constructor() {
+    super('Broken pipe');
+    this.name = 'BrokenPipeError';
+  }
+}
+
+function resolveFrom(folder: string, path: string): string {
+  // only the file system can resolve `..`, because it knows the links
+  return path.includes('..') ? `${folder === '/' ? '' : folder}/${path}` : resolvePath(folder, path);
+}
+
+/**
+ * Encodes text as UTF-8. A single surrogate from U+DC80 to U+DCFF becomes one byte: this is how strings hold escapes
+ * such as \377.
+ */
+function encodeOutput(text: string): Uint8Array {
+  if (!/[\udc80-\udcff]/u.test(text)) return encodeText(text);
+  const parts = text
+    .split(/([\udc80-\udcff])/u)
+    .map((part) => (/^[\udc80-\udcff]$/u.test(part) ? new Uint8Array([part.charCodeAt(0) & 255]) : encodeText(part)));
+  return concatBytes(parts);
+}

@@ -1,0 +1,71 @@
+import { RateWindow } from '../../../base/index.ts';
+import type { ContainerStats } from '../cri.ts';
+
+/** A container that has used its share of this period waits for the next one. Linux: cpu.cfs_period_us. */
+const periodMs = 100;
+
+/** What a process uses all the time, until it says something else. */
+export interface SteadyUse {
+  readonly cores: number;
+  readonly memoryBytes: number;
+}
+
+/** The processor time and memory that one container uses. Times are the lab's. Linux: the container's cgroup. */
+export class Usage {
+  private coresMax: number;
+  private readonly window: RateWindow;
+  private readonly steady = new Map<number, SteadyUse>();
+  private steadyCores = 0;
+  private steadySinceMs = 0;
+  /** All work so far, also the part that is done only at `freeAtMs`. */
+  private chargedMs = 0;
+  private freeAtMs = Number.NEGATIVE_INFINITY;
+
+  /** coresMax: the container's CPU limit, or else the processors of its machine. */
+  constructor(startMs: number, coresMax: number) {
+    this.coresMax = coresMax;
+    this.window = new RateWindow(startMs, (timeMs) => this.cpuMsAt(timeMs));
+  }
+
+  /** Work that still waits is done at the new speed. */
+  setCoresMax(coresMax: number, nowMs: number): void {
+    this.window.advance(nowMs);
+    if (this.freeAtMs > nowMs) this.freeAtMs = nowMs + ((this.freeAtMs - nowMs) * this.coresMax) / coresMax;
+    this.coresMax = coresMax;
+  }
+
+  /** Adds a piece of work. Returns how long it takes until it is done: longer if the container is at its limit. */
+  charge(cpuMs: number, nowMs: number): number {
+    this.window.advance(nowMs);
+    const savedMs = periodMs * Math.max(0, 1 - this.coresMax);
+    this.freeAtMs = Math.max(this.freeAtMs, nowMs - savedMs) + cpuMs / this.coresMax;
+    this.chargedMs += cpuMs;
+    return Math.max(cpuMs, this.freeAtMs - nowMs);
+  }
+
+  /** Sets what a process uses from now on. Undefined: nothing. */
+  setSteady(pid: number, use: SteadyUse | undefined, nowMs: number): void {
+    if (use === undefined && !this.steady.has(pid)) return;
+    this.window.advance(nowMs);
+    this.chargedMs += this.steadyCores * (nowMs - this.steadySinceMs);
+    this.steadySinceMs = nowMs;
+    if (use === undefined) this.steady.delete(pid);
+    else this.steady.set(pid, use);
+    this.steadyCores = [...this.steady.values()].reduce((sum, { cores }) => sum + cores, 0);
+  }
+
+  steadyOf(pid: number): SteadyUse | undefined {
+    return this.steady.get(pid);
+  }
+
+  stats(nowMs: number): Omit<ContainerStats, 'diskBytes' | 'processes'> {
+    const { perMs: cores, windowMs } = this.window.rate(nowMs);
+    const memoryBytes = [...this.steady.values()].reduce((sum, use) => sum + use.memoryBytes, 0);
+    return { cpuMs: this.cpuMsAt(nowMs), cores, windowMs, memoryBytes };
+  }
+
+  private cpuMsAt(timeMs: number): number {
+    const waitingMs = Math.max(0, this.freeAtMs - timeMs) * this.coresMax;
+    return this.chargedMs - waitingMs + this.steadyCores * (timeMs - this.steadySinceMs);
+  }
+}

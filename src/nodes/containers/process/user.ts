@@ -1,0 +1,99 @@
+import { decodeText } from '../../../base/index.ts';
+import { capabilitiesOf, type Capability, defaultCapabilities, type Privileges, type User } from './capabilities.ts';
+import { fileBytes, type FolderNode, nodeBelow } from '../files/inodes.ts';
+
+/** The numbers that a pod asks for. */
+export interface RunAs {
+  readonly uid?: number;
+  readonly gid?: number;
+  readonly groups: readonly number[];
+}
+
+/** The user of most images. */
+export const rootUser: User = { uid: 0, gid: 0, groups: [0], home: '/root', capabilities: defaultCapabilities };
+
+/** True if the user has a capability. As in Kubernetes, a user other than root has none, whatever the pod adds. */
+export function may(user: User, capability: Capability): boolean {
+  return user.uid === 0 && user.capabilities.includes(capability);
+}
+
+/** True if a user may send signals to the processes of another one. */
+export function maySignal(user: User, other: User): boolean {
+  return user.uid === other.uid || may(user, 'KILL');
+}
+
+/**
+ * Finds the user of a container: the pod's numbers first, then the image's user. Names and home folders come from the
+ * image's /etc/passwd and /etc/group. containerd: oci.WithUser, oci.WithAdditionalGIDs.
+ */
+export function containerUser(
+  root: FolderNode,
+  imageUser: string,
+  runAs: RunAs | undefined,
+  privileges?: Privileges,
+): User {
+  if (runAs === undefined && privileges === undefined && imageUser === 'root') return rootUser;
+  const accounts = readAccounts((path) => textIn(root, path));
+  const [name = '', group] = runAs?.uid === undefined ? imageUser.split(':') : [String(runAs.uid)];
+  const account = accounts.users.find((user) => user.name === name || String(user.id) === name);
+  const gid =
+    runAs?.gid ?? accounts.groups.find((other) => other.name === group)?.id ?? Number(group ?? account?.gid ?? 0);
+  const own = accounts.groups.filter(({ members }) => account !== undefined && members.includes(account.name));
+  const groups = new Set([gid, ...own.map(({ id }) => id), ...(runAs?.groups ?? [])]);
+  return {
+    uid: account?.id ?? (Number(name) || 0),
+    gid,
+    groups: [...groups].sort((a, b) => a - b),
+    home: account?.home ?? '/',
+    capabilities: privileges === undefined ? defaultCapabilities : capabilitiesOf(privileges),
+  };
+}
+
+/** Like containerUser, but throws if the name is unknown. */
+export function namedUser(root: FolderNode, text: string): User {
+  const user = containerUser(root, text, undefined);
+  const [name = ''] = text.split(':');
+  if (user.uid === 0 && name !== 'root' && name !== '0')
+    throw new Error(`unable to find user ${name}: no matching entries in passwd file`);
+  return user;
+}
+
+/** The users and groups of /etc/passwd and /etc/group. */
+export interface Accounts {
+  readonly users: readonly {
+    readonly name: string;
+    readonly id: number;
+    readonly gid: number;
+    readonly home: string;
+    readonly shell: string;
+  }[];
+  readonly groups: readonly { readonly name: string; readonly id: number; readonly members: readonly string[] }[];
+}
+
+/** Reads the accounts. `read` returns the text of a file, or nothing if it does not exist. */
+export function readAccounts(read: (path: string) => string): Accounts {
+  const rows = (path: string) =>
+    read(path)
+      .split('\n')
+      .map((line) => line.split(':'))
+      .filter((fields) => fields.length > 3);
+  return {
+    users: rows('/etc/passwd').map(([name = '', , id, gid, , home = '/', shell]) => ({
+      name,
+      id: Number(id),
+      gid: Number(gid),
+      home,
+      shell: shell || '/bin/sh',
+    })),
+    groups: rows('/etc/group').map(([name = '', , id, members = '']) => ({
+      name,
+      id: Number(id),
+      members: members.split(','),
+    })),
+  };
+}
+
+function textIn(root: FolderNode, path: string): string {
+  const node = nodeBelow(root, path);
+  return node?.kind === 'file' ? decodeText(fileBytes(node)) : '';
+}

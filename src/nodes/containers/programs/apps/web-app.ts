@@ -1,0 +1,75 @@
+import { decodeText } from '../../../../base/index.ts';
+import { NetworkError } from '../../../network/index.ts';
+import { formatCalendar } from '../../strftime.ts';
+import type { Process } from '../../process/process.ts';
+import { httpDate, statusTexts } from '../http/http-message.ts';
+import { type HttpRequest, type HttpResponse, type HttpServerOptions, serveHttp } from '../http/http-server.ts';
+import { pause } from './pause.ts';
+
+/** A small web app: starts, and returns what answers its requests. */
+export type App = (process: Process) => HttpServerOptions['handle'];
+
+/** Serves HTTP. With `stopsCleanly`, TERM and INT end the program with the exit code 0. */
+export function serve(
+  process: Process,
+  port: number,
+  handle: HttpServerOptions['handle'],
+  options: { readonly stopsCleanly?: boolean; readonly server?: string } = {},
+): 'resident' | Promise<number> {
+  try {
+    serveHttp(process, port, {
+      commonHeaders: () => [
+        ...(options.server === undefined ? [] : [['Server', options.server] as const]),
+        ['Date', httpDate(process.system.nowMs())],
+      ],
+      handle,
+      errorResponse: (status) => text(`${statusTexts.get(status) ?? 'Error'}\n`, status),
+    });
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error;
+    return process.complain(
+      `listen tcp :${port}: bind: ${error.code === 'EACCES' ? 'permission denied' : 'address already in use'}`,
+    );
+  }
+  return options.stopsCleanly === true ? pause(process) : 'resident';
+}
+
+/** A response with plain text. */
+export function text(body: string, status = 200): HttpResponse {
+  return { status, headers: [['Content-Type', 'text/plain; charset=utf-8']], body };
+}
+
+/** The value of a flag, written as -text=x or --text x. */
+export function flag(process: Process, name: string): string | undefined {
+  const { args } = process;
+  for (const [index, arg] of args.entries()) {
+    const match = /^--?([\w-]+)(?:=(.*))?$/s.exec(arg);
+    if (match?.[1] === name) return match[2] ?? args[index + 1];
+  }
+  return undefined;
+}
+
+/** A response with a plain page. */
+export function htmlPage(html: string, ...headers: (readonly [string, string])[]): HttpResponse {
+  return {
+    status: 200,
+    headers: [['Content-Type', 'text/html; charset=utf-8'], ...headers],
+    body: `<!DOCTYPE html>\n<html style="font-family: sans-serif; text-align: center">\n${html}\n</html>\n`,
+  };
+}
+
+export const escapeHtml = (text: string): string => text.replace(/[<>&"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+
+/** The fields of a request's query and form. */
+export const formOf = ({ query, body }: HttpRequest): URLSearchParams =>
+  new URLSearchParams(`${query}&${decodeText(body.subarray(0, 8192))}`);
+
+/** The beginning of a file. Undefined if there is none. */
+export function readText({ system: { files } }: Process, path: string): string | undefined {
+  return files.find(path)?.node.kind === 'file' ? decodeText(files.readFile(path).subarray(0, 64 * 1024)) : undefined;
+}
+
+/** Writes a line as Go's log package does. */
+export function log(process: Process, line: string, descriptor = 2): void {
+  process.post(descriptor, `${formatCalendar('%Y/%m/%d %T', process.system.nowMs())} ${line}\n`);
+}

@@ -1,0 +1,55 @@
+import { encodeText } from '../../../../../base/index.ts';
+import { FileError } from '../../../files/inodes.ts';
+import type { Process } from '../../../process/process.ts';
+import { readBytes } from '../../input.ts';
+import { joinChunks, partsOfBytes } from '../../long-bytes.ts';
+import type { Options } from '../../parse-options.ts';
+import { type Work, doWork } from '../../cpu-and-memory.ts';
+import { CurlError } from './error.ts';
+
+/** What a request sends, with its Content-Type. */
+export interface Body {
+  readonly bytes: Uint8Array;
+  readonly type: string;
+}
+
+/** Joins the values of -d and its relatives. Undefined if there are none. Throws CurlError. */
+export async function readBody(process: Process, options: Options): Promise<Body | undefined> {
+  const parts: Uint8Array[] = [];
+  let type = 'application/x-www-form-urlencoded';
+  const load = async (value: string, keepsLines: boolean): Promise<Uint8Array> => {
+    if (!value.startsWith('@')) return encodeText(value);
+    const path = value.slice(1);
+    try {
+      const bytes = path === '-' ? await readBytes(process, path) : process.system.files.readFile(process.path(path));
+      return keepsLines ? bytes : await doWork(process, withoutLineEnds(bytes));
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      throw new CurlError(26, `Failed to open ${path}`);
+    }
+  };
+  for (const value of options.values('d')) parts.push(await load(value, false));
+  for (const value of options.values('data-binary')) parts.push(await load(value, true));
+  for (const value of options.values('data-raw')) parts.push(encodeText(value));
+  for (const value of options.values('data-urlencode')) {
+    const start = value.indexOf('=') + 1;
+    parts.push(encodeText(value.slice(0, start) + encodeURIComponent(value.slice(start))));
+  }
+  for (const value of options.values('json')) {
+    parts.push(await load(value, true));
+    type = 'application/json';
+  }
+  if (parts.length === 0) return undefined;
+  const separator = encodeText(type === 'application/json' ? '' : '&');
+  const chunks = parts.flatMap((part) => [separator, ...partsOfBytes(part)]).slice(1);
+  return { bytes: await doWork(process, joinChunks(chunks)), type };
+}
+
+function* withoutLineEnds(bytes: Uint8Array): Work<Uint8Array> {
+  const chunks: Uint8Array[] = [];
+  for (const part of partsOfBytes(bytes)) {
+    chunks.push(part.filter((byte) => byte !== 10 && byte !== 13));
+    yield;
+  }
+  return yield* joinChunks(chunks);
+}

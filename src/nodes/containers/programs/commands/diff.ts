@@ -1,0 +1,154 @@
+import {
+  decodeExactText,
+  decodeText,
+  type Hunk,
+  hunksOf,
+  type LineRange,
+  stepsBetween,
+  unifiedHunk,
+} from '../../../../base/index.ts';
+import { FileError } from '../../files/inodes.ts';
+import { baseName, joinPath, withoutEndSlashes } from '../../files/path.ts';
+import type { Process, Program } from '../../process/process.ts';
+import { formatCalendar } from '../../strftime.ts';
+import { doWork, takeStep } from '../cpu-and-memory.ts';
+import { hasBusybox } from '../error-messages.ts';
+import { readBytes } from '../input.ts';
+import { printResult, printText } from '../output.ts';
+import { type Options, optionsOf } from '../parse-options.ts';
+import { firstDifference } from './cmp.ts';
+
+/** Of larger files, diff only says that they differ. */
+const textBytesMax = 1024 * 1024;
+const linesMax = 20_000;
+/** The product of both files' lines from the first change to the last. Each pair takes 4 bytes. */
+const pairsMax = 2000 * 2000;
+const longNames = { unified: 'u', brief: 'q', recursive: 'r', 'report-identical-files': 's' };
+
+/** `diff`. busybox's prints only the unified format. Exit code 1: the files differ. 2: they can't be compared. */
+export const diff: Program = async (process) => {
+  const options = optionsOf(process, 'uU:qrs', longNames);
+  const [left, right, extra] = options.operands;
+  if (left === undefined || right === undefined || extra !== undefined || !/^\d+$/.test(options.value('U') ?? '3'))
+    return process.complain('Usage: diff [-qrsu] [-U LINES] FILE1 FILE2', hasBusybox(process) ? 1 : 2);
+  const [isLeftFolder, isRightFolder] = [isFolder(process, left), isFolder(process, right)];
+  if (isLeftFolder && isRightFolder) return compareFolders(process, options, left, right);
+  const beside = (path: string, other: string) => joinPath(withoutEndSlashes(path), baseName(other));
+  return compareFiles(
+    process,
+    options,
+    isLeftFolder ? beside(left, right) : left,
+    isRightFolder ? beside(right, left) : right,
+  );
+};
+
+const nodeAt = (process: Process, path: string) =>
+  path === '-' ? undefined : process.system.files.find(process.path(path))?.node;
+const isFolder = (process: Process, path: string) => nodeAt(process, path)?.kind === 'folder';
+
+async function compareFolders(process: Process, options: Options, left: string, right: string): Promise<number> {
+  const namesIn = (folder: string) => new Set(process.system.files.list(process.path(folder)));
+  const [inLeft, inRight] = [namesIn(left), namesIn(right)];
+  let status = 0;
+  for (const name of [...new Set([...inLeft, ...inRight])].sort()) {
+    await takeStep(process);
+    const [a, b] = [joinPath(withoutEndSlashes(left), name), joinPath(withoutEndSlashes(right), name)];
+    let code = 0;
+    if (!inLeft.has(name) || !inRight.has(name)) {
+      await printResult(process, `Only in ${inLeft.has(name) ? left : right}: ${name}`);
+      code = 1;
+    } else if (!isFolder(process, a) || !isFolder(process, b)) {
+      const flags = process.args.slice(1).filter((arg) => !options.operands.includes(arg));
+      code = await compareFiles(process, options, a, b, `${['diff', ...flags, a, b].join(' ')}\n`);
+    } else if (options.has('r')) code = await compareFolders(process, options, a, b);
+    else await printResult(process, `Common subdirectories: ${a} and ${b}`);
+    status = Math.max(status, code);
+  }
+  return status;
+}
+
+/** GNU's diff prints the `title` before the changes. */
+async function compareFiles(
+  process: Process,
+  options: Options,
+  left: string,
+  right: string,
+  title = '',
+): Promise<number> {
+  const isBusybox = hasBusybox(process);
+  const a = await read(process, left);
+  const b = a && (await read(process, right));
+  if (a === undefined || b === undefined) return 2;
+  const { at } = await doWork(process, firstDifference(a, b));
+  if (at === a.length && at === b.length)
+    return options.has('s') ? printResult(process, `Files ${left} and ${right} are identical`) : 0;
+  if (options.has('q') || isBinary(a) || isBinary(b)) {
+    await printResult(
+      process,
+      `${options.has('q') || isBusybox ? 'Files' : 'Binary files'} ${left} and ${right} differ`,
+    );
+    return 1;
+  }
+  const steps = await stepsOf(process, a, b);
+  if (steps === undefined)
+    return process.complain(`diff: ${left} and ${right} differ, but are too large for the lab to show how`, 2);
+  const isUnified = isBusybox || options.has('u', 'U');
+  const label = (path: string) => {
+    const node = nodeAt(process, path);
+    const timeMs = node?.kind === 'file' ? node.modifiedAtMs : process.system.nowMs();
+    const fraction = `${Math.floor(timeMs % 1000)}`.padStart(3, '0');
+    return isBusybox ? path : `${path}\t${formatCalendar('%Y-%m-%d %T', timeMs)}.${fraction}000000 +0000`;
+  };
+  await printText(process, (isBusybox ? '' : title) + (isUnified ? `--- ${label(left)}\n+++ ${label(right)}\n` : ''));
+  for (const hunk of hunksOf(steps, isUnified ? Number(options.value('U') ?? 3) : 0))
+    await printText(process, isUnified ? unifiedHunk(hunk) : normalHunk(hunk));
+  return 1;
+}
+
+/** A text that is not UTF-8 counts too, because its different bytes would be read as the same character. */
+const isBinary = (bytes: Uint8Array) =>
+  bytes.subarray(0, textBytesMax).includes(0) || (bytes.length <= textBytesMax && decodeExactText(bytes) === undefined);
+
+/** Reports a file that can't be read. */
+async function read(process: Process, path: string): Promise<Uint8Array | undefined> {
+  try {
+    return await readBytes(process, path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const what = hasBusybox(process) ? `can't ${error.code === 'ENOENT' ? 'stat' : 'open'} '${path}'` : path;
+    await process.complain(`diff: ${what}: ${error.message}`);
+    return undefined;
+  }
+}
+
+/** Undefined if the files are over a limit. */
+async function stepsOf(process: Process, left: Uint8Array, right: Uint8Array): Promise<readonly string[] | undefined> {
+  if (Math.max(left.length, right.length) > textBytesMax) return undefined;
+  const a = await linesOf(process, left);
+  const b = await linesOf(process, right);
+  if (Math.max(a.length, b.length) > linesMax) return undefined;
+  const shorter = Math.min(a.length, b.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && a[start] === b[start]) start++;
+  while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
+  if ((a.length - start - end) * (b.length - start - end) > pairsMax) return undefined;
+  const steps = await doWork(process, stepsBetween(a.slice(0, a.length - end), b.slice(0, b.length - end)));
+  return [...steps, ...a.slice(a.length - end).map((line) => ` ${line}`)];
+}
+
+/** A last line without its end gets diff's note. So it differs from the same line with an end. */
+async function linesOf(process: Process, bytes: Uint8Array): Promise<readonly string[]> {
+  await takeStep(process);
+  const lines = decodeText(bytes).split('\n', linesMax + 2);
+  const last = lines.pop();
+  return last ? [...lines, `${last}\n\\ No newline at end of file`] : lines;
+}
+
+/** A hunk in the format of POSIX, such as `2,3c2`. */
+function normalHunk({ before, after, steps }: Hunk): string {
+  const range = ({ start, length }: LineRange) => (length > 1 ? `${start + 1},${start + length}` : start + length);
+  const side = (sign: string, mark: string) =>
+    steps.flatMap((step) => (step[0] === sign ? `${mark} ${step.slice(1)}\n` : [])).join('');
+  const letter = before.length === 0 ? 'a' : after.length === 0 ? 'd' : 'c';
+  return `${range(before)}${letter}${range(after)}\n${side('-', '<')}${letter === 'c' ? '---\n' : ''}${side('+', '>')}`;
+}

@@ -1,0 +1,32 @@
+import { decodeText } from '../../../../base/index.ts';
+import { formatCalendar } from '../../strftime.ts';
+import { uptimeSeconds } from '../../files/proc.ts';
+import type { Process, Program } from '../../process/process.ts';
+import { printResult } from '../output.ts';
+import { optionsOf } from '../parse-options.ts';
+
+const readProc = (process: Process, name: string) => decodeText(process.system.files.readFile(`/proc/${name}`));
+
+export const free: Program = (process) => {
+  const options = optionsOf(process, 'bkmgh');
+  const power = options.has('b') ? 0 : options.has('m', 'h') ? 2 : options.has('g') ? 3 : 1;
+  const kibibytes = Number(/^MemTotal:\s*(\d+)/m.exec(readProc(process, 'meminfo'))?.[1] ?? '0');
+  const total = Math.floor((kibibytes * 1024) / 1024 ** power);
+  const cells = (...numbers: number[]) => numbers.map((number) => String(number).padStart(11)).join(' ');
+  return printResult(process, [
+    '              total        used        free      shared  buff/cache   available',
+    `Mem:    ${cells(total, 0, total, 0, 0, total)}`,
+    `Swap:   ${cells(0, 0, 0)}`,
+  ]);
+};
+
+export const nproc: Program = (process) =>
+  printResult(process, `${readProc(process, 'cpuinfo').match(/^processor/gm)?.length ?? 1}`);
+
+export const uptime: Program = async (process) => {
+  const minutes = Math.floor(uptimeSeconds(process.system) / 60);
+  return printResult(
+    process,
+    ` ${formatCalendar('%T', process.system.nowMs())} up ${minutes} min,  0 users,  load average: 0.00, 0.00, 0.00`,
+  );
+};

@@ -1,0 +1,48 @@
+import { decodeText } from '../../../../base/index.ts';
+import { kernelRelease } from '../../files/proc.ts';
+import type { Process, Program } from '../../process/process.ts';
+import { may } from '../../process/user.ts';
+import { hasBusybox } from '../error-messages.ts';
+import { printResult } from '../output.ts';
+import { optionsOf } from '../parse-options.ts';
+
+export const hostname: Program = async (process) => {
+  const { hostname: name, network, files } = process.system;
+  const fullName = () => {
+    const hosts = files.find('/etc/hosts')?.node.kind === 'file' ? decodeText(files.readFile('/etc/hosts')) : '';
+    const lines = hosts.split('\n').map((line) => line.split(/\s+/).slice(1));
+    return lines.find((names) => names.includes(name))?.[0] ?? name;
+  };
+  const option = process.args[1] ?? '';
+  if (/^[^-]/.test(option)) return setHostname(process, option);
+  let answer = name;
+  if (option === '-i' || option === '-I') answer = network.ip;
+  else if (option === '-s') answer = name.split('.')[0] ?? '';
+  else if (option === '-f' || option === '--fqdn') answer = fullName();
+  else if (option === '-d') answer = fullName().split('.').slice(1).join('.');
+  return printResult(process, answer);
+};
+
+function setHostname(process: Process, name: string): number | Promise<number> {
+  const { user, kernel } = process.system.spec;
+  if (!may(user, 'SYS_ADMIN'))
+    return process.complain(
+      `hostname: ${hasBusybox(process) ? 'sethostname: Operation not permitted' : 'you must be root to change the host name'}`,
+    );
+  kernel.hostname = name.slice(0, 64);
+  return 0;
+}
+
+export const uname: Program = async (process) => {
+  const options = optionsOf(process, 'asnrvmpio');
+  const parts = {
+    s: 'Linux',
+    n: process.system.hostname,
+    r: kernelRelease,
+    v: '#1 simulated',
+    m: 'x86_64',
+    o: 'GNU/Linux',
+  };
+  const chosen = Object.entries(parts).flatMap(([letter, part]) => (options.has('a', letter) ? [part] : []));
+  return printResult(process, chosen.length === 0 ? parts.s : chosen.join(' '));
+};

@@ -1,0 +1,290 @@
+import { decodeText, encodeText } from '../../../../base/index.ts';
+import { FileError, fileBytes } from '../../files/inodes.ts';
+import { baseName, folderName, joinPath } from '../../files/path.ts';
+import type { Process, Program } from '../../process/process.ts';
+import { matchesPattern } from '../../shell/glob-pattern.ts';
+import { modeOf } from '../file-operands.ts';
+import { chunksOf } from '../input.ts';
+import { joinChunks, partsOfBytes, writeInParts } from '../long-bytes.ts';
+import { openOutput, writeTo } from '../output.ts';
+import { doWork, giveWay } from '../cpu-and-memory.ts';
+import { GzipError, compressor, recoded } from '../zlib.ts';
+
+const blockBytes = 512;
+const withoutEffect = /^--(?:no-same-owner|no-same-permissions|warning=no-unknown-keyword|numeric-owner|overwrite)$/;
+
+/** tar with c, x and t, for ustar, GNU long names and pax paths. This is what kubectl cp and most people need. */
+export const tar: Program = async (process) => {
+  const parsed = parseArguments(process.args.slice(1));
+  if (typeof parsed === 'string') return process.complain(`tar: ${parsed}`);
+  if (/[jJ]/.test(parsed.letters)) return process.complain('tar: this lab has gzip (-z) and no other compression');
+  if (!/[cxt]/.test(parsed.letters)) return process.complain('tar: need at least one option');
+  try {
+    return await (parsed.letters.includes('c') ? create : extract)(process, parsed);
+  } catch (error) {
+    if (error instanceof GzipError) return process.complain('tar: invalid magic');
+    if (!(error instanceof FileError)) throw error;
+    return process.complain(`tar: ${error.message}`);
+  }
+};
+
+interface TarArguments {
+  readonly letters: string;
+  readonly archive: string;
+  readonly folder: string | undefined;
+  readonly operands: readonly string[];
+  readonly excludes: readonly string[];
+  readonly stripped: number;
+}
+
+function parseArguments(args: readonly string[]): TarArguments | string {
+  let letters = '';
+  let archive = '-';
+  let folder: string | undefined;
+  let stripped = 0;
+  const operands: string[] = [];
+  const excludes: string[] = [];
+  for (let index = 0; index < args.length; index++) {
+    const arg = args[index] as string;
+    const long = /^--(exclude|strip-components|directory|file)(?:=(.*))?$/.exec(arg);
+    if (long !== null) {
+      const value = long[2] ?? args[++index] ?? '';
+      if (long[1] === 'exclude') excludes.push(value);
+      else if (long[1] === 'directory') folder = value;
+      else if (long[1] === 'file') archive = value;
+      else stripped = Number(value);
+    } else if (arg === '--') {
+      operands.push(...args.slice(index + 1));
+      break;
+    } else if (arg.startsWith('--')) {
+      if (!withoutEffect.test(arg)) return `unrecognized option '${arg}'`;
+    } else if ((arg.startsWith('-') && arg !== '-') || index === 0) {
+      for (const letter of arg.replace(/^-/, '')) {
+        letters += letter;
+        if (letter === 'f') archive = args[++index] ?? '';
+        else if (letter === 'C') folder = args[++index] ?? '';
+        else if (!'cxtvmpzjJOPkhoS'.includes(letter)) return `invalid option -- '${letter}'`;
+      }
+    } else operands.push(arg);
+  }
+  return { letters, archive, folder, operands, excludes, stripped };
+}
+
+async function create(
+  process: Process,
+  { letters, archive, folder, operands, excludes }: TarArguments,
+): Promise<number> {
+  const tells = letters.includes('v');
+  const base = folder === undefined ? process.workingFolder : process.path(folder);
+  const output = openOutput(process, archive);
+  let status = 0;
+  let hasToldOfSlash = false;
+  const isBusybox = process.system.files.find('/bin/busybox') !== undefined;
+  const emit = async (bytes: Uint8Array) => {
+    const pause = process.step(bytes.length) ?? giveWay(process);
+    if (pause !== undefined) await pause;
+    await writeTo(process, output, bytes);
+  };
+  const zipped = letters.includes('z') ? compressor(process, emit) : undefined;
+  const write = zipped === undefined ? emit : zipped.write;
+  const add = async (path: string, name: string): Promise<void> => {
+    for (const pattern of excludes)
+      for (const text of [name, baseName(name)]) if (await doWork(process, matchesPattern(pattern, text))) return;
+    const { node } = process.system.files.get(path, false);
+    if (node.kind === 'device') return;
+    if (tells) await process.write(archive === '-' ? 2 : 1, `${name}\n`);
+    const inArchive = name.replace(/^\/+/, '');
+    if (inArchive !== name && !hasToldOfSlash) {
+      hasToldOfSlash = true;
+      await process.write(
+        2,
+        isBusybox ? "tar: removing leading '/' from member names\n" : "tar: Removing leading `/' from member names\n",
+      );
+    }
+    const shown = node.kind === 'folder' ? (inArchive === '' ? './' : `${inArchive.replace(/\/$/, '')}/`) : inArchive;
+    const bytes = node.kind === 'file' ? fileBytes(node) : new Uint8Array(0);
+    if (encodeText(shown).length > 100) {
+      const long = encodeText(`${shown}\0`);
+      await write(header('././@LongLink', 'L', long.length, 0, 0, ''));
+      await write(padded(long));
+    }
+    const type = { folder: '5', link: '2', file: '0' }[node.kind];
+    await write(
+      header(shown, type, bytes.length, modeOf(node), node.modifiedAtMs, node.kind === 'link' ? node.target : ''),
+    );
+    for (const part of partsOfBytes(bytes)) await write(padded(part));
+    if (node.kind === 'folder')
+      for (const child of process.system.files.list(path))
+        await add(joinPath(path, child), joinPath(name.replace(/\/$/, ''), child));
+  };
+  for (const operand of operands) {
+    try {
+      await add(operand.startsWith('/') ? operand : joinPath(base, operand), operand);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      status = await process.complain(
+        `tar: ${operand}: ${error.code === 'ENOENT' && !isBusybox ? 'Cannot stat: ' : ''}${error.message}`,
+        isBusybox ? 1 : 2,
+      );
+    }
+  }
+  await write(new Uint8Array(blockBytes * 2));
+  await zipped?.end();
+  output?.release();
+  if (status !== 0)
+    await process.complain(
+      isBusybox
+        ? 'tar: error exit delayed from previous errors'
+        : 'tar: Exiting with failure status due to previous errors',
+    );
+  return status;
+}
+
+function header(
+  name: string,
+  type: string,
+  size: number,
+  mode: number,
+  modifiedAtMs: number,
+  link: string,
+): Uint8Array {
+  const block = new Uint8Array(blockBytes);
+  const put = (offset: number, length: number, text: string) => block.set(encodeText(text).subarray(0, length), offset);
+  const octal = (value: number, length: number) => value.toString(8).padStart(length - 1, '0');
+  put(0, 100, name);
+  put(100, 8, octal(mode, 8));
+  put(108, 8, octal(0, 8));
+  put(116, 8, octal(0, 8));
+  put(124, 12, octal(size, 12));
+  put(136, 12, octal(Math.max(0, Math.floor(modifiedAtMs / 1000)), 12));
+  put(156, 1, type);
+  put(157, 100, link);
+  put(257, 8, 'ustar  ');
+  put(265, 32, 'root');
+  put(297, 32, 'root');
+  put(148, 8, `${checksum(block).toString(8).padStart(6, '0')}\0 `);
+  return block;
+}
+
+function padded(bytes: Uint8Array): Uint8Array {
+  const out = new Uint8Array(Math.ceil(bytes.length / blockBytes) * blockBytes);
+  out.set(bytes);
+  return out;
+}
+
+async function extract(process: Process, options: TarArguments): Promise<number> {
+  const has = (letter: string) => options.letters.includes(letter);
+  const base = options.folder === undefined ? process.workingFolder : process.path(options.folder);
+  const { files } = process.system;
+  if (files.get(base).node.kind !== 'folder') throw new FileError('ENOTDIR');
+  const archive = chunksOf(process, options.archive);
+  const source = has('z') ? recoded(process, archive, 'decompress') : archive;
+  const reader = new BlockReader(process, source);
+  let longName: string | undefined;
+  let longLink: string | undefined;
+  while (true) {
+    const block = await reader.take(blockBytes);
+    if (block === undefined || block.every((byte) => byte === 0)) break;
+    const text = (offset: number, length: number) =>
+      decodeText(block.subarray(offset, offset + length)).split('\0', 1)[0] ?? '';
+    const size = Number.parseInt(text(124, 12).trim() || '0', 8);
+    const type = text(156, 1) || '0';
+    if (Number.isNaN(size) || checksum(block) !== Number.parseInt(text(148, 8).trim(), 8))
+      return process.complain('tar: This does not look like a tar archive', 2);
+    if (type === 'L' || type === 'K' || type === 'x' || type === 'g') {
+      const content = decodeText((await reader.take(size, true)) ?? new Uint8Array(0));
+      if (type === 'L') longName = content.split('\0', 1)[0];
+      else if (type === 'K') longLink = content.split('\0', 1)[0];
+      else if (type === 'x') {
+        longName = extendedValue(content, 'path') ?? longName;
+        longLink = extendedValue(content, 'linkpath') ?? longLink;
+      }
+      continue;
+    }
+    const prefix = text(257, 6).startsWith('ustar') && text(263, 2) === '00' ? text(345, 155) : '';
+    const name = longName ?? (prefix === '' ? text(0, 100) : `${prefix}/${text(0, 100)}`);
+    const link = longLink ?? text(157, 100);
+    longName = undefined;
+    longLink = undefined;
+    const content = await reader.take(size, true);
+    if (content === undefined && size > 0) return process.complain('tar: Unexpected EOF in archive', 2);
+    const relative = name
+      .split('/')
+      .filter((part) => part !== '' && part !== '.')
+      .slice(options.stripped)
+      .join('/');
+    if (relative.split('/').includes('..')) {
+      await process.complain(`tar: ${name}: Member name contains '..'`);
+      continue;
+    }
+    const isWanted =
+      options.operands.length === 0 ||
+      options.operands.some((operand) =>
+        `${name.replace(/\/$/, '')}/`.startsWith(`${operand.replace(/^\.?\//, '').replace(/\/$/, '')}/`),
+      );
+    if (!isWanted || relative === '') continue;
+    if (has('t') || has('v')) await process.write(has('O') ? 2 : 1, `${name}\n`);
+    if (has('t')) continue;
+    if (has('O')) {
+      if (content !== undefined) await process.write(1, content);
+      continue;
+    }
+    const path = joinPath(base, relative);
+    const mode = Number.parseInt(text(100, 8).trim() || '644', 8) & 0o7777;
+    if (type === '5') files.makeFolders(path);
+    else {
+      files.makeFolders(folderName(path));
+      const existing = files.find(path, false);
+      if (type === '2') {
+        if (existing !== undefined) files.remove(path);
+        files.makeLink(link, path);
+        continue;
+      }
+      if (existing !== undefined && existing.node.kind === 'link') files.remove(path);
+      await doWork(process, writeInParts(process, path, content ?? new Uint8Array(0), mode));
+      files.changeMode(path, mode);
+    }
+    if (!has('m')) files.setModified(path, Number.parseInt(text(136, 12).trim() || '0', 8) * 1000);
+  }
+  for await (const _ of source); // reads to the end, because the sender would fail otherwise
+  return 0;
+}
+
+/** Finds a value in an extended header, whose lines are `LENGTH NAME=VALUE`. */
+function extendedValue(header: string, name: string): string | undefined {
+  const line = header.split('\n').find((part) => part.slice(part.indexOf(' ') + 1).startsWith(`${name}=`));
+  return line?.slice(line.indexOf('=') + 1);
+}
+
+function checksum(block: Uint8Array): number {
+  let sum = 0;
+  for (let index = 0; index < blockBytes; index++) sum += index >= 148 && index < 156 ? 32 : (block[index] as number);
+  return sum;
+}
+
+class BlockReader {
+  private readonly process: Process;
+  private readonly source: AsyncGenerator<Uint8Array>;
+  private buffer: Uint8Array = new Uint8Array(0);
+
+  constructor(process: Process, source: AsyncGenerator<Uint8Array>) {
+    this.process = process;
+    this.source = source;
+  }
+
+  /** Reads the next bytes. Returns undefined if there are fewer. isPadded: then continues at the next block. */
+  async take(size: number, isPadded = false): Promise<Uint8Array | undefined> {
+    const whole = isPadded ? Math.ceil(size / blockBytes) * blockBytes : size;
+    const chunks: Uint8Array[] = [this.buffer];
+    let length = this.buffer.length;
+    while (length < whole) {
+      const { value, done } = await this.source.next();
+      if (done === true) break;
+      chunks.push(value);
+      length += value.length;
+    }
+    const all = await doWork(this.process, joinChunks(chunks));
+    this.buffer = all.subarray(Math.min(whole, length));
+    return length < size ? undefined : all.subarray(0, size);
+  }
+}

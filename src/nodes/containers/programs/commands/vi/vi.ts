@@ -1,0 +1,113 @@
+import { decodeText, encodeText } from '../../../../../base/index.ts';
+import { FileError } from '../../../files/inodes.ts';
+import type { Process, Program } from '../../../process/process.ts';
+import { giveWay } from '../../cpu-and-memory.ts';
+import { keysOf, screenSize } from '../../full-screen.ts';
+import { ViEditor } from './editor.ts';
+import { viLengthMax } from './text.ts';
+
+const help = 'i a o Esc | h j k l w b 0 $ gg G | x r dw cw D dd yy p J u | / n | :w :q :wq :q!';
+/** Korean, Chinese, Japanese and emoji take two columns. */
+const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\u{1f300}-\u{1faff}]/u;
+
+/** vi FILE: the most used keys, and no regular expressions. */
+export const vi: Program = async (process) => {
+  if (process.file(0)?.terminal === undefined)
+    return process.complain('vi: this is not a terminal. Use -it, as in: kubectl exec -it POD -- vi FILE');
+  const name = process.args.slice(1).find((arg) => !/^[-+]/.test(arg)) ?? '';
+  const { files } = process.system;
+  const isNew = name === '' || files.find(process.path(name)) === undefined;
+  const bytes = isNew ? new Uint8Array() : files.readFile(process.path(name));
+  if (bytes.length > viLengthMax) return process.complain(`vi: ${name} is too long for this lab's vi`);
+  const session = new Session(process, name, decodeText(bytes));
+  await process.print(`\x1b[?1049h${session.screen()}`);
+  for await (const key of keysOf(process)) {
+    if (session.press(key)) break;
+    await process.print(session.screen());
+    await giveWay(process);
+  }
+  await process.print('\x1b[?1049l');
+  return 0;
+};
+
+/** An editor with its file and its screen. */
+class Session {
+  private readonly process: Process;
+  private readonly editor: ViEditor;
+  private name: string;
+  private saved: readonly string[];
+  private topRow = 0;
+  private shown: readonly string[] = [];
+
+  constructor(process: Process, name: string, content: string) {
+    this.process = process;
+    this.name = name;
+    this.editor = new ViEditor(content);
+    this.editor.status = 'i: type text   Esc, then :wq: save and quit   :q!: quit   :help';
+    this.saved = this.editor.text.lines;
+  }
+
+  /** Returns true if vi ends. */
+  press(key: string): boolean {
+    const { editor } = this;
+    const typed = editor.press(key);
+    if (typed === undefined || typed === '') return false;
+    const [, command, force, name = this.name] = /^(wq|w|q|x)(!?)(?: +(\S+))?$/.exec(typed) ?? [];
+    const isChanged = editor.text.lines !== this.saved;
+    if (command === undefined) editor.status = typed === 'help' ? help : `This lab's vi does not have ':${typed}'`;
+    else if (command !== 'q') return ((command === 'x' && !isChanged) || this.save(name)) && command !== 'w';
+    else if (isChanged && force === '') editor.status = 'No write since last change (:q! overrides)';
+    else return true;
+    return false;
+  }
+
+  /** What brings the terminal up to date: the rows that have changed, and the cursor. Long lines scroll sideways. */
+  screen(): string {
+    const { text, mode, status } = this.editor;
+    const { columns, rows } = screenSize(this.process);
+    this.topRow = Math.min(Math.max(this.topRow, text.row - rows + 2), text.row);
+    const from =
+      cellsOf(text.line.slice(0, Math.min(text.column, columns))).length < columns
+        ? 0
+        : Math.max(0, text.column - (columns >> 3));
+    const clip = (line: string) =>
+      cellsOf(line.slice(0, 2 * columns))
+        .slice(0, columns - 1)
+        .join('');
+    const about = `${mode === 'insert' ? '-- INSERT -- ' : ''}${this.name || 'No file'}${text.lines === this.saved ? '' : ' [Modified]'} ${text.row + 1}/${text.lines.length}`;
+    const next = Array.from({ length: rows - 1 }, (_, row) => clip(text.lines[this.topRow + row]?.slice(from) ?? '~'));
+    next.push(clip(status || about));
+    const changes = next.map((line, row) => (line === this.shown[row] ? '' : `\x1b[${row + 1};1H${line}\x1b[K`));
+    this.shown = next;
+    const [row, before] =
+      mode === 'command' ? [rows, status] : [text.row - this.topRow + 1, text.line.slice(from, text.column)];
+    return `${changes.join('')}\x1b[${row};${cellsOf(before).length + 1}H`;
+  }
+
+  private save(name: string): boolean {
+    const { process, editor } = this;
+    const bytes = encodeText(editor.text.whole);
+    try {
+      process.system.files.writeFile(process.path(name), bytes);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      editor.status = name === '' ? 'No current filename' : `'${name}' ${error.message}`;
+      return false;
+    }
+    this.name ||= name;
+    this.saved = editor.text.lines;
+    editor.status = `'${name}' ${this.saved.length}L, ${bytes.length}C`;
+    return true;
+  }
+}
+
+/** What each column of the terminal shows of a text. The second column of a wide character is empty. */
+function cellsOf(text: string): readonly string[] {
+  const cells: string[] = [];
+  for (const letter of text) {
+    if (letter === '\t') cells.push(...' '.repeat(8 - (cells.length % 8)));
+    else if (wide.test(letter)) cells.push(letter, '');
+    else cells.push(/\p{Cc}/u.test(letter) ? '?' : letter);
+  }
+  return cells;
+}

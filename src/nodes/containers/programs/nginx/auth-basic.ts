@@ -1,0 +1,51 @@
+import { decodeText, encodeBase64, encodeText } from '../../../../base/index.ts';
+import { fileBytes } from '../../files/inodes.ts';
+import { md5Crypt } from '../password-hash.ts';
+import { doWork } from '../cpu-and-memory.ts';
+import { setting } from './block.ts';
+import type { Exchange } from './exchange.ts';
+import { findFile } from './static-files.ts';
+import { logRequestError } from './logs.ts';
+import type { Outcome } from './error-pages.ts';
+import { credentials, fill } from './variables.ts';
+
+/** The file is read for each request. */
+const userFileBytesMax = 1024 * 1024;
+
+/** `auth_basic`. Resolves with undefined if the request may go on. */
+export async function checkPassword(exchange: Exchange): Promise<Outcome | undefined> {
+  const realm = await fill(exchange, setting(exchange.block, 'auth_basic') ?? 'off');
+  const path = setting(exchange.block, 'auth_basic_user_file')?.replace(/^(?!\/)/, '/etc/nginx/');
+  if (realm === 'off' || path === undefined) return undefined;
+  const refusal = { status: 401, headers: [['WWW-Authenticate', `Basic realm="${realm}"`]] } as const;
+  const [user, password = ''] = credentials(exchange) ?? [];
+  if (user === undefined) return refusal;
+  const file = findFile(exchange, path)?.node;
+  if (file?.kind !== 'file') {
+    logRequestError(exchange, `open() "${path}" failed (2: No such file or directory)`);
+    return { status: 403 };
+  }
+  const lines = decodeText(fileBytes(file).subarray(0, userFileBytesMax)).split(/\r?\n/);
+  const kept = lines.find((line) => line.startsWith(`${user}:`))?.split(':')[1];
+  const hash = kept === undefined ? undefined : await hashLike(exchange, kept, password);
+  if (kept !== undefined && hash === kept) return undefined;
+  const problem =
+    hash === undefined
+      ? "the lab's nginx reads only passwords that begin with $apr1$, $1$, {SHA} or {PLAIN}"
+      : 'password mismatch';
+  logRequestError(
+    exchange,
+    kept === undefined ? `user "${user}" was not found in "${path}"` : `user "${user}": ${problem}`,
+  );
+  return refusal;
+}
+
+/** Hashes a password in the same way as the kept one. Undefined if that way is unknown. */
+async function hashLike({ process }: Exchange, kept: string, password: string): Promise<string | undefined> {
+  const [, kind, salt = ''] = /^\$(apr1|1)\$([^$]*)/.exec(kept) ?? [];
+  if (kind !== undefined) return doWork(process, md5Crypt(kind, password, salt));
+  if (!kept.startsWith('{SHA}')) return kept.startsWith('{PLAIN}') ? `{PLAIN}${password}` : undefined;
+  const hashing = crypto.subtle.digest('SHA-1', new Uint8Array(encodeText(password)));
+  process.system.clock.holdFor?.(hashing);
+  return `{SHA}${encodeBase64(new Uint8Array(await process.block(hashing)))}`;
+}

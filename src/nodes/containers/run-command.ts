@@ -1,0 +1,159 @@
+import { messageOf } from '../../base/index.ts';
+import type { Clock } from '../../platform/index.ts';
+import type { Container } from './container.ts';
+import { type ContainerConfig, type ExecStreams, RuntimeError } from './cri.ts';
+import type { StoredImage } from './images/image-service.ts';
+import { DeviceFile, StreamInput, StreamOutput } from './process/open-file.ts';
+import type { ProcessSpec, Program } from './process/process.ts';
+import { parseSignal } from './process/signals.ts';
+import { Terminal } from './process/terminal.ts';
+import { untrustedText } from './process/trust.ts';
+import { namedUser } from './process/user.ts';
+import type { FindResult, System } from './process/system.ts';
+
+/** Starts the main process of a container. Throws RuntimeError CannotRun, and the container has then exited. */
+export function startMain(container: Container): void {
+  const args = commandLine(container.image, container.config);
+  const workingFolder = workingFolderOf(container);
+  const fail = (reason: string) => {
+    const text = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${reason}: unknown`;
+    container.failToStart(text);
+    return new RuntimeError('CannotRun', text);
+  };
+  let found: FindResult;
+  try {
+    // runc creates the working folder if it does not exist.
+    if (workingFolder !== '/') {
+      const { files } = container.system;
+      files.asRoot(() => files.makeFolders(workingFolder));
+    }
+    found = container.system.findExecutable(args, searchPathOf(container), workingFolder);
+  } catch (error) {
+    throw fail(`error during container init: ${messageOf(error)}`);
+  }
+  if ('error' in found) throw fail(execErrorText(args, found.error));
+  container.start(found, () => containerEnvironment(container), workingFolder);
+}
+
+/** Sends the image's stop signal, and KILL after the grace period. Resolves when the container has exited. */
+export async function stopMain(container: Container, graceMs: number, clock: Clock): Promise<void> {
+  const exited = container.exited;
+  if (graceMs > 0) {
+    container.signal(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
+    if (!container.isRunning) return;
+    const timer = clock.schedule(graceMs, () => container.signal('KILL'));
+    await exited;
+    timer.dispose();
+  } else {
+    container.signal('KILL');
+    await exited;
+  }
+}
+
+/** Runs a command in a running container. Resolves with its exit code. Throws RuntimeError if it can't start. */
+export function execCommand(
+  container: Container,
+  command: readonly string[],
+  io: ExecStreams,
+  node: { readonly nodeProgram: Program; readonly makeId: () => string },
+): Promise<number> {
+  const { system: own } = container;
+  const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
+  const environment = new Map([...containerEnvironment(container, io.tty, system), ...(io.environment ?? [])]);
+  const workingFolder = io.workingFolder ?? workingFolderOf(container);
+  const found = container.system.findExecutable(command, environment.get('PATH'), workingFolder);
+  if ('error' in found) {
+    throw new RuntimeError(
+      'CommandNotFound',
+      `failed to exec in container: failed to start exec "${node.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
+    );
+  }
+  if (found.program === node.nodeProgram && !container.isTrustedFor(io))
+    throw new RuntimeError('Untrusted', untrustedText);
+  const trust = { isGiven: () => container.isTrustedFor(io) };
+  return runWithStreams(system, found.program, { args: found.args, environment, workingFolder, trust }, io);
+}
+
+async function runWithStreams(
+  system: System,
+  program: Program,
+  spec: Omit<ProcessSpec, 'files'>,
+  io: ExecStreams,
+): Promise<number> {
+  const terminal = io.tty ? new Terminal(system, io.stdout) : undefined;
+  const files = terminal?.openStreams() ?? [
+    io.stdin === undefined ? new DeviceFile() : new StreamInput(io.stdin),
+    io.stdout === undefined ? new DeviceFile() : new StreamOutput(io.stdout),
+    io.stderr === undefined ? new DeviceFile() : new StreamOutput(io.stderr),
+  ];
+  const process = system.createProcess({ ...spec, files });
+  if (terminal !== undefined) {
+    terminal.foregroundGroup = process.group;
+    io.onResize?.((size) => terminal.resize(size));
+    if (io.stdin !== undefined) void terminal.feedFrom(io.stdin).then(() => terminal.hangUp());
+  }
+  io.signal?.addEventListener('abort', () => system.signalGroup(process.group, 'KILL'));
+  process.start(program);
+  const code = await process.exited;
+  if (io.tty) io.stdout?.end();
+  return code;
+}
+
+/**
+ * True if the container would start a Node.js program that is not part of the image and may not run yet. If a script
+ * starts such a program, this is noticed only then.
+ */
+export function waitsForTrust(container: Container, nodeProgram: Program): boolean {
+  const { config, image, system } = container;
+  const { trust } = config;
+  if (trust === undefined || trust.isGiven()) return false;
+  const workingFolder = workingFolderOf(container);
+  const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
+  return commands.some((command) => {
+    const found = system.findExecutable(command, searchPathOf(container), workingFolder);
+    return 'program' in found && found.program === nodeProgram;
+  });
+}
+
+/** The program and its arguments, from the image and the container's own command and args. */
+export function commandLine(image: StoredImage, config: ContainerConfig): readonly string[] {
+  const { entrypoint, command } = image.image.config;
+  if (image.isPlaceholder) return entrypoint;
+  if (config.command !== undefined && config.command.length > 0) return [...config.command, ...(config.args ?? [])];
+  return [...entrypoint, ...(config.args !== undefined && config.args.length > 0 ? config.args : command)];
+}
+
+function containerEnvironment(
+  container: Container,
+  tty = container.config.tty,
+  system = container.system,
+): ReadonlyMap<string, string> {
+  const { config, image } = container;
+  const environment = new Map(Object.entries(image.image.config.environment));
+  environment.set('HOSTNAME', system.hostname);
+  if (tty) environment.set('TERM', 'xterm');
+  for (const name in config.environment) environment.set(name, config.environment[name] as string);
+  if (!environment.has('HOME')) environment.set('HOME', system.spec.user.home);
+  return environment;
+}
+
+const workingFolderOf = ({ config, image }: Container) => config.workingDir ?? image.image.config.workingFolder;
+
+const searchPathOf = ({ config, image }: Container) =>
+  config.environment['PATH'] ?? image.image.config.environment['PATH'];
+
+/** The error texts of runc and of Go's os/exec. */
+function execErrorText(args: readonly string[], error: string): string {
+  const name = args[0] ?? '';
+  switch (error) {
+    case 'not found':
+      return `exec: "${name}": executable file not found in $PATH`;
+    case 'no such file':
+      return `exec: "${name}": stat ${name}: no such file or directory`;
+    case 'permission denied':
+    case 'is a directory':
+      return `exec: "${name}": ${error}`;
+    default:
+      return `exec ${name}: exec format error`;
+  }
+}

@@ -1,0 +1,37 @@
+import type { Cni } from '../network/index.ts';
+import type { World } from '../../platform/index.ts';
+import type { Machine } from './files/proc.ts';
+import type { ImageStore } from './images/image-service.ts';
+import type { Image } from './images/image.ts';
+import type { ImageReference } from '../../formats/image-reference.ts';
+import type { ImageRegistry } from './images/image-registry.ts';
+import type { ProcessFiles } from './nodejs/node-program.ts';
+
+export interface RuntimeOptions {
+  /**
+   * What happens if the registry does not have an image: an error, or a container whose log says that it is a
+   * placeholder.
+   */
+  readonly unknownImages?: 'error' | 'placeholder';
+  /** Finds an image that was pushed with Docker. */
+  readonly pushedImage?: (reference: ImageReference) => Promise<Image | undefined>;
+  /**
+   * If true, PID 1 ignores signals that it does not handle, as in Linux. By default it ends, as under an init program.
+   */
+  readonly strictInit?: boolean;
+  /** Where Node.js programs get their files. Without this, they can't run. */
+  readonly processFiles?: ProcessFiles;
+}
+
+export interface RuntimeSpec {
+  readonly world: World;
+  readonly cni: Cni;
+  readonly nodeName: string;
+  /** The machine that containers see. */
+  readonly machine: Machine;
+  /** One registry for the whole cluster. */
+  readonly registry: ImageRegistry;
+  /** The images on the node. Default: a new, empty store. */
+  readonly images?: ImageStore;
+  readonly options?: RuntimeOptions;
+}

@@ -1,0 +1,90 @@
+import { encodeText } from '../../../base/index.ts';
+import { FileError, createFileNode } from '../files/inodes.ts';
+import { FileHandle, type OpenFile } from '../process/open-file.ts';
+import { openPath } from '../process/open-path.ts';
+import type { Redirection } from './ast.ts';
+import { ShellError } from './errors.ts';
+import { expandText } from './expand.ts';
+import type { Shell } from './shell.ts';
+
+/** Runs something with these redirections, and takes them back afterwards. */
+export async function withRedirections(
+  shell: Shell,
+  redirections: readonly Redirection[],
+  run: () => Promise<void>,
+): Promise<void> {
+  if (redirections.length === 0) return run();
+  const saved: (readonly [number, OpenFile | undefined])[] = [];
+  try {
+    for (const redirection of redirections) {
+      saved.push([redirection.descriptor, shell.process.file(redirection.descriptor)?.retain()]);
+      if (redirection.kind === 'write-both' || redirection.kind === 'append-both')
+        saved.push([2, shell.process.file(2)?.retain()]);
+      try {
+        await redirect(shell, redirection);
+      } catch (error) {
+        if (!(error instanceof FileError) && !(error instanceof ShellError)) throw error;
+        await shell.complain(
+          error instanceof ShellError
+            ? error.message
+            : cannotOpen(shell, redirection, await expandText(shell, redirection.target), error.message),
+        );
+        shell.status = shell.flavor === 'dash' ? 2 : 1;
+        return await shell.checkError();
+      }
+    }
+    return await run();
+  } finally {
+    for (const [descriptor, file] of saved.reverse()) shell.process.setFile(descriptor, file);
+  }
+}
+
+function cannotOpen(shell: Shell, redirection: Redirection, target: string, reason: string): string {
+  if (shell.flavor === 'bash') return `${target}: ${reason}`;
+  const short =
+    reason === 'No such file or directory'
+      ? redirection.kind === 'read'
+        ? 'no such file'
+        : 'nonexistent directory'
+      : reason;
+  return redirection.kind === 'read' ? `can't open ${target}: ${short}` : `can't create ${target}: ${short}`;
+}
+
+/** Changes a descriptor of the shell's process. Throws FileError or ShellError. */
+export async function redirect(shell: Shell, redirection: Redirection): Promise<void> {
+  const { process } = shell;
+  const { descriptor, kind } = redirection;
+  const target = await expandText(shell, redirection.target);
+  switch (kind) {
+    case 'here-document':
+    case 'here-string': {
+      const node = createFileNode(undefined, encodeText(kind === 'here-string' ? `${target}\n` : target));
+      process.setFile(descriptor, new FileHandle(node, undefined, { appends: false, nowMs: () => 0 }));
+      return;
+    }
+    case 'duplicate-in':
+    case 'duplicate-out': {
+      if (target === '-') {
+        process.setFile(descriptor, undefined);
+        return;
+      }
+      if (!/^\d+$/.test(target)) {
+        if (kind === 'duplicate-in') throw new ShellError(`${target}: ambiguous redirect`, 1);
+        process.setFile(1, openPath(process, target, 'write'));
+        process.setFile(2, process.file(1)?.retain());
+        return;
+      }
+      const file = process.file(Number(target));
+      if (file === undefined) throw new ShellError(`${target}: Bad file descriptor`, 1);
+      process.setFile(descriptor, file.retain());
+      return;
+    }
+    case 'write-both':
+    case 'append-both':
+      process.setFile(1, openPath(process, target, kind === 'write-both' ? 'write' : 'append'));
+      process.setFile(2, process.file(1)?.retain());
+      return;
+    default:
+      process.setFile(descriptor, openPath(process, target, kind));
+  }
+}

@@ -1,0 +1,214 @@
+import { type Disposable, DisposableStore } from '../../base/index.ts';
+import { configMaps, type Node, nodes, pods, secrets, services } from '../../kubernetes/api/index.ts';
+import {
+  type ClusterDialer,
+  createClient,
+  createEventRecorder,
+  createInformerFactory,
+  type KubeletConnection,
+  type Transport,
+  createFolderTrust,
+} from '../../kubernetes/client/index.ts';
+import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
+import type { Clock, World } from '../../platform/index.ts';
+import { Allocation } from './allocation.ts';
+import { EvictionManager } from './eviction/eviction-manager.ts';
+import { createImageCollector } from './eviction/image-garbage-collector.ts';
+import type { Pressure } from './eviction/thresholds-and-ranking.ts';
+import { createImageManager } from './image-manager.ts';
+import { kubeletMetrics } from './metrics.ts';
+import { NodeManager } from './node/node-manager.ts';
+import { nodeAllocatable, type NodeSettings } from './node/node-status.ts';
+import { isMirrorPod, startStaticPods, type StaticPod, type StaticPods } from './node/static-pods.ts';
+import { createObjectCache } from './object-cache.ts';
+import { createPodManager } from './pod-manager.ts';
+import type { NodeContext } from './pod/node-context.ts';
+import type { DnsSettings } from './pod/sandbox-config.ts';
+import { createStatusManager } from './pod/status-manager.ts';
+import { createServiceEnvironment } from './service-environment.ts';
+import { createKubeletConnection } from './streams/kubelet-connection.ts';
+import { AttachedDisks } from './volumes/attached-disks.ts';
+import { createTokenManager } from './volumes/token-manager.ts';
+
+const defaultDns: DnsSettings = {
+  clusterDns: '10.96.0.10',
+  clusterDomain: 'cluster.local',
+  nodeResolvConf: ['nameserver 172.18.0.1'],
+};
+
+export interface KubeletOptions {
+  /** Must connect with the identity system:node:<name>. */
+  readonly transport: Transport;
+  readonly world: Pick<World, 'clock' | 'random' | 'tls'>;
+  /** The clock of the real machine, if the world's can run faster. Default: the world's. */
+  readonly machineClock?: Clock;
+  readonly node: NodeSettings;
+  readonly runtime: RuntimeService;
+  readonly images: ImageService;
+  /** Where the files of claims, of the node and of NFS servers are. Default: in memory, for this kubelet alone. */
+  readonly disks?: Disks;
+  /** Connects from the node to the pod network, for probes and hooks. */
+  readonly dialer: ClusterDialer;
+  /** The node's status shows it as drydock://<version>. */
+  readonly runtimeVersion: string;
+  /** Default: DNS at 10.96.0.10 for cluster.local. */
+  readonly dns?: Partial<DnsSettings>;
+  /** Components that are shown as pods of this node. */
+  readonly staticPods?: readonly StaticPod[];
+  /** Called for failed requests. The kubelet tries them again by itself. */
+  readonly onError?: (error: unknown) => void;
+}
+
+export interface Kubelet extends Disposable {
+  readonly nodeName: string;
+  readonly connection: KubeletConnection;
+  /** Resolves when the Node object is Ready. */
+  readonly ready: Promise<void>;
+  /** The number of pods that this kubelet manages, including finished ones. */
+  readonly podCount: number;
+  /** Says of which resources the node has nothing left, whatever its pods use. Then the kubelet evicts pods. */
+  forcePressures(pressures: readonly Pressure[]): void;
+  /** Replaces the static pods, as if manifests had been added or moved away. */
+  setStaticPods(pods: readonly StaticPod[]): void;
+  /** Stops at once, like a node that loses its power: writes nothing more and ends every sandbox. */
+  powerOff(): Promise<void>;
+}
+
+/** Starts the kubelet of one node. Kubernetes: pkg/kubelet. */
+export function startKubelet(options: KubeletOptions): Kubelet {
+  const { transport, world, node: settings, runtime } = options;
+  const { clock } = world;
+  const { onError = () => undefined } = options;
+  const store = new DisposableStore();
+  const client = createClient(transport);
+  const factory = store.add(createInformerFactory({ client, clock, onError: (_ref, error) => onError(error) }));
+  const podInformer = factory.informer(pods, { fieldSelector: `spec.nodeName=${settings.name}` });
+  const recorder = store.add(createEventRecorder({ client, clock, component: 'kubelet', host: settings.name }));
+  const podClient = client.resource(pods);
+  const statusManager = store.add(createStatusManager({ pods: podClient, clock, onError }));
+  const allocatable = nodeAllocatable(settings);
+  const [machineId, bootId] = [world.random.uuid(), world.random.uuid()];
+  const allocation = new Allocation(allocatable);
+  const { admitted } = allocation;
+  let staticPods: StaticPods | undefined;
+  let wantedStaticPods = options.staticPods ?? [];
+  const imageCollector = store.add(
+    createImageCollector(options.images, clock, admitted, () => nodeManager.noteChange()),
+  );
+  const eviction = store.add(
+    new EvictionManager({
+      clock,
+      recorder,
+      runtime,
+      nodeName: settings.name,
+      memoryBytes: settings.memoryBytes,
+      pods: admitted,
+      removeUnusedImages: imageCollector.removeUnused,
+      onChange: () => nodeManager.reportSoon(),
+    }),
+  );
+
+  const storage = { client, clock, recorder, nodeName: settings.name, disks: options.disks ?? new Disks() };
+  const attached = store.add(
+    new AttachedDisks({ ...storage, informers: factory, onUseChanged: () => nodeManager.reportSoon(), onError }),
+  );
+
+  const context: NodeContext = {
+    storage: { ...storage, attached, machineId },
+    clock,
+    machineClock: options.machineClock ?? clock,
+    runtime,
+    recorder,
+    allocatable,
+    images: createImageManager(options.images, clock, imageCollector.noteUse),
+    dialer: options.dialer,
+    tls: world.tls,
+    configMaps: store.add(createObjectCache(client, clock, configMaps)),
+    secrets: store.add(createObjectCache(client, clock, secrets)),
+    tokens: store.add(createTokenManager(transport, clock)),
+    folderTrust: createFolderTrust(factory, () => {
+      for (const driver of drivers.values()) driver.input({ type: 'trustChanged' });
+    }),
+    nodeName: settings.name,
+    hostIp: settings.internalIp,
+    dns: { ...defaultDns, ...options.dns },
+    serviceVariables: createServiceEnvironment(factory.informer(services)),
+  };
+  const current = (namespace: string | undefined, name: string) => podInformer.lister.get(namespace, name);
+  const ownNode = (): Node | undefined => nodeManager.node;
+  const manager = createPodManager({ node: context, allocation, eviction, statusManager, current, ownNode, onError });
+  const { drivers } = manager;
+  store.add(
+    podInformer.addEventHandler({
+      onAdd: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.add(pod)),
+      onUpdate: (_old, pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, pod) : manager.update(pod)),
+      onDelete: (pod) => (isMirrorPod(pod) ? staticPods?.changed(pod.metadata.name, undefined) : manager.remove(pod)),
+    }),
+  );
+  store.add(runtime.onContainerEvent(manager.onContainerEvent));
+  const nodeManager = store.add(
+    new NodeManager({
+      client,
+      clock,
+      recorder,
+      onError,
+      facts: () => ({
+        settings,
+        machineId,
+        bootId,
+        runtimeVersion: options.runtimeVersion,
+        images: options.images.listImages(),
+        pressures: eviction.reported,
+        volumesInUse: attached.inUse,
+      }),
+    }),
+  );
+  factory.start();
+  void Promise.all([nodeManager.ready, podInformer.waitForSync()]).then(() => {
+    if (store.isDisposed || nodeManager.node === undefined) return;
+    const place = { nodeName: settings.name, hostIp: settings.internalIp };
+    staticPods = store.add(
+      startStaticPods({ ...place, pods: podClient, nodes: client.resource(nodes), clock, onError }),
+    );
+    compareStaticPods();
+  });
+  const compareStaticPods = () =>
+    staticPods?.reconcile(
+      new Map(podInformer.lister.list(isMirrorPod).map((pod) => [pod.metadata.name, pod] as const)),
+      wantedStaticPods,
+    );
+
+  const dispose = () => {
+    store.dispose();
+    manager.dispose();
+  };
+  return {
+    nodeName: settings.name,
+    connection: createKubeletConnection({
+      runtime,
+      clock,
+      folderTrust: context.folderTrust,
+      findPod: manager.find,
+      findStaticPod: ({ namespace, name }) => (namespace === 'kube-system' ? staticPods?.find(name) : undefined),
+      metrics: (path) =>
+        kubeletMetrics(path, { node: settings, runtime, pods: admitted, staticPodCount: wantedStaticPods.length }),
+    }),
+    ready: nodeManager.ready,
+    get podCount() {
+      return drivers.size;
+    },
+    dispose,
+    forcePressures(pressures) {
+      if (!store.isDisposed) eviction.force(pressures);
+    },
+    setStaticPods(wanted) {
+      wantedStaticPods = wanted;
+      compareStaticPods();
+    },
+    async powerOff() {
+      dispose();
+      const sandboxes = [...drivers.values()].flatMap((driver) => driver.sandboxId ?? []);
+      await Promise.all(sandboxes.map((id) => runtime.removePodSandbox(id).catch(onError)));
+    },
+  };
+}

@@ -1,0 +1,67 @@
+import type { Container } from '../../../kubernetes/api/index.ts';
+import type { ContainerConfig } from '../../containers/index.ts';
+import { objectTexts } from '../volumes/object-data.ts';
+import { buildEnvironment, environmentRecord, expand } from './environment.ts';
+import type { DrivenPod } from './node-context.ts';
+import { ownPrograms } from './own-programs.ts';
+import type { PodVolumes } from './pod-volumes.ts';
+import { limitsIn } from './resize.ts';
+import { privilegesOf, runAs, verifyRunAsNonRoot } from './security-context.ts';
+
+/**
+ * Builds the runtime's config of a container. Throws ContainerConfigError.
+ * Kubernetes: kuberuntime_container.go, generateContainerConfig.
+ */
+export async function containerConfig(
+  owner: DrivenPod,
+  volumes: PodVolumes,
+  spec: Container,
+  attempt: number,
+  imageUser: string | undefined,
+): Promise<ContainerConfig> {
+  const { pod, context } = owner;
+  const { namespace = '' } = pod.metadata;
+  volumes.noteWriters();
+  await context.folderTrust.known(volumes.folders());
+  const variables = await context.serviceVariables(pod);
+  const environment = buildEnvironment({
+    pod,
+    container: spec,
+    podIp: owner.podIp,
+    hostIp: context.hostIp,
+    nodeName: context.nodeName,
+    allocatable: context.allocatable,
+    serviceVariables: variables,
+    data(kind, name) {
+      const object =
+        kind === 'ConfigMap' ? context.configMaps.peek(namespace, name) : context.secrets.peek(namespace, name);
+      return object === undefined ? undefined : objectTexts(kind, object);
+    },
+  });
+  const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
+  verifyRunAsNonRoot(pod, spec, imageUser);
+  const user = runAs(pod, spec);
+  const privileges = privilegesOf(spec);
+  const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;
+  const targetId = target === undefined ? undefined : owner.worker.container(target)?.newestRun?.containerId;
+  return {
+    name: spec.name,
+    attempt,
+    image: spec.image ?? '',
+    ...(spec.command?.length ? { command: expanded(spec.command) } : {}),
+    ...(spec.args?.length ? { args: expanded(spec.args) } : {}),
+    ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),
+    mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)).slice(), // without room to grow
+    environment: environmentRecord(environment),
+    stdin: spec.stdin ?? false,
+    stdinOnce: spec.stdinOnce ?? false,
+    tty: spec.tty ?? false,
+    terminationMessagePath: spec.terminationMessagePath ?? '/dev/termination-log',
+    readOnlyRootFilesystem: spec.securityContext?.readOnlyRootFilesystem ?? false,
+    ...(user === undefined ? {} : { runAs: user }),
+    ...(privileges === undefined ? {} : { privileges }),
+    ...(targetId === undefined ? {} : { targetId }),
+    trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
+    ...limitsIn(owner.worker.allocated, spec.name),
+  };
+}

@@ -1,0 +1,49 @@
+import type { ConfigMap, Pod, Secret } from '../../../kubernetes/api/index.ts';
+import type { ClusterDialer, EventRecorder, FolderTrust } from '../../../kubernetes/client/index.ts';
+import type { RuntimeService } from '../../containers/index.ts';
+import type { Clock, Tls } from '../../../platform/index.ts';
+import type { ImageManager } from '../image-manager.ts';
+import type { ObjectCache } from '../object-cache.ts';
+import type { NodeStorage } from '../volumes/stored-volumes.ts';
+import type { TokenManager } from '../volumes/token-manager.ts';
+import type { PodInput } from './effects.ts';
+import type { PodWorker } from './pod-worker.ts';
+import type { DnsSettings } from './sandbox-config.ts';
+
+/** What all pods of a node share. */
+export interface NodeContext {
+  readonly clock: Clock;
+  readonly machineClock: Clock;
+  readonly runtime: RuntimeService;
+  readonly images: ImageManager;
+  readonly recorder: EventRecorder;
+  readonly dialer: ClusterDialer;
+  readonly tls: Tls;
+  readonly configMaps: ObjectCache<ConfigMap>;
+  readonly secrets: ObjectCache<Secret>;
+  readonly tokens: TokenManager;
+  readonly folderTrust: FolderTrust;
+  readonly storage: NodeStorage;
+  readonly nodeName: string;
+  readonly hostIp: string;
+  readonly allocatable: Readonly<Record<string, string>>;
+  readonly dns: DnsSettings;
+  /** Variables for the Services that a pod may use. Resolves when Services are known. */
+  serviceVariables(pod: Pod): Promise<ReadonlyMap<string, string>>;
+}
+
+/** What the parts of a pod's driver know of their pod. */
+export interface DrivenPod {
+  readonly context: NodeContext;
+  /** The newest version of the pod that this kubelet has seen. */
+  readonly pod: Pod;
+  readonly worker: PodWorker;
+  readonly sandboxId: string | undefined;
+  /** Empty until the pod has a sandbox. */
+  readonly podIp: string;
+  input(input: PodInput): void;
+  /** Records an event about the pod, or about one of its containers. */
+  tell(type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void;
+  /** Says whether the runtime's events of a container are sent to this pod. */
+  follow(containerId: string, isFollowed: boolean): void;
+}

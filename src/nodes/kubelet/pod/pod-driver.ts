@@ -1,0 +1,183 @@
+import { type Disposable, jsonEqual, messageOf } from '../../../base/index.ts';
+import { type Pod, pods, type PodStatus } from '../../../kubernetes/api/index.ts';
+import { objectReference } from '../../../kubernetes/client/index.ts';
+import { startProber } from '../probes/prober.ts';
+import { volumesShowMetadata } from '../volumes/projected-volumes.ts';
+import type { PodEffect, PodInput } from './effects.ts';
+import type { DrivenPod, NodeContext } from './node-context.ts';
+import { PodContainers } from './pod-containers.ts';
+import { containerFieldPath, containerSpec } from './pod-facts.ts';
+import { PodVolumes } from './pod-volumes.ts';
+import { PodWorker } from './pod-worker.ts';
+import { limitsIn } from './resize.ts';
+import { podSandboxConfig } from './sandbox-config.ts';
+
+/** What all pods of a node share, and how they tell the kubelet their news. */
+export interface DriverContext extends NodeContext {
+  onStatus(driver: PodDriver): void;
+  /** Called when the pod's spec may ask for other resources. */
+  onNewSpec(driver: PodDriver): void;
+  onContainer(containerId: string, driver: PodDriver | undefined): void;
+  /** Called when nothing of the pod runs any more. */
+  onFinished(driver: PodDriver): void;
+}
+
+/** Carries out the effects of one pod's worker with the runtime, and tells the worker the results. */
+export class PodDriver implements DrivenPod {
+  pod: Pod;
+  readonly context: DriverContext;
+  readonly worker: PodWorker;
+  readonly volumes = new PodVolumes(this);
+  readonly containers = new PodContainers(this, this.volumes);
+  sandboxId: string | undefined;
+  podIp = '';
+  /** The kubelet sends events of these containers to this pod. */
+  containerIds: readonly string[] = [];
+  private probers: Map<string, Disposable> | undefined;
+  private timer: Disposable | undefined;
+  private isDisposed = false;
+  /** The last status that was written, to recognise it when it comes back. */
+  private sentStatus: PodStatus | undefined;
+
+  constructor(pod: Pod, context: DriverContext) {
+    this.pod = pod;
+    this.context = context;
+    this.worker = new PodWorker({ pod, hostIp: context.hostIp, nowMs: context.clock.nowMs() });
+  }
+
+  /** Handles a newer version of the pod. Ignores versions that are not newer. */
+  update(pod: Pod): void {
+    // Versions are growing numbers: the API server guarantees this for its resourceVersions.
+    if (Number(pod.metadata.resourceVersion) <= Number(this.pod.metadata.resourceVersion)) return;
+    const metadataChanged =
+      pod.metadata.labels !== this.pod.metadata.labels || pod.metadata.annotations !== this.pod.metadata.annotations;
+    const hasNewSpec = pod.metadata.generation !== this.pod.metadata.generation;
+    const byOthers = this.sentStatus === undefined || !jsonEqual(pod.status, this.sentStatus) || hasNewSpec;
+    this.pod = pod;
+    this.input({ type: 'updated', pod, byOthers });
+    if (hasNewSpec) this.context.onNewSpec(this);
+    if (metadataChanged && volumesShowMetadata(pod)) this.volumes.refresh();
+    if (metadataChanged) this.volumes.trustChanged();
+  }
+
+  /** The status to write. Returns undefined if the API server has it already. */
+  unwrittenStatus(): PodStatus | undefined {
+    const status = this.worker.status(this.context.clock.nowMs());
+    if (jsonEqual(status, this.pod.status)) return undefined;
+    this.sentStatus = status;
+    return status;
+  }
+
+  input(input: PodInput): void {
+    if (this.isDisposed) return;
+    const effects = this.worker.handle(input, this.context.clock.nowMs());
+    for (const effect of effects) this.run(effect);
+    if (this.worker.isTerminating) this.containers.stopWaiting();
+  }
+
+  tell(type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
+    const fieldPath = container === undefined ? undefined : containerFieldPath(this.pod, container);
+    this.context.recorder.event(objectReference(pods, this.pod, fieldPath), type, reason, message);
+  }
+
+  follow(containerId: string, isFollowed: boolean): void {
+    this.containerIds = this.containerIds.filter((id) => id !== containerId).concat(isFollowed ? containerId : []);
+    this.context.onContainer(containerId, isFollowed ? this : undefined);
+  }
+
+  /** Releases everything that the pod holds, except its sandbox. */
+  dispose(): void {
+    this.timer?.dispose();
+    this.isDisposed = true;
+    this.volumes.release();
+    for (const prober of this.probers?.values() ?? []) prober.dispose();
+    this.context.tokens.forget(this.pod.metadata.uid);
+    this.context.images.forget(this.pod.metadata.uid);
+  }
+
+  private run(effect: PodEffect): void {
+    switch (effect.type) {
+      case 'mountVolumes':
+        return void this.volumes.mount();
+      case 'startSandbox':
+        return void this.startSandbox();
+      case 'start':
+        return void this.containers.start(effect.container, effect.attempt);
+      case 'stop':
+        return void this.containers.stop(effect.container, effect.graceMs, effect.message);
+      case 'setLimits':
+        return this.context.runtime.updateContainerResources(
+          this.worker.container(effect.container)?.newestRun?.containerId ?? '',
+          limitsIn(this.worker.allocated, effect.container),
+        );
+      case 'startProbes':
+        return this.startProbes(effect.container);
+      case 'stopProbes':
+        return this.stopProbes(effect.container);
+      case 'stopSandbox':
+        return void this.stopSandbox();
+      case 'event':
+        return this.tell(effect.eventType, effect.reason, effect.message, effect.container);
+      case 'status':
+        return this.context.onStatus(this);
+      case 'finished':
+        this.volumes.release();
+        this.context.storage.attached.release(this.pod.metadata.uid);
+        return this.context.onFinished(this);
+      case 'wake':
+        return this.wake(effect.atMs);
+    }
+  }
+
+  private wake(atMs: number | undefined): void {
+    const { clock } = this.context;
+    const woken = () => this.input({ type: 'woken' });
+    this.timer?.dispose();
+    this.timer = atMs === undefined ? undefined : clock.schedule(Math.max(0, atMs - clock.nowMs()), woken);
+  }
+
+  private async startSandbox(): Promise<void> {
+    try {
+      const sandbox = await this.context.runtime.runPodSandbox(
+        podSandboxConfig(this.pod, this.context.nodeName, this.context.dns),
+      );
+      this.sandboxId = sandbox.id;
+      this.podIp = sandbox.ip;
+      this.input({ type: 'sandboxReady', ip: sandbox.ip });
+    } catch (error) {
+      this.input({ type: 'sandboxFailed', message: messageOf(error) });
+    }
+  }
+
+  private async stopSandbox(): Promise<void> {
+    // It is no error if the sandbox has ended already.
+    if (this.sandboxId !== undefined) await this.context.runtime.stopPodSandbox(this.sandboxId).catch(() => undefined);
+    this.input({ type: 'sandboxStopped' });
+  }
+
+  private stopProbes(name: string): void {
+    this.probers?.get(name)?.dispose();
+    this.probers?.delete(name);
+  }
+
+  private startProbes(name: string): void {
+    const spec = containerSpec(this.pod, name);
+    const containerId = this.worker.container(name)?.newestRun?.containerId;
+    this.stopProbes(name);
+    if (spec === undefined || containerId === undefined) return;
+    if (spec.startupProbe === undefined && spec.livenessProbe === undefined && spec.readinessProbe === undefined)
+      return;
+    (this.probers ??= new Map()).set(
+      name,
+      startProber({
+        target: { container: spec, containerId, podIp: this.podIp },
+        tools: this.context,
+        onResult: (probe, success) => this.input({ type: 'probed', container: name, probe, success }),
+        onUnhealthy: (probe, message) => {
+          // A pod that is ending is not judged by its liveness any more.
+          if (probe === 'readiness' || !this.worker.isTerminating) this.tell('Warning', 'Unhealthy', message, name);
+        },
+      }),
+    );
+  }
+}

@@ -1,0 +1,192 @@
+import { type Disposable, messageOf } from '../../../base/index.ts';
+import { foldersOf, quantityValue, type Volume, type VolumeMount } from '../../../kubernetes/api/index.ts';
+import type { Mount } from '../../containers/index.ts';
+import { objectReferences } from '../volumes/object-references.ts';
+import { fileMode, volumeFiles, type VolumeSources } from '../volumes/projected-volumes.ts';
+import { storedMounts } from '../volumes/stored-mounts.ts';
+import { isStored, mountStored, type StoredVolume } from '../volumes/stored-volumes.ts';
+import { MountFailure, VolumeError } from '../volumes/volume-errors.ts';
+import { replaceFiles, type VolumeFiles } from '../volumes/volume-files.ts';
+import { ContainerConfigError } from './config-error.ts';
+import type { DrivenPod } from './node-context.ts';
+import { containersOf } from './pod-facts.ts';
+import { resolveSubPath } from './sub-path.ts';
+
+/** Kubernetes: the volume manager's back-off. */
+const mountBackoffMsInitial = 500;
+const mountBackoffMsMax = 122_000;
+
+/** The volumes of one pod, and the folders that their files came from. Kubernetes: kubelet/volumemanager. */
+export class PodVolumes {
+  private readonly owner: DrivenPod;
+  /** The files of volumes, by volume name. The runtime reads the same maps. Undefined: a shared empty folder. */
+  private readonly volumes = new Map<string, VolumeFiles | undefined>();
+  /** The volumes whose files outlive the pod, by name. Most pods have none. */
+  private stored: Map<string, StoredVolume> | undefined;
+  private mountBackoffMs = mountBackoffMsInitial;
+  private holds: readonly Disposable[] | undefined;
+  private readonly onSourceChanged = () => this.refresh();
+
+  constructor(owner: DrivenPod) {
+    this.owner = owner;
+  }
+
+  /** Gets the files of all volumes, and tells the worker the result. */
+  async mount(): Promise<void> {
+    const { configMaps, secrets, tokens } = this.owner.context;
+    const { namespace = '' } = this.owner.pod.metadata;
+    const references = objectReferences(this.owner.pod);
+    this.holds ??= [...references.configMaps]
+      .map((name) => configMaps.hold(namespace, name, this.onSourceChanged))
+      .concat([...references.secrets].map((name) => secrets.hold(namespace, name, this.onSourceChanged)));
+    let problem: string | undefined;
+    try {
+      await Promise.all([
+        ...[...references.configMaps].map((name) => configMaps.get(namespace, name)),
+        ...[...references.secrets].map((name) => secrets.get(namespace, name)),
+        ...references.tokens.map(({ audience, expirationSeconds }) =>
+          tokens.request(this.owner.pod, audience, expirationSeconds, this.onSourceChanged),
+        ),
+      ]);
+    } catch (error) {
+      problem = messageOf(error);
+    }
+    const failed: string[] = [];
+    for (const volume of this.owner.pod.spec.volumes ?? []) {
+      if (volume.image !== undefined) continue; // it is pulled with the container that mounts it
+      try {
+        if (isStored(volume)) {
+          await this.mountStored(volume);
+          continue;
+        }
+        if (problem !== undefined && volume.emptyDir === undefined) throw new VolumeError(problem);
+        const files = volumeFiles(volume, this.volumeSources());
+        const live = this.volumes.get(volume.name);
+        if (live !== undefined && files !== undefined) replaceFiles(live, files);
+        else this.volumes.set(volume.name, files);
+      } catch (error) {
+        failed.push(MountFailure.of(volume.name, error).message);
+      }
+    }
+    if (failed.length === 0) return this.owner.input({ type: 'volumesMounted' });
+    if (this.owner.worker.isFinished) return;
+    for (const message of failed) this.owner.tell('Warning', 'FailedMount', message);
+    this.owner.input({ type: 'volumesFailed', retryMs: this.mountBackoffMs });
+    this.mountBackoffMs = Math.min(this.mountBackoffMs * 2, mountBackoffMsMax);
+  }
+
+  private async mountStored(volume: Volume): Promise<void> {
+    if (this.stored?.has(volume.name) || this.owner.worker.isFinished) return;
+    const { storage } = this.owner.context;
+    const stored = await mountStored(this.owner.pod, volume, storage, () => this.owner.worker.isFinished);
+    (this.stored ??= new Map()).set(volume.name, stored);
+  }
+
+  private volumeSources(): VolumeSources {
+    const { pod, context } = this.owner;
+    const { namespace = '' } = pod.metadata;
+    return {
+      pod,
+      configMap: (name) => context.configMaps.peek(namespace, name),
+      secret: (name) => context.secrets.peek(namespace, name),
+      token: (audience) => context.tokens.token(pod, audience),
+      allocatable: context.allocatable,
+    };
+  }
+
+  /**
+   * Updates mounted files after a ConfigMap, Secret, token or label has changed. If a volume fails, its files stay as
+   * they were.
+   */
+  refresh(): void {
+    for (const volume of this.owner.pod.spec.volumes ?? []) {
+      const live = this.volumes.get(volume.name);
+      if (live === undefined) continue;
+      try {
+        replaceFiles(live, volumeFiles(volume, this.volumeSources()) ?? live);
+      } catch (error) {
+        if (!(error instanceof VolumeError)) throw error;
+      }
+    }
+    this.trustChanged();
+  }
+
+  /** The runtime's mounts for one volumeMount. Throws ContainerConfigError. */
+  mountsOf(mount: VolumeMount, environment: ReadonlyMap<string, string>): Mount | readonly Mount[] {
+    const stored = this.stored?.get(mount.name);
+    if (stored !== undefined) {
+      const readOnly = stored.readOnly || (mount.readOnly ?? false);
+      return storedMounts(stored, mount.mountPath, resolveSubPath(mount, environment) ?? '', readOnly);
+    }
+    const volume = this.owner.pod.spec.volumes?.find(({ name }) => name === mount.name);
+    const image = volume?.image?.reference;
+    if (!this.volumes.has(mount.name) && image === undefined)
+      throw new ContainerConfigError(`cannot find volume "${mount.name}" to mount into container`);
+    const files = this.volumes.get(mount.name);
+    const subPath = resolveSubPath(mount, environment);
+    if (image !== undefined)
+      return { containerPath: mount.mountPath, readOnly: true, image, ...(subPath === undefined ? {} : { subPath }) };
+    const group = this.owner.pod.spec.securityContext?.fsGroup;
+    const size = volume?.emptyDir?.medium === 'Memory' ? volume.emptyDir.sizeLimit : undefined;
+    return {
+      containerPath: mount.mountPath,
+      readOnly: files !== undefined || (mount.readOnly ?? false),
+      // As upstream, files below a subPath are never updated after the container has started.
+      ...(files === undefined
+        ? { sharedFolder: mount.name }
+        : { files: subPath === undefined ? files : new Map(files) }),
+      ...(files === undefined || volume === undefined ? {} : { fileMode: (path: string) => fileMode(volume, path) }),
+      ...(size === undefined ? {} : { sharedBytesMax: quantityValue(size) }),
+      ...(group === undefined ? {} : { group }),
+      ...(subPath === undefined ? {} : { subPath }),
+    };
+  }
+
+  /** True if programs from the pod, or from its volumes and variables, may run. */
+  isTrusted(): boolean {
+    return this.owner.context.folderTrust.isTrusted(this.folders());
+  }
+
+  /**
+   * The folders that the pod, its files and its variables came from, if these folders were not trusted at that time.
+   */
+  folders(): readonly string[] {
+    const { configMaps, secrets } = this.owner.context;
+    const { namespace = '' } = this.owner.pod.metadata;
+    const references = objectReferences(this.owner.pod);
+    const sources = [
+      this.owner.pod,
+      ...[...references.configMaps].map((name) => configMaps.peek(namespace, name)),
+      ...[...references.secrets].map((name) => secrets.peek(namespace, name)),
+    ];
+    const writers = [...(this.stored?.values() ?? [])].flatMap(({ disk, path }) => disk.writersAt(path));
+    return [...sources.flatMap((object) => (object === undefined ? [] : foldersOf(object))), ...writers];
+  }
+
+  /** What the pod writes into its volumes comes from the pod's folders, so pods that read it must trust them too. */
+  noteWriters(): void {
+    if (this.stored === undefined) return;
+    const folders = this.folders();
+    for (const { name, readOnly } of containersOf(this.owner.pod).flatMap(({ spec }) => spec.volumeMounts ?? [])) {
+      const stored = this.stored.get(name);
+      if (stored !== undefined && !stored.readOnly && !readOnly) stored.disk.noteWriters(stored.path, folders);
+    }
+  }
+
+  /** Call this when the folders may have changed. */
+  trustChanged(): void {
+    this.noteWriters();
+    this.owner.input({ type: 'trustChanged' });
+  }
+
+  /** Resolves when the files of stored volumes are on disk. If that fails, the journal tries again. */
+  async sync(): Promise<void> {
+    for (const { disk } of this.stored?.values() ?? []) await disk.volume.sync?.().catch(() => undefined);
+  }
+
+  /** Stops following ConfigMaps and Secrets. */
+  release(): void {
+    for (const hold of this.holds ?? []) hold.dispose();
+    this.holds = undefined;
+  }
+}

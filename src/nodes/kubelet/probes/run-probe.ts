@@ -1,0 +1,250 @@
+import { type ByteDuplex, type ByteWriter, connectFailure, decodeText, messageOf } from '../../../base/index.ts';
+import type {
+  Container,
+  ContainerPort,
+  GRPCAction,
+  HTTPGetAction,
+  ProbeHandler,
+  TCPSocketAction,
+} from '../../../kubernetes/api/index.ts';
+import type { ClusterDialer } from '../../../kubernetes/client/index.ts';
+import type { RuntimeService } from '../../containers/index.ts';
+import { type Clock, type Tls, TlsError } from '../../../platform/index.ts';
+import { checkGrpcHealth } from './grpc-health.ts';
+import { httpGet, type HttpGetAnswer } from './http-get.ts';
+
+/**
+ * unknown means that the probe could not be run. It counts neither as success nor as failure. Kubernetes: pkg/probe,
+ * Result.
+ */
+export interface ProbeOutcome {
+  readonly result: 'success' | 'failure' | 'unknown';
+  readonly output: string;
+}
+
+/** What probes and hooks need to run. */
+export interface ProbeTools {
+  readonly runtime: RuntimeService;
+  /** Connects from the node to the pod network. */
+  readonly dialer: ClusterDialer;
+  readonly tls: Tls;
+  readonly clock: Clock;
+  /** The clock of the real machine, if the other one can run faster. Default: the other one. */
+  readonly machineClock?: Clock;
+}
+
+export interface ProbeTarget {
+  readonly container: Container;
+  readonly containerId: string;
+  readonly podIp: string;
+}
+
+/** A program always has this much real time to answer, however fast the lab's time runs: it may be a real process. */
+const realMsMin = 200;
+/** How much of a command's output is read, in bytes. Kubernetes: probe/exec, maxReadLength. */
+const outputBytesMax = 10 * 1024;
+
+/** Runs one probe. Never rejects. Kubernetes: kubelet/prober, runProbe, and pkg/probe. */
+export async function runProbe(
+  handler: ProbeHandler,
+  timeoutMs: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+): Promise<ProbeOutcome> {
+  const timeout = new AbortController();
+  const { clock, machineClock = clock } = tools;
+  const startedMs = machineClock.elapsedMs();
+  let timer = clock.schedule(timeoutMs, () => {
+    const leftMs = startedMs + realMsMin - machineClock.elapsedMs();
+    if (leftMs <= 0) timeout.abort();
+    else timer = machineClock.schedule(leftMs, () => timeout.abort());
+  });
+  try {
+    if (handler.exec !== undefined)
+      return await probeExec(handler.exec.command ?? [], timeoutMs, target, tools, timeout.signal);
+    if (handler.httpGet !== undefined) return await probeHttp(handler.httpGet, target, tools, timeout.signal);
+    if (handler.tcpSocket !== undefined) return await probeTcp(handler.tcpSocket, target, tools, timeout.signal);
+    return await probeGrpc(handler.grpc ?? { port: 0 }, timeoutMs, target, tools, timeout.signal);
+  } finally {
+    timer.dispose();
+  }
+}
+
+async function probeExec(
+  command: readonly string[],
+  timeoutMs: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout: AbortSignal,
+): Promise<ProbeOutcome> {
+  const output = collectOutput();
+  try {
+    const exitCode = await orTimeout(
+      tools.runtime.exec(target.containerId, command, {
+        stdout: output.writer,
+        stderr: output.writer,
+        tty: false,
+        signal: timeout,
+      }),
+      timeout,
+    );
+    return { result: exitCode === 0 ? 'success' : 'failure', output: output.text() };
+  } catch (error) {
+    if (timeout.aborted)
+      return {
+        result: 'failure',
+        output: `command timed out: "${command.join(' ')}" timed out after ${timeoutMs / 1_000}s`,
+      };
+    return {
+      result: 'unknown',
+      output: `rpc error: code = Unknown desc = failed to exec in container: ${messageOf(error)}`,
+    };
+  }
+}
+
+async function probeHttp(
+  get: HTTPGetAction,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout: AbortSignal,
+): Promise<ProbeOutcome> {
+  const port = portNumber(get.port, target.container.ports);
+  if (port === undefined)
+    return { result: 'unknown', output: `couldn't find port: ${get.port} in container ${target.container.name}` };
+  try {
+    const { statusCode, body } = await askHttp(get, port, target, tools, timeout);
+    if (statusCode >= 200 && statusCode < 400) return { result: 'success', output: body };
+    return { result: 'failure', output: `HTTP probe failed with statuscode: ${statusCode}` };
+  } catch (error) {
+    return { result: 'failure', output: messageOf(error) };
+  }
+}
+
+/** Sends the request of a probe or hook. As upstream, it trusts every certificate. Rejects with Go's words. */
+export async function askHttp(
+  get: HTTPGetAction,
+  port: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout?: AbortSignal,
+): Promise<HttpGetAnswer> {
+  const host = get.host || target.podIp;
+  const path = (get.path ?? '').replace(/^\/?/, '/');
+  const send = async () => {
+    const plain = await dial(tools, host, port, timeout);
+    const connection = get.scheme === 'HTTPS' ? await tools.tls.connect(plain, { serverName: host }) : plain;
+    return httpGet(connection, { host, port, path, headers: get.httpHeaders ?? [] });
+  };
+  try {
+    return await orTimeout(send(), timeout);
+  } catch (error) {
+    const why = timeout?.aborted
+      ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+      : dialMessage(error, host, port);
+    throw new Error(`Get "${(get.scheme ?? 'HTTP').toLowerCase()}://${host}:${port}${path}": ${why}`, { cause: error });
+  }
+}
+
+/** Upstream tries to connect until its time is over, so every failed connection is told as a timeout. */
+async function probeGrpc(
+  { port, service = '' }: GRPCAction,
+  timeoutMs: number,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout: AbortSignal,
+): Promise<ProbeOutcome> {
+  const address = `${target.podIp}:${port}`;
+  let connection: ByteDuplex | undefined;
+  try {
+    connection = await orTimeout(dial(tools, target.podIp, port, timeout), timeout);
+    const problem = await orTimeout(checkGrpcHealth(connection, address, service), timeout);
+    return { result: problem === undefined ? 'success' : 'failure', output: problem ?? 'service healthy' };
+  } catch {
+    const within = `within ${timeoutMs / 1_000}s`;
+    const output =
+      connection !== undefined && timeout.aborted
+        ? `timeout: health rpc did not complete ${within}`
+        : `timeout: failed to connect service "${address}" ${within}: context deadline exceeded`;
+    return { result: 'failure', output };
+  } finally {
+    connection?.reader.cancel();
+    connection?.writer.end();
+  }
+}
+
+/** Opens a connection that breaks when the time is over. */
+async function dial({ dialer }: ProbeTools, host: string, port: number, timeout?: AbortSignal): Promise<ByteDuplex> {
+  const connection = await dialer.dial(host, port);
+  const hangUp = () => {
+    connection.reader.cancel();
+    connection.writer.abort(new Error('timeout'));
+  };
+  if (timeout?.aborted) hangUp();
+  else timeout?.addEventListener('abort', hangUp);
+  return connection;
+}
+
+async function probeTcp(
+  socket: TCPSocketAction,
+  target: ProbeTarget,
+  tools: ProbeTools,
+  timeout: AbortSignal,
+): Promise<ProbeOutcome> {
+  const port = portNumber(socket.port, target.container.ports);
+  if (port === undefined)
+    return { result: 'unknown', output: `couldn't find port: ${socket.port} in container ${target.container.name}` };
+  const host = socket.host || target.podIp;
+  try {
+    const connection = await orTimeout(tools.dialer.dial(host, port), timeout);
+    connection.reader.cancel();
+    connection.writer.end();
+    return { result: 'success', output: '' };
+  } catch (error) {
+    return {
+      result: 'failure',
+      output: timeout.aborted ? `dial tcp ${host}:${port}: i/o timeout` : dialMessage(error, host, port),
+    };
+  }
+}
+
+/** Finds a port by its number or by its name in the container. */
+export function portNumber(port: number | string, ports: readonly ContainerPort[] | undefined): number | undefined {
+  if (typeof port === 'number') return port;
+  const named = ports?.find((candidate) => candidate.name === port)?.containerPort;
+  return named ?? (/^\d+$/.test(port) ? Number(port) : undefined);
+}
+
+function orTimeout<T>(work: Promise<T>, timeout: AbortSignal | undefined): Promise<T> {
+  return new Promise((resolve, reject) => {
+    timeout?.addEventListener('abort', () => reject(new Error('timeout')));
+    work.then(resolve, reject);
+  });
+}
+
+/** Describes a failed connection in Go's words. */
+function dialMessage(error: unknown, host: string, port: number): string {
+  if (error instanceof TlsError && error.reason === 'wrong version number')
+    return 'http: server gave HTTP response to HTTPS client';
+  const code = typeof error === 'object' && error !== null && 'code' in error ? error.code : undefined;
+  if (code === 'ENOTFOUND') return `dial tcp ${host}:${port}: lookup ${host}: no such host`;
+  if (code === 'ECONNRESET') return `read tcp ${host}:${port}: read: connection reset by peer`;
+  return connectFailure(code, `${host}:${port}`) ?? messageOf(error);
+}
+
+/** A writer that keeps the beginning of a command's output. */
+export function collectOutput(): { readonly writer: ByteWriter; readonly text: () => string } {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  return {
+    writer: {
+      write(chunk) {
+        if (bytes < outputBytesMax) chunks.push(chunk.slice(0, outputBytesMax - bytes));
+        bytes += chunk.length;
+        return Promise.resolve();
+      },
+      end: () => undefined,
+      abort: () => undefined,
+    },
+    text: () => chunks.map(decodeText).join(''),
+  };
+}

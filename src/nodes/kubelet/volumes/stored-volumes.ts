@@ -1,0 +1,163 @@
+import {
+  claimNameOf,
+  foreignClaimText,
+  labDriver,
+  nodes,
+  nodeSelectorTermMatcher,
+  type PersistentVolume,
+  type PersistentVolumeClaim,
+  persistentVolumeClaims,
+  persistentVolumes,
+  type Pod,
+  pods,
+  type Volume,
+} from '../../../kubernetes/api/index.ts';
+import { messageOf } from '../../../base/index.ts';
+import { type Client, type EventRecorder, objectReference } from '../../../kubernetes/client/index.ts';
+import { type Disks, FileSystem, type LabDisk, resolvePath } from '../../containers/index.ts';
+import type { Clock } from '../../../platform/index.ts';
+import type { AttachedDisks } from './attached-disks.ts';
+import { giveToGroup, nodeFiles, resolveHostPath } from './node-files.ts';
+import { MountFailure, unavailableError, VolumeError } from './volume-errors.ts';
+
+/** A volume whose files outlive the pod: a place on one of the lab's disks. */
+export interface StoredVolume {
+  readonly disk: LabDisk;
+  /** Absolute, without links. */
+  readonly path: string;
+  readonly readOnly: boolean;
+  /** What `df` shows. */
+  readonly source: string;
+  /** True if it is a part of the node's own file system. */
+  readonly isOfNode?: true;
+}
+
+/** What mounting needs from the kubelet. */
+export interface NodeStorage {
+  readonly client: Client;
+  readonly clock: Clock;
+  readonly recorder: EventRecorder;
+  readonly nodeName: string;
+  /** A UUID. */
+  readonly machineId: string;
+  readonly disks: Disks;
+  readonly attached: AttachedDisks;
+}
+
+const ofNode = { source: '/dev/sda1', isOfNode: true } as const;
+
+/** True for the kinds of volumes that mountStored handles. */
+export const isStored = (volume: Volume): boolean =>
+  Boolean(volume.persistentVolumeClaim ?? volume.ephemeral ?? volume.hostPath ?? volume.nfs);
+
+/** Finds the files of a volume. It waits as long as the volume is not attached. Rejects with the reason for an event. */
+export async function mountStored(
+  pod: Pod,
+  volume: Volume,
+  storage: NodeStorage,
+  hasEnded: () => boolean,
+): Promise<StoredVolume> {
+  const claimName = claimNameOf(pod, volume);
+  if (claimName === undefined) return openPlace(pod, volume, storage);
+  const { claim, bound } = await readClaim(pod, volume, claimName, storage.client).catch((error: unknown) => {
+    const lists = `unmounted volumes=[${volume.name}], unattached volumes=[], failed to process volumes=[${volume.name}]`;
+    const what = `error processing PVC ${pod.metadata.namespace}/${claimName}: ${messageOf(error)}`;
+    throw new MountFailure(`Unable to attach or mount volumes: ${lists}: ${what}`);
+  });
+  const stored = await openBound(pod, bound, claim, storage, hasEnded).catch((error: unknown) => {
+    throw MountFailure.of(bound.metadata.name, error);
+  });
+  const readOnly = stored.readOnly || volume.persistentVolumeClaim?.readOnly === true;
+  const { fsGroup, fsGroupChangePolicy } = pod.spec.securityContext ?? {};
+  // As upstream, fsGroup changes nothing on a hostPath or on NFS.
+  if (fsGroup !== undefined && !readOnly && (bound.spec.csi ?? bound.spec.local)) {
+    const { node } = filesOf(stored.disk, storage).get(stored.path);
+    giveToGroup(stored.disk.volume, node, fsGroup, fsGroupChangePolicy === 'OnRootMismatch');
+  }
+  return { ...stored, readOnly };
+}
+
+/** Kubernetes: volumemanager/populator, createVolumeSpec. */
+async function readClaim(pod: Pod, volume: Volume, name: string, client: Client) {
+  const claim = await client
+    .resource(persistentVolumeClaims)
+    .get({ namespace: pod.metadata.namespace ?? '', name })
+    .catch((error: unknown) => {
+      throw new Error(`failed to fetch PVC from API server: ${messageOf(error)}`);
+    });
+  if (claim.metadata.deletionTimestamp !== undefined) throw new Error('PVC is being deleted');
+  if (claim.status?.phase !== 'Bound' || !claim.spec.volumeName) throw new Error('PVC is not bound');
+  const foreign = volume.ephemeral && foreignClaimText(pod, claim);
+  if (foreign !== undefined) throw new Error(foreign);
+  return { claim, bound: await client.resource(persistentVolumes).get({ name: claim.spec.volumeName }) };
+}
+
+async function openBound(
+  pod: Pod,
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+  storage: NodeStorage,
+  hasEnded: () => boolean,
+): Promise<StoredVolume> {
+  const { csi, local, nodeAffinity, volumeMode } = volume.spec;
+  const failure = (step: string, why: string) =>
+    new MountFailure(`MountVolume.${step} failed for volume "${volume.metadata.name}" : ${why}`);
+  if (volumeMode === 'Block') throw unavailableError('Block');
+  if (nodeAffinity?.required !== undefined) {
+    const node = await storage.client.resource(nodes).get({ name: storage.nodeName });
+    if (!nodeAffinity.required.nodeSelectorTerms.some((term) => nodeSelectorTermMatcher(term)(node)))
+      throw failure('NodeAffinity check', 'no matching NodeSelectorTerms');
+  }
+  if (local !== undefined) {
+    const { disk, files } = await openNodeDisk(storage);
+    const path = files.find(resolvePath('/', local.path))?.path;
+    if (path === undefined) throw failure('NewMounter initialization', `path "${local.path}" does not exist`);
+    return { disk, path, readOnly: false, ...ofNode };
+  }
+  if (csi === undefined) return openPlace(pod, volume.spec, storage);
+  if (csi.driver !== labDriver) {
+    const why = `driver name ${csi.driver} not found in the list of registered CSI drivers`;
+    throw failure('MountDevice', `kubernetes.io/csi: attacher.MountDevice failed to create newCsiDriverClient: ${why}`);
+  }
+  const disk = hasEnded() ? undefined : await storage.attached.acquire(pod, volume, claim);
+  if (disk === undefined) throw new VolumeError('the pod has ended');
+  return { disk, path: '/', readOnly: csi.readOnly === true, source: '/dev/sdb' };
+}
+
+/** A hostPath or a folder of an NFS server, of a pod or of a PersistentVolume. */
+async function openPlace(
+  pod: Pod,
+  source: Pick<Volume, 'hostPath' | 'nfs'>,
+  storage: NodeStorage,
+): Promise<StoredVolume> {
+  const { hostPath, nfs } = source;
+  if (hostPath !== undefined) {
+    const { disk, files } = await openNodeDisk(storage);
+    return { disk, path: resolveHostPath(files, hostPath), readOnly: false, ...ofNode };
+  }
+  if (nfs === undefined) throw unavailableError(Object.keys(source).find((key) => !otherFields.has(key)));
+  const disk = await storage.disks.open('nfs', nfs.server);
+  const files = filesOf(disk, storage);
+  if (files.find(nfs.path) === undefined) {
+    files.makeFolders(nfs.path);
+    files.changeMode(nfs.path, 0o777);
+  }
+  const address = `${nfs.server}:${nfs.path}`;
+  const message = `${address} is a folder of the lab's simulated NFS server. Nothing connects to ${nfs.server}`;
+  storage.recorder.event(objectReference(pods, pod), 'Normal', 'StandIn', message);
+  return { disk, path: files.get(nfs.path).path, readOnly: nfs.readOnly === true, source: address };
+}
+
+/** The fields of a PersistentVolume that don't say its kind. */
+const otherFields = new Set(
+  'accessModes capacity claimRef mountOptions nodeAffinity persistentVolumeReclaimPolicy storageClassName volumeAttributesClassName volumeMode'.split(
+    ' ',
+  ),
+);
+
+async function openNodeDisk({ disks, nodeName, machineId, clock }: NodeStorage) {
+  const disk = await disks.open('node', nodeName);
+  return { disk, files: nodeFiles(disk.volume, nodeName, machineId, clock.nowMs()) };
+}
+
+const filesOf = ({ volume }: LabDisk, { clock }: NodeStorage) => new FileSystem(volume, new Map(), () => clock.nowMs());

@@ -1,0 +1,111 @@
+import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
+import type { Service } from '../../kubernetes/api/index.ts';
+import { SocketError, type SocketListener, type Sockets } from '../../platform/index.ts';
+import { rangeContains } from './address.ts';
+import type { Network } from './network.ts';
+import { forwardConnection } from './node-port-gateway.ts';
+import { sourceRangesOf } from './proxy/service-ports.ts';
+
+/** Each port is a socket of the real machine, which has only so many. */
+const loadBalancerPortsMax = 256;
+
+/** Why a load balancer does not serve a port. The reason is one word, for the Service's status. */
+interface PortProblem {
+  readonly reason: string;
+  readonly message: string;
+}
+
+interface Balancer {
+  service: Service;
+  readonly listeners: Map<number, SocketListener>;
+}
+
+/**
+ * The lab's cloud: for each Service of type LoadBalancer, it opens the Service's ports on the real machine's loopback,
+ * and passes connections on to the node ports. Calls for one key must not overlap.
+ */
+export class LoadBalancers implements Disposable {
+  readonly address = '127.0.0.1';
+  private readonly sockets: Sockets;
+  private readonly network: Network;
+  private readonly balancers = new Map<string, Balancer>();
+  /** The key of the Service that has each port. */
+  private readonly owners = new Map<number, string>();
+  private isDisposed = false;
+
+  constructor(sockets: Sockets, network: Network) {
+    this.sockets = sockets;
+    this.network = network;
+  }
+
+  /** Opens and closes ports until they are the Service's. Resolves with a problem or undefined for each of its ports. */
+  async ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]> {
+    const balancer = this.balancers.get(key) ?? { service, listeners: new Map<number, SocketListener>() };
+    balancer.service = service;
+    this.balancers.set(key, balancer);
+    for (const port of balancer.listeners.keys()) if (tcpPort(service, port) === undefined) this.close(balancer, port);
+    const problems: (PortProblem | undefined)[] = [];
+    for (const { port, protocol = 'TCP' } of service.spec.ports ?? [])
+      problems.push(
+        protocol === 'TCP'
+          ? await this.open(key, balancer, port)
+          : { reason: 'ProtocolNotSupported', message: 'it carries only TCP' },
+      );
+    return problems;
+  }
+
+  /** Closes the ports of a Service. Open connections go on. */
+  remove(key: string): void {
+    const balancer = this.balancers.get(key);
+    if (balancer === undefined) return;
+    for (const port of balancer.listeners.keys()) this.close(balancer, port);
+    this.balancers.delete(key);
+  }
+
+  dispose(): void {
+    this.isDisposed = true;
+    for (const key of this.balancers.keys()) this.remove(key);
+  }
+
+  private async open(key: string, balancer: Balancer, port: number): Promise<PortProblem | undefined> {
+    const owner = this.owners.get(port);
+    if (owner === key) return undefined;
+    if (owner !== undefined) return { reason: 'PortInUse', message: `the Service ${owner} has it` };
+    if (this.owners.size >= loadBalancerPortsMax)
+      return { reason: 'TooManyPorts', message: `the lab opens at most ${loadBalancerPortsMax} ports` };
+    try {
+      const listener = await this.sockets.listen(port, (outside) => {
+        void forwardConnection(outside, this.connect(balancer.service, port));
+      });
+      balancer.listeners.set(port, listener);
+      this.owners.set(port, key);
+      if (this.isDisposed) this.close(balancer, port);
+      return undefined;
+    } catch (error) {
+      const code = error instanceof SocketError ? error.code : undefined;
+      if (code === 'EACCES') return { reason: 'PortNotAllowed', message: 'this computer does not allow it' };
+      return { reason: 'PortInUse', message: code === 'EADDRINUSE' ? 'another program has it' : messageOf(error) };
+    }
+  }
+
+  private close({ listeners }: Balancer, port: number): void {
+    listeners.get(port)?.dispose();
+    listeners.delete(port);
+    this.owners.delete(port);
+  }
+
+  /** A Service with allocateLoadBalancerNodePorts: false has no node ports. */
+  private connect(service: Service, port: number): Promise<ByteDuplex> {
+    const ranges = sourceRangesOf(service);
+    const isAllowed = [this.address, this.network.machineIp].some((ip) =>
+      ranges.some((each) => rangeContains(each, ip)),
+    );
+    if (ranges.length > 0 && !isAllowed) return Promise.reject(new Error('not in loadBalancerSourceRanges'));
+    const nodePort = tcpPort(service, port)?.nodePort;
+    return nodePort ? this.network.dialNodePort(nodePort) : this.network.dial(service.spec.clusterIP ?? '', port);
+  }
+}
+
+function tcpPort({ spec }: Service, number: number) {
+  return spec.ports?.find(({ port, protocol = 'TCP' }) => port === number && protocol === 'TCP');
+}

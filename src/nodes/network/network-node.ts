@@ -1,0 +1,143 @@
+import type { ClusterDialer } from '../../kubernetes/client/index.ts';
+import { NetworkError } from './errors.ts';
+import { createIpam, type Ipam } from './ipam.ts';
+import { NetNamespace } from './net-namespace.ts';
+import type { Packet, PodIdentity } from './packet.ts';
+import type { Cni, PodNetwork, PortMapping } from './pod-network.ts';
+import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
+import { NodeRules } from './proxy/node-rules.ts';
+import type { RuleTable } from './proxy/rule-table.ts';
+import { resolverConfig } from './dns/resolver.ts';
+import type { Router } from './topology.ts';
+
+export interface NetworkNodeOptions {
+  readonly name: string;
+  readonly internalIp: string;
+  /** e.g. 10.244.1.0/24 */
+  readonly podCidr: string;
+}
+
+/** A node with its bridge and the network namespaces of its pods. Kubernetes: CNI's bridge plug-in. */
+export class NetworkNode implements Router {
+  readonly name: string;
+  readonly internalIp: string;
+  readonly podCidr: string;
+  readonly bridgeIp: string;
+  readonly namespace: NetNamespace;
+  readonly translator: NodeRules;
+  /** The node's own network namespace, for components on the node and for hostNetwork pods. */
+  readonly host: PodNetwork;
+  /** Connects from the node. The kubelet's probes use it to reach pods. */
+  readonly dialer: ClusterDialer;
+  /** For the container runtime. */
+  readonly cni: Cni = { add: (sandbox) => this.addSandbox(sandbox), remove: (id) => this.removeSandbox(id) };
+  /** The network namespaces of its pods, by sandbox. */
+  private readonly sandboxes = new Map<string, NetNamespace>();
+  /** By sandbox, for those that have host ports. */
+  private readonly hostPorts = new Map<string, { readonly ip: string; readonly mappings: readonly PortMapping[] }>();
+  private readonly ipam: Ipam;
+  private readonly parts: NetworkParts;
+  private readonly onRules: (table: RuleTable) => void;
+
+  constructor(options: NetworkNodeOptions, parts: NetworkParts, onRules: (table: RuleTable) => void) {
+    const { name, internalIp, podCidr } = options;
+    this.name = name;
+    this.internalIp = internalIp;
+    this.podCidr = podCidr;
+    this.parts = parts;
+    this.onRules = onRules;
+    this.ipam = createIpam(podCidr, dnsPodIp);
+    this.bridgeIp = this.ipam.gatewayIp;
+    this.namespace = new NetNamespace(internalIp, name);
+    this.translator = new NodeRules({
+      name,
+      ip: internalIp,
+      clusterCidr: parts.topology.pods,
+      serviceCidr: parts.topology.services,
+      world: parts.world,
+      hasAddress: (ip) => parts.topology.namespaces.get(ip) === this.namespace,
+    });
+    const sender = { node: this, namespace: this.namespace, owner: '' };
+    const resolver = resolverConfig([`nameserver ${parts.topology.machineIp}`], '', parts);
+    this.host = new PodView(parts, sender, name, resolver);
+    this.dialer = { dial: (host, port) => parts.wire.connect(sender, host, port) };
+    parts.topology.add(this);
+  }
+
+  get rules(): RuleTable {
+    return this.translator.table;
+  }
+
+  /** Replaces this node's Service rules in one step. Kubernetes: kube-proxy's iptables-restore. */
+  setRules(table: RuleTable): void {
+    this.translator.setTable(table);
+    this.onRules(table);
+  }
+
+  /** How many pod addresses are in use. */
+  get podIpsUsed(): number {
+    return this.ipam.usedCount;
+  }
+
+  hostPortFor({ protocol, destinationIp, destinationPort }: Packet): ReturnType<Router['hostPortFor']> {
+    for (const { ip, mappings } of this.hostPorts.values()) {
+      for (const { hostIp = '0.0.0.0', ...mapping } of mappings) {
+        if (mapping.protocol !== protocol || mapping.hostPort !== destinationPort) continue;
+        if (hostIp === '0.0.0.0' || hostIp === destinationIp) return { ip, port: mapping.containerPort };
+      }
+    }
+    return undefined;
+  }
+
+  /** Takes the node and its pods off the network, and resets their connections. */
+  unplug(): void {
+    this.parts.topology.remove(this);
+    for (const id of [...this.sandboxes.keys()]) this.removeSandbox(id);
+    this.namespace.endAll();
+  }
+
+  private addSandbox(sandbox: Parameters<Cni['add']>[0]): PodNetwork {
+    const { parts } = this;
+    const namespace = sandbox.hostNetwork ? this.namespace : this.newNamespace(sandbox);
+    this.sandboxes.set(sandbox.sandboxId, namespace);
+    const mappings = sandbox.hostNetwork ? [] : (sandbox.portMappings ?? []);
+    if (mappings.length > 0) this.hostPorts.set(sandbox.sandboxId, { ip: namespace.ip, mappings });
+    const aliases = new Map(
+      sandbox.hostAliases.flatMap(({ ip, hostnames }) => hostnames.map((name) => [name.toLowerCase(), ip] as const)),
+    );
+    if (!sandbox.hostNetwork && sandbox.fullName !== undefined) aliases.set(sandbox.fullName, namespace.ip);
+    return new PodView(
+      parts,
+      { node: this, namespace, owner: sandbox.sandboxId },
+      sandbox.hostNetwork ? this.name : sandbox.hostname,
+      resolverConfig(sandbox.dnsSearches, sandbox.namespace, parts),
+      aliases.size === 0 ? undefined : aliases,
+    );
+  }
+
+  private newNamespace(pod: PodIdentity): NetNamespace {
+    const ip = this.ipam.allocate();
+    if (ip === undefined)
+      throw new NetworkError(
+        'EADDRINUSE',
+        `failed to allocate for range 0: no IP addresses available in range set: ${this.podCidr}`,
+      );
+    const { name, uid, labels } = pod;
+    const namespace = new NetNamespace(ip, this.name, { namespace: pod.namespace, name, uid, labels });
+    this.parts.topology.namespaces.set(ip, namespace);
+    return namespace;
+  }
+
+  private removeSandbox(sandboxId: string): void {
+    const namespace = this.sandboxes.get(sandboxId);
+    if (namespace === undefined) return;
+    this.sandboxes.delete(sandboxId);
+    this.hostPorts.delete(sandboxId);
+    namespace.end(sandboxId);
+    if (namespace === this.namespace) return;
+    const { namespaces } = this.parts.topology;
+    if (namespaces.get(namespace.ip) === namespace) namespaces.delete(namespace.ip);
+    namespace.endAll();
+    this.ipam.release(namespace.ip);
+  }
+}

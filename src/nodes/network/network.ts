@@ -1,0 +1,227 @@
+import type { PolicyDecision } from '../../kubernetes/api/index.ts';
+import { type ByteDuplex, type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
+import type { ClusterDialer } from '../../kubernetes/client/index.ts';
+import type { World } from '../../platform/index.ts';
+import { formatIpv4, isLoopback, parseIpv4 } from './address.ts';
+import { defaultBlocks, parseCorefile } from './dns/corefile.ts';
+import type { DnsAnswer, DnsType } from './dns/dns-message.ts';
+import { DnsServer } from './dns/dns-server.ts';
+import { resolveName, type ServiceView } from './dns/cluster-zone.ts';
+import { connectError, notFoundError } from './errors.ts';
+import { NetNamespace } from './net-namespace.ts';
+import { NetworkNode, type NetworkNodeOptions } from './network-node.ts';
+import { createNodePortGateway, type NodePortGateway, type NodePortProblem } from './node-port-gateway.ts';
+import type { AddressOwner, Hop, Packet, PacketFilter, PacketRecord, PacketRecorder } from './packet.ts';
+import { follow, newPacket } from './follow-packet.ts';
+import { dnsPodIp, type NetworkParts, PodView } from './pod-view.ts';
+import { resolverConfig } from './dns/resolver.ts';
+import { newRecord } from './packet-record.ts';
+import { emptyRuleTable } from './proxy/rule-table.ts';
+import { type Backend, type Router, Topology } from './topology.ts';
+import type { Trouble } from './delay-and-loss.ts';
+import { type Flow, Wire } from './wire.ts';
+
+export interface NetworkOptions {
+  readonly world: Pick<World, 'clock' | 'random' | 'sockets'>;
+  readonly clusterCidr: string;
+  readonly serviceCidr: string;
+  /** Whether node ports are also opened on the real machine's loopback. Default true. */
+  readonly exposeNodePorts?: boolean;
+}
+
+/** Creates the network of one cluster. CNI adds the pods later, and kube-proxy the rules. */
+export function createNetwork(options: NetworkOptions): Network {
+  return new Network(options);
+}
+
+/** The data plane of the whole cluster: each node's CNI, the links between nodes, the Service rules and the DNS. */
+export class Network implements ClusterDialer, Disposable {
+  readonly clusterDomain = 'cluster.local';
+  /** The Service IP of the cluster DNS: the tenth of the range, as with kubeadm. */
+  readonly dnsIp: string;
+  /** Reports every connection attempt, as soon as its outcome is known. */
+  readonly onFlow: Listen<Flow>;
+  /** Reports each node port that could not be opened on the real machine. */
+  readonly onNodePortProblem: Listen<NodePortProblem>;
+  private readonly topology: Topology;
+  private readonly wire: Wire;
+  private readonly parts: NetworkParts;
+  private readonly nodesByName = new Map<string, NetworkNode>();
+  private readonly store = new DisposableStore();
+  private readonly gateway: NodePortGateway | undefined;
+  private readonly dnsPod = new NetNamespace(dnsPodIp, 'node-1', { namespace: 'kube-system', name: 'coredns-node-1' });
+  private dnsBlocks = defaultBlocks();
+  private dns: { readonly view: ServiceView; readonly server: DnsServer } | undefined;
+
+  constructor({ world, clusterCidr, serviceCidr, exposeNodePorts = true }: NetworkOptions) {
+    const { store, clusterDomain } = this;
+    this.topology = new Topology(clusterCidr, serviceCidr);
+    this.wire = new Wire(this.topology, world);
+    this.dnsIp = formatIpv4(this.topology.services.first + 10);
+    this.parts = { world, topology: this.topology, wire: this.wire, clusterDomain, dnsIp: this.dnsIp };
+    const problems = store.add(new Emitter<NodePortProblem>());
+    this.onNodePortProblem = problems.event;
+    this.onFlow = store.add(this.wire.flows).event;
+    if (!exposeNodePorts) return;
+    this.gateway = store.add(
+      createNodePortGateway({
+        sockets: world.sockets,
+        connect: (port) => this.dialNodePort(port),
+        onProblem: (problem) => problems.fire(problem),
+      }),
+    );
+  }
+
+  /** The address under which pods see the real machine. */
+  get machineIp(): string {
+    return this.topology.machineIp;
+  }
+
+  get nodes(): readonly NetworkNode[] {
+    return [...this.nodesByName.values()];
+  }
+
+  node(name: string): NetworkNode | undefined {
+    return this.nodesByName.get(name);
+  }
+
+  /** Connects a node. The API server's own connections start from the first node. */
+  addNode(options: NetworkNodeOptions): NetworkNode {
+    this.removeNode(options.name);
+    const node = new NetworkNode(options, this.parts, (table) => this.gateway?.setTable(options.name, table));
+    this.nodesByName.set(node.name, node);
+    return node;
+  }
+
+  /** Removes a node with its addresses, and resets its connections. Idempotent. */
+  removeNode(name: string): void {
+    const node = this.nodesByName.get(name);
+    if (node === undefined) return;
+    this.nodesByName.delete(name);
+    this.gateway?.setTable(name, emptyRuleTable);
+    node.unplug();
+  }
+
+  /** Opens a connection from the first node; host is an IP or a fully qualified name of the cluster's DNS. */
+  dial(host: string, port: number): Promise<ByteDuplex> {
+    const node = this.nodesByName.values().next().value;
+    if (node === undefined) return Promise.reject(connectError('EHOSTUNREACH', host, port));
+    if (isLoopback(host) || parseIpv4(host) !== undefined) return node.dialer.dial(host, port);
+    const address = this.query(host, 'A').answers.find((record) => record.type === 'A')?.address;
+    return address === undefined ? Promise.reject(notFoundError(host)) : node.dialer.dial(address, port);
+  }
+
+  /** Connects to a node port like a client outside of the cluster. */
+  dialNodePort(port: number): Promise<ByteDuplex> {
+    // The machine acts as the load balancer in front of the nodes: it picks a node that has an endpoint.
+    const candidates = [...this.nodesByName.values()].filter((node) => node.rules.byNodePort.has(port));
+    const has = (isReady: boolean) => (node: NetworkNode) =>
+      node.rules.byNodePort
+        .get(port)
+        ?.some(({ isExternalLocal, endpoints }) =>
+          endpoints.some((each) => !isExternalLocal || (each.nodeName === node.name && each.isReady === isReady)),
+        );
+    const node = candidates.find(has(true)) ?? candidates.find(has(false)) ?? candidates[0];
+    if (node === undefined) return Promise.reject(connectError('ECONNREFUSED', '127.0.0.1', port));
+    return this.wire.connect({ node, namespace: undefined, owner: '' }, node.internalIp, port);
+  }
+
+  /** Starts the cluster DNS in its pod. undefined stops it, and every name fails. Kubernetes: CoreDNS. */
+  serveDns(view: ServiceView | undefined, log?: (line: string) => void): void {
+    const { topology, parts, dnsPod: namespace, nodesByName } = this;
+    this.dns?.server.dispose();
+    namespace.endAll();
+    this.dns = topology.dns = undefined;
+    topology.namespaces.delete(namespace.ip);
+    if (view === undefined) return;
+    topology.namespaces.set(namespace.ip, namespace);
+    topology.dns = { ip: this.dnsIp, pod: namespace };
+    const sender = {
+      namespace,
+      owner: '',
+      /** It sends only after a question, and that came from a node. */
+      get node() {
+        return topology.nodeAt(namespace.ip) ?? (nodesByName.values().next().value as Router);
+      },
+    };
+    const pod = new PodView(parts, sender, 'coredns', resolverConfig([], '', parts));
+    this.dns = { view, server: new DnsServer(pod, parts.world.clock, { view, log, blocks: () => this.dnsBlocks }) };
+  }
+
+  /** Gives the DNS another Corefile. If it has a problem, returns that, and the old one stays. */
+  configureDns(corefile: string): string | undefined {
+    const parsed = parseCorefile(corefile);
+    if ('problem' in parsed) return parsed.problem;
+    this.dnsBlocks = parsed.blocks;
+    return undefined;
+  }
+
+  /** Reads the answer for a name of the cluster, without a packet. */
+  query(name: string, type: DnsType): DnsAnswer {
+    return this.dns === undefined
+      ? { rcode: 'NXDOMAIN', answers: [] }
+      : resolveName(this.dns.view, this.clusterDomain, name, type);
+  }
+
+  /** Changes how packets for pods travel between nodes. Open connections go on. */
+  setBackend(backend: Backend): void {
+    this.topology.backend = backend;
+  }
+
+  /** Breaks something, in place of what was broken before. undefined repairs everything. */
+  setTrouble(trouble: Trouble | undefined): void {
+    this.topology.trouble = trouble;
+    this.wire.troubles.set(trouble);
+  }
+
+  /** Sets the filter that each packet of a pod must pass. undefined lets all pass. */
+  setFilter(filter: PacketFilter | undefined): void {
+    this.topology.filter = filter;
+  }
+
+  /** The policies that would drop a packet between two addresses now. Service rules are not asked. */
+  denialOf(packet: Packet): PolicyDecision | undefined {
+    const [from, to] = [this.ownerOf(packet.sourceIp), this.ownerOf(packet.destinationIp)];
+    let last: Hop | undefined;
+    const drops = (direction: 'Egress' | 'Ingress') =>
+      this.topology.filter?.allows(packet, from, to, direction, (hop) => (last = hop)) === false;
+    return from !== to && (drops('Egress') || drops('Ingress')) ? last?.policy : undefined;
+  }
+
+  /** Sets who keeps the ways of packets. */
+  setRecorder(recorder: PacketRecorder): void {
+    this.topology.recorder = recorder;
+  }
+
+  /**
+   * Follows one packet from the pod or node that has sourceIp. No program gets it. From
+   * any other address, it comes from outside to the node that has ip. Returns undefined if there is no such node.
+   */
+  tracePacket(sourceIp: string, protocol: Packet['protocol'], ip: string, port: number): PacketRecord | undefined {
+    const { topology } = this;
+    const node = topology.nodeAt(sourceIp) ?? topology.nodeAt(ip);
+    if (node === undefined) return undefined;
+    const sender = { node, namespace: topology.namespaces.get(sourceIp), owner: '', isQuestion: true };
+    const packet = newPacket(topology, sender, protocol, ip, port);
+    const hops: Hop[] = [];
+    const fate = follow(topology, sender, packet, (hop) => hops.push(hop));
+    return newRecord(topology, sender, packet, fate, hops);
+  }
+
+  /** Says whose address this is now. Returns undefined if nobody has it. */
+  ownerOf(ip: string): AddressOwner | undefined {
+    return this.topology.namespaces.get(ip);
+  }
+
+  /** The TCP ports on which programs listen at this address. */
+  openPortsOf(ip: string): readonly number[] {
+    return this.topology.namespaces.get(ip)?.openPorts ?? [];
+  }
+
+  dispose(): void {
+    this.setTrouble(undefined);
+    this.serveDns(undefined);
+    for (const name of [...this.nodesByName.keys()]) this.removeNode(name);
+    this.store.dispose();
+  }
+}

@@ -1,0 +1,99 @@
+import { type ByteDuplex, type Disposable, joinDuplexes, messageOf } from '../../base/index.ts';
+import type { SocketListener, Sockets } from '../../platform/index.ts';
+import type { RuleTable } from './proxy/rule-table.ts';
+
+/** Opens node ports on the real machine's loopback. Each port has one listener for the whole cluster. */
+export interface NodePortGateway extends Disposable {
+  /** Sets the current rules of a node. This is cheap if nodes share one table object. */
+  setTable(nodeName: string, table: RuleTable): void;
+}
+
+/** A node port that could not be opened on the real machine. */
+export interface NodePortProblem {
+  /** The first node whose rules contain the port. */
+  readonly nodeName: string;
+  readonly port: number;
+  readonly servicePortName: string;
+  readonly message: string;
+}
+
+export interface NodePortGatewayOptions {
+  readonly sockets: Sockets;
+  /** Connects to a node's port like a client outside the cluster. */
+  readonly connect: (port: number) => Promise<ByteDuplex>;
+  readonly onProblem: (problem: NodePortProblem) => void;
+}
+
+interface OpenPort {
+  listener: SocketListener | undefined;
+  closed: boolean;
+}
+
+/** Creates a gateway without open ports. dispose() closes all ports. */
+export function createNodePortGateway({ sockets, connect, onProblem }: NodePortGatewayOptions): NodePortGateway {
+  const tables = new Map<string, RuleTable>();
+  const users = new Map<RuleTable, number>();
+  const ports = new Map<number, OpenPort>();
+  let disposed = false;
+
+  const open = (nodeName: string, port: number, servicePortName: string) => {
+    const entry: OpenPort = { listener: undefined, closed: false };
+    ports.set(port, entry);
+    sockets
+      .listen(port, (outside) => {
+        void forwardConnection(outside, connect(port));
+      })
+      .then(
+        (listener) => {
+          if (entry.closed) listener.dispose();
+          else entry.listener = listener;
+        },
+        (error: unknown) =>
+          onProblem({
+            nodeName,
+            port,
+            servicePortName,
+            message: `can't open port "nodePort for ${servicePortName}" (127.0.0.1:${port}/tcp4), skipping it: ${messageOf(error)}`,
+          }),
+      );
+  };
+  const close = (port: number, entry: OpenPort) => {
+    ports.delete(port);
+    entry.closed = true;
+    entry.listener?.dispose();
+  };
+  return {
+    setTable(nodeName, table) {
+      const old = tables.get(nodeName);
+      if (disposed || old === table) return;
+      tables.set(nodeName, table);
+      const newUsers = (users.get(table) ?? 0) + 1;
+      users.set(table, newUsers);
+      const oldUsers = old === undefined ? 0 : (users.get(old) ?? 1) - 1;
+      if (old !== undefined && oldUsers === 0) users.delete(old);
+      else if (old !== undefined) users.set(old, oldUsers);
+      if (newUsers > 1 && (old === undefined || oldUsers > 0)) return; // same tables, so same ports
+      const wanted = new Map<number, string>();
+      for (const one of users.keys())
+        for (const [port, ports] of one.byNodePort)
+          for (const { protocol, name } of ports) if (protocol === 'TCP') wanted.set(port, name);
+      for (const [port, entry] of [...ports]) if (!wanted.has(port)) close(port, entry);
+      for (const [port, name] of wanted) if (!ports.has(port)) open(nodeName, port, name);
+    },
+    dispose() {
+      disposed = true;
+      for (const [port, entry] of [...ports]) close(port, entry);
+    },
+  };
+}
+
+/** Joins a connection of the real machine with one inside the cluster. Never rejects. */
+export async function forwardConnection(outside: ByteDuplex, inside: Promise<ByteDuplex>): Promise<void> {
+  try {
+    await joinDuplexes(outside, await inside);
+  } catch (error) {
+    // The machine has already accepted the connection, so the client sees a refusal as a reset.
+    outside.reader.cancel();
+    outside.writer.abort(error instanceof Error ? error : new Error(String(error)));
+  }
+}

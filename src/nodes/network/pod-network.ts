@@ -1,0 +1,104 @@
+import type { ByteDuplex } from '../../base/index.ts';
+import type { DnsMessage, DnsType } from './dns/dns-message.ts';
+import type { Interfaces } from './interfaces.ts';
+import type { ShownRules } from './proxy/node-rules.ts';
+import type { DatagramHandlers, DatagramSocket, PodConnection, PodListener, SocketState } from './sockets.ts';
+
+/** One pod's network namespace. Programs in its containers listen and connect through it. */
+export interface PodNetwork {
+  readonly ip: string;
+  readonly hostname: string;
+  /**
+   * Listens on a port of the pod, on all its addresses (pod IP and localhost) or, with loopbackOnly, on localhost.
+   * port 0 picks a free one. Throws a NetworkError EADDRINUSE if another program in this pod uses the port.
+   */
+  listen(
+    port: number,
+    onConnection: (connection: PodConnection) => void,
+    options?: { readonly loopbackOnly?: boolean },
+  ): PodListener;
+  /**
+   * Connects to host (an IP, localhost, or a name that the cluster DNS or /etc/hosts knows) through the Service rules.
+   * Rejects with a NetworkError: ENOTFOUND, ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT. onResolved is called when the
+   * host's address is known.
+   */
+  connect(host: string, port: number, onResolved?: () => void): Promise<ByteDuplex>;
+  /** Looks up a name's addresses, with the pod's search domains (ndots:5). Rejects with a NetworkError ENOTFOUND. */
+  lookup(name: string): Promise<readonly string[]>;
+  /**
+   * Asks a nameserver for a full name, without search domains and without /etc/hosts. Rejects with a NetworkError:
+   * ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT, or ENOTFOUND if the text can't be a name.
+   */
+  query(name: string, type: DnsType, options?: QueryOptions): Promise<DnsReply>;
+  /** The full names that a look-up of this name tries, in order. */
+  searchNames(name: string): readonly string[];
+  /** Opens a UDP socket; port 0 picks a free one. Throws a NetworkError EADDRINUSE. */
+  bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket;
+  /** Sends an ICMP echo request. Says how long the answer takes and how many routers it passes; undefined: none comes. */
+  ping(ip: string): { readonly delayMs: number; readonly routerCount: number } | undefined;
+  /** What `ip` shows. */
+  interfaces(): Interfaces;
+  /** What `ss` shows. */
+  sockets(): readonly SocketState[];
+  /** What went through eth0. Undefined: this network does not count. */
+  readonly traffic?: Traffic;
+  /** Addresses of the nameservers. */
+  readonly nameservers: readonly string[];
+  /** The text of /etc/resolv.conf. */
+  readonly resolvConf: string;
+  /** The Service rules. Only the namespace of a node has any. */
+  readonly rules?: ShownRules | undefined;
+}
+
+/** The bytes that programs wrote into TCP connections. Headers and datagrams are not counted. */
+export interface Traffic {
+  readonly receivedBytes: number;
+  readonly sentBytes: number;
+}
+
+/** Which port of the node leads to which port of a pod. */
+export interface PortMapping {
+  /** Default: every address of the node. */
+  readonly hostIp?: string | undefined;
+  readonly hostPort: number;
+  readonly containerPort: number;
+  readonly protocol: string;
+}
+
+export interface QueryOptions {
+  /** Default: the pod's nameservers, one after the other. */
+  readonly server?: string | undefined;
+  readonly port?: number | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly overTcp?: boolean;
+  /** Offers EDNS with this size. */
+  readonly udpBytes?: number;
+}
+
+/** The answer of a nameserver, and how it came. */
+export interface DnsReply extends DnsMessage {
+  readonly server: string;
+  readonly overTcp: boolean;
+  readonly bytes: number;
+}
+
+/** The CNI as the container runtime calls it: creates and removes the network namespace of a sandbox. */
+export interface Cni {
+  /** ADD: gives the pod an IP from its node's CIDR. Throws a NetworkError if no address is left. */
+  add(sandbox: {
+    readonly sandboxId: string;
+    readonly namespace: string;
+    readonly name: string;
+    readonly uid?: string;
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly hostname: string;
+    /** The hostname with its domain. The pod knows this name even if the DNS does not. */
+    readonly fullName?: string | undefined;
+    readonly hostNetwork: boolean;
+    readonly dnsSearches: readonly string[];
+    readonly hostAliases: readonly { readonly ip: string; readonly hostnames: readonly string[] }[];
+    readonly portMappings?: readonly PortMapping[];
+  }): PodNetwork;
+  /** DEL: closes listeners, resets connections and frees the IP. Idempotent. */
+  remove(sandboxId: string): void;
+}

@@ -1,0 +1,143 @@
+import type { ByteDuplex } from '../../base/index.ts';
+import type { World } from '../../platform/index.ts';
+import { isLoopback, parseIpv4 } from './address.ts';
+import { askDns } from './dns/dns-client.ts';
+import { type DnsType, dnsTypes, isDnsName } from './dns/dns-message.ts';
+import { notFoundError } from './errors.ts';
+import { type Interfaces, interfacesOf } from './interfaces.ts';
+import type { NetNamespace } from './net-namespace.ts';
+import type { DnsReply, PodNetwork, QueryOptions, Traffic } from './pod-network.ts';
+import type { ShownRules } from './proxy/node-rules.ts';
+import { candidateNames, formatResolvConf, lookupAddresses, optionOf, type ResolverConfig } from './dns/resolver.ts';
+import type { DatagramHandlers, DatagramSocket, PodConnection, PodListener, SocketState } from './sockets.ts';
+import type { Sender, Topology } from './topology.ts';
+import type { Wire } from './wire.ts';
+
+/** The address of CoreDNS's pod: the last of the first node. */
+export const dnsPodIp = '10.244.0.254';
+
+/** What the nodes and pods of one network share. */
+export interface NetworkParts {
+  readonly world: Pick<World, 'clock' | 'random'>;
+  readonly topology: Topology;
+  readonly wire: Wire;
+  readonly clusterDomain: string;
+  readonly dnsIp: string;
+}
+
+/** The network as the programs of one pod see it. */
+export class PodView implements PodNetwork {
+  readonly ip: string;
+  readonly hostname: string;
+  private questionCount = 0;
+  private readonly parts: NetworkParts;
+  private readonly sender: Sender & { readonly namespace: NetNamespace };
+  private readonly resolver: ResolverConfig;
+  /** What /etc/hosts says, by name in lower case. */
+  private readonly aliases: ReadonlyMap<string, string> | undefined;
+
+  constructor(
+    parts: NetworkParts,
+    sender: PodView['sender'],
+    hostname: string,
+    resolver: ResolverConfig,
+    aliases?: ReadonlyMap<string, string>,
+  ) {
+    this.ip = sender.namespace.ip;
+    this.hostname = hostname;
+    this.parts = parts;
+    this.sender = sender;
+    this.resolver = resolver;
+    this.aliases = aliases;
+  }
+
+  get resolvConf(): string {
+    return formatResolvConf(this.resolver);
+  }
+
+  get rules(): ShownRules | undefined {
+    return this.sender.namespace.pod === undefined ? this.sender.node.translator : undefined;
+  }
+
+  get traffic(): Traffic {
+    const { receivedBytes, sentBytes } = this.sender.namespace;
+    return { receivedBytes, sentBytes };
+  }
+
+  get nameservers(): readonly string[] {
+    return this.resolver.nameservers;
+  }
+
+  listen(
+    port: number,
+    onConnection: (connection: PodConnection) => void,
+    options?: { readonly loopbackOnly?: boolean },
+  ): PodListener {
+    return this.sender.namespace.listen(this.sender.owner, port, onConnection, options?.loopbackOnly ?? false);
+  }
+
+  bindUdp(port: number, handlers: DatagramHandlers): DatagramSocket {
+    return this.parts.wire.bindUdp(this.sender, port, handlers);
+  }
+
+  ping(ip: string): ReturnType<PodNetwork['ping']> {
+    return this.parts.wire.ping(this.sender, ip);
+  }
+
+  async connect(host: string, port: number, onResolved?: () => void): Promise<ByteDuplex> {
+    const ip = this.knownAddressOf(host) ?? (await this.lookup(host))[0] ?? host;
+    onResolved?.();
+    return this.parts.wire.connect(this.sender, ip, port);
+  }
+
+  async lookup(name: string): Promise<readonly string[]> {
+    const known = this.knownAddressOf(name);
+    return known === undefined ? lookupAddresses(this.resolver, name, (fqdn) => this.query(fqdn, 'A')) : [known];
+  }
+
+  interfaces(): Interfaces {
+    return interfacesOf(this.parts.topology, this.sender.node, this.sender.namespace);
+  }
+
+  sockets(): readonly SocketState[] {
+    return this.sender.namespace.sockets();
+  }
+
+  searchNames(name: string): readonly string[] {
+    return candidateNames(this.resolver, name);
+  }
+
+  async query(text: string, type: DnsType, options: QueryOptions = {}): Promise<DnsReply> {
+    const name = text.endsWith('.') ? text.slice(0, -1) : text;
+    if (!isDnsName(name)) throw notFoundError(text);
+    let failure: unknown;
+    // Ids only have to differ, and the world's random numbers stay the same with and without look-ups.
+    const id = (++this.questionCount * 40_503) % 65_536;
+    const { port = 53, overTcp = false, udpBytes } = options;
+    const question = {
+      id,
+      isResponse: false,
+      name,
+      type: dnsTypes[type],
+      rcode: 'NOERROR',
+      answers: [],
+      udpBytes,
+    } as const;
+    const timeoutMs = options.timeoutMs ?? Math.min(optionOf(this.resolver, 'timeout') || 5, 30) * 1000;
+    for (const server of options.server === undefined ? this.nameservers : [options.server]) {
+      try {
+        return await askDns(this, this.parts.world.clock, question, { server, port, timeoutMs, overTcp });
+      } catch (error) {
+        failure = error;
+      }
+    }
+    throw failure;
+  }
+
+  /** The address of a name that needs no nameserver. */
+  private knownAddressOf(name: string): string | undefined {
+    if (isLoopback(name)) return name === 'localhost' ? '127.0.0.1' : name;
+    if (parseIpv4(name) !== undefined) return name;
+    return name === this.hostname ? this.ip : this.aliases?.get(name.toLowerCase());
+  }
+}

@@ -1,0 +1,35 @@
+/** The small HTTP servers of kube-proxy on one node. */
+import type { Disposable } from '../../../base/index.ts';
+import { answerPage, metricsPage, type Page, type PageRequest, textPage } from '../status-page.ts';
+import type { NetworkNode } from '../network-node.ts';
+import type { ProxiedPort } from './service-ports.ts';
+
+/** Serves /proxyMode and /metrics at localhost:10249. Throws EADDRINUSE. */
+export function serveStatus(node: NetworkNode, metrics: () => string): Disposable {
+  const answer = ({ path }: PageRequest): Page =>
+    path === '/proxyMode' ? textPage(node.rules.config.mode) : metricsPage(path === '/metrics' ? metrics() : undefined);
+  return node.host.listen(10_249, (connection) => void answerPage(connection, answer), { loopbackOnly: true });
+}
+
+/**
+ * Tells a load balancer whether this node has a ready endpoint of a Service with externalTrafficPolicy: Local. Throws
+ * EADDRINUSE. Kubernetes: pkg/proxy/healthcheck.
+ */
+export function serveHealthCheck(node: NetworkNode, healthCheckNodePort: number): Disposable {
+  const answer = (): Page => {
+    const ports = node.rules.byHealthCheckPort.get(healthCheckNodePort) ?? [];
+    const [namespace, name] = ports[0]?.serviceKey.split('/') ?? [];
+    const localEndpoints = localEndpointCount(ports, node.name);
+    return {
+      status: localEndpoints > 0 ? '200 OK' : '503 Service Unavailable',
+      headers: ['Content-Type: application/json', `X-Load-Balancing-Endpoint-Weight: ${localEndpoints}`],
+      body: JSON.stringify({ service: { namespace, name }, localEndpoints, serviceProxyHealthy: true }, null, '\t'),
+    };
+  };
+  return node.host.listen(healthCheckNodePort, (connection) => void answerPage(connection, answer));
+}
+
+function localEndpointCount(ports: readonly ProxiedPort[], node: string): number {
+  const local = ports.flatMap(({ endpoints }) => endpoints.filter((each) => each.isReady && each.nodeName === node));
+  return new Set(local.map(({ ip }) => ip)).size;
+}

@@ -1,0 +1,75 @@
+import { flag } from '../../kubectl/index.ts';
+import { type Docker, dockerCommand, flagValue } from '../docker-command.ts';
+import type { Query } from '../engine-client.ts';
+import { readVariables } from '../input/container-flags.ts';
+import { packContext, type PackedContext } from '../input/pack-context.ts';
+import { pairsToMap, readImageName } from '../input/parse-flag-values.ts';
+import { decimalSize } from '../output/human-units.ts';
+import { noProgress, type ProgressOutput, showProgress } from '../output/show-progress.ts';
+import { jsonHeader, savedLogins } from '../saved-logins.ts';
+
+export const buildCommand = dockerCommand({
+  summary: 'Build an image from a Dockerfile',
+  usage: 'PATH | URL | -',
+  count: [1, 1],
+  flags: {
+    'build-arg': flag.texts('Set build-time variables'),
+    file: flag.text('Name of the Dockerfile (Default is "PATH/Dockerfile")', { short: 'f' }),
+    'force-rm': flag.boolean('Always remove intermediate containers'),
+    iidfile: flag.text('Write the image ID to the file'),
+    label: flag.texts('Set metadata for an image'),
+    'no-cache': flag.boolean('Do not use cache when building the image'),
+    platform: flag.text('Set platform if server is multi-platform capable'),
+    progress: flag.text("BuildKit's flag. The output is always plain", { hidden: true }),
+    pull: flag.boolean('Always attempt to pull a newer version of the image'),
+    quiet: flag.boolean('Suppress the build output and print image ID on success', { short: 'q' }),
+    rm: flag.boolean('Remove intermediate containers after a successful build', { default: true }),
+    tag: flag.texts('Name and optionally a tag in the "name:tag" format', { short: 't' }),
+    target: flag.text('Set the target build stage to build.'),
+  },
+  async run(docker, flags, [folder = '']) {
+    for (const tag of flags.tag) flagValue('-t, --tag', tag, readImageName);
+    const context = await packContext(docker, folder, flags.file);
+    const query = {
+      t: flags.tag,
+      buildargs: JSON.stringify(await readBuildArguments(docker, flags['build-arg'])),
+      labels: JSON.stringify(pairsToMap(flags.label)),
+      nocache: flags['no-cache'],
+      forcerm: flags['force-rm'],
+      rm: Number(flags.rm),
+      platform: flags.platform,
+      pull: flags.pull,
+      target: flags.target,
+    };
+    let heldBack = '';
+    const holding: ProgressOutput = { ...noProgress, write: async (text) => void (heldBack += text) };
+    const id = await sendBuild(docker, context, query, flags.quiet ? holding : docker.machine.output).catch(
+      async (error: unknown) => {
+        await docker.machine.errors.write(heldBack);
+        throw error;
+      },
+    );
+    if (flags.quiet) await docker.print(id);
+    if (flags.iidfile !== '') await docker.machine.files.write(flags.iidfile, id);
+  },
+});
+
+/** The values of --build-arg. A name alone takes its value from this shell. */
+export async function readBuildArguments(docker: Docker, texts: readonly string[]): Promise<object> {
+  return pairsToMap((await readVariables(docker, texts)).filter((text) => text.includes('=')));
+}
+
+/** Builds an image with the classic builder, and returns its ID. */
+export async function sendBuild(
+  docker: Docker,
+  { archive, dockerfile }: PackedContext,
+  query: Query,
+  output: ProgressOutput,
+): Promise<string> {
+  const headers = { 'x-registry-config': jsonHeader(await savedLogins(docker.machine)) };
+  await output.write(`Sending build context to Docker daemon ${decimalSize(archive.length, 4).padStart(8)}\n`);
+  return showProgress(
+    await docker.engine.open('POST', '/build', { query: { ...query, dockerfile, version: 1 }, body: archive, headers }),
+    output,
+  );
+}

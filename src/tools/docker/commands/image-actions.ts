@@ -1,0 +1,112 @@
+import { messageOf } from '../../../base/index.ts';
+import { flag } from '../../kubectl/index.ts';
+import { type Docker, dockerCommand, forEachName } from '../docker-command.ts';
+import type { RemovedImage } from '../engine-answers.ts';
+import { readAnswer } from '../engine-client.ts';
+import { readImageName } from '../input/parse-flag-values.ts';
+import { noProgress, type ProgressOutput, showProgress } from '../output/show-progress.ts';
+import { loginHeader } from '../saved-logins.ts';
+import { warnIfMissing } from './container-actions.ts';
+
+const quiet = flag.boolean('Suppress verbose output', { short: 'q' });
+
+/** Commands that move and name images. */
+export const imageActions = {
+  pull: dockerCommand({
+    summary: 'Download an image from a registry',
+    usage: 'NAME[:TAG|@DIGEST]',
+    flags: { quiet, platform: flag.text('Set platform if server is multi-platform capable') },
+    async run(docker, flags, [image = '']) {
+      const { name, hasDefaultTag } = readImageName(image);
+      if (hasDefaultTag && !flags.quiet) await docker.print('Using default tag: latest');
+      await requestPull(docker, image, flags.quiet ? noProgress : docker.machine.output, flags.platform);
+      await docker.print(name);
+    },
+  }),
+  push: dockerCommand({
+    summary: 'Upload an image to a registry',
+    usage: 'NAME[:TAG]',
+    flags: { quiet, 'all-tags': flag.boolean('Push all tags of an image to the repository', { short: 'a' }) },
+    async run(docker, { quiet: isQuiet, 'all-tags': isAll }, [image = '']) {
+      const { name, repository, tag, hasDefaultTag } = readImageName(image);
+      if (isAll && !hasDefaultTag) throw new Error("tag can't be used with --all-tags/-a");
+      if (tag === undefined) throw new Error('cannot push a digest reference');
+      if (hasDefaultTag && !isAll && !isQuiet) await docker.print('Using default tag: latest');
+      const call = { query: { tag: isAll ? '' : tag }, headers: await loginHeader(docker.machine, repository) };
+      await showProgress(
+        await docker.engine.open('POST', `/images/${repository}/push`, call),
+        isQuiet ? noProgress : docker.machine.output,
+      );
+      if (isQuiet) await docker.print(isAll ? repository : name);
+    },
+  }),
+  save: dockerCommand({
+    summary: 'Save one or more images to a tar archive (streamed to STDOUT by default)',
+    usage: 'IMAGE [IMAGE...]',
+    flags: { output: flag.text('Write to a file, instead of STDOUT', { short: 'o' }) },
+    async run({ engine, machine }, { output }, names) {
+      if (output === '' && machine.output.isTerminal)
+        throw new Error('cowardly refusing to save to a terminal. Use the -o flag or redirect');
+      const archive = await readAnswer(await engine.open('GET', '/images/get', { query: { names } }));
+      await (output === '' ? machine.output.write(archive) : machine.files.write(output, archive, 0o600));
+    },
+  }),
+  load: dockerCommand({
+    summary: 'Load an image from a tar archive or STDIN',
+    flags: { input: flag.text('Read from tar archive file, instead of STDIN', { short: 'i' }) },
+    async run({ engine, machine }, { input }) {
+      if (input === '' && machine.input.isTerminal) throw new Error('requested load from stdin, but stdin is empty');
+      const body = await (input === '' ? machine.input.readAll() : machine.files.read(input));
+      await showProgress(await engine.open('POST', '/images/load', { body }), machine.output);
+    },
+  }),
+  tag: dockerCommand({
+    summary: 'Create a tag TARGET_IMAGE that refers to SOURCE_IMAGE',
+    usage: 'SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]',
+    async run(docker, _flags, [source = '', target = '']) {
+      readTag(source);
+      const { repository, tag, digest } = readTag(target);
+      if (digest !== undefined) throw new Error('refusing to create a tag with a digest reference');
+      await docker.engine.post(`/images/${source}/tag`, { repo: repository, tag });
+    },
+  }),
+};
+
+export const rmiCommand = dockerCommand({
+  summary: 'Remove one or more images',
+  usage: 'IMAGE [IMAGE...]',
+  flags: {
+    force: flag.boolean('Force removal of the image', { short: 'f' }),
+    'no-prune': flag.boolean('Do not delete untagged parents'),
+  },
+  run: (docker, { force, 'no-prune': noprune }, names) =>
+    forEachName(names, (name) =>
+      docker.engine
+        .delete<readonly RemovedImage[]>(`/images/${name}`, { force, noprune })
+        .then(
+          (removed) =>
+            docker.print(
+              ...removed.map(({ Deleted, Untagged }) => (Deleted ? `Deleted: ${Deleted}` : `Untagged: ${Untagged}`)),
+            ),
+          warnIfMissing(docker, force),
+        ),
+    ),
+});
+
+/** Lets the engine pull an image, and shows the progress. */
+export async function requestPull(docker: Docker, image: string, output: ProgressOutput, platform = ''): Promise<void> {
+  const { repository, tag, digest } = readImageName(image);
+  const call = {
+    query: { fromImage: repository, tag: digest ?? tag, platform },
+    headers: await loginHeader(docker.machine, repository),
+  };
+  await showProgress(await docker.engine.open('POST', '/images/create', call), output);
+}
+
+function readTag(text: string) {
+  try {
+    return readImageName(text);
+  } catch (error) {
+    throw new Error(`Error parsing reference: "${text}" is not a valid repository/tag: ${messageOf(error)}`);
+  }
+}

@@ -1,0 +1,170 @@
+import { flag } from '../../kubectl/index.ts';
+import { shortId } from '../../../formats/docker-api-values.ts';
+import { type CommandGroup, dockerCommand, forEachName } from '../docker-command.ts';
+import type { TextMap } from '../engine-answers.ts';
+import { ifFound } from '../engine-client.ts';
+import { pairsToMap } from '../input/parse-flag-values.ts';
+import { filtersQuery, listFlags, printRows } from '../output/format-rows.ts';
+import { labelsText } from '../output/human-units.ts';
+import { inspectOf } from './inspect-objects.ts';
+import { pruneCommands } from './prune-unused.ts';
+
+interface Listed {
+  readonly Name: string;
+  readonly Driver: string;
+  readonly Scope: string;
+  readonly Labels: TextMap | null;
+}
+
+const creatingFlags = {
+  label: flag.texts('Set metadata'),
+  opt: flag.texts('Set driver specific options', { short: 'o' }),
+};
+
+const listNetworks = dockerCommand({
+  summary: 'List networks',
+  flags: listFlags,
+  async run(docker, flags) {
+    const networks = await docker.engine.get<(Listed & { Id: string; Internal?: boolean })[]>('/networks', {
+      filters: filtersQuery(flags.filter),
+    });
+    const rows = rowsOf(networks, ({ Id, Internal = false }) => ({
+      ID: flags['no-trunc'] ? Id : shortId(Id),
+      Internal: String(Internal),
+    }));
+    const layout = { type: 'network.networkContext', columns: 'ID Name Driver Scope', headings: { ID: 'NETWORK ID' } };
+    await printRows(docker, layout, flags, rows);
+  },
+});
+
+const removeNetworks = dockerCommand({
+  summary: 'Remove one or more networks',
+  usage: 'NETWORK [NETWORK...]',
+  flags: { force: flag.boolean('Do not error if the network does not exist', { short: 'f' }) },
+  run: (docker, { force }, names) =>
+    forEachName(
+      names,
+      (name) => {
+        const removal = docker.engine.delete(`/networks/${name}`).then(() => docker.print(name));
+        return force ? ifFound(removal) : removal;
+      },
+      () => 'exit status 1',
+    ),
+});
+
+export const networkCommands: CommandGroup = {
+  summary: 'Manage networks',
+  commands: {
+    connect: dockerCommand({
+      summary: 'Connect a container to a network',
+      usage: 'NETWORK CONTAINER',
+      flags: { alias: flag.list('Add network-scoped alias for the container') },
+      run: ({ engine }, { alias }, [network, container]) =>
+        engine.post(`/networks/${network}/connect`, {}, { Container: container, EndpointConfig: { Aliases: alias } }),
+    }),
+    create: dockerCommand({
+      summary: 'Create a network',
+      usage: 'NETWORK',
+      flags: {
+        ...creatingFlags,
+        driver: flag.text('Driver to manage the Network', { short: 'd', default: 'bridge' }),
+        internal: flag.boolean('Restrict external access to the network'),
+        subnet: flag.list('Subnet in CIDR format that represents a network segment'),
+      },
+      async run(docker, flags, [name]) {
+        const body = {
+          Name: name,
+          CheckDuplicate: true,
+          Driver: flags.driver,
+          Internal: flags.internal,
+          IPAM: { Driver: 'default', Config: flags.subnet.map((subnet) => ({ Subnet: subnet })) },
+          Labels: pairsToMap(flags.label),
+          Options: pairsToMap(flags.opt),
+        };
+        await docker.print((await docker.engine.post<{ Id: string }>('/networks/create', {}, body)).Id);
+      },
+    }),
+    disconnect: dockerCommand({
+      summary: 'Disconnect a container from a network',
+      usage: 'NETWORK CONTAINER',
+      flags: { force: flag.boolean('Force the container to disconnect from a network', { short: 'f' }) },
+      run: ({ engine }, { force }, [network, container]) =>
+        engine.post(`/networks/${network}/disconnect`, {}, { Container: container, Force: force }),
+    }),
+    inspect: inspectOf('network'),
+    ls: listNetworks,
+    list: listNetworks,
+    prune: pruneCommands.network,
+    rm: removeNetworks,
+    remove: removeNetworks,
+  },
+};
+
+const listVolumes = dockerCommand({
+  summary: 'List volumes',
+  flags: {
+    filter: listFlags.filter,
+    format: listFlags.format,
+    quiet: flag.boolean('Only display volume names', { short: 'q' }),
+  },
+  async run(docker, flags) {
+    const { Volumes } = await docker.engine.get<{ Volumes: (Listed & { Mountpoint: string })[] | null }>('/volumes', {
+      filters: filtersQuery(flags.filter),
+    });
+    const rows = rowsOf(Volumes ?? [], ({ Mountpoint }) => ({ Mountpoint }));
+    const headings = { Name: 'VOLUME NAME' };
+    await printRows(
+      docker,
+      { type: 'formatter.volumeContext', columns: 'Driver Name', headings, key: 'Name' },
+      flags,
+      rows,
+    );
+  },
+});
+
+const removeVolumes = dockerCommand({
+  summary: 'Remove one or more volumes',
+  usage: 'VOLUME [VOLUME...]',
+  flags: { force: flag.boolean('Force the removal of one or more volumes', { short: 'f' }) },
+  run: (docker, { force }, names) =>
+    forEachName(names, (name) => docker.engine.delete(`/volumes/${name}`, { force }).then(() => docker.print(name))),
+});
+
+export const volumeCommands: CommandGroup = {
+  summary: 'Manage volumes',
+  commands: {
+    create: dockerCommand({
+      summary: 'Create a volume',
+      usage: '[VOLUME]',
+      flags: {
+        ...creatingFlags,
+        driver: flag.text('Specify volume driver name', { short: 'd', default: 'local' }),
+        name: flag.text('Specify volume name', { hidden: true }),
+      },
+      async run(docker, flags, [name = flags.name]) {
+        const body = {
+          Name: name,
+          Driver: flags.driver,
+          Labels: pairsToMap(flags.label),
+          DriverOpts: pairsToMap(flags.opt),
+        };
+        await docker.print((await docker.engine.post<Listed>('/volumes/create', {}, body)).Name);
+      },
+    }),
+    inspect: inspectOf('volume'),
+    ls: listVolumes,
+    list: listVolumes,
+    prune: pruneCommands.volume,
+    rm: removeVolumes,
+    remove: removeVolumes,
+  },
+};
+
+function rowsOf<T extends Listed>(items: readonly T[], ownFields: (item: T) => TextMap) {
+  return items
+    .toSorted((a, b) => (a.Name < b.Name ? -1 : 1))
+    .map((item) => {
+      const { Name, Driver, Scope, Labels } = item;
+      return { fields: { Name, Driver, Scope, Labels: labelsText(Labels), ...ownFields(item) }, labels: Labels };
+    });
+}

@@ -1,0 +1,247 @@
+import type { Machine, UserFiles } from '../../kubectl/index.ts';
+import { keySet } from '../../../formats/docker-api-values.ts';
+import type { TextMap } from '../engine-answers.ts';
+import {
+  readMemoryBytes,
+  readNanoCpus,
+  readPorts,
+  readRestartPolicy,
+  splitVolume,
+} from '../input/parse-flag-values.ts';
+import { ComposeValue, isMapping } from './compose-value.ts';
+import { readDotenv, readRawEnv } from './dotenv.ts';
+import type { VariableSource } from './interpolation.ts';
+
+/** A network or a volume of a project. */
+export interface SharedResource {
+  readonly kind: 'network' | 'volume';
+  /** Its name in the file. */
+  readonly key: string;
+  /** Its name in the engine. */
+  readonly name: string;
+  readonly isExternal: boolean;
+  readonly labels: TextMap;
+  /** More fields for the request that creates it. */
+  readonly fields: object;
+}
+
+/** What a service needs to know of its project. */
+export interface ServiceSurroundings {
+  readonly machine: Machine;
+  readonly userFiles: UserFiles;
+  readonly projectName: string;
+  readonly folder: string;
+  readonly variables: VariableSource;
+  readonly resources: readonly SharedResource[];
+}
+
+export type ComposeService = Awaited<ReturnType<typeof readService>>;
+
+/** The other keys of a service have no effect here. The user gets a warning. */
+const usedKeys = `build command container_name cpus depends_on deploy entrypoint env_file environment expose extra_hosts
+  healthcheck hostname image init labels links mem_limit network_mode networks platform ports privileged profiles
+  pull_policy read_only restart scale stdin_open stop_grace_period stop_signal tmpfs tty user volumes working_dir`.split(
+  /\s+/,
+);
+
+/** Reads one service of a Compose file. `config` and `hostConfig` are parts of POST /containers/create. */
+export async function readService(name: string, service: ComposeValue, project: ServiceSurroundings) {
+  const resourceOf = (kind: string, key: string) => {
+    const found = project.resources.find((resource) => resource.kind === kind && resource.key === key);
+    if (found === undefined) throw invalidProject(`service "${name}" refers to undefined ${kind} ${key}`);
+    return found;
+  };
+  const build = buildOf(service.at('build'), project);
+  const image = service.at('image').text();
+  if (!image && build === undefined)
+    throw invalidProject(`service "${name}" has neither an image nor a build context specified`);
+  const listed = service.at('networks').named();
+  const joined =
+    listed.length > 0 || service.at('network_mode').raw ? listed : [['default', new ComposeValue({})] as const];
+  const networks = joined.map(([key, options]) => ({
+    resource: resourceOf('network', key),
+    aliases: options.at('aliases').texts(),
+  }));
+  const mounts = mountsOf(service, project, (key) => resourceOf('volume', key));
+  const ports = service.at('ports').items().map(portText);
+  const links = service
+    .at('links')
+    .texts()
+    .map((link) => link.split(':') as [service: string, alias?: string]);
+  return {
+    name,
+    image: image || `${project.projectName}-${name}`,
+    build,
+    pullPolicy: service.at('pull_policy').text(),
+    containerName: service.at('container_name').text(),
+    replicas: service.at('scale').count() ?? service.at('deploy').at('replicas').count() ?? 1,
+    profiles: service.at('profiles').texts(),
+    /** The condition for each service that it waits for. */
+    dependsOn: new Map([
+      ...links.map(([other]) => [other, 'service_started'] as const),
+      ...dependenciesOf(service.at('depends_on')),
+    ]),
+    links,
+    networks,
+    resources: [...networks.map(({ resource }) => resource), ...mounts.volumes],
+    labels: service.at('labels').pairs(),
+    ignored: service.keys().filter((key) => !usedKeys.includes(key) && !key.startsWith('x-')),
+    config: {
+      ...processOf(service),
+      Env: await environmentOf(service, project),
+      ExposedPorts: keySet(Object.keys(readPorts([...ports, ...service.at('expose').texts()]))),
+      Volumes: keySet(mounts.anonymous),
+    },
+    hostConfig: {
+      ...limitsOf(service),
+      Binds: mounts.binds,
+      Tmpfs: mounts.tmpfs,
+      PortBindings: readPorts(ports),
+      NetworkMode: service.at('network_mode').text() ?? networks[0]?.resource.name,
+      ExtraHosts: extraHostsOf(service.at('extra_hosts')),
+    },
+  };
+}
+
+/** The parts of a file do not fit together. */
+export function invalidProject(problem: string): Error {
+  return new Error(`${problem}: invalid compose project`);
+}
+
+function processOf(service: ComposeValue) {
+  const graceNanoseconds = service.at('stop_grace_period').nanoseconds();
+  return {
+    Cmd: service.at('command').words(),
+    Entrypoint: service.at('entrypoint').words(),
+    Hostname: service.at('hostname').text(),
+    User: service.at('user').text(),
+    WorkingDir: service.at('working_dir').text(),
+    Tty: service.at('tty').isTrue(),
+    OpenStdin: service.at('stdin_open').isTrue(),
+    StopSignal: service.at('stop_signal').text(),
+    StopTimeout: graceNanoseconds === undefined ? undefined : Math.floor(graceNanoseconds / 1e9),
+    Healthcheck: healthcheckOf(service.at('healthcheck')),
+  };
+}
+
+function limitsOf(service: ComposeValue) {
+  const limits = service.at('deploy').at('resources').at('limits');
+  const policy = service.at('deploy').at('restart_policy');
+  const condition = policy.at('condition').text()?.replace('any', 'always').replace('none', 'no');
+  return {
+    RestartPolicy: readRestartPolicy(
+      condition ? `${condition}:${policy.at('max_attempts').count() ?? 0}` : (service.at('restart').text() ?? 'no'),
+    ),
+    Memory: readMemoryBytes(limits.at('memory').text() ?? service.at('mem_limit').text() ?? '0'),
+    NanoCpus: readNanoCpus(limits.at('cpus').text() ?? service.at('cpus').text() ?? '0'),
+    Init: service.at('init').isTrue(),
+    Privileged: service.at('privileged').isTrue(),
+    ReadonlyRootfs: service.at('read_only').isTrue(),
+  };
+}
+
+function buildOf(value: ComposeValue, { machine, folder, variables }: ServiceSurroundings) {
+  if (value.raw === undefined) return undefined;
+  const build = isMapping(value.raw) ? value : new ComposeValue({ context: value.text() });
+  const context = machine.files.resolve(folder, build.at('context').text() ?? '.');
+  const dockerfile = build.at('dockerfile').text();
+  return {
+    context,
+    dockerfile: dockerfile === undefined ? '' : machine.files.resolve(context, dockerfile),
+    args: build.at('args').pairs(variables.valueOf),
+    labels: build.at('labels').pairs(),
+    tags: build.at('tags').texts(),
+    target: build.at('target').text(),
+  };
+}
+
+/** Each as `name:address`. */
+function extraHostsOf(hosts: ComposeValue): readonly string[] {
+  return hosts.named().flatMap(([name, addresses]) => {
+    if (addresses.raw !== undefined) return addresses.oneOrMore().map((address) => `${name}:${address.text()}`);
+    if (!name.includes(':')) throw new Error(`invalid additional host, missing IP: ${name}`);
+    return name;
+  });
+}
+
+function dependenciesOf(value: ComposeValue) {
+  return value.named().map(([other, options]) => [other, options.at('condition').text() ?? 'service_started'] as const);
+}
+
+async function environmentOf(
+  service: ComposeValue,
+  { machine: { files }, userFiles, folder, variables }: ServiceSurroundings,
+): Promise<readonly string[]> {
+  const pairs: (readonly [string, string])[] = [];
+  for (const item of service.at('env_file').oneOrMore()) {
+    const entry = isMapping(item.raw) ? item : new ComposeValue({ path: item.text() });
+    const path = files.resolve(folder, entry.at('path').text() ?? '');
+    if (await files.stat(path)) {
+      const text = await userFiles.read(path);
+      const isRaw = entry.at('format').text() === 'raw';
+      for (const pair of isRaw ? readRawEnv(text, variables) : readDotenv(text, path, variables)) pairs.push(pair);
+    } else if (entry.at('required').text() !== 'false')
+      throw new Error(`env file ${path} not found: stat ${path}: no such file or directory`);
+  }
+  return [...new Map([...pairs, ...Object.entries(service.at('environment').pairs(variables.valueOf))])].map((pair) =>
+    pair.join('='),
+  );
+}
+
+function portText(port: ComposeValue): string {
+  if (!isMapping(port.raw)) return port.text() ?? '';
+  return `${['host_ip', 'published', 'target'].map((key) => port.at(key).text() ?? '').join(':')}/${port.at('protocol').text() ?? 'tcp'}`;
+}
+
+function mountsOf(
+  service: ComposeValue,
+  { machine, folder }: ServiceSurroundings,
+  volumeOf: (key: string) => SharedResource,
+) {
+  const binds: string[] = [];
+  const anonymous: string[] = [];
+  const volumes: SharedResource[] = [];
+  const listedTmpfs = service.at('tmpfs').oneOrMore();
+  const tmpfs = listedTmpfs.map((item) => `${item.text()}:`.split(':', 2));
+  const mounts = service.at('volumes').items().map(mountOf);
+  // A later mount replaces an earlier one with the same target.
+  const byTarget = new Map(mounts.map((mount) => [mount.target, mount]));
+  const withHome = (path: string) => path.replace(/^~/, () => machine.homeFolder);
+  for (const { type, source, target, options } of byTarget.values()) {
+    const bind = (from: string) => binds.push(`${from}:${target}:${options || 'rw'}`);
+    if (type === 'tmpfs') tmpfs.push([target, '']);
+    else if (source === '') anonymous.push(target);
+    else if (type === 'bind') bind(machine.files.resolve(folder, withHome(source)));
+    else {
+      volumes.push(volumeOf(source));
+      bind(volumeOf(source).name);
+    }
+  }
+  return { binds, anonymous, volumes, tmpfs: Object.fromEntries(tmpfs) as TextMap };
+}
+
+function mountOf(item: ComposeValue) {
+  if (isMapping(item.raw)) {
+    const [type = '', source = '', target = ''] = ['type', 'source', 'target'].map((key) => item.at(key).text());
+    return { type, source, target, options: item.at('read_only').isTrue() ? 'ro' : '' };
+  }
+  const parts = splitVolume(item.text() ?? '');
+  return { ...parts, type: /^([.~/\\]|[a-z]:)/i.test(parts.source) ? 'bind' : 'volume' };
+}
+
+function healthcheckOf(check: ComposeValue): object | undefined {
+  if (check.raw === undefined) return undefined;
+  if (check.at('disable').isTrue()) return { Test: ['NONE'] };
+  const { raw } = check.at('test');
+  const test = typeof raw === 'string' ? ['CMD-SHELL', raw] : check.at('test').words();
+  if (!['CMD', 'CMD-SHELL', 'NONE', undefined].includes(test?.[0]))
+    throw new Error('healthcheck.test must start either by "CMD", "CMD-SHELL" or "NONE"');
+  return {
+    Test: test,
+    Interval: check.at('interval').nanoseconds(),
+    Timeout: check.at('timeout').nanoseconds(),
+    StartPeriod: check.at('start_period').nanoseconds(),
+    StartInterval: check.at('start_interval').nanoseconds(),
+    Retries: check.at('retries').count(),
+  };
+}

@@ -1,0 +1,106 @@
+import { durationProblem, parseDuration } from '../../../kubernetes/api/index.ts';
+import { ownValue } from '../../../base/index.ts';
+import { writeFloat } from '../../../formats/index.ts';
+import { splitPair } from '../input/parse-flag-values.ts';
+
+/** A value of a Compose file has the wrong form. */
+export class ComposeFormError extends Error {}
+
+/** True for a mapping of YAML. */
+export function isMapping(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** A value of a Compose file with its place. Each way to read it checks its form. A missing value reads as empty. */
+export class ComposeValue {
+  readonly raw: unknown;
+  /** For example services.web.ports. */
+  readonly path: string;
+
+  constructor(raw: unknown, path = '') {
+    this.raw = raw ?? undefined;
+    this.path = path;
+  }
+
+  at(key: string): ComposeValue {
+    return new ComposeValue(ownValue(this.mapping(), key), this.path === '' ? key : `${this.path}.${key}`);
+  }
+
+  keys(): readonly string[] {
+    return Object.keys(this.mapping());
+  }
+
+  items(): readonly ComposeValue[] {
+    const items = this.raw ?? [];
+    if (!Array.isArray(items)) throw this.wrong('must be a array');
+    return items.map((item, index) => new ComposeValue(item, `${this.path}.${index}`));
+  }
+
+  /** A list, or one text that stands for a list of one. */
+  oneOrMore(): readonly ComposeValue[] {
+    return typeof this.raw === 'string' ? [this] : this.items();
+  }
+
+  text(): string | undefined {
+    if (typeof this.raw === 'object') throw this.wrong('must be a string');
+    if (typeof this.raw === 'number') return writeFloat(this.raw);
+    return this.raw === undefined ? undefined : String(this.raw);
+  }
+
+  texts(): readonly string[] {
+    return this.items().map((item) => item.text() ?? '');
+  }
+
+  isTrue(): boolean {
+    return /^(true|y|yes|on)$/i.test(this.text() ?? '');
+  }
+
+  count(): number | undefined {
+    if (!/^\d+$/.test(this.text() ?? '0')) throw this.wrong('must be a integer');
+    return this.raw === undefined ? undefined : Number(this.raw);
+  }
+
+  nanoseconds(): number | undefined {
+    const text = this.text();
+    if (text === undefined) return undefined;
+    if (Number.isNaN(parseDuration(text))) throw this.wrong(durationProblem(text));
+    return parseDuration(text) * 1e6;
+  }
+
+  /** A mapping, or a list of `name=value` or of names. */
+  named(): readonly (readonly [string, ComposeValue])[] {
+    if (!Array.isArray(this.raw)) return this.keys().map((key) => [key, this.at(key)]);
+    return this.texts()
+      .map(splitPair)
+      .map(([name, value]) => [name, new ComposeValue(value, `${this.path}.${name}`)]);
+  }
+
+  /** The texts of `named`. A name without a value gets it from `otherwise`, or is left out. */
+  pairs(otherwise: (name: string) => string | undefined = () => ''): Readonly<Record<string, string>> {
+    return Object.fromEntries(
+      this.named()
+        .map(([name, value]) => [name, value.text() ?? otherwise(name)])
+        .filter(([, text]) => text !== undefined),
+    );
+  }
+
+  /** A command: a list of words, or a line with quotes as in a shell. */
+  words(): readonly string[] | undefined {
+    if (typeof this.raw !== 'string') return this.raw === undefined ? undefined : this.texts();
+    const word = /(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|[^ \t\r\n'"\\])+/gs;
+    if (this.raw.replace(word, '').trim() !== '') throw this.wrong('invalid command line string');
+    const unquoted = (_: string, single?: string, double?: string, escaped = '') =>
+      single ?? double?.replace(/\\(.)/gs, '$1') ?? escaped;
+    return (this.raw.match(word) ?? []).map((text) => text.replace(/'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)/gs, unquoted));
+  }
+
+  wrong(problem: string): Error {
+    return new ComposeFormError(`${this.path} ${problem}`);
+  }
+
+  private mapping(): Readonly<Record<string, unknown>> {
+    const fields = this.raw ?? {};
+    if (!isMapping(fields)) throw this.wrong('must be a mapping');
+    return fields;
+  }
+}

@@ -1,0 +1,83 @@
+import { messageOf } from '../../base/index.ts';
+import { FlagError, type Flags, type FlagValues, type UserFiles } from '../kubectl/index.ts';
+import type { DockerMachine, EngineClient } from './engine-client.ts';
+
+/** What a command works with. */
+export interface Docker {
+  readonly machine: DockerMachine;
+  readonly engine: EngineClient;
+  readonly userFiles: UserFiles;
+  /** The flags that the user has typed. */
+  readonly given: ReadonlySet<string>;
+  /** The values of the flags before the command, as in `compose -f x up`. */
+  readonly groupFlags: Readonly<Record<string, unknown>>;
+  /** Writes lines to stdout. */
+  print(...lines: readonly string[]): Promise<void>;
+  /** Writes lines to stderr. */
+  warn(...lines: readonly string[]): Promise<void>;
+}
+
+export interface DockerCommand<F extends Flags = Flags> {
+  readonly summary: string;
+  /** The arguments as help shows them. A word in brackets is optional, and one with dots may be repeated. */
+  readonly usage?: string;
+  /** How many arguments it takes, if the words of `usage` don't tell. */
+  readonly count?: readonly [min: number, max: number];
+  readonly flags?: F;
+  /** True if everything after the first argument belongs to the container's command. */
+  readonly flagsFirst?: true;
+  /** An error ends docker with its message and exit code 1. */
+  run(docker: Docker, flags: FlagValues<F>, args: readonly string[]): Promise<void>;
+}
+
+export interface CommandGroup {
+  readonly summary: string;
+  readonly flags?: Flags;
+  /** What its flag --version prints. */
+  readonly version?: string;
+  /** Help lists a command only under its first name. */
+  readonly commands: Readonly<Record<string, DockerCommand | CommandGroup>>;
+  /** Commands of the real docker that this one lacks, with spaces between them. */
+  readonly lacks?: string;
+}
+
+/** Ends docker with an exit code, and with a message and a hint if it has them. */
+export class DockerExit extends Error {
+  readonly exitCode: number;
+  readonly hint: string;
+  constructor(exitCode: number, message = '', hint = '') {
+    super(message);
+    this.exitCode = exitCode;
+    this.hint = hint;
+  }
+}
+
+/** Gives the values of a command's flags their types. */
+export function dockerCommand<F extends Flags>(command: DockerCommand<F>): DockerCommand {
+  return command as DockerCommand;
+}
+
+/** Reads the value of a flag such as `-m, --memory`. Reports an error as a wrong command line. */
+export function flagValue<T>(shownName: string, value: string, read: (value: string) => T): T {
+  try {
+    return read(value);
+  } catch (error) {
+    throw new FlagError(`invalid argument "${value}" for "${shownName}" flag: ${messageOf(error)}`);
+  }
+}
+
+/** Acts on each name in turn, even if some fail. Reports the failures at the end. */
+export async function forEachName(
+  names: readonly string[],
+  act: (name: string, index: number) => Promise<unknown>,
+  lastLine?: (failed: readonly string[]) => string,
+): Promise<void> {
+  const failed: string[] = [];
+  const lines: string[] = [];
+  for (const [index, name] of names.entries())
+    await act(name, index).catch((error: unknown) => {
+      failed.push(name);
+      lines.push(messageOf(error));
+    });
+  if (failed.length > 0) throw new Error([...lines, ...(lastLine ? [lastLine(failed)] : [])].join('\n'));
+}

@@ -1,0 +1,12 @@
+// The runner of workflows is a client of the engine too, and gives this docker to its steps.
+export { readDockerignore } from '../../formats/dockerignore.ts';
+export { type DockerMachine, EngineClient, ifFound, readJsonAnswer, streamLines } from './engine-client.ts';
+export { packEntries } from './input/pack-files.ts';
+export { findEngine, findLabAccess, type LabAccess } from './lab-engine.ts';
+export { createDockerMachine } from './node/docker-machine.ts';
+export { outputFrames } from './output/container-streams.ts';
+export { runDocker } from './run-docker.ts';
+
+// Helm uses the lab's registry, and its logins.
+export { dockerVariables } from './installed-docker.ts';
+export { changeClientSettings, loginKey } from './saved-logins.ts';

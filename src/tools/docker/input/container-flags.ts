@@ -1,0 +1,200 @@
+import { ownValue } from '../../../base/index.ts';
+import { showInvisible } from '../../../formats/index.ts';
+import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { keySet } from '../../../formats/docker-api-values.ts';
+import { type Docker, flagValue } from '../docker-command.ts';
+import {
+  pairsToMap,
+  readMemoryBytes,
+  readNanoCpus,
+  readPorts,
+  readRestartPolicy,
+  splitPair,
+  splitVolume,
+} from './parse-flag-values.ts';
+
+/** The flags of run, create and exec. */
+export const processFlags = {
+  env: flag.texts('Set environment variables', { short: 'e' }),
+  'env-file': flag.texts('Read in a file of environment variables'),
+  interactive: flag.boolean('Keep STDIN open even if not attached', { short: 'i' }),
+  tty: flag.boolean('Allocate a pseudo-TTY', { short: 't' }),
+  user: flag.text('Username or UID (format: <name|uid>[:<group|gid>])', { short: 'u' }),
+  workdir: flag.text('Working directory inside the container', { short: 'w' }),
+};
+
+/** The flags of run and create. */
+export const containerFlags = {
+  ...processFlags,
+  'add-host': flag.texts('Add a custom host-to-IP mapping (host:ip)'),
+  cpus: flag.text('Number of CPUs'),
+  entrypoint: flag.text('Overwrite the default ENTRYPOINT of the image'),
+  expose: flag.texts('Expose a port or a range of ports'),
+  'health-cmd': flag.text('Command to run to check health'),
+  'health-interval': flag.duration('Time between running the check'),
+  'health-retries': flag.integer('Consecutive failures needed to report unhealthy'),
+  'health-start-period': flag.duration('Time for the container to start before failures count'),
+  'health-timeout': flag.duration('Maximum time to allow one check to run'),
+  hostname: flag.text('Container host name', { short: 'h' }),
+  init: flag.boolean('Run an init inside the container'),
+  label: flag.texts('Set meta data on a container', { short: 'l' }),
+  link: flag.texts('Add link to another container'),
+  memory: flag.text('Memory limit', { short: 'm' }),
+  mount: flag.texts('Attach a filesystem mount to the container'),
+  name: flag.text('Assign a name to the container'),
+  net: flag.text('The same as --network', { hidden: true }),
+  network: flag.text('Connect a container to a network'),
+  'network-alias': flag.texts('Add network-scoped alias for the container'),
+  'no-healthcheck': flag.boolean('Disable any container-specified HEALTHCHECK'),
+  platform: flag.text('Set platform if server is multi-platform capable'),
+  privileged: flag.boolean('Give extended privileges to this container'),
+  publish: flag.texts("Publish a container's port(s) to the host", { short: 'p' }),
+  'publish-all': flag.boolean('Publish all exposed ports to random ports', { short: 'P' }),
+  pull: flag.text('Pull image before running ("always", "missing", "never")', { default: 'missing' }),
+  quiet: flag.boolean('Suppress the pull output', { short: 'q' }),
+  'read-only': flag.boolean("Mount the container's root filesystem as read only"),
+  restart: flag.text('Restart policy to apply when a container exits', { default: 'no' }),
+  rm: flag.boolean('Remove the container and its anonymous volumes when it exits'),
+  'stop-signal': flag.text('Signal to stop the container'),
+  'stop-timeout': flag.integer('Timeout (in seconds) to stop a container'),
+  tmpfs: flag.texts('Mount a tmpfs directory'),
+  volume: flag.texts('Bind mount a volume', { short: 'v' }),
+  'volumes-from': flag.texts('Mount volumes from the specified container(s)'),
+};
+
+export type ContainerFlags = FlagValues<typeof containerFlags> & { readonly detach?: boolean };
+
+/** The body of POST /containers/create. */
+export async function createBodyOf(
+  docker: Docker,
+  flags: ContainerFlags,
+  [image, ...command]: readonly string[],
+): Promise<object> {
+  const network = flags.network || flags.net || 'default';
+  const aliases = flags['network-alias'];
+  if (flags.rm && flags.restart !== 'no')
+    throw new Error('conflicting options: cannot specify both --restart and --rm');
+  if (aliases.length > 0 && ['default', 'bridge', 'host', 'none'].includes(network))
+    throw new Error('network-scoped aliases are only supported for user-defined networks');
+  return {
+    Image: image,
+    Cmd: command.length === 0 ? null : command,
+    Entrypoint: docker.given.has('entrypoint') ? [flags.entrypoint] : null,
+    Env: await readVariables(docker, flags.env, flags['env-file']),
+    Hostname: flags.hostname,
+    User: flags.user,
+    WorkingDir: flags.workdir,
+    Labels: pairsToMap(flags.label),
+    ...streamFields(flags),
+    ExposedPorts: keySet(Object.keys(readPorts([...flags.publish, ...flags.expose]))),
+    Volumes: keySet(flags.volume.filter((volume) => !volume.includes(':'))),
+    Healthcheck: healthcheckOf(docker, flags),
+    StopSignal: flags['stop-signal'] || undefined,
+    StopTimeout: docker.given.has('stop-timeout') ? flags['stop-timeout'] : undefined,
+    HostConfig: { ...hostConfigOf(docker, flags), NetworkMode: network },
+    NetworkingConfig: { EndpointsConfig: aliases.length === 0 ? {} : { [network]: { Aliases: aliases } } },
+  };
+}
+
+/** The fields of a container that -i, -t and -d decide. */
+export function streamFields({
+  tty,
+  interactive,
+  detach,
+}: Pick<ContainerFlags, 'tty' | 'interactive' | 'detach'>): object {
+  const sendsInput = interactive && !detach;
+  return {
+    Tty: tty,
+    OpenStdin: interactive,
+    StdinOnce: sendsInput,
+    AttachStdin: sendsInput,
+    AttachStdout: !detach,
+    AttachStderr: !detach,
+  };
+}
+
+/** The variables of --env-file and -e. A name alone takes its value from this shell. Quotes are part of a value. */
+export async function readVariables(
+  { machine, userFiles, warn }: Docker,
+  texts: readonly string[],
+  files: readonly string[] = [],
+): Promise<readonly string[]> {
+  const withValue = (text: string) => {
+    if (splitPair(text)[0] === '') throw new Error(`invalid environment variable: ${text}`);
+    const value = text.includes('=') ? undefined : ownValue(machine.environment, text);
+    return value === undefined ? text : `${text}=${value}`;
+  };
+  const ofFiles: string[] = [];
+  for (const file of files) {
+    const lines = (await userFiles.read(file)).split('\n');
+    for (const line of lines.map((text) => text.trimStart())) {
+      if (line === '' || line.startsWith('#')) continue;
+      const [name] = splitPair(line);
+      if (/[ \t]/.test(name)) throw new Error(`invalid env file (${file}): variable '${name}' contains whitespaces`);
+      // Docker accepts such a name, and the program then misses its variable.
+      if (showInvisible(name) !== name)
+        await warn(`WARNING: in ${file}, the name '${showInvisible(name)}' has an invisible character. Delete it.`);
+      ofFiles.push(withValue(line));
+    }
+  }
+  return [
+    ...ofFiles.filter((line) => line.includes('=')),
+    ...texts.map((text) => flagValue('-e, --env', text, withValue)),
+  ];
+}
+
+function hostConfigOf({ machine }: Docker, flags: ContainerFlags): object {
+  const absolute = (source: string) => (source.startsWith('.') ? machine.files.resolve(source) : source);
+  const binds = flags.volume
+    .filter((volume) => volume.includes(':'))
+    .map((volume) => {
+      const { source, target } = splitVolume(volume);
+      if (source === '' || target === '') throw new Error(`invalid spec: ${volume}: empty section between colons`);
+      return absolute(source) + volume.slice(source.length);
+    });
+  return {
+    Binds: binds,
+    Mounts: flags.mount.map((mount) => flagValue('--mount', mount, () => readMount(mount, absolute))),
+    Tmpfs: pairsToMap(flags.tmpfs.map((text) => text.replace(':', '='))),
+    VolumesFrom: flags['volumes-from'],
+    PortBindings: readPorts(flags.publish),
+    PublishAllPorts: flags['publish-all'],
+    RestartPolicy: readRestartPolicy(flags.restart),
+    AutoRemove: flags.rm,
+    ExtraHosts: flags['add-host'].map((text) => text.replace('=', ':')),
+    Links: flags.link,
+    Memory: flagValue('-m, --memory', flags.memory || '0', readMemoryBytes),
+    NanoCpus: flagValue('--cpus', flags.cpus, readNanoCpus),
+    Init: flags.init || undefined,
+    Privileged: flags.privileged,
+    ReadonlyRootfs: flags['read-only'],
+    ConsoleSize: machine.output.isTerminal ? [machine.output.rows, machine.output.columns] : [0, 0],
+  };
+}
+
+function readMount(text: string, absolute: (source: string) => string): object {
+  const mount = { Type: 'volume', Source: '', Target: '', ReadOnly: false };
+  for (const field of text.split(',')) {
+    const [key, value] = splitPair(field);
+    if (key === 'readonly' || key === 'ro') mount.ReadOnly = value !== 'false' && value !== '0';
+    else if (value === undefined) throw new Error(`invalid field '${field}' must be a key=value pair`);
+    else if (key === 'type') mount.Type = value;
+    else if (key === 'source' || key === 'src') mount.Source = absolute(value);
+    else if (key === 'target' || key === 'dst' || key === 'destination') mount.Target = value;
+    else throw new Error(`unexpected key '${key}' in '${field}'`);
+  }
+  if (mount.Target === '') throw new Error('target is required');
+  return mount;
+}
+
+function healthcheckOf({ given }: Docker, flags: ContainerFlags): object | undefined {
+  if (flags['no-healthcheck']) return { Test: ['NONE'] };
+  if (![...given].some((name) => name.startsWith('health-'))) return undefined;
+  return {
+    Test: flags['health-cmd'] === '' ? undefined : ['CMD-SHELL', flags['health-cmd']],
+    Interval: flags['health-interval'] * 1e6 || undefined,
+    Timeout: flags['health-timeout'] * 1e6 || undefined,
+    StartPeriod: flags['health-start-period'] * 1e6 || undefined,
+    Retries: flags['health-retries'] || undefined,
+  };
+}

@@ -1,0 +1,74 @@
+import { decodeText, encodeText, messageOf } from '../../../base/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
+import type { Machine, TarEntry } from '../../kubectl/index.ts';
+import { readDockerignore } from '../../../formats/dockerignore.ts';
+import type { Docker } from '../docker-command.ts';
+import { packEntries, readTree } from './pack-files.ts';
+
+/** What a build sends: a tar archive, and the path of the Dockerfile in it. */
+export interface PackedContext {
+  readonly archive: Uint8Array;
+  readonly dockerfile: string;
+}
+
+/** The name in the archive for a Dockerfile from elsewhere. */
+const addedName = '.dockerfile.added';
+
+/** Packs a folder for a build. `-` as folder or as file is the standard input; an empty file is the usual one. */
+export async function packContext(
+  { machine, userFiles }: Docker,
+  folder: string,
+  file: string,
+): Promise<PackedContext> {
+  const { files, input } = machine;
+  if (folder === '-') {
+    const data = await input.readAll();
+    const isArchive = data[0] === 0x1f || decodeText(data.subarray(257, 262)) === 'ustar';
+    return {
+      archive: isArchive ? data : packEntries([fileEntry('Dockerfile', userFiles.remember(data, 'the Dockerfile'))]),
+      dockerfile: file || 'Dockerfile',
+    };
+  }
+  if (/^(https?:\/\/|git@|git:\/\/)/.test(folder))
+    throw unprepared('the lab has no internet; download the files and name their folder');
+  if ((await files.stat(folder))?.isFolder !== true) throw unprepared(`path "${folder}" not found`);
+  const root = await files.realPath(folder);
+  const path = file === '-' ? file : await findDockerfile(machine, root, file);
+  const content = path === '-' ? await input.readAll() : await files.read(path);
+  userFiles.remember(content, path === '-' ? 'the Dockerfile' : path);
+  const rules = await files.read(files.join(root, '.dockerignore')).catch(() => undefined);
+  const ignored = rules && decodeTextFile(rules, '.dockerignore');
+  const inside = files.join(root, '/');
+  if (path.startsWith(inside)) {
+    const dockerfile = path.slice(inside.length).replaceAll('\\', '/');
+    // The engine needs these two. It leaves them out itself if they are ignored.
+    const filter = readDockerignore(`${ignored ?? ''}\n!.dockerignore\n!${dockerfile}`);
+    return { archive: packEntries(await readTree(machine, root, '', filter)), dockerfile };
+  }
+  const entries = [
+    ...(await readTree(machine, root, '', readDockerignore(`${ignored ?? ''}\n.dockerignore`))),
+    fileEntry(addedName, content),
+    fileEntry('.dockerignore', encodeText(`${ignored ?? '.dockerignore'}\n${addedName}\n`)),
+  ];
+  return { archive: packEntries(entries), dockerfile: addedName };
+}
+
+/** The path as the disk spells it. So `DockerFile` is found on Windows and macOS, and not on Linux. */
+async function findDockerfile({ files }: Machine, root: string, file: string): Promise<string> {
+  const usual = files.join(root, 'Dockerfile');
+  const small = files.join(root, 'dockerfile');
+  try {
+    return await files.realPath(file || (!(await files.stat(usual)) && (await files.stat(small)) ? small : usual));
+  } catch (error) {
+    throw unprepared(`unable to evaluate symlinks in Dockerfile path: ${messageOf(error)}`);
+  }
+}
+
+const unprepared = (reason: string) => new Error(`unable to prepare context: ${reason}`);
+const fileEntry = (name: string, data: Uint8Array): TarEntry => ({
+  name,
+  type: 'file',
+  mode: 0o600,
+  modifiedMs: 0,
+  data,
+});

@@ -1,0 +1,52 @@
+import { decodeBase64, decodeText, messageOf } from '../../base/index.ts';
+import { loadKubeconfig, type Machine, type ServerAddress } from '../kubectl/index.ts';
+import { readJsonAnswer } from './engine-client.ts';
+
+/** The lab's API server, and the folder that takes the place of ~/.docker. */
+export interface LabAccess {
+  readonly apiServer: ServerAddress;
+  readonly configFolder: string;
+}
+
+const notRunning = (reason: string) =>
+  new Error(`Cannot connect to the Docker daemon of Drydock (${reason}). Is the cluster running?`);
+
+/** Reads the lab's own cluster and user from KUBECONFIG. The current context does not count: lessons change it. */
+export async function findLabAccess(machine: Machine & { readonly labAccess?: LabAccess }): Promise<LabAccess> {
+  if (machine.labAccess !== undefined) return machine.labAccess; // a step of a workflow has no kubeconfig
+  const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
+  for (const { path, config } of (await loadKubeconfig(machine, '')).files) {
+    const cluster = config?.clusters.find(({ name }) => name === 'drydock')?.cluster;
+    const user = config?.users.find(({ name }) => name === 'kubernetes-admin')?.user;
+    if (cluster?.server === undefined || user === undefined) continue;
+    return {
+      apiServer: {
+        url: cluster.server,
+        certificateAuthority: pem(cluster['certificate-authority-data']),
+        clientCertificate: pem(user['client-certificate-data']),
+        clientKey: pem(user['client-key-data']),
+      },
+      // One folder for each kubeconfig: a folder that is not trusted has its own certificate.
+      configFolder: `${machine.files.resolve(path)}.docker`,
+    };
+  }
+  throw notRunning('its kubeconfig is missing');
+}
+
+/** Asks the API server where the engine listens. The engine accepts the same certificates. */
+export async function findEngine(machine: Machine): Promise<ServerAddress> {
+  const { apiServer } = await findLabAccess(machine);
+  const client = machine.connect(apiServer);
+  try {
+    const path = '/apis/lab.drydock.dev/v1alpha1/dockerengines/local';
+    const { status, message } = await readJsonAnswer<{ status?: { host?: string }; message?: string }>(
+      await client.send({ method: 'GET', path, headers: { accept: 'application/json' } }),
+    );
+    if (!status?.host?.startsWith('tcp://127.0.0.1:')) throw new Error(message ?? 'it has no address');
+    return { ...apiServer, url: status.host.replace('tcp:', 'https:') };
+  } catch (error) {
+    throw notRunning(messageOf(error));
+  } finally {
+    client.dispose();
+  }
+}

@@ -1,0 +1,172 @@
+import { encodeText } from '../../../base/index.ts';
+import type { Received, Sent } from '../../../control-plane/etcd/wire/index.ts';
+import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { command, numberOf, onlyArgument } from '../command.ts';
+import { badArguments, EtcdctlExit } from '../exit.ts';
+import { answerJson, pairJson, pairLines, type Shown, show } from '../output.ts';
+
+const rangeFlags = {
+  'from-key': flag.boolean('all keys from this one on, in the order of their bytes'),
+  prefix: flag.boolean('all keys that begin with this one'),
+};
+
+export const putFlags = {
+  'ignore-lease': flag.boolean('keeps the lease that the key has'),
+  'ignore-value': flag.boolean('keeps the value that the key has'),
+  lease: flag.text('ties the key to this lease (hexadecimal)', { default: '0' }),
+  'prev-kv': flag.boolean('also prints the key as it was before'),
+};
+
+export const getFlags = {
+  ...rangeFlags,
+  consistency: flag.text('l: the newest state (linearizable). s: what this member has (serializable)', {
+    default: 'l',
+  }),
+  'keys-only': flag.boolean('leaves out the values'),
+  limit: flag.integer('prints at most so many keys'),
+  order: flag.text('ASCEND or DESCEND'),
+  'print-value-only': flag.boolean('leaves out the keys'),
+  rev: flag.integer('reads the keys as they were at this revision'),
+  'sort-by': flag.text('CREATE, KEY, MODIFY, VALUE or VERSION'),
+};
+
+export const delFlags = { ...rangeFlags, 'prev-kv': flag.boolean('also prints what was deleted') };
+
+export const put = command({
+  usage: '<key> <value>',
+  summary: 'Writes a key. Without <value>, reads the value from standard input',
+  flags: putFlags,
+  async run(call) {
+    const { args, flags, machine } = call;
+    const input = args.length === 1 && !flags['ignore-value'] ? await machine.input.readAll() : undefined;
+    const request = putRequest(args, flags, input);
+    await show(call, shownPut(await call.etcd.send('put', request), flags.hex));
+  },
+});
+
+export const get = command({
+  usage: '<key> [range_end]',
+  summary: 'Reads a key, or a range of keys',
+  flags: getFlags,
+  async run(call) {
+    const { args, flags } = call;
+    const request = getRequest(args, flags);
+    const isValueOnly = flags['print-value-only'];
+    if (isValueOnly && flags['write-out'] !== 'simple')
+      throw badArguments('print-value-only is only for `--write-out=simple`');
+    const { simple, json } = shownGet(await call.etcd.send('range', request), flags.hex);
+    await show(call, { simple: isValueOnly ? simple.filter((_, index) => index % 2 === 1) : simple, json });
+  },
+});
+
+export const del = command({
+  usage: '<key> [range_end]',
+  summary: 'Deletes a key, or a range of keys',
+  flags: delFlags,
+  async run(call) {
+    const request = delRequest(call.args, call.flags);
+    const answer = await call.etcd.send('deleteRange', request);
+    await show(call, shownDel(answer, call.flags.hex));
+  },
+});
+
+export const compaction = command({
+  usage: '<revision>',
+  summary: 'Forgets the history before a revision',
+  flags: { physical: flag.boolean('waits until the history is gone') },
+  async run({ args, flags: { physical }, etcd, print }) {
+    const text = onlyArgument(args, 'compaction command needs 1 argument');
+    const revision = numberOf(text, 'decimal', (problem) => new Error(problem));
+    await etcd.send('compact', { revision, physical });
+    await print(`compacted revision ${revision}`);
+  },
+});
+
+/** The request of `put`. input: the value, if no argument has it. */
+export function putRequest(
+  [key, text]: readonly string[],
+  flags: FlagValues<typeof putFlags>,
+  input?: Uint8Array,
+): Sent<'PutRequest'> {
+  const ignoreValue = flags['ignore-value'];
+  if (ignoreValue && text !== undefined)
+    throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
+  if (key === undefined || (!ignoreValue && text === undefined && !input?.length))
+    throw badArguments('put command needs 1 argument and input from stdin or 2 arguments');
+  return {
+    key: encodeText(key),
+    value: text === undefined ? input : encodeText(text),
+    lease: numberOf(flags.lease, 'lease', (problem) => badArguments(`bad lease ID (${problem}), expecting ID in Hex`)),
+    prevKv: flags['prev-kv'],
+    ignoreValue,
+    ignoreLease: flags['ignore-lease'],
+  };
+}
+
+/** The request of `get`. */
+export function getRequest(args: readonly string[], flags: FlagValues<typeof getFlags>): Sent<'RangeRequest'> {
+  const range = rangeOf('get', args, flags);
+  const { consistency, order, 'sort-by': sortBy } = flags;
+  const sortOrder = ['', 'ASCEND', 'DESCEND'].indexOf(order.toUpperCase());
+  const sortTarget = ['KEY', 'VERSION', 'CREATE', 'MODIFY', 'VALUE'].indexOf(sortBy.toUpperCase() || 'KEY');
+  if (consistency !== 'l' && consistency !== 's')
+    throw new EtcdctlExit('badFeature', `unknown consistency flag ${JSON.stringify(consistency)}`);
+  if (sortOrder < 0) throw new EtcdctlExit('badFeature', `bad sort order ${order}`);
+  if (sortTarget < 0) throw new EtcdctlExit('badFeature', `bad sort target ${sortBy}`);
+  return {
+    ...range,
+    limit: BigInt(flags.limit),
+    revision: BigInt(Math.max(0, flags.rev)),
+    sortOrder,
+    sortTarget,
+    serializable: consistency === 's',
+    keysOnly: flags['keys-only'],
+  };
+}
+
+/** The request of `del`. */
+export function delRequest(args: readonly string[], flags: FlagValues<typeof delFlags>): Sent<'DeleteRangeRequest'> {
+  return { ...rangeOf('del', args, flags), prevKv: flags['prev-kv'] };
+}
+
+/** The keys that a command means. For etcd, the end "\0" means that there is no end. */
+export function rangeOf(name: string, [first, end]: readonly string[], flags: FlagValues<typeof rangeFlags>) {
+  const { prefix, 'from-key': fromKey } = flags;
+  if (first === undefined)
+    throw badArguments(`${name} command needs one argument as key and an optional argument as range_end`);
+  if (prefix && fromKey) throw badArguments('`--prefix` and `--from-key` cannot be set at the same time, choose one');
+  if (!prefix && !fromKey) return { key: encodeText(first), rangeEnd: encodeText(end ?? '') };
+  if (end !== undefined)
+    throw badArguments('too many arguments, only accept one argument when `--prefix` or `--from-key` is set');
+  const key = encodeText(first || '\0');
+  if (fromKey || first === '') return { key, rangeEnd: encodeText('\0') };
+  // The last byte can be raised, because UTF-8 has no byte 255.
+  return { key, rangeEnd: key.map((byte, index) => (index === key.length - 1 ? byte + 1 : byte)) };
+}
+
+/** What `put` prints. */
+export function shownPut(answer: Received<'PutResponse'>, isHex: boolean): Shown {
+  const { prevKv } = answer;
+  return {
+    simple: ['OK', ...(prevKv === undefined ? [] : pairLines(prevKv, isHex))],
+    json: answerJson(answer, { prev_kv: pairJson(prevKv) }),
+  };
+}
+
+/** What `get` prints. */
+export function shownGet(answer: Received<'RangeResponse'>, isHex: boolean): Shown {
+  const { kvs, more, count } = answer;
+  return {
+    simple: kvs.flatMap((pair) => pairLines(pair, isHex)),
+    json: answerJson(answer, { kvs: kvs.map(pairJson), more, count }),
+  };
+}
+
+/** What `del` prints. */
+export function shownDel(answer: Received<'DeleteRangeResponse'>, isHex: boolean): Shown {
+  const { deleted, prevKvs } = answer;
+  return {
+    simple: [String(deleted), ...prevKvs.flatMap((pair) => pairLines(pair, isHex))],
+    json: answerJson(answer, { deleted, prev_kvs: prevKvs.map(pairJson) }),
+  };
+}

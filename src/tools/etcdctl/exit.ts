@@ -1,0 +1,38 @@
+import { messageOf } from '../../base/index.ts';
+import { ConnectError } from '../../control-plane/etcd/wire/index.ts';
+
+/** etcdctl's exit codes. */
+const exitCodes = {
+  error: 1,
+  badConnection: 2,
+  invalidInput: 3,
+  badFeature: 4,
+  interrupted: 5,
+  badArguments: 128,
+} as const;
+
+/** Ends the command. A message is printed after "Error: ", and the hint below it. Hints are ours. */
+export class EtcdctlExit extends Error {
+  readonly exitCode: number;
+  readonly hint: string;
+  constructor(kind: keyof typeof exitCodes, message: string, hint = '') {
+    super(message);
+    this.hint = hint;
+    this.exitCode = exitCodes[kind];
+  }
+}
+
+/** The error for wrong arguments. */
+export const badArguments = (message: string, hint = '') => new EtcdctlExit('badArguments', message, hint);
+
+/** The text of an error. For an answer of etcd, these are etcd's own words. */
+export const problemOf = (error: unknown): string =>
+  error instanceof ConnectError ? error.rawMessage : messageOf(error);
+
+/** The error for something that only the real etcdctl has. */
+export const lacking = (what: string) =>
+  new EtcdctlExit(
+    'badFeature',
+    `Drydock's built-in etcdctl does not have ${what}`,
+    'Install the real etcdctl. The terminal "Drydock" then uses it for the lab. Elsewhere, see: drydock etcd-env',
+  );

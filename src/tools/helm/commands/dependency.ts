@@ -1,0 +1,144 @@
+/** Helm: pkg/downloader/manager.go, internal/resolver. */
+import { encodeText, sha256 } from '../../../base/index.ts';
+import { toYaml } from '../../../formats/index.ts';
+import { flag, type Machine } from '../../kubectl/index.ts';
+import type { Chart, Dependency } from '../chart/chart.ts';
+import { explained } from '../chart/chart-error.ts';
+import { loadChart } from '../chart/load.ts';
+import { isInRange, parseRange } from '../chart/semver.ts';
+import { fail, failWith } from '../errors.ts';
+import { nodeChartHost } from '../node/chart-host.ts';
+import { pullChart, referenceOf } from '../registry/registry.ts';
+import { storedChart } from '../release/content.ts';
+import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
+import { type Call, command } from './command.ts';
+import { registryFlags, repositoryHint } from './find-chart.ts';
+import { tableOf } from './output.ts';
+
+type Desk = Pick<Call, 'machine' | 'now' | 'print' | 'tell'>;
+
+const flags = { ...registryFlags, 'skip-refresh': flag.boolean('has no effect in the lab') };
+
+export const dependencyUpdate = command({
+  usage: 'CHART',
+  summary: 'put the dependencies of Chart.yaml into charts/, and write Chart.lock',
+  takes: [0, 1],
+  flags,
+  run: (call) => updateDependencies(call, call.args[0] ?? '.'),
+});
+
+export const dependencyBuild = command({
+  usage: 'CHART',
+  summary: 'put the versions of Chart.lock into charts/',
+  takes: [0, 1],
+  flags,
+  async run(call) {
+    const [folder = '.'] = call.args;
+    const chart = await loadChartAt(call.machine.files, folder);
+    if (chart.lock === undefined) return updateDependencies(call, folder);
+    const locked = (chart.lock['dependencies'] ?? []) as unknown as readonly Dependency[];
+    if (chart.lock['digest'] !== digestOf(chart, locked))
+      fail(
+        "the lock file (Chart.lock) is out of sync with the dependencies file (Chart.yaml). Please update the dependencies with 'helm dependency update'",
+      );
+    await fetchAll(call, folder, chart, locked);
+  },
+});
+
+export const dependencyList = command({
+  usage: 'CHART',
+  summary: 'list the dependencies, and whether they are in charts/',
+  takes: [0, 1],
+  async run({ args: [folder = '.'], machine: { files }, print }) {
+    const { metadata, subcharts } = await loadChartAt(files, folder);
+    if (metadata.dependencies === undefined)
+      return print(`WARNING: no dependencies at ${files.join(folder, 'charts')}`);
+    const rows = metadata.dependencies.map(({ name, version = '', repository }) => {
+      const found = subcharts.filter((one) => one.metadata.name === name);
+      const fitting = found.find((one) => isInRange(version, one.metadata.version));
+      const state = fitting?.folder.endsWith('.tgz/') ? 'ok' : 'unpacked';
+      return [name, version, repository, fitting ? state : found.length > 0 ? 'wrong version' : 'missing'];
+    });
+    await print(tableOf([['NAME', 'VERSION', 'REPOSITORY', 'STATUS'], ...rows]));
+  },
+});
+
+/** Gets the newest versions that Chart.yaml allows. */
+export async function updateDependencies(desk: Desk, folder: string): Promise<void> {
+  const { files } = desk.machine;
+  const chart = await loadChartAt(files, folder);
+  if (chart.metadata.dependencies === undefined) return;
+  // Without a version, the lab's registry gives the newest.
+  for (const { name, version = '', repository } of chart.metadata.dependencies)
+    if (version !== '' || !repository.startsWith('oci://'))
+      explained(`dependency "${name}" has an invalid version/constraint format: `, () => parseRange(version));
+  const dependencies = await fetchAll(desk, folder, chart, chart.metadata.dependencies);
+  const digest = digestOf(chart, dependencies);
+  if (chart.lock?.['digest'] === digest) return;
+  const name = chart.metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
+  await writeAnew(files, files.join(folder, name), toYaml({ dependencies, digest, generated: desk.now() }));
+}
+
+/** Writes nothing before it has all of them. Resolves with their exact versions. */
+async function fetchAll(desk: Desk, folder: string, chart: Chart, wanted: readonly Dependency[]) {
+  const { files } = desk.machine;
+  const charts = files.join(folder, 'charts');
+  if ((await files.linkTarget(charts)) !== undefined) fail(`${charts} is a link`);
+  await desk.print(`Saving ${wanted.length} charts`);
+  const archives = new Map<string, Uint8Array>();
+  const locked: Dependency[] = [];
+  for (const dependency of wanted) {
+    const { name, repository, version = '' } = dependency;
+    const archive = await archiveOf(desk, folder, dependency);
+    const subchart = archive && loadChart(archive, nodeChartHost);
+    if (archive && subchart) archives.set(archiveName(subchart), archive);
+    locked.push({ name, version: subchart?.metadata.version ?? version, repository });
+  }
+  await desk.print('Deleting outdated charts');
+  for (const { folder: place, metadata } of chart.subcharts) {
+    const isByHand = wanted.some(({ name, repository }) => name === metadata.name && repository === '');
+    if (place.endsWith('.tgz/') && !isByHand) await files.remove(files.join(folder, place.slice(0, -1)));
+  }
+  for (const [name, archive] of archives) await writeAnew(files, files.join(charts, name), archive);
+  return locked;
+}
+
+/** Undefined for a dependency without a repository: the user has put it into charts/. */
+async function archiveOf({ machine, print, tell }: Desk, folder: string, dependency: Dependency) {
+  const { name, repository, version = '' } = dependency;
+  if (repository === '') {
+    await print(`Dependency ${name} did not declare a repository. Assuming it exists in the charts directory`);
+    return undefined;
+  }
+  if (repository.startsWith('file://')) return packLocal(machine, folder, dependency);
+  if (!repository.startsWith('oci://')) fail(`can't download ${name} from ${repository}`, repositoryHint);
+  await print(`Downloading ${name} from repo ${repository}`);
+  const address = `${repository.replace(/\/$/, '')}/${name}`;
+  const pulled = await pullChart(machine, referenceOf(address), version).catch(
+    failWith(`could not download ${address}`),
+  );
+  await tell(pulled.report);
+  return pulled.archive;
+}
+
+async function packLocal({ files, clock }: Machine, folder: string, { name, repository, version = '' }: Dependency) {
+  const path = files.resolve(folder, repository.slice('file://'.length));
+  if ((await files.stat(path))?.isFolder !== true) fail(`directory ${path} not found`);
+  const chart = await loadChartAt(files, path);
+  if (!isInRange(version, chart.metadata.version))
+    fail(
+      `can't get a valid version for 1 subchart(s): "${name}" (repository "${repository}", version "${version}"). Make sure a matching chart version exists in the repo, or change the version constraint in Chart.yaml`,
+    );
+  return packChart(chart, clock.nowMs());
+}
+
+/** Tells if Chart.lock belongs to Chart.yaml. It is the checksum of Go's JSON, so the order of the fields counts. */
+function digestOf(chart: Chart, locked: readonly Dependency[]): string {
+  const order = ['name', 'version', 'repository', 'condition', 'tags', 'enabled', 'import-values', 'alias'];
+  const json = JSON.stringify(
+    [storedChart(chart).metadata.dependencies ?? null, locked],
+    [...order, 'child', 'parent'],
+  );
+  const escaped = json.replace(/[<>&]/g, (mark) => `\\u00${mark.charCodeAt(0).toString(16)}`);
+  return `sha256:${sha256(encodeText(escaped))}`;
+}

@@ -1,0 +1,57 @@
+import { dockerVariables, findLabAccess } from '../../docker/index.ts';
+import type { Machine } from '../../kubectl/index.ts';
+import { parseReference, tagsOf } from '../registry/registry.ts';
+import { loadChartAt } from './chart-files.ts';
+import { findName } from './command-list.ts';
+
+/** Runs the user's own helm against the lab. Returns its exit code. */
+export async function runInstalledHelm(machine: Machine, command: string, args: readonly string[]): Promise<number> {
+  const { files } = machine;
+  // A shell's profile may name a cluster in production, or files with the user's real logins.
+  const ofUser = Object.keys(machine.environment).filter((name) =>
+    /^HELM_(KUBE|NAMESPACE|DRIVER|RE|CONTENT)/.test(name),
+  );
+  const home = files.resolve(machine.environment['DRYDOCK_LAB'] ?? '', 'helm');
+  const environment = {
+    ...Object.fromEntries(ofUser.map((name) => [name, undefined])),
+    HELM_CACHE_HOME: files.join(home, 'cache'),
+    HELM_CONFIG_HOME: files.join(home, 'config'),
+  };
+  const call = { command, args: await withLabRegistry(machine, args), environment };
+  // The terminal sends Ctrl-C to the other program too, which decides when to end.
+  const interrupts = machine.onInterrupt(() => undefined);
+  return (await machine.run(call).finally(() => interrupts.dispose())).exitCode;
+}
+
+/** True for commands that name the lab's registry where the real helm can't be led to it. Ours writes the same files. */
+export async function needsOurs(machine: Machine, args: readonly string[]): Promise<boolean> {
+  const { name, rest } = findName(args);
+  if (name.startsWith('registry log')) return true;
+  if (name !== 'dependency update' && name !== 'dependency build') return false;
+  const folder = rest.findLast((word) => !word.startsWith('-')) ?? '.';
+  const chart = await loadChartAt(machine.files, folder).catch(() => undefined); // the real helm will say what is wrong
+  for (const dependency of chart?.metadata.dependencies ?? [])
+    if (await isInLab(machine, `${dependency.repository.replace(/\/$/, '')}/${dependency.name}`)) return true;
+  return false;
+}
+
+/** False also if the lab does not answer: the real helm works without it. */
+async function isInLab(machine: Machine, address: string): Promise<boolean> {
+  const reference = parseReference(address);
+  return reference !== undefined && (await tagsOf(machine, reference).catch(() => undefined)) !== undefined;
+}
+
+/** A push goes to the lab's registry. Other commands ask there if it has the chart, and else where the address says. */
+async function withLabRegistry(machine: Machine, args: readonly string[]): Promise<readonly string[]> {
+  const address = args.find((word) => word.startsWith('oci://'));
+  if (address === undefined) return args;
+  if (findName(args).name !== 'push' && !(await isInLab(machine, address))) return args;
+  const { DOCKER_HOST: host = '' } = await dockerVariables(machine);
+  const { configFolder } = await findLabAccess(machine);
+  const inLab = address.replace(/^oci:\/\/([^/:]*)(:\d+)?/, `${host.replace('tcp:', 'oci:')}/$1`);
+  await machine.errors.write(`${address} is in the lab's registry.\n`);
+  return [
+    ...args.filter((word) => word !== '--plain-http').map((word) => (word === address ? inLab : word)),
+    ...['ca', 'cert', 'key'].map((name) => `--${name}-file=${machine.files.join(configFolder, `${name}.pem`)}`),
+  ];
+}

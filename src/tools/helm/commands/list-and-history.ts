@@ -1,0 +1,99 @@
+import { compareText, compileRegex } from '../../../base/index.ts';
+import { createLocalTimes, flag, type FlagValues } from '../../kubectl/index.ts';
+import { fail } from '../errors.ts';
+import type { Release } from '../release/release.ts';
+import { allRevisions, historyOf } from '../release/secret-storage.ts';
+import { command } from './command.ts';
+import { outputFlag, printAs, shortTime, tableOf } from './output.ts';
+
+const states = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'] as const;
+
+const listFlags = {
+  ...outputFlag,
+  deployed: flag.boolean('show releases that are deployed'),
+  failed: flag.boolean('show releases that are failed'),
+  pending: flag.boolean('show releases that are pending'),
+  superseded: flag.boolean('show releases that are superseded'),
+  uninstalled: flag.boolean('show releases that are uninstalled'),
+  uninstalling: flag.boolean('show releases that are uninstalling'),
+  all: flag.boolean('is always on', { short: 'a', hidden: true }),
+  'all-namespaces': flag.boolean('look in all namespaces', { short: 'A' }),
+  date: flag.boolean('sort by date', { short: 'd' }),
+  filter: flag.text('a regular expression for the names', { short: 'f' }),
+  max: flag.integer('show at most so many', { short: 'm', default: 256 }),
+  'no-headers': flag.boolean('leave out the first line'),
+  offset: flag.integer('skip so many'),
+  reverse: flag.boolean('reverse the order', { short: 'r' }),
+  selector: flag.text('a selector for the labels of releases, e.g. team=a', { short: 'l' }),
+  short: flag.boolean('print only the names', { short: 'q' }),
+};
+
+export const list = command({
+  usage: '',
+  summary: 'list the releases',
+  takes: [0, 0],
+  flags: listFlags,
+  async run(call) {
+    const { flags, machine } = call;
+    const cluster = await call.cluster();
+    const namespace = flags['all-namespaces'] ? '' : cluster.namespace;
+    const releases = chosen(await allRevisions(cluster, namespace, flags.selector), flags);
+    const names = releases.map(({ name }) => name);
+    if (flags.short) return printAs(call, names, () => names.map((name) => `${name}\n`).join(''));
+    const times = createLocalTimes(machine.environment['TZ'] || undefined);
+    const rows = releases.map(({ name, namespace, version, info, ...release }) => ({
+      name,
+      namespace,
+      revision: String(version),
+      updated: times.withZone(info.last_deployed).replace(/:\d\d(?= )/, `$&${/\.\d+/.exec(info.last_deployed) ?? ''}`),
+      status: info.status,
+      ...chartCells(release),
+    }));
+    const header = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION'];
+    return printAs(call, rows, () => tableOf([...(flags['no-headers'] ? [] : [header]), ...rows.map(Object.values)]));
+  },
+});
+
+/** The last revision of each release that the flags ask for, in order. */
+function chosen(revisions: readonly Release[], flags: FlagValues<typeof listFlags>): readonly Release[] {
+  const wanted = states.filter((state) => flags[state]);
+  const byVersion = revisions.toSorted((a, b) => a.version - b.version);
+  const last = new Map(byVersion.map((release) => [`${release.namespace}/${release.name}`, release]));
+  const pattern = compileRegex(flags.filter);
+  const found = (String(wanted) === 'superseded' ? byVersion : [...last.values()])
+    .filter(({ info }) => wanted.length === 0 || wanted.some((state) => info.status.startsWith(state)))
+    .filter(({ name }) => pattern.test(name))
+    .toSorted((a, b) =>
+      flags.date ? Date.parse(a.info.last_deployed) - Date.parse(b.info.last_deployed) : compareText(a.name, b.name),
+    );
+  return (flags.reverse ? found.toReversed() : found).slice(flags.offset).slice(0, flags.max || undefined);
+}
+
+export const history = command({
+  usage: 'RELEASE_NAME',
+  summary: 'list the revisions of a release',
+  takes: [1, 1],
+  flags: { ...outputFlag, max: flag.integer('show at most so many', { default: 256 }) },
+  async run(call) {
+    const revisions = await historyOf(await call.cluster(), call.args[0] ?? '');
+    if (revisions.length === 0) fail('release: not found');
+    const rows = revisions.slice(-call.flags.max).map(({ version, info, ...release }) => ({
+      revision: version,
+      updated: info.last_deployed,
+      status: info.status,
+      ...chartCells(release),
+      description: info.description,
+    }));
+    await printAs(call, rows, () =>
+      tableOf([
+        ['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION'],
+        ...rows.map((row) => Object.values({ ...row, updated: shortTime(row.updated) })),
+      ]),
+    );
+  },
+});
+
+const chartCells = ({ chart: { metadata } }: Pick<Release, 'chart'>) => ({
+  chart: `${metadata.name}-${metadata.version}`,
+  app_version: metadata.appVersion ?? '',
+});

@@ -1,0 +1,44 @@
+/** Tables, times and data as Helm prints them. */
+import { toYaml } from '../../../formats/index.ts';
+import { flag } from '../../kubectl/index.ts';
+import { fail } from '../errors.ts';
+import type { Call } from './command.ts';
+
+export const outputFlag = { output: flag.text('table, json or yaml', { short: 'o', default: 'table' }) };
+
+/** Throws if -o names no format. A command that changes something calls this first. */
+export function checkFormat(output: string): void {
+  if (!['table', 'json', 'yaml'].includes(output))
+    fail(`invalid argument "${output}" for "-o, --output" flag: invalid format type`);
+}
+
+/** Prints the data as -o asks, or else the text for people. */
+export function printAs({ flags, machine }: Call<typeof outputFlag>, data: unknown, text: () => string): Promise<void> {
+  checkFormat(flags.output);
+  if (flags.output === 'table') return machine.output.write(text());
+  return machine.output.write(flags.output === 'json' ? `${JSON.stringify(data)}\n` : toYaml(data));
+}
+
+/** Padded cells with tabs between them. A cell may have several lines. Go: gosuri/uitable. */
+export function tableOf(rows: readonly (readonly unknown[])[]): string {
+  const cells = rows.map((row) => row.map((cell) => String(cell).split('\n')));
+  const widths =
+    cells[0]?.map((_, column) => Math.max(...cells.flatMap((row) => row[column] ?? []).map(widthOf))) ?? [];
+  return cells
+    .flatMap((row) =>
+      Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
+        row.map((cell, column) => (cell[line] ?? '') + ' '.repeat((widths[column] ?? 0) - widthOf(cell[line] ?? ''))),
+      ),
+    )
+    .map((line) => `${line.join('\t')}\n`)
+    .join('');
+}
+
+/** Korean, Chinese and Japanese letters take two columns. */
+const widthOf = (text: string) => text.length + (text.match(/[\u2e80-\ud7a3]/g)?.length ?? 0);
+
+/** e.g. `Sat Dec  5 13:12:50 2026`, in the zone that the time was written in. Go: time.ANSIC. */
+export function shortTime(time = '0001-01-01T00:00:00'): string {
+  const [weekday, day, month, year, clock] = new Date(`${time.slice(0, 19)}Z`).toUTCString().split(/,? /);
+  return `${weekday} ${month} ${day?.replace(/^0/, ' ')} ${clock} ${year}`;
+}

@@ -1,0 +1,127 @@
+/** Commands that pack charts and move them to and from the lab's registry. */
+import { encodeBase64, encodeText } from '../../../base/index.ts';
+import { changeClientSettings, loginKey } from '../../docker/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
+import { flag } from '../../kubectl/index.ts';
+import { readArchive } from '../chart/archive.ts';
+import { loadChart } from '../chart/load.ts';
+import { parseVersion } from '../chart/semver.ts';
+import { fail } from '../errors.ts';
+import { nodeChartHost } from '../node/chart-host.ts';
+import { pushChart, referenceOf } from '../registry/registry.ts';
+import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
+import { command } from './command.ts';
+import { updateDependencies } from './dependency.ts';
+import { checkApiVersion, checkDependencies, download, registryFlags, sourceFlags } from './find-chart.ts';
+
+const destinationFlag = { destination: flag.text('the folder to write to', { short: 'd', default: '.' }) };
+
+export const packageChart = command({
+  usage: '[CHART_PATH] [...]',
+  summary: "pack a chart's folder into a .tgz",
+  takes: [1, Infinity],
+  flags: {
+    ...destinationFlag,
+    ...registryFlags,
+    'app-version': flag.text('replaces appVersion of Chart.yaml'),
+    'dependency-update': flag.boolean('first update the dependencies', { short: 'u' }),
+    version: flag.text('replaces version of Chart.yaml'),
+  },
+  async run(call) {
+    const { files, clock } = call.machine;
+    const { version, 'app-version': appVersion, destination } = call.flags;
+    if (version !== '') parseVersion(version);
+    for (const folder of call.args) {
+      if ((await files.stat(folder)) === undefined) fail(`stat ${folder}: no such file or directory`);
+      if (call.flags['dependency-update']) await updateDependencies(call, folder);
+      const loaded = await loadChartAt(files, folder);
+      checkApiVersion(loaded);
+      checkDependencies(loaded);
+      const metadata = { ...loaded.metadata, ...(version && { version }), ...(appVersion && { appVersion }) };
+      const chart = { ...loaded, metadata };
+      const path = files.join(destination === '.' ? files.resolve() : destination, archiveName(chart));
+      await writeAnew(files, path, packChart(chart, clock.nowMs()));
+      await call.print(`Successfully packaged chart and saved it to: ${path}`);
+    }
+  },
+});
+
+export const push = command({
+  usage: '[chart] [remote]',
+  summary: "put a .tgz into the lab's registry, e.g. to oci://localhost:5000/charts",
+  takes: [2, Infinity],
+  flags: registryFlags,
+  async run({ args: [file = '', remote = ''], machine, tell }) {
+    if (!remote.startsWith('oci://')) fail('scheme prefix missing from remote (e.g. "oci://")');
+    const facts = (await machine.files.stat(file)) ?? fail(`${file}: no such file`);
+    if (facts.isFolder) fail('cannot push directory, must provide chart archive (.tgz)', `First: helm package ${file}`);
+    const archive = await machine.files.read(file);
+    const { metadata } = loadChart(archive, nodeChartHost);
+    const reference = referenceOf(`${remote.replace(/\/$/, '')}/${metadata.name}`);
+    await tell(await pushChart(machine, reference, metadata, archive));
+  },
+});
+
+export const pull = command({
+  usage: '[chart URL] [...]',
+  summary: "get a chart from the lab's registry",
+  takes: [1, Infinity],
+  flags: {
+    ...destinationFlag,
+    ...sourceFlags,
+    untar: flag.boolean('unpack it'),
+    untardir: flag.text('with --untar: a folder below the destination', { default: '.' }),
+  },
+  async run(call) {
+    const { files } = call.machine;
+    const { destination, untar, untardir } = call.flags;
+    for (const name of call.args) {
+      const archive = await download(call, name);
+      const chart = loadChart(archive, nodeChartHost);
+      if (!untar) {
+        await writeAnew(files, files.join(destination, archiveName(chart)), archive);
+        continue;
+      }
+      const folder = files.join(files.isAbsolute(untardir) ? '' : destination, untardir, chart.metadata.name);
+      if ((await files.stat(folder)) ?? (await files.linkTarget(folder)))
+        fail(`failed to untar: a file or directory with the name ${folder} already exists`);
+      for (const [path, data] of readArchive(archive, nodeChartHost))
+        await writeAnew(files, files.join(folder, path), data);
+    }
+  },
+});
+
+export const registryLogin = command({
+  usage: '[host]',
+  summary: "log in to the lab's registry. It stands for all hosts, and takes any password",
+  takes: [1, Infinity],
+  flags: {
+    insecure: flag.boolean('has no effect in the lab'),
+    password: flag.text('any text; do not use a real password', { short: 'p' }),
+    'password-stdin': flag.boolean('read the password from stdin'),
+    'plain-http': registryFlags['plain-http'],
+    username: flag.text('any name', { short: 'u' }),
+  },
+  async run({ args: [host], flags, machine, tell }) {
+    const password = flags['password-stdin']
+      ? decodeTextFile(await machine.input.readAll(), 'the password').trim()
+      : flags.password;
+    if (flags.username === '' || password === '')
+      fail('a name and a password are needed', `The lab takes any: helm registry login ${host} -u me -p secret`);
+    // The lab's docker uses the same file.
+    const entry = { [loginKey(host)]: { auth: encodeBase64(encodeText(`${flags.username}:${password}`)) } };
+    await changeClientSettings(machine, (settings) => ({ ...settings, auths: { ...settings.auths, ...entry } }));
+    await tell('Login Succeeded');
+  },
+});
+
+export const registryLogout = command({
+  usage: '[host]',
+  summary: 'forget a login',
+  takes: [1, Infinity],
+  async run({ args: [host], machine, tell }) {
+    const entry = { [loginKey(host)]: undefined };
+    await changeClientSettings(machine, (settings) => ({ ...settings, auths: { ...settings.auths, ...entry } }));
+    await tell(`Removing login credentials for ${host}`);
+  },
+});

@@ -1,0 +1,129 @@
+/** Charts in the lab's registry. OCI: distribution-spec; Helm: pkg/registry. */
+import { formatTime } from '../../../kubernetes/api/index.ts';
+import { compareVersions, concatBytes, decodeText, encodeText, messageOf, sha256 } from '../../../base/index.ts';
+import { findEngine } from '../../docker/index.ts';
+import type { HttpRequest, Machine } from '../../kubectl/index.ts';
+import { chartLimits } from '../chart/archive.ts';
+import type { Metadata } from '../chart/chart.ts';
+import { isInRange, parseVersion } from '../chart/semver.ts';
+import { fail } from '../errors.ts';
+
+/** A chart's address: oci://localhost:5000/charts/web:1.0.0 */
+export interface Reference {
+  /** As the user wrote it, without oci:// and the version. */
+  readonly repository: string;
+  /** Its name in the lab's registry, which stands for all hosts and has no use for their ports. */
+  readonly name: string;
+  /** A tag, a digest, or ''. */
+  readonly version: string;
+}
+
+export interface Pulled {
+  readonly archive: Uint8Array;
+  /** What Helm prints about it. */
+  readonly report: string;
+}
+
+interface Manifest {
+  readonly layers?: readonly { readonly mediaType: string; readonly digest: string; readonly size: number }[];
+}
+
+const manifestType = 'application/vnd.oci.image.manifest.v1+json';
+const configType = 'application/vnd.cncf.helm.config.v1+json';
+const chartType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
+const offlineHint = "The lab is offline. Its registry has only the charts that you have pushed with 'helm push'.";
+const referencePattern =
+  /^oci:\/\/(([a-z\d][\w.-]*)(?::\d+)?((?:\/[a-z\d][a-z\d._-]*)*))\/?(?::([\w.+-]+))?(?:@(sha256:\w+))?$/;
+
+/** Undefined if the text is no such address. */
+export function parseReference(text: string): Reference | undefined {
+  const [, repository, host, path, tag = '', digest] = referencePattern.exec(text) ?? [];
+  return repository === undefined ? undefined : { repository, name: `${host}${path}`, version: digest ?? tag };
+}
+
+/** Throws if the text is no such address. */
+export const referenceOf = (text: string): Reference => parseReference(text) ?? fail(`invalid reference: ${text}`);
+
+/** Stores a packaged chart under its version. Resolves with what Helm prints. */
+export async function pushChart(
+  machine: Machine,
+  { repository, name }: Reference,
+  metadata: Metadata,
+  archive: Uint8Array,
+): Promise<string> {
+  const upload = async (mediaType: string, body: Uint8Array) => {
+    const digest = digestOf(body);
+    await ask(machine, { method: 'POST', path: `/v2/${name}/blobs/uploads/?digest=${digest}`, headers: {}, body });
+    return { mediaType, digest, size: body.length };
+  };
+  const config = await upload(configType, encodeText(JSON.stringify(metadata)));
+  const layers = [await upload(chartType, archive)];
+  const annotations = {
+    'org.opencontainers.image.created': formatTime(machine.clock.nowMs()),
+    'org.opencontainers.image.title': metadata.name,
+    'org.opencontainers.image.version': metadata.version,
+  };
+  const body = encodeText(JSON.stringify({ schemaVersion: 2, config, layers, annotations }));
+  const tag = tagOf(metadata.version);
+  const headers = { 'content-type': manifestType };
+  await ask(machine, { method: 'PUT', path: `/v2/${name}/manifests/${tag}`, headers, body });
+  return `Pushed: ${repository}:${tag}\nDigest: ${digestOf(body)}`;
+}
+
+/** Gets the version that the reference names, or else the newest one in a range ('': any but a prerelease). */
+export async function pullChart(machine: Machine, reference: Reference, range: string): Promise<Pulled> {
+  const { repository, name } = reference;
+  const tag = tagOf(reference.version || (await newestVersion(machine, reference, range)));
+  const place = `${repository}${tag.includes(':') ? '@' : ':'}${tag}`;
+  const bytes =
+    (await get(machine, `/v2/${name}/manifests/${tag}`)) ??
+    fail(`failed to perform "FetchReference" on source: ${place}: not found`, offlineHint);
+  const layer =
+    (JSON.parse(decodeText(bytes)) as Manifest).layers?.find(({ mediaType }) => mediaType === chartType) ??
+    fail(`manifest does not contain a layer with mediatype ${chartType}`, 'This is an image, not a chart.');
+  if (layer.size > chartLimits.chartBytes) fail(`chart is larger than the maximum size ${chartLimits.chartBytes}`);
+  const archive = (await get(machine, `/v2/${name}/blobs/${layer.digest}`)) ?? fail(`${layer.digest}: not found`);
+  return { archive, report: `Pulled: ${place}\nDigest: ${digestOf(bytes)}` };
+}
+
+/** The tags of a repository. Undefined if the registry does not have it. */
+export async function tagsOf(machine: Machine, { name }: Reference): Promise<readonly string[] | undefined> {
+  const bytes = await get(machine, `/v2/${name}/tags/list`);
+  return bytes && (JSON.parse(decodeText(bytes)) as { readonly tags: readonly string[] }).tags;
+}
+
+async function newestVersion(machine: Machine, reference: Reference, range: string): Promise<string> {
+  if (/^\d+\.\d+\.\d+([-+][\w.+-]+)?$/.test(range)) return range;
+  const tags =
+    (await tagsOf(machine, reference)) ??
+    fail(`${reference.repository}: name unknown: repository name not known to registry`, offlineHint);
+  const fitting = tags.map((tag) => tag.replaceAll('_', '+')).filter((version) => isInRange(range || '*', version));
+  return (
+    fitting.toSorted((a, b) => compareVersions(parseVersion(a), parseVersion(b))).at(-1) ??
+    fail(`could not locate a version matching provided version string ${range}`, `There are: ${tags.join(', ')}`)
+  );
+}
+
+/** A tag can't have a plus. */
+const tagOf = (version: string) => version.replaceAll('+', '_');
+const digestOf = (bytes: Uint8Array) => `sha256:${sha256(bytes)}`;
+const get = (machine: Machine, path: string) => ask(machine, { method: 'GET', path, headers: {} });
+
+/** Resolves with undefined if a GET finds nothing. */
+async function ask(machine: Machine, request: HttpRequest): Promise<Uint8Array | undefined> {
+  const address = await findEngine(machine).catch((error: unknown) =>
+    fail(`the lab's registry does not answer: ${messageOf(error)}`),
+  );
+  const client = machine.connect(address);
+  try {
+    const { status, body } = await client.send(request);
+    const parts: Uint8Array[] = [];
+    for await (const part of body) parts.push(part);
+    if (status < 300) return concatBytes(parts);
+    if (status === 404 && request.method === 'GET') return undefined;
+    const { errors } = JSON.parse(decodeText(concatBytes(parts))) as { errors?: readonly { message: string }[] };
+    return fail(`response status code ${status}: ${errors?.[0]?.message ?? 'unknown'}`);
+  } finally {
+    client.dispose();
+  }
+}

@@ -1,0 +1,35 @@
+import {
+  applyJsonPatch,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  type ObjectSchema,
+} from '../../../kubernetes/api/index.ts';
+import { text } from '../../shared/flag.ts';
+import { patchSchemaOf } from '../resources/patch-schema.ts';
+import type { NewFields } from '../resources/send-typed.ts';
+
+/** Flags with which the user changes the object that a command makes. Kubernetes: cmdutil.OverrideOptions. */
+export const overrideFlags = {
+  overrides: text('Changes to the object that is made, as JSON'),
+  'override-type': text('The type of --overrides: merge, strategic or json', { default: 'merge' }),
+};
+
+/** Applies the flags' changes to the object. Throws if the text of --overrides is invalid. */
+export function override(
+  object: NewFields,
+  { overrides, 'override-type': type }: { readonly overrides: string; readonly 'override-type': string },
+): NewFields {
+  if (overrides === '') return object;
+  const patch = () => {
+    try {
+      return JSON.parse(overrides) as unknown;
+    } catch {
+      throw new Error('Invalid JSON Patch');
+    }
+  };
+  if (type === 'merge') return applyMergePatch(object, patch());
+  if (type === 'json') return applyJsonPatch(object, patch());
+  if (type === 'strategic')
+    return applyStrategicMergePatch(object, patch(), patchSchemaOf(object.apiVersion, object.kind) as ObjectSchema);
+  throw new Error(`invalid override type: ${type}`);
+}

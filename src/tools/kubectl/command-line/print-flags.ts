@@ -1,0 +1,66 @@
+import { readUserText } from '../../shared/user-text.ts';
+import { fail } from '../errors.ts';
+import type { Kubectl } from '../kubectl.ts';
+import { type DryRun, printNames } from '../printers/name.ts';
+import { objectPrinter, type PrintOptions } from '../printers/output-formats.ts';
+import { logPrefix } from '../server/request-log.ts';
+import { boolean, type FlagValues, text } from '../../shared/flag.ts';
+import { truthOf } from '../../shared/parse-flags.ts';
+
+/** How a command that changes something says what it did. Kubernetes: genericclioptions.PrintFlags. */
+export const printFlags = {
+  'allow-missing-template-keys': boolean('Ignore missing fields in templates', { default: true }),
+  output: text('Print the object: json, yaml, name, go-template=…, jsonpath=…', { short: 'o', completes: 'output' }),
+  'show-managed-fields': boolean('Print managedFields too'),
+  template: text('A Go template, or the file with one'),
+};
+
+/** The flag for a trial run that changes nothing. */
+export const dryRunFlag = {
+  'dry-run': text('none; client: only print the object; server: the server checks the request but changes nothing', {
+    default: 'none',
+    bare: 'unchanged',
+  }),
+};
+
+/** Reads --dry-run. Throws with upstream's text. Kubernetes: cmdutil.GetDryRunStrategy. */
+export function readDryRun(kubectl: Kubectl, value: string): DryRun {
+  if (value === 'none' || value === 'client' || value === 'server') return value;
+  if (value === 'unchanged') {
+    warn(kubectl, '--dry-run is deprecated and can be replaced with --dry-run=client.');
+    return 'client';
+  }
+  if (truthOf(value) !== undefined) {
+    warn(kubectl, `--dry-run=${value} is deprecated (boolean value) and can be replaced with --dry-run=client.`);
+    return truthOf(value) ? 'client' : 'none';
+  }
+  fail(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
+}
+
+function warn({ machine }: Kubectl, message: string): void {
+  void machine.errors.write(`${logPrefix(machine, 'W')} helpers.go:703] ${message}\n`);
+}
+
+/** Prints what was done to an object, e.g. `pod/web created`, or the object itself if -o asks for it. */
+export type ResultPrinter = (object: unknown, operation: string) => Promise<void>;
+
+/** The printer that the flags ask for. keepsOrder: for the command's own objects, JSON keeps the order of fields. */
+export async function resultPrinter(
+  kubectl: Kubectl,
+  flags: FlagValues<typeof printFlags>,
+  { dryRun = 'none', keepsOrder = false }: { readonly dryRun?: DryRun; readonly keepsOrder?: boolean } = {},
+): Promise<ResultPrinter> {
+  if ((flags.output === '' || flags.output === 'name') && flags.template === '')
+    return (object, operation) => kubectl.write(printNames(object, flags.output === 'name' ? '' : operation, dryRun));
+  const print = await objectPrinter({ ...printOptionsOf(kubectl, flags), keepsOrder });
+  return (object) => kubectl.write(print?.(object) ?? '');
+}
+
+/** What the flags ask of objectPrinter. */
+export const printOptionsOf = ({ machine }: Kubectl, flags: FlagValues<typeof printFlags>): PrintOptions => ({
+  output: flags.output,
+  template: flags.template,
+  allowMissingTemplateKeys: flags['allow-missing-template-keys'],
+  showManagedFields: flags['show-managed-fields'],
+  readFile: (path) => readUserText(machine, path),
+});

@@ -1,0 +1,140 @@
+import type { Deployment, KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { builtInAddOn, builtInAddOnText } from '../../../../base/index.ts';
+import { type Call, command } from '../../command-line/command.ts';
+import { boolean, text, texts } from '../../../shared/flag.ts';
+import {
+  allAndSelector,
+  fieldManagerFlag,
+  readValidation,
+  requireFiles,
+  selectorFlag,
+  validateFlag,
+} from '../../command-line/object-flags.ts';
+import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
+import { recorded, recordFlag } from '../../command-line/record-flag.ts';
+import { fail, throwErrors, usageError } from '../../errors.ts';
+import type { DryRun } from '../../printers/name.ts';
+import { selectByFlags } from '../../resources/select.ts';
+import { deleteObject } from '../../server/write-objects.ts';
+import { deletionFlags, readCascade } from '../delete/delete-flags.ts';
+import { applyOnClient } from './client-side.ts';
+import { editLastApplied } from './edit-last-applied.ts';
+import { setLastApplied, viewLastApplied } from './last-applied.ts';
+import { findPruned, readAllowlist } from './prune.ts';
+import { applyOnServer } from './server-side.ts';
+
+const applyFlags = {
+  ...deletionFlags,
+  ...dryRunFlag,
+  ...fieldManagerFlag('kubectl-client-side-apply'),
+  ...printFlags,
+  ...recordFlag,
+  ...selectorFlag,
+  ...validateFlag,
+  all: boolean('With --prune: search all objects, with any labels'),
+  force: boolean('Delete and create objects again if they can’t be changed'),
+  'force-conflicts': boolean('With --server-side: take over fields that other managers own'),
+  'openapi-patch': boolean('Has no effect in this kubectl', { default: true }),
+  overwrite: boolean('Overwrite values that others have changed', { default: true }),
+  prune: boolean('Delete objects that were applied earlier and are no longer in the files; needs -l or --all'),
+  'prune-allowlist': texts('With --prune: only these kinds, each as group/version/Kind; core/v1/ConfigMap'),
+  'server-side': boolean('Let the server merge the files into the objects'),
+  subresource: text('With --server-side: change this part of the object, e.g. status'),
+};
+
+type ApplyCall = Call<typeof applyFlags>;
+
+export const apply = command({
+  name: 'apply',
+  summary: 'Create or change objects as files describe them',
+  usage: '(-f FILENAME | -k DIRECTORY)',
+  description:
+    'Creates objects that do not exist, and changes those that do. If you remove a field from the file later, it is removed from the object too. Fields that others have set stay.',
+  examples: [
+    ['Create or change what a file describes', 'kubectl apply -f web.yaml'],
+    ['All files of a folder', 'kubectl apply -f manifests/'],
+    ['See what the server would make of it', 'kubectl apply -f web.yaml --dry-run=server -o yaml'],
+    ['From another command', 'cat web.yaml | kubectl apply -f -'],
+    ['Delete what is no longer in the files', 'kubectl apply -f manifests/ --prune -l app=web'],
+  ],
+  flags: applyFlags,
+  commands: [editLastApplied, setLastApplied, viewLastApplied],
+  async run(call) {
+    const { kubectl, flags, args } = call;
+    if (args.length > 0) throw usageError(call.path, `Unexpected args: [${args.join(' ')}]`);
+    const dryRun = readDryRun(kubectl, flags['dry-run']);
+    const propagation = await readCascade(kubectl, flags.cascade);
+    requireFiles(flags);
+    const fieldValidation = readValidation(flags.validate);
+    const allowlist = flags.prune ? await readAllowlist(kubectl, flags['prune-allowlist']) : [];
+    check(flags, dryRun);
+    const print = await resultPrinter(kubectl, flags, { dryRun });
+    const printsAtOnce = flags.output === '' || flags.output === 'name';
+    // Objects that can be read are applied even if other files are broken. --all is only for pruning.
+    const selected = await selectByFlags(call, { all: false, isValidated: fieldValidation !== 'Ignore' });
+    const { found: targets, error } = await selected.collect();
+    const errors: unknown[] = error === undefined ? [] : [error];
+    if (targets.length === 0 && errors.length === 0) fail('no objects passed to apply');
+
+    const gracePeriodSeconds = flags['grace-period'];
+    const force = flags.force ? { gracePeriodSeconds, propagation, timeoutMs: flags.timeout } : undefined;
+    const fieldManager = flags['server-side'] && !call.given('field-manager') ? 'kubectl' : flags['field-manager'];
+    const options = { dryRun, fieldManager, fieldValidation };
+    const serverOptions = { ...options, force: flags['force-conflicts'], subresource: flags.subresource };
+    const done: KubernetesObject[] = [];
+    for (const found of targets) {
+      try {
+        const target = { ...found, object: recorded(call, found.object) };
+        const { generateName } = target.object.metadata;
+        if (target.name === '' && generateName) fail(`from ${generateName}: cannot use generate name with apply`);
+        const { object, operation } = flags['server-side']
+          ? await applyOnServer(kubectl, target, serverOptions)
+          : await applyOnClient(kubectl, target, options, force);
+        done.push(object);
+        if (printsAtOnce) await print(object, operation);
+      } catch (error) {
+        errors.push(error);
+      }
+    }
+    for (const addOn of new Set(done.flatMap(addOnsOf))) await kubectl.warn(builtInAddOnText(addOn));
+    throwErrors(errors);
+    if (!printsAtOnce)
+      await print(done.length === 1 ? done[0] : { apiVersion: 'v1', kind: 'List', metadata: {}, items: done }, '');
+    if (!flags.prune) return;
+    const namespaces = new Set([
+      ...(kubectl.isNamespaceGiven ? [kubectl.namespace] : []),
+      ...targets.filter(({ mapping }) => mapping.namespaced).map(({ namespace }) => namespace),
+    ]);
+    const kept = new Set(done.map(({ metadata }) => metadata.uid));
+    for await (const target of findPruned(kubectl, { allowlist, namespaces, labelSelector: flags.selector, kept })) {
+      if (dryRun !== 'client') await deleteObject(kubectl, target, gracePeriodSeconds, propagation, dryRun);
+      await print(target.object, 'pruned');
+    }
+  },
+});
+
+/** The add-ons that a workload would install, although the lab has them built in. */
+function addOnsOf(object: KubernetesObject): readonly string[] {
+  if (object.apiVersion !== 'apps/v1') return [];
+  const containers = (object as Partial<Deployment>).spec?.template?.spec?.containers;
+  return Array.isArray(containers) ? containers.flatMap((each) => builtInAddOn(String(each?.image)) ?? []) : [];
+}
+
+function check(flags: ApplyCall['flags'], dryRun: DryRun): void {
+  const isServerSide = flags['server-side'];
+  if (flags['force-conflicts'] && !isServerSide) fail('--force-conflicts only works with --server-side');
+  if (dryRun === 'client' && isServerSide)
+    fail("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
+  if (isServerSide && flags.force) fail('--force cannot be used with --server-side');
+  if (dryRun === 'server' && flags.force) fail('--dry-run=server cannot be used with --force');
+  if (flags.all && flags.selector !== '') fail(allAndSelector);
+  if (flags.prune) {
+    if (flags.force) fail('--force cannot be used with --prune');
+    if (!flags.all && flags.selector === '')
+      fail(
+        'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
+      );
+    if (isServerSide) fail("--prune is in alpha and doesn't currently work on objects created by server-side apply");
+  }
+  if (flags.subresource !== '' && !isServerSide) fail('--subresource can only be specified for --server-side');
+}

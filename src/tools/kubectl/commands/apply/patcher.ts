@@ -1,0 +1,96 @@
+import {
+  apiVersionOf,
+  createThreeWayMergePatch,
+  createThreeWayStrategicMergePatch,
+  hasReason,
+  type JsonObject,
+  kindText,
+  type KubernetesObject,
+} from '../../../../kubernetes/api/index.ts';
+import { messageOf } from '../../../../base/index.ts';
+import type { PatchType } from '../../../../kubernetes/client/index.ts';
+import { fail, withSource } from '../../errors.ts';
+import type { Kubectl } from '../../kubectl.ts';
+import { toCompactJson } from '../../printers/go-json.ts';
+import { lastAppliedOf } from '../../resources/last-applied.ts';
+import { patchSchemaOf } from '../../resources/patch-schema.ts';
+import type { LoadedTarget } from '../../resources/select.ts';
+import { type ChangeOptions, patchObject, patchTypes, placePath } from '../../server/write-objects.ts';
+import { groupVersionResource } from '../../server/mapping.ts';
+
+/** How often a patch is sent again if somebody else has changed the object meanwhile. */
+const retriesMax = 5;
+const retryDelayMs = 1000;
+
+/** The patch that `apply` sends; its text is '{}' if there is nothing to change. */
+export interface ApplyPatch {
+  readonly type: PatchType;
+  readonly text: string;
+}
+
+/**
+ * The patch that turns current into modified, and deletes what was applied before but is no longer in the file. Its
+ * error shows all three versions.
+ */
+function createApplyPatch(current: KubernetesObject, modified: KubernetesObject): ApplyPatch {
+  try {
+    return createPatch(current, modified);
+  } catch (error) {
+    fail(
+      `creating patch with:\noriginal:\n${lastAppliedOf(current) ?? ''}\nmodified:\n${toCompactJson(modified)}\n\ncurrent:\n${toCompactJson(current)}\n\nfor:: ${messageOf(error)}`,
+    );
+  }
+}
+
+function createPatch(current: KubernetesObject, modified: KubernetesObject): ApplyPatch {
+  const schema = patchSchemaOf(modified.apiVersion ?? '', modified.kind ?? '');
+  const ways = {
+    original: JSON.parse(lastAppliedOf(current) || '{}') as JsonObject,
+    modified: modified as unknown as JsonObject,
+    current: current as unknown as JsonObject,
+  };
+  return schema === undefined
+    ? { type: patchTypes.merge, text: toCompactJson(createThreeWayMergePatch(ways)) }
+    : {
+        type: patchTypes.strategic,
+        text: toCompactJson(createThreeWayStrategicMergePatch(ways, schema)),
+      };
+}
+
+/**
+ * Patches the object on the server as `apply` does. Tries again if somebody changed the object meanwhile. Resolves with
+ * undefined if there was nothing to change. Rejects with upstream's text. Kubernetes: kubectl/pkg/cmd/apply, Patcher.
+ */
+export async function applyPatch(
+  kubectl: Kubectl,
+  target: LoadedTarget,
+  live: KubernetesObject,
+  modified: KubernetesObject,
+  options: ChangeOptions,
+): Promise<KubernetesObject | undefined> {
+  const { source } = target;
+  let current = live;
+  for (let tries = 0; ; tries++) {
+    let patch: ApplyPatch | undefined;
+    try {
+      patch = createApplyPatch(current, modified);
+      if (patch.text === '{}') return undefined;
+      return await patchObject(kubectl, target, patch.type, patch.text, options);
+    } catch (error) {
+      if (!hasReason(error, 'Conflict') || tries === retriesMax) {
+        throw withSource(
+          `applying patch:\n${patch?.text ?? ''}\nto:\n${describeTarget(target)}\nfor:`,
+          source,
+          withSource('patching', source, error),
+        );
+      }
+      if (tries > 0) await kubectl.machine.clock.sleep(retryDelayMs);
+      current = await kubectl.api.get(placePath(target));
+    }
+  }
+}
+
+/** How errors name an object. Kubernetes: cli-runtime's resource.Info.String. */
+export function describeTarget({ mapping, name, namespace }: LoadedTarget): string {
+  return `Resource: "${groupVersionResource(mapping)}", GroupVersionKind: "${kindText(apiVersionOf(mapping), mapping.kind)}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}`;
+}

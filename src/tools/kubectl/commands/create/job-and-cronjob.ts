@@ -1,0 +1,82 @@
+import { type KubernetesObject, type ObjectMeta, splitApiVersion } from '../../../../kubernetes/api/index.ts';
+import { text } from '../../../shared/flag.ts';
+import { fail } from '../../errors.ts';
+import { selectTargets } from '../../resources/select.ts';
+import { containerOf } from './deployment.ts';
+import { generator } from './generator.ts';
+
+export const job = generator({
+  name: 'job',
+  summary: 'Create a job: pods that run until they are done',
+  usage: 'NAME --image=image [--from=cronjob/name] -- [COMMAND] [args...]',
+  examples: [
+    ['Run a command once', 'kubectl create job hello --image=busybox -- echo hello'],
+    ['Run a cron job now', 'kubectl create job now --from=cronjob/nightly'],
+  ],
+  flags: {
+    image: text('The image to run'),
+    from: text('The cron job to run now, e.g. cronjob/nightly'),
+  },
+  failure: 'failed to create job:',
+  async make(name, { args, flags, kubectl }) {
+    const command = args.slice(1);
+    if ((flags.image === '') === (flags.from === '')) fail('either --image or --from must be specified');
+    if (flags.from !== '' && command.length > 0) fail('cannot specify --from and command');
+    const type = { apiVersion: 'batch/v1', kind: 'Job' };
+    if (flags.from === '') return { ...type, metadata: { name }, spec: jobSpec(name, flags.image, command, 'Never') };
+    const [from] = await (await selectTargets(kubectl, { args: [flags.from] })).load();
+    if (from === undefined) fail('from must be an existing cronjob');
+    const { metadata, spec, kind, apiVersion } = from.object as KubernetesObject & { readonly spec: CronJobSpec };
+    if (kind !== 'CronJob') fail(`unknown object type *${splitApiVersion(apiVersion ?? '').version}.${kind}`);
+    const template = spec.jobTemplate.metadata;
+    return {
+      ...type,
+      metadata: {
+        name,
+        labels: template?.labels,
+        annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...template?.annotations },
+        ownerReferences: [
+          { apiVersion: 'batch/v1', kind: 'CronJob', name: metadata.name, uid: metadata.uid, controller: true },
+        ],
+      } as Partial<ObjectMeta>,
+      spec: spec.jobTemplate.spec,
+    };
+  },
+});
+
+interface CronJobSpec {
+  readonly jobTemplate: { readonly metadata?: ObjectMeta; readonly spec: unknown };
+}
+
+const jobSpec = (name: string, image: string, command: readonly string[], restartPolicy: string) => ({
+  template: { spec: { containers: [containerOf(name, image, command)], restartPolicy } },
+});
+
+export const cronjob = generator({
+  name: 'cronjob',
+  aliases: ['cj'],
+  summary: 'Create a cron job: a job that runs at set times',
+  usage: "NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [flags]",
+  examples: [
+    ['Tell the time each minute', 'kubectl create cronjob clock --image=busybox --schedule="*/1 * * * *" -- date'],
+  ],
+  required: ['image', 'schedule'],
+  flags: {
+    image: text('The image to run'),
+    schedule: text('When: minute, hour, day of month, month, day of week'),
+    restart: text('What happens to a pod that fails: OnFailure (default) or Never'),
+  },
+  failure: 'failed to create cronjob:',
+  make: (name, { args, flags }) => ({
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: { name },
+    spec: {
+      schedule: flags.schedule,
+      jobTemplate: {
+        metadata: { name },
+        spec: jobSpec(name, flags.image, args.slice(1), flags.restart || 'OnFailure'),
+      },
+    },
+  }),
+});

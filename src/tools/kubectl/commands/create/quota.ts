@@ -1,0 +1,34 @@
+import { text } from '../../../shared/flag.ts';
+import { readQuantities } from '../../command-line/pairs.ts';
+import { fail } from '../../errors.ts';
+import { generator } from './generator.ts';
+
+export const quota = generator({
+  name: 'quota',
+  aliases: ['resourcequota'],
+  summary: 'Create a quota: how much a namespace may use',
+  usage: 'NAME [--hard=key1=value1,key2=value2] [--scopes=Scope1,Scope2] [--dry-run=server|client|none]',
+  examples: [
+    ['At most ten pods and two CPUs', 'kubectl create quota small --hard=pods=10,cpu=2'],
+    ['At most five pods without requests and limits', 'kubectl create quota modest --hard=pods=5 --scopes=BestEffort'],
+  ],
+  flags: {
+    hard: text('The limits, as resource=quantity, separated by commas'),
+    scopes: text('Only count pods that match all of these, e.g. BestEffort'),
+  },
+  failure: 'failed to create quota:',
+  make(name, { flags }) {
+    const hard = readQuantities(flags.hard);
+    const scopes = flags.scopes.split(',');
+    if (flags.scopes !== '' && scopes.includes('')) fail('invalid resource quota scope ""');
+    return {
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name },
+      spec: {
+        ...(flags.hard === '' ? {} : { hard }),
+        ...(flags.scopes === '' ? {} : { scopes }),
+      },
+    };
+  },
+});

@@ -1,0 +1,129 @@
+import {
+  apiVersionOf,
+  applyMergePatch,
+  applyStrategicMergePatch,
+  hasReason,
+  kindText,
+  type KubernetesObject,
+} from '../../../kubernetes/api/index.ts';
+import { describeJsonError, jsonEqual, messageOf, ownValue } from '../../../base/index.ts';
+import type { PatchType } from '../../../kubernetes/client/index.ts';
+import { command } from '../command-line/command.ts';
+import { boolean, text } from '../../shared/flag.ts';
+import { fieldManagerFlag, fileFlags, localAndServer } from '../command-line/object-flags.ts';
+import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
+import { recorded, recordFlag } from '../command-line/record-flag.ts';
+import { fail } from '../errors.ts';
+import { applyJsonSteps } from '../resources/json-steps.ts';
+import { readYaml } from '../../../formats/index.ts';
+import { readUserText } from '../../shared/user-text.ts';
+import { toCompactJson } from '../printers/go-json.ts';
+import { patchSchemaOf } from '../resources/patch-schema.ts';
+import { selectByFlags } from '../resources/select.ts';
+import { patchObject, patchTypes } from '../server/write-objects.ts';
+
+export const patch = command({
+  name: 'patch',
+  summary: 'Change some fields of an object',
+  usage: '(-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE]',
+  completes: 'resource',
+  examples: [
+    ['Change how many pods there are', `kubectl patch deployment web -p '{"spec":{"replicas":3}}'`],
+    [
+      'Another image for one container; its name says which',
+      `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","image":"nginx:1.27"}]}}}}'`,
+    ],
+    [
+      'By position, as a JSON patch',
+      `kubectl patch pod web --type=json -p '[{"op":"replace","path":"/spec/containers/0/image","value":"nginx:1.27"}]'`,
+    ],
+    ['From a file in YAML', 'kubectl patch deployment web --patch-file change.yaml'],
+  ],
+  flags: {
+    ...dryRunFlag,
+    ...fieldManagerFlag('kubectl-patch'),
+    ...fileFlags,
+    ...printFlags,
+    ...recordFlag,
+    local: boolean('Change the objects in the file and print them; don’t use the server'),
+    patch: text('What to change, in JSON or YAML', { short: 'p' }),
+    'patch-file': text('A file with the changes', { completes: 'file' }),
+    subresource: text('Change this part of the object, e.g. status or scale'),
+    type: text('strategic: merges lists by the names of their items; merge: replaces lists; json: a list of steps', {
+      default: 'strategic',
+    }),
+  },
+  async run(call) {
+    const { kubectl, args, flags } = call;
+    const dryRun = readDryRun(kubectl, flags['dry-run']);
+    const patchFile = flags['patch-file'];
+    if (flags.patch !== '' && patchFile !== '') fail('cannot specify --patch and --patch-file together');
+    if (flags.patch === '' && patchFile === '')
+      fail('must specify --patch or --patch-file containing the contents of the patch');
+    if (flags.local && args.length > 0) fail('cannot specify --local and server resources');
+    if (flags.local && dryRun === 'server') fail(localAndServer);
+    const type =
+      ownValue(patchTypes, flags.type.toLowerCase() || 'strategic') ??
+      fail(`--type must be one of [json merge strategic], not ${JSON.stringify(flags.type)}`);
+    const written =
+      patchFile === ''
+        ? flags.patch
+        : await readUserText(kubectl.machine, patchFile).catch((error: unknown) =>
+            fail(`unable to read patch file: ${messageOf(error)}`),
+          );
+    const body = toJsonText(written, flags.patch);
+    const targets = await selectByFlags(call, { subresource: flags.subresource, local: flags.local });
+    const print = await resultPrinter(kubectl, flags);
+    const count = await targets.visit(async (target) => {
+      const { mapping, object } = target;
+      let patched: KubernetesObject;
+      if (flags.local || dryRun === 'client') {
+        patched = patchLocally(object, type, parsePatch(body));
+        if (typeof patched.kind !== 'string') fail(`Object 'Kind' is missing in '${toCompactJson(patched)}'`);
+      } else {
+        const options = { dryRun, fieldManager: flags['field-manager'], subresource: flags.subresource };
+        patched = await patchObject(kubectl, target, type, body, options).catch((error: unknown) => {
+          if (!hasReason(error, 'UnsupportedMediaType')) throw error;
+          throw new Error(
+            `${type} is not supported by ${kindText(apiVersionOf(mapping), mapping.kind)}: ${error.message}`,
+          );
+        });
+        if (flags.record) {
+          const { annotations } = recorded(call, patched).metadata;
+          patched = await patchObject(kubectl, target, patchTypes.merge, { metadata: { annotations } }, options);
+        }
+      }
+      await print(patched, jsonEqual(object, patched) ? 'patched (no change)' : 'patched');
+    });
+    if (count === 0) fail('no objects passed to patch');
+  },
+});
+
+/** Converts a patch from YAML to JSON. JSON stays unchanged. Kubernetes: apimachinery/pkg/util/yaml, ToJSON. */
+function toJsonText(written: string, flag: string): string {
+  if (written.trimStart().startsWith('{')) return written;
+  try {
+    return toCompactJson(readYaml(written));
+  } catch (error) {
+    return fail(`unable to parse ${JSON.stringify(flag)}: ${messageOf(error)}`);
+  }
+}
+
+function parsePatch(body: string): unknown {
+  try {
+    return JSON.parse(body);
+  } catch {
+    return fail(describeJsonError(body));
+  }
+}
+
+/** The object after the patch, as the server would make it but without its defaults. */
+function patchLocally(object: KubernetesObject, type: PatchType, change: unknown): KubernetesObject {
+  if (type === patchTypes.json) return applyJsonSteps(object, change);
+  if (type === patchTypes.merge) return applyMergePatch(object, change);
+  const { apiVersion = '', kind = '' } = object;
+  const schema = patchSchemaOf(apiVersion, kind);
+  if (schema === undefined)
+    fail(`strategic merge patch is not supported for ${kindText(apiVersion, kind)} locally, try --type merge`);
+  return applyStrategicMergePatch(object, change, schema);
+}

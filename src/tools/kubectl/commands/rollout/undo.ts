@@ -1,0 +1,102 @@
+import {
+  annotationDeploymentRevision,
+  annotationLastApplied,
+  labelPodTemplateHash,
+  type PodTemplateSpec,
+} from '../../../../kubernetes/api/index.ts';
+import { jsonEqual } from '../../../../base/index.ts';
+import { command } from '../../command-line/command.ts';
+import { integer } from '../../../shared/flag.ts';
+import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
+import { templateText } from '../../describe/pod-template.ts';
+import { fail, textInside } from '../../errors.ts';
+import type { Kubectl } from '../../kubectl.ts';
+import type { DryRun } from '../../printers/name.ts';
+import type { LoadedTarget } from '../../resources/select.ts';
+import { asTyped } from '../../resources/typed.ts';
+import { patchObject, patchTypes } from '../../server/write-objects.ts';
+import { groupKind } from '../../server/mapping.ts';
+import { checkHasRevisions } from './history.ts';
+import { type Controller, readRevisions, type Revision } from './revisions.ts';
+import { rolloutFlags, rollouts, selectRollouts } from './select-rollouts.ts';
+
+export const undo = command({
+  name: 'undo',
+  summary: 'Go back to an earlier version',
+  usage: '(TYPE NAME | TYPE/NAME) [flags]',
+  completes: rollouts,
+  examples: [
+    ['Back to the version before', 'kubectl rollout undo deployment/web'],
+    ['Back to version 3', 'kubectl rollout undo deployment/web --to-revision=3'],
+  ],
+  flags: {
+    ...rolloutFlags,
+    ...printFlags,
+    ...dryRunFlag,
+    'to-revision': integer('The version to go back to; 0: the previous one'),
+  },
+  async run(call) {
+    const { kubectl, flags } = call;
+    const dryRun = readDryRun(kubectl, flags['dry-run']);
+    const targets = await selectRollouts(call);
+    const print = await resultPrinter(kubectl, flags, { dryRun, keepsOrder: true });
+    await targets.visit(async (target) => {
+      checkHasRevisions(groupKind(target.mapping), 'rollbacker', 'retrieving rollbacker');
+      await print(asTyped(target.object), await rollBack(kubectl, target, flags['to-revision'], dryRun));
+    });
+  },
+});
+
+/** Rolls one object back. Resolves with the message for the user. Kubernetes: polymorphichelpers.Rollbacker. */
+async function rollBack(kubectl: Kubectl, target: LoadedTarget, toRevision: number, dryRun: DryRun): Promise<string> {
+  const isDeployment = target.mapping.resource === 'deployments';
+  const controller = target.object as Controller;
+  const { name } = controller.metadata;
+  const missing = new Error(`unable to find specified revision ${toRevision} in history`);
+  if (toRevision < 0) throw missing;
+  const revisions = await readRevisions(kubectl, target);
+  if (toRevision === 0 && revisions.length < 2)
+    throw new Error(
+      isDeployment
+        ? `no rollout history found for deployment ${JSON.stringify(name)}`
+        : 'no last revision to roll back to',
+    );
+  const wanted = toRevision === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === toRevision);
+  if (wanted === undefined) throw missing;
+  if (dryRun === 'client') return `${isDeployment ? '' : 'will roll back to '}${templateText(wanted.template)}`;
+  if (controller.spec.paused === true)
+    fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
+  const template = withoutHash(wanted.template);
+  if (jsonEqual(template, withoutHash(controller.spec.template)))
+    return `skipped rollback (current template already matches revision ${toRevision})`;
+  const change = isDeployment
+    ? patchObject(kubectl, target, patchTypes.json, wayBack(controller, wanted, template), { dryRun })
+    : patchObject(kubectl, target, patchTypes.strategic, wanted.patch, { dryRun });
+  await change.catch((error: unknown) => fail(`failed restoring revision ${toRevision}: ${textInside(error)}`));
+  return 'rolled back';
+}
+
+function withoutHash({ metadata, ...template }: PodTemplateSpec): PodTemplateSpec {
+  const { [labelPodTemplateHash]: _, ...labels } = metadata?.labels ?? {};
+  const { creationTimestamp: __, ...rest } = metadata ?? {};
+  return { ...template, metadata: { ...rest, labels } } as PodTemplateSpec;
+}
+
+/** Annotations that a rollback doesn't change. They belong to the deployment, not to one of its versions. */
+const kept = new Set([
+  annotationLastApplied,
+  annotationDeploymentRevision,
+  'deployment.kubernetes.io/revision-history',
+  'deployment.kubernetes.io/desired-replicas',
+  'deployment.kubernetes.io/max-replicas',
+  'deprecated.deployment.rollback.to',
+]);
+
+function wayBack({ metadata }: Controller, { object }: Revision, template: PodTemplateSpec): readonly object[] {
+  const own = Object.entries(metadata.annotations ?? {}).filter(([key]) => kept.has(key));
+  const old = Object.entries(object.metadata.annotations ?? {}).filter(([key]) => !kept.has(key));
+  return [
+    { op: 'replace', path: '/spec/template', value: template },
+    { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries([...own, ...old]) },
+  ];
+}

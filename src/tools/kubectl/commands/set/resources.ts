@@ -1,0 +1,57 @@
+import { command } from '../../command-line/command.ts';
+import { text } from '../../../shared/flag.ts';
+import { allAndSelector, localAndServer } from '../../command-line/object-flags.ts';
+import { readQuantities } from '../../command-line/pairs.ts';
+import { fail } from '../../errors.ts';
+import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
+import { changeObjects, setFlags } from './change-objects.ts';
+
+export const resources = command({
+  name: 'resources',
+  summary: 'Change the CPU and memory that containers request and can use',
+  usage: '(-f FILENAME | TYPE NAME)  ([--limits=LIMITS & --requests=REQUESTS]',
+  completes: 'resource',
+  examples: [
+    ['At most half a CPU', 'kubectl set resources deployment web --limits=cpu=500m'],
+    [
+      'What the scheduler keeps free for each pod',
+      'kubectl set resources deployment web --requests=cpu=100m,memory=64Mi',
+    ],
+  ],
+  flags: {
+    ...setFlags,
+    containers: text('Only these containers; * stands for any letters', { short: 'c', default: '*' }),
+    limits: text('How much the containers can use at most, e.g. cpu=500m,memory=256Mi'),
+    requests: text('How much the containers request, e.g. cpu=100m,memory=64Mi'),
+  },
+  async run(call) {
+    const { flags } = call;
+    let limits = {};
+    let requests = {};
+    return changeObjects(call, call.args, {
+      operation: 'resource requirements updated',
+      failure: 'failed to patch resources update to pod template',
+      check() {
+        if (flags.local && flags['dry-run'] === 'server') fail(localAndServer);
+        if (flags.all && flags.selector !== '') fail(allAndSelector);
+        if (flags.limits + flags.requests === '')
+          fail('you must specify an update to requests or limits (in the form of --requests/--limits)');
+        limits = readQuantities(flags.limits);
+        requests = readQuantities(flags.requests);
+      },
+      change: (object, errors) =>
+        changePodSpec(object, (before) => {
+          const { spec, found } = changeContainers(before, flags.containers, (container) => ({
+            ...container,
+            resources: {
+              ...container.resources,
+              ...(flags.limits === '' ? {} : { limits: { ...container.resources?.limits, ...limits } }),
+              ...(flags.requests === '' ? {} : { requests: { ...container.resources?.requests, ...requests } }),
+            },
+          }));
+          if (found === 0) errors.push(new Error(`error: unable to find container named ${flags.containers}`));
+          return spec;
+        }),
+    });
+  },
+});

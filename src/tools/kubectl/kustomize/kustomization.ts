@@ -1,0 +1,134 @@
+import { messageOf } from '../../../base/index.ts';
+import { decodeGo, isYamlMap, readYaml, TextEncodingError } from '../../../formats/index.ts';
+import { kustomizationType } from './kustomization-type.ts';
+import type { BuildMachine, Root } from './root.ts';
+
+/** The supported fields of a kustomization.yaml. Kubernetes: sigs.k8s.io/kustomize/api/types. */
+export interface Kustomization {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly resources?: readonly string[];
+  readonly bases?: readonly string[];
+  readonly components?: readonly string[];
+  readonly namespace?: string;
+  readonly namePrefix?: string;
+  readonly nameSuffix?: string;
+  readonly commonLabels?: Readonly<Record<string, string>>;
+  readonly labels?: readonly {
+    readonly pairs: Readonly<Record<string, string>>;
+    readonly includeSelectors?: boolean;
+    readonly includeTemplates?: boolean;
+  }[];
+  readonly commonAnnotations?: Readonly<Record<string, string>>;
+  readonly images?: readonly Image[];
+  readonly replicas?: readonly { readonly name: string; readonly count: number }[];
+  readonly patches?: readonly PatchEntry[];
+  readonly patchesStrategicMerge?: readonly string[];
+  readonly patchesJson6902?: readonly PatchEntry[];
+  readonly configMapGenerator?: readonly Generator[];
+  readonly secretGenerator?: readonly Generator[];
+  readonly generatorOptions?: GeneratorOptions;
+}
+
+export interface Image {
+  readonly name: string;
+  readonly newName?: string;
+  readonly newTag?: string;
+  readonly digest?: string;
+}
+
+/** A patch, as text or file, and the objects that it changes. */
+export interface PatchEntry {
+  readonly path?: string;
+  readonly patch?: string;
+  readonly target?: {
+    readonly group?: string;
+    readonly version?: string;
+    readonly kind?: string;
+    readonly name?: string;
+    readonly namespace?: string;
+    readonly labelSelector?: string;
+    readonly annotationSelector?: string;
+  };
+}
+
+export interface GeneratorOptions {
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly annotations?: Readonly<Record<string, string>>;
+  readonly disableNameSuffixHash?: boolean;
+  readonly immutable?: boolean;
+}
+
+/** An entry that describes a ConfigMap or Secret to make. */
+export interface Generator {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly behavior?: 'create' | 'merge' | 'replace';
+  readonly type?: string;
+  readonly literals?: readonly string[];
+  readonly files?: readonly string[];
+  readonly envs?: readonly string[];
+  readonly env?: string;
+  readonly options?: GeneratorOptions;
+}
+
+const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+
+const unsupported =
+  /^(replacements|vars|helm(Charts|Globals|ChartInflationGenerator)|generators|transformers|validators|configurations|openapi|crds|buildMetadata|imageTags)$/;
+
+const deprecated = {
+  bases: 'resources',
+  commonLabels: 'labels',
+  patchesJson6902: 'patches',
+  patchesStrategicMerge: 'patches',
+};
+
+/**
+ * Reads the kustomization of a folder. Throws with upstream's text if there is none, and if it has fields that are not
+ * supported here.
+ */
+export async function readKustomization({ errors }: BuildMachine, root: Root): Promise<Kustomization> {
+  for (const name of names) {
+    const text = await root.readText(name).catch((error: unknown) => {
+      if (error instanceof TextEncodingError) throw error;
+    });
+    if (text === undefined) continue;
+    const kustomization = parseKustomization(text, root.folder);
+    for (const [old, better] of Object.entries(deprecated))
+      if (Object.hasOwn(kustomization, old))
+        await errors.write(
+          `# Warning: '${old}' is deprecated. Please use '${better}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
+        );
+    return kustomization;
+  }
+  throw new Error(
+    `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root.folder}'`,
+  );
+}
+
+/** kustomize reads this file as Kubernetes does, so `yes` is true here, but not in resources. */
+function parseKustomization(text: string, folder: string): Kustomization {
+  let kustomization: Kustomization;
+  let missing: string | undefined;
+  try {
+    const value = readYaml(text);
+    missing = isYamlMap(value) ? Object.keys(value).find((key) => unsupported.test(key)) : undefined;
+    const unknownFields = missing === undefined ? 'refuse' : 'drop';
+    kustomization = decodeGo(value, kustomizationType, { unknownFields, ignoresCase: true }) as Kustomization;
+  } catch (error) {
+    throw new Error(`invalid Kustomization: ${messageOf(error)}`);
+  }
+  if (missing !== undefined)
+    throw new Error(`${folder}: the built-in kustomize does not support the field "${missing}"`);
+  const { kind, apiVersion, ...fields } = kustomization;
+  if (Object.keys(fields).length === 0) throw new Error('kustomization.yaml is empty');
+  const wanted = `kustomize.config.k8s.io/${kind === 'Component' ? 'v1alpha1' : 'v1beta1'}`;
+  const problems = [
+    ...(kind && kind !== 'Kustomization' && kind !== 'Component' ? ['kind should be Kustomization or Component'] : []),
+    ...(apiVersion && apiVersion !== wanted ? [`apiVersion for ${kind || 'Kustomization'} should be ${wanted}`] : []),
+  ];
+  if (problems.length > 0)
+    throw new Error(`Failed to read kustomization file under ${folder}:\n${problems.join('\n')}`);
+  return kustomization;
+}

@@ -1,0 +1,59 @@
+import { annotationLastApplied, type KubernetesObject, type ObjectMeta } from '../../../kubernetes/api/index.ts';
+import type { Call } from '../command-line/command.ts';
+import { fieldManagerFlag, saveConfigFlag } from '../command-line/object-flags.ts';
+import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
+import { recorded, recordFlag } from '../command-line/record-flag.ts';
+import type { Kubectl } from '../kubectl.ts';
+import type { DryRun } from '../printers/name.ts';
+import { type ChangeOptions, createObject } from '../server/write-objects.ts';
+import { mappingOfKind } from '../server/mapping.ts';
+import { asTyped } from './typed.ts';
+
+/** An object that a command makes itself. */
+export interface NewFields {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: Partial<ObjectMeta>;
+  readonly [field: string]: unknown;
+}
+
+/**
+ * Creates an object that the command made itself. With --dry-run=client, only completes it. For built-in kinds only:
+ * their resources are known without asking the server.
+ */
+export async function sendTyped(
+  kubectl: Kubectl,
+  { metadata, ...fields }: NewFields,
+  namespaced: boolean,
+  options: ChangeOptions & { readonly saveConfig?: boolean },
+): Promise<KubernetesObject> {
+  const place = namespaced && kubectl.isNamespaceGiven ? { namespace: kubectl.namespace } : {};
+  let object = asTyped({ ...fields, metadata: { ...metadata, ...place } } as KubernetesObject);
+  if (options.saveConfig === true) {
+    const annotations = { ...metadata.annotations, [annotationLastApplied]: `${JSON.stringify(object)}\n` };
+    object = asTyped({ ...object, metadata: { ...object.metadata, annotations } });
+  }
+  if (options.dryRun === 'client') return object;
+  const mapping = mappingOfKind(fields.apiVersion, fields.kind, namespaced);
+  return asTyped(await createObject(kubectl, { mapping, namespace: kubectl.namespace }, object, options));
+}
+
+/** The flags of run, expose and autoscale that say how they send and print their objects. */
+export const sendFlags = (verb: string) => ({
+  ...printFlags,
+  ...dryRunFlag,
+  ...recordFlag,
+  ...saveConfigFlag,
+  ...fieldManagerFlag(`kubectl-${verb}`),
+});
+
+type SendFlags = ReturnType<typeof sendFlags>;
+
+/** Like sendTyped, for a kind with namespaces, and with --record, --save-config and --field-manager. */
+export function sendByFlags(call: Call<SendFlags>, object: NewFields, dryRun: DryRun): Promise<KubernetesObject> {
+  return sendTyped(call.kubectl, recorded(call, object), true, {
+    dryRun,
+    fieldManager: call.flags['field-manager'],
+    saveConfig: call.flags['save-config'] && dryRun !== 'client',
+  });
+}

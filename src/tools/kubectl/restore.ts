@@ -1,0 +1,91 @@
+import { encodeBase64 } from '../../base/index.ts';
+import { type Restore, restoreBytesMax, resourceRefs } from '../../kubernetes/api/index.ts';
+import { boolean, type FlagValues, text } from '../shared/flag.ts';
+import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
+import { parseFlags } from '../shared/parse-flags.ts';
+import { describeError, fail } from './errors.ts';
+import { createKubectl } from './kubectl.ts';
+import type { Machine } from '../shared/machine.ts';
+
+const flags = {
+  revision: text('A revision of this cluster'),
+  'dry-run': boolean('Only say what would change'),
+  json: boolean('Print the Restore object'),
+  help: boolean('Show this help', { short: 'h' }),
+};
+
+const usage = `drydock restore FILE | FOLDER | --revision N   [--dry-run] [--json]
+
+Puts the whole running cluster back. Objects keep their uids, and all pods run anew.
+The files of volumes stay as they are.
+
+  FILE           a file of: etcdctl snapshot save
+  FOLDER         a folder of: etcdctl snapshot restore
+  --revision N   a revision of this cluster, as in: kubectl get moments
+  --dry-run      only say what would change
+  --json         print the Restore object
+
+A backup can bring programs that run on this computer, like a manifest. Restore only what you trust.
+A real cluster has no such command: there you stop the API servers, and start etcd on the restored folder.
+`;
+
+/** Runs `drydock restore`, which shares kubectl's way to the server. Resolves with the exit code. Never rejects. */
+export async function runRestore(machine: Machine, args: readonly string[]): Promise<number> {
+  try {
+    const parsed = parseFlags(flags, args);
+    const values = parsed.values as FlagValues<typeof flags>;
+    const [place, ...more] = parsed.positional;
+    if (values.help || more.length > 0 || (place === undefined) === (values.revision === '')) {
+      await (values.help ? machine.output : machine.errors).write(usage);
+      return values.help ? 0 : 2;
+    }
+    const spec = place === undefined ? { revision: values.revision } : { snapshot: await snapshotAt(machine, place) };
+    const restore = await send(machine, spec, values['dry-run']);
+    await machine.output.write(`${values.json ? JSON.stringify(restore) : reportOf(restore)}\n`);
+    return 0;
+  } catch (error) {
+    await machine.errors.write(`${describeError(error).text}\n`);
+    return 1;
+  }
+}
+
+async function snapshotAt({ files }: Machine, place: string): Promise<string> {
+  const file = (await files.stat(place))?.isFolder ? files.join(place, 'member', 'snap', 'db') : place;
+  const { sizeBytes } = (await files.stat(file)) ?? fail(`there is no file ${file}`);
+  if (sizeBytes === 0) fail(`${file} is empty`);
+  if (sizeBytes > restoreBytesMax)
+    fail(`a running lab takes at most ${restoreBytesMax / 2 ** 20} MiB. Stop it, and run: drydock up --restore FILE`);
+  return encodeBase64(await files.read(file));
+}
+
+async function send(machine: Machine, spec: Restore['spec'], isDryRun: boolean): Promise<Restore> {
+  const kubectl = await createKubectl(machine, parseFlags(globalFlags, []).values as GlobalValues, 'drydock restore');
+  const { group, version, resource, kind } = resourceRefs.Restore;
+  const body = { apiVersion: `${group}/${version}`, kind, metadata: {}, spec };
+  try {
+    const query = { dryRun: isDryRun ? 'All' : undefined };
+    return await kubectl.api.request<Restore>('POST', `/apis/${group}/${version}/${resource}`, { body, query });
+  } finally {
+    kubectl.end();
+  }
+}
+
+function reportOf({ status }: Restore): string {
+  if (status === undefined) return '';
+  const lines = (['created', 'changed', 'deleted'] as const).flatMap((how) => {
+    const { count, examples } = status[how];
+    return [`${how}: ${count}`, ...[...examples, ...(count > examples.length ? ['…'] : [])].map((name) => `  ${name}`)];
+  });
+  if (status.keepsSecrets) lines.push("Secrets stay as they are now, because the cluster's older past has none.");
+  if (status.fromAnotherLab) lines.push('The snapshot comes from another lab.');
+  if (status.clockMovedTo !== undefined)
+    lines.push(
+      `The cluster's clock was put forward to ${status.clockMovedTo}, the snapshot's time. It never goes back.`,
+    );
+  if (status.undoRevision === undefined) return [...lines, 'Nothing was changed (dry run).'].join('\n');
+  return [
+    ...lines,
+    `Restored revision ${status.revision}. All pods start anew.`,
+    `To go back: drydock restore --revision ${status.undoRevision}`,
+  ].join('\n');
+}

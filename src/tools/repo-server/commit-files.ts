@@ -1,0 +1,71 @@
+import { posix } from 'node:path';
+import { encodeText } from '../../base/index.ts';
+import type { FileFacts } from '../kubectl/index.ts';
+
+const fileBytesMax = 5 * 1024 * 1024;
+
+interface Entry {
+  readonly mode: string;
+  readonly hash: string;
+  readonly sizeBytes: number;
+}
+
+/**
+ * The files of one commit. `/` is the top of the repository, so no path leads out of it. Links are not followed, and
+ * nothing is read from the disk's own files.
+ */
+export class CommitFiles {
+  readonly join = posix.join;
+  readonly isAbsolute = posix.isAbsolute;
+  private readonly entries = new Map<string, Entry>();
+  private readonly folders = new Set(['/']);
+  private readonly replaced = new Map<string, string>();
+  private readonly readObject: (hash: string) => Promise<Uint8Array>;
+
+  /** listing: what `git ls-tree -r -z --long` prints. */
+  constructor(listing: string, readObject: (hash: string) => Promise<Uint8Array>) {
+    this.readObject = readObject;
+    for (const [, mode = '', hash = '', size, name] of listing.matchAll(/(\d+) \w+ (\w+) +(\S+)\t([^\0]*)\0/g)) {
+      const path = `/${name}`;
+      this.entries.set(path, { mode, hash, sizeBytes: Number(size) || 0 });
+      for (let up = posix.dirname(path); !this.folders.has(up); up = posix.dirname(up)) this.folders.add(up);
+    }
+  }
+
+  resolve(...parts: readonly string[]): string {
+    return posix.resolve('/', ...parts);
+  }
+
+  /** The paths of all files in a folder and in its folders, relative to it. */
+  below(folder: string): readonly string[] {
+    const start = posix.join(folder, '/');
+    return [...this.entries.keys()].filter((path) => path.startsWith(start)).map((path) => path.slice(start.length));
+  }
+
+  async stat(path: string): Promise<FileFacts | undefined> {
+    const entry = this.entries.get(this.resolve(path));
+    const isFolder = this.folders.has(this.resolve(path));
+    return entry || isFolder ? { isFolder, sizeBytes: entry?.sizeBytes ?? 0, mode: 0o644, modifiedMs: 0 } : undefined;
+  }
+
+  async realPath(path: string): Promise<string> {
+    if ((await this.stat(path)) === undefined) throw new Error(`lstat ${path}: no such file or directory`);
+    return this.resolve(path);
+  }
+
+  async read(path: string): Promise<Uint8Array> {
+    const full = this.resolve(path);
+    const [entry, text] = [this.entries.get(full), this.replaced.get(full)];
+    if (text !== undefined) return encodeText(text);
+    if (entry === undefined) throw new Error(`open ${full}: no such file or directory`);
+    if (!entry.mode.startsWith('100'))
+      throw new Error(`${full} is a link or a submodule. The lab follows neither: commit the files themselves.`);
+    if (entry.sizeBytes > fileBytesMax) throw new Error(`${full} is larger than ${fileBytesMax >> 20} MiB.`);
+    return this.readObject(entry.hash);
+  }
+
+  /** Gives a file another content, in memory. */
+  replace(path: string, text: string): void {
+    this.replaced.set(path, text);
+  }
+}

@@ -1,0 +1,130 @@
+import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
+import { dialFailure } from '../../../base/index.ts';
+import { ConnectionError, type HttpAnswer, type HttpClient, type ServerAddress, UpgradeRefused } from '../machine.ts';
+import { findProxy, throughProxy } from './http-proxy.ts';
+import { openWebSocket } from './web-socket.ts';
+
+/** An unused connection is closed after this time, before a load balancer drops it without a word. */
+const idleMsMax = 30_000;
+
+/** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
+export function createHttpClient(server: ServerAddress, connections?: Agent): HttpClient {
+  const address = new URL(server.url);
+  const isSecure = address.protocol === 'https:';
+  const library = process.getBuiltinModule(isSecure ? 'node:https' : 'node:http') as typeof import('node:https');
+  // Not library.request: in VS Code that replaces the agent, and with it the kubeconfig's proxy.
+  const { ClientRequest } = process.getBuiltinModule('node:http');
+  const proxy = findProxy(server.proxyUrl, address, process.env);
+  const ownAgent = new library.Agent({ keepAlive: true, timeout: idleMsMax });
+  const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure));
+  const options: RequestOptions & import('node:tls').ConnectionOptions = {
+    host: address.hostname.replace(/^\[|\]$/g, ''),
+    port: address.port === '' ? (isSecure ? 443 : 80) : Number(address.port),
+    protocol: address.protocol,
+    defaultPort: isSecure ? 443 : 80,
+    agent,
+    ...(server.certificateAuthority === undefined ? {} : { ca: server.certificateAuthority }),
+    ...(server.clientCertificate === undefined ? {} : { cert: server.clientCertificate }),
+    ...(server.clientKey === undefined ? {} : { key: server.clientKey }),
+    ...(server.serverName === undefined ? {} : { servername: server.serverName }),
+    ...(server.insecure === true ? { rejectUnauthorized: false } : {}),
+  };
+  return {
+    send({ method, path, headers, body, timeoutMs = 0, signal }) {
+      return new Promise<HttpAnswer>((resolve, reject) => {
+        const request = new ClientRequest(
+          {
+            ...options,
+            method,
+            path,
+            headers: {
+              ...(headers as Record<string, string>),
+              ...(body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) }),
+            },
+            ...(timeoutMs > 0 ? { timeout: timeoutMs } : {}), // also while it connects
+            ...(signal === undefined ? {} : { signal }),
+          },
+          (answer) => resolve(toAnswer(answer, server.url, signal)),
+        );
+        if (timeoutMs > 0)
+          request.setTimeout(timeoutMs, () =>
+            request.destroy(
+              new ConnectionError('context deadline exceeded (Client.Timeout exceeded while awaiting headers)'),
+            ),
+          );
+        request.on('error', (error: NodeJS.ErrnoException) => reject(connectionError(error, address, signal)));
+        void sendBody(request, body);
+      });
+    },
+    openSocket: (path, protocols, headers) =>
+      openWebSocket(options, path, protocols, headers).catch((error: Error) => {
+        throw error instanceof UpgradeRefused ? error : connectionError(error, address);
+      }),
+    dispose: () => agent.destroy(),
+  };
+}
+
+const pieceBytes = 64 * 1024;
+
+/**
+ * Sends a body in pieces. A server that refuses a large body answers early and closes; its answer must still be read.
+ */
+async function sendBody(request: ClientRequest, body: string | Uint8Array = ''): Promise<void> {
+  if (body.length <= pieceBytes) return void request.end(body);
+  const bytes = Buffer.from(body);
+  let isAnswered = false;
+  request.once('response', () => (isAnswered = true));
+  for (let start = 0; start < bytes.length && !isAnswered && !request.destroyed; start += pieceBytes)
+    await new Promise<void>((resolve) => {
+      request.write(bytes.subarray(start, start + pieceBytes), () => setImmediate(resolve));
+    });
+  if (!isAnswered) request.end();
+}
+
+function toAnswer(answer: IncomingMessage, url: string, signal?: AbortSignal): HttpAnswer {
+  const headers: Record<string, string> = {};
+  for (const [name, value] of Object.entries(answer.headers))
+    headers[name] = Array.isArray(value) ? value.join('\n') : (value ?? '');
+  return {
+    status: answer.statusCode ?? 0,
+    statusText: `${answer.statusCode} ${answer.statusMessage ?? ''}`.trim(),
+    headers,
+    body: bodyOf(answer, url, signal),
+  };
+}
+
+async function* bodyOf(answer: IncomingMessage, url: string, signal?: AbortSignal): AsyncIterable<Uint8Array> {
+  try {
+    yield* answer as AsyncIterable<Uint8Array>;
+  } catch (error) {
+    if (signal?.aborted === true) return;
+    throw connectionError(error as NodeJS.ErrnoException, new URL(url));
+  }
+}
+
+/** Translates Node.js' errors into Go's texts. People search the web for these. */
+function connectionError(error: NodeJS.ErrnoException, address: URL, signal?: AbortSignal): Error {
+  if (error instanceof ConnectionError || signal?.aborted === true) return error;
+  const port = address.port === '' ? (address.protocol === 'https:' ? '443' : '80') : address.port;
+  const first = (error as { readonly errors?: readonly NodeJS.ErrnoException[] }).errors?.[0] ?? error;
+  const dialText = dialFailure(first.code, `${address.hostname}:${port}`);
+  if (dialText !== undefined) return new ConnectionError(dialText);
+  switch (first.code) {
+    case 'ENOTFOUND':
+    case 'EAI_AGAIN':
+      return new ConnectionError(`dial tcp: lookup ${address.hostname}: no such host`);
+    case 'ECONNRESET':
+      return new ConnectionError('EOF');
+    case 'DEPTH_ZERO_SELF_SIGNED_CERT':
+    case 'SELF_SIGNED_CERT_IN_CHAIN':
+    case 'UNABLE_TO_VERIFY_LEAF_SIGNATURE':
+    case 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY':
+      return new ConnectionError('tls: failed to verify certificate: x509: certificate signed by unknown authority');
+    case 'EPROTO':
+      if (first.message.includes('wrong version number'))
+        return new ConnectionError('http: server gave HTTP response to HTTPS client');
+      return new ConnectionError(first.message);
+    default:
+      return new ConnectionError(first.message);
+  }
+}

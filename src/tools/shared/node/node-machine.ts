@@ -1,0 +1,107 @@
+import type net from 'node:net';
+import { constants, homedir } from 'node:os';
+import { toDisposable } from '../../../base/index.ts';
+import { realClock, realRandom } from '../../../platform/real/index.ts';
+import { callOf, platform } from '../../../platform/real/systems/index.ts';
+import type { ByteStream, Machine } from '../machine.ts';
+import { createNodeFiles } from './files.ts';
+import { createHttpClient } from './http-client.ts';
+import { listenProblem, serveHttp } from './http-server.ts';
+import { keyPairProblem } from './key-pair.ts';
+import { toInput, toOutput } from './terminal.ts';
+import { writeAndDrain } from './write-and-drain.ts';
+
+/** The machine that kubectl runs on, by means of Node.js. */
+export function createNodeMachine(): Machine {
+  return {
+    clock: realClock,
+    random: realRandom,
+    environment: process.env,
+    platform,
+    architecture: ({ x64: 'amd64', ia32: '386' } as Partial<Record<string, string>>)[process.arch] ?? process.arch,
+    processId: process.pid,
+    homeFolder: process.env['HOME'] || homedir(),
+    workingFolder: process.cwd(),
+    input: toInput(() => process.stdin),
+    output: toOutput(process.stdout),
+    errors: toOutput(process.stderr),
+    files: createNodeFiles(process.cwd()),
+    connect: createHttpClient,
+    async run({ command, args, environment = {}, input, capture = false }) {
+      const { spawn } = await import('node:child_process');
+      return new Promise((resolve, reject) => {
+        const out = capture ? 'pipe' : 'inherit';
+        const call = callOf(command, args);
+        const child = spawn(call.command, call.args, {
+          stdio: [input === undefined ? 'inherit' : 'pipe', out, out],
+          env: { ...process.env, ...environment },
+          shell: call.shell,
+        });
+        let output = '';
+        let errors = '';
+        child.stdout?.setEncoding('utf8').on('data', (text: string) => (output += text));
+        child.stderr?.setEncoding('utf8').on('data', (text: string) => (errors += text));
+        child.on('error', reject);
+        child.on('close', (code, signal) =>
+          resolve({ exitCode: code ?? 128 + (signal === null ? 0 : constants.signals[signal]), output, errors }),
+        );
+        child.stdin?.end(input);
+      });
+    },
+    async listen(host, port, onConnection) {
+      const { createServer } = await import('node:net');
+      return new Promise((resolve, reject) => {
+        const sockets = new Set<net.Socket>();
+        const server = createServer({ allowHalfOpen: true }, (socket) => {
+          sockets.add(socket);
+          socket.on('close', () => sockets.delete(socket));
+          onConnection(toByteStream(socket));
+        });
+        server.once('error', (error: NodeJS.ErrnoException) => {
+          const at = host.includes(':') ? `tcp6 [${host}]` : `tcp4 ${host}`;
+          reject(listenProblem(error, `${at}:${port}`));
+        });
+        server.listen(port, host, () => {
+          const address = server.address() as net.AddressInfo;
+          resolve({
+            host,
+            port: address.port,
+            dispose() {
+              server.close();
+              for (const socket of sockets) socket.destroy();
+            },
+          });
+        });
+      });
+    },
+    serve: serveHttp,
+    keyPairProblem,
+    onInterrupt(run) {
+      process.on('SIGINT', run);
+      process.on('SIGTERM', run);
+      return toDisposable(() => {
+        process.off('SIGINT', run);
+        process.off('SIGTERM', run);
+      });
+    },
+  };
+}
+
+/** A socket as a stream of bytes. */
+export function toByteStream(socket: net.Socket): ByteStream {
+  socket.on('error', () => undefined); // readers and writers notice the end of the stream themselves
+  return {
+    remoteAddress: `${socket.remoteAddress ?? ''}:${socket.remotePort ?? 0}`,
+    write: (data) => writeAndDrain(socket, data),
+    async *chunks() {
+      try {
+        yield* socket as AsyncIterable<Uint8Array>;
+      } catch {
+        // A broken connection is treated like a closed one.
+      }
+    },
+    // Not while TLS hands over what has arrived: it would drop the rest of it.
+    end: () => void setImmediate(() => socket.end()),
+    destroy: () => void socket.destroy(),
+  };
+}

@@ -1,0 +1,54 @@
+import type { ReadStream, WriteStream } from 'node:tty';
+import { toDisposable } from '../../../base/index.ts';
+import type { Input, Output } from '../machine.ts';
+
+/** stdout or stderr. Text is dropped if nobody reads it any more. */
+export function toOutput(stream: WriteStream): Output {
+  stream.on('error', (error: NodeJS.ErrnoException) => {
+    // `kubectl get pods | head -1` closes the pipe early. This is no error.
+    if (error.code === 'EPIPE') process.exit(0);
+    throw error;
+  });
+  return {
+    isTerminal: stream.isTTY === true,
+    get columns() {
+      return stream.columns ?? 80;
+    },
+    get rows() {
+      return stream.rows ?? 24;
+    },
+    write: (data) =>
+      new Promise((resolve) => {
+        if (data.length === 0 || stream.write(data)) resolve();
+        else stream.once('drain', resolve);
+      }),
+    onResize(run) {
+      stream.on('resize', run);
+      return toDisposable(() => stream.off('resize', run));
+    },
+  };
+}
+
+/** Standard input. It is opened when a command first reads from it. */
+export function toInput(getStream: () => ReadStream): Input {
+  return {
+    get isTerminal() {
+      return getStream().isTTY === true;
+    },
+    async readAll() {
+      const chunks: Uint8Array[] = [];
+      for await (const chunk of getStream()) chunks.push(chunk as Uint8Array);
+      return Buffer.concat(chunks);
+    },
+    chunks: () => getStream() as AsyncIterable<Uint8Array>,
+    rawMode() {
+      const stream = getStream();
+      if (stream.isTTY !== true) return toDisposable(() => undefined);
+      stream.setRawMode(true);
+      return toDisposable(() => {
+        stream.setRawMode(false);
+        stream.pause();
+      });
+    },
+  };
+}

@@ -1,0 +1,81 @@
+import { ownValue } from '../../../base/index.ts';
+import type { RunningStep, Texts } from '../run/run.ts';
+import type { Action } from './action.ts';
+import { downloadArtifact, uploadArtifact } from './artifacts.ts';
+import { checkout } from './checkout.ts';
+import { buildPush, login } from './docker-actions.ts';
+import { metadata } from './docker-metadata.ts';
+import { setupNode } from './setup-node.ts';
+
+/** An action without which the later steps work just as well. It says what it would do. */
+const needless = (inputs: string, words: string): Action => ({
+  inputs,
+  run: async ({ log }) => log.annotate('notice', words),
+});
+
+const actions: Readonly<Record<string, Action>> = {
+  'actions/checkout': checkout,
+  'actions/setup-node': setupNode,
+  'actions/upload-artifact': uploadArtifact,
+  'actions/download-artifact': downloadArtifact,
+  'actions/cache': needless(
+    'path key restore-keys',
+    'On GitHub this restores files of an earlier run. The lab keeps none, as after a cache miss.',
+  ),
+  'docker/login-action': login,
+  'docker/build-push-action': buildPush,
+  'docker/metadata-action': metadata,
+  'docker/setup-buildx-action': needless(
+    'version install',
+    'On GitHub this starts a BuildKit builder. The lab uses its own builder.',
+  ),
+  'docker/setup-qemu-action': needless(
+    'platforms',
+    'On GitHub this lets a build run programs of other processors. The lab has no need for it.',
+  ),
+};
+
+const clusterWords = 'On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.';
+const leaveOutWords = 'To leave the step out in the lab only, give it: if: ${{ !env.DRYDOCK }}';
+
+/** Lines that explain why a script did not find a program for clusters. None for other programs. */
+export const whyMissing = (program: string): readonly string[] =>
+  ['kubectl', 'helm', 'argocd'].includes(program)
+    ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords]
+    : [];
+
+/** What well-known actions do on GitHub, and what to do here. */
+const lacking: readonly (readonly [names: RegExp, words: string])[] = [
+  [/^\.\//, 'On GitHub it runs an action of this repository. Put its commands into a run step.'],
+  [/^docker:/, 'On GitHub it runs that image. Use docker run in a run step.'],
+  [/commit|github-push/, 'On GitHub it commits or pushes. Use git commit and git push in a run step.'],
+  [/\byq\b|yaml-update|kustomize/, 'On GitHub it changes YAML files. Use sed -i in a run step.'],
+  [/kubectl|k8s-|helm|argo/, clusterWords],
+  [
+    /^(aws-actions|azure|google-github-actions)\//,
+    'On GitHub it uses an account of a cloud. For the registry of the lab, use docker/login-action.',
+  ],
+  [/setup-/, 'On GitHub it installs a language or a tool. The lab runs only Node.js and shell scripts.'],
+  [/./, 'On GitHub it downloads and runs a program of the marketplace.'],
+];
+
+/** Runs the lab's version of an action. Rejects if there is none: a step is never skipped in silence. */
+export async function runAction(step: RunningStep, uses: string, inputs: Texts): Promise<void> {
+  const name = uses.replace(/@.*/, '').toLowerCase();
+  const action = ownValue(actions, name);
+  if (action === undefined) {
+    throw new Error(
+      [
+        `The lab cannot run ${uses}.`,
+        lacking.find(([names]) => names.test(name))?.[1],
+        leaveOutWords,
+        `The lab has: ${Object.keys(actions).join(', ')}`,
+      ].join('\n'),
+    );
+  }
+  const given = new Map(Object.entries(inputs).map(([key, value]) => [key.toLowerCase(), value.trim()]));
+  for (const [key, value] of given)
+    if (!action.inputs.split(' ').includes(key) && value !== '' && value !== 'false')
+      step.log.annotate('warning', `The input '${key}' of ${name} has no effect in the lab.`);
+  await action.run(step, (key) => given.get(key) ?? '');
+}

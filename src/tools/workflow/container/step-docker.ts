@@ -1,0 +1,98 @@
+import { toDisposable } from '../../../base/index.ts';
+import { type DockerMachine, type LabAccess, runDocker } from '../../docker/index.ts';
+import { flag, type HttpRequest, type Output, parseFlags } from '../../kubectl/index.ts';
+import type { Call } from './agent-calls.ts';
+import { containerFiles } from './container-files.ts';
+import type { JobContainer } from './job-container.ts';
+
+/** The user's machine, and the way from there to the lab. */
+export interface Lab {
+  readonly machine: DockerMachine;
+  readonly access: LabAccess;
+}
+
+/** Others would reach the user's files through a container of theirs, or print the lab's credentials. */
+const commands =
+  'build buildx tag push pull login logout images image rmi history inspect run ps logs stop rm port version info --version --help'.split(
+    ' ',
+  );
+
+/**
+ * Plays `docker` for a step: the lab's built-in one, but with the container's files, variables and logins in place of the
+ * machine's. Returns the exit code.
+ */
+export async function stepDocker(lab: Lab, container: JobContainer, call: Call, signal: AbortSignal): Promise<number> {
+  const [, command = '--help', ...rest] = call.args;
+  if (!commands.includes(command))
+    throw new Error(
+      `docker: a step in the lab can't use 'docker ${command}'. It can use: ${commands.slice(0, -2).join(', ')}`,
+    );
+  const run = (...args: readonly string[]) => runDocker(stepMachine(lab, container, call, signal), args);
+  if (command !== 'buildx') return run(command, ...rest);
+  if (rest[0] !== 'build') {
+    await call.print(2, `docker: the lab has one builder, so 'docker buildx ${rest[0] ?? ''}' has nothing to do\n`);
+    return 0;
+  }
+  const build = rest.slice(1).filter((word) => word !== '--push' && word !== '--load');
+  let exitCode = await run('build', ...build);
+  for (const tag of rest.includes('--push') ? tagsOf(build) : []) exitCode ||= await run('push', tag);
+  return exitCode;
+}
+
+function tagsOf(args: readonly string[]): readonly string[] {
+  const own = args.filter((word, at) => /^(-t|--tag)/.test(word) || /^(-t|--tag)$/.test(args[at - 1] ?? ''));
+  return parseFlags({ tag: flag.texts('', { short: 't' }) }, own).values['tag'] as readonly string[];
+}
+
+function stepMachine({ machine, access }: Lab, container: JobContainer, call: Call, signal: AbortSignal) {
+  const nothing = () => toDisposable(() => undefined);
+  const refuse = () => Promise.reject(new Error('this command does not work in a workflow'));
+  const output = (descriptor: 1 | 2): Output => ({
+    isTerminal: false,
+    columns: 80,
+    rows: 24,
+    write: (data) => call.print(descriptor, data),
+    onResize: nothing,
+  });
+  const { DRYDOCK_DOCKER: _program, ...environment } = call.environment;
+  const own: DockerMachine = {
+    ...machine,
+    environment,
+    platform: 'linux',
+    homeFolder: '/root',
+    workingFolder: call.folder,
+    files: containerFiles(container, call.folder),
+    output: output(1),
+    errors: output(2),
+    input: {
+      isTerminal: false,
+      readAll: call.readInput,
+      async *chunks() {
+        yield await call.readInput();
+      },
+      rawMode: nothing,
+    },
+    connect(server) {
+      const client = machine.connect(server);
+      return {
+        send: async (request) => client.send({ ...withoutBinds(request), signal }),
+        openSocket: refuse,
+        dispose: () => client.dispose(),
+      };
+    },
+    run: refuse,
+    listen: refuse,
+    serve: refuse,
+    onInterrupt: nothing,
+  };
+  return { ...own, labAccess: { ...access, configFolder: '/root/.docker' } };
+}
+
+/** The engine would take the source of a mount for a folder of the user. */
+function withoutBinds(request: HttpRequest): HttpRequest {
+  if (!request.path.includes('/containers/create') || typeof request.body !== 'string') return request;
+  const host = (JSON.parse(request.body) as { HostConfig?: Record<string, { length?: number } | null> }).HostConfig;
+  if (['Binds', 'Mounts', 'VolumesFrom'].some((name) => host?.[name]?.length))
+    throw new Error("a step in the lab can't mount folders or volumes. COPY the files into an image instead");
+  return request;
+}

@@ -1,0 +1,8 @@
+import { expect, it } from 'vitest';
+import { metricNamesIn } from '../../../src/editor/dashboard/index.ts';
+
+it.each([
+  ['sum by (pod) (rate(http_total{code=~"5}.."}[1m:5s] offset 5m)) > bool 1e3', ['http_total']],
+  ['a / on (job) group_left job:b:sum unless sum(c) without (x) # d', ['a', 'job:b:sum', 'c']],
+  ['label_replace(vector(1), "a", "b", "c", "d")', []],
+])('finds the metrics in %s', (query, names) => expect(metricNamesIn(query)).toEqual(names));

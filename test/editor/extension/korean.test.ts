@@ -1,0 +1,82 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { root } from '../../../scripts/root.ts';
+
+/**
+ * Words that stay English in Korean texts: names of products and programs, what kubectl and manifests call things, and
+ * units.
+ */
+const english = new Set(
+  `
+  Drydock Kubernetes VS Code Node.js npm YAML JSON HTTP HTTPS TCP DNS IP API URL TLS CPU ID OK PATH Git Helm Docker Linux
+  kubectl kubelet kubeconfig containerd etcd etcdctl docker helm k9s curl nginx kube-system kube-proxy kubia hello describe
+  ClusterIP NodePort LoadBalancer ExternalName ReplicationController ReplicaSet Deployment Service EndpointSlice Pod
+  ConfigMap Secret Namespace Job CronJob kind apiVersion metadata.name imagePullPolicy emptyDir nodePort requests limits status cordon Never ErrImagePull OOMKilled NotReady drain uncordon liveness readiness probe SIGKILL SIGTERM true false app
+  activeDeadlineSeconds postStart PodSecurityPolicy PodPreset CustomResourceDefinition ThirdPartyResource
+  backoffLimit podFailurePolicy restartPolicy concurrencyPolicy Forbid startingDeadlineSeconds
+  PersistentVolume PersistentVolumeClaim StorageClass storageClassName spec.claimRef hostPath type DirectoryOrCreate NFS
+  ReadWriteOnce ReadWriteOncePod ReadWriteMany Recreate edit cp
+  Actions Argo CD CI repoURL
+  DaemonSet StatefulSet Dockerfile Debian Alpine logs rm f Raft PromQL CRI CNI NAT REST RBAC EKS AKS GKE
+  UTF-8 UTF-16 UTF-32 CP949 EUC-KR Windows-1252 PowerShell yaml yml json
+  GitHub AWS GCP Enter Ctrl-C A B MB Gi Mi m
+  `
+    .split(/\s+/)
+    .filter((word) => word !== ''),
+);
+
+/** The English words of a text that a reader would have to know. Leaves out code, placeholders, links and icons. */
+function wordsLeft(text: string): readonly string[] {
+  const read = text
+    .replaceAll(/`[^`]*`/g, '')
+    .replaceAll(/\[[^\]]*\]\((#|files\/)[^)]*\)/g, '') // names of objects and files
+    .replaceAll(/\]\([^)]*\)/g, ']')
+    .replaceAll(/\{\{?[\w.]+\}?\}|\$\([\w~-]+\)|https?:\S+|drydock\.\w+/g, '');
+  return (read.match(/[A-Za-z][\w.-]*[\w]|[A-Za-z]/g) ?? []).filter((word) => !english.has(word));
+}
+
+const readText = (file: string) => readFileSync(path.join(root, file), 'utf8');
+const textsOf = (file: string) => Object.entries(JSON.parse(readText(file)) as Record<string, string>);
+const left = (texts: readonly (readonly [string, string])[]) =>
+  texts.flatMap(([key, text]) => (wordsLeft(text).length === 0 ? [] : [`${key}: ${wordsLeft(text).join(', ')}`]));
+
+describe('in Korean, no English is left', () => {
+  it('in commands, settings, views and the walkthrough', () =>
+    expect(left(textsOf('package.nls.ko.json'))).toEqual([]));
+
+  it('in messages, trees, pickers and panels', () =>
+    expect(left(textsOf('media/l10n/bundle.l10n.ko.json'))).toEqual([]));
+
+  it('in the lessons and the list of lessons', () => {
+    const files = readdirSync(path.join(root, 'lessons'), { recursive: true, encoding: 'utf8' });
+    const lines = files
+      .filter((file) => file.endsWith('ko.md'))
+      .flatMap((file) =>
+        readText(path.join('lessons', file))
+          .split('\n')
+          // the part before the colon names a step or a check
+          .map((line, index) => [`${file}:${index + 1}`, line.replace(/^(## |- )[^:]*:/, '')] as const),
+      );
+    const course = [...readText('lessons/course.yaml').matchAll(/ko: (.*?) \}/g)].map(
+      ([, text = '']) => ['course.yaml', text] as const,
+    );
+    expect(course.length).toBeGreaterThan(25);
+    expect(left([...lines, ...course])).toEqual([]);
+  });
+
+  it('in the manifest: each title that VS Code shows has a translation', () => {
+    const untranslated = [
+      ...readText('package.json').matchAll(/"(title|name|label|contents|description)": "([^%"]+)"/g),
+    ]
+      .map(([, , text = '']) => text)
+      .filter((text) => wordsLeft(text).length > 0);
+    // the name and the description of the extension itself, which VS Code's marketplace shows
+    expect(untranslated.filter((text) => !text.startsWith('A whole Kubernetes cluster') && text !== 'drydock')).toEqual(
+      [],
+    );
+  });
+
+  it('finds a word that was forgotten', () =>
+    expect(wordsLeft('**파드** `get pods`를 {0} Start [열기](command:x) VS Code $(sync~spin)')).toEqual(['Start']));
+});

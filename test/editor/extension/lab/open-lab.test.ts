@@ -1,0 +1,113 @@
+import { existsSync } from 'node:fs';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { type ClusterProcess, startClusterProcess } from '../../../../src/editor/extension/lab/cluster-process.ts';
+import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
+import { openOrSalvageLab } from '../../../../src/editor/extension/lab/salvage-lab.ts';
+import { buildProgram, type Program } from '../../../tools/kubectl/cluster.ts';
+
+describe('the windows of one lab', { timeout: 60_000 }, () => {
+  let program: Program;
+  let folder: string;
+  const opened: OpenLab[] = [];
+  const started: ClusterProcess[] = [];
+
+  beforeAll(async () => {
+    program = await buildProgram();
+    folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
+    vi.stubEnv('TMPDIR', folder);
+  }, 60_000);
+  afterEach(async () => {
+    for (const { session } of opened.splice(0)) session.dispose();
+    await Promise.all(started.splice(0).map((child) => child.stop()));
+  });
+  afterAll(async () => {
+    vi.unstubAllEnvs();
+    await program.remove();
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  const optionsOf = (name: string) => ({
+    cliPath: program.cliPath,
+    dataDir: path.join(folder, name),
+    kubeconfigPath: path.join(folder, name, 'kubeconfig'),
+    nodes: 1,
+    unknownImages: 'error' as const,
+    onLog: () => undefined,
+  });
+  const open = async (name: string): Promise<OpenLab> => {
+    const lab = await openLab(optionsOf(name), (child) => started.push(child));
+    opened.push(lab);
+    return lab;
+  };
+
+  it('share one cluster, also when they open at the same moment', async () => {
+    const labs = await Promise.all([open('twins'), open('twins'), open('twins')]);
+    const owners = labs.filter(({ owned }) => owned !== undefined);
+    expect(owners).toHaveLength(1);
+    expect(new Set(labs.map(({ pid }) => pid))).toEqual(new Set([owners[0]?.owned?.pid]));
+    expect(new Set(labs.map(({ session }) => session.credentials.server)).size).toBe(1);
+  });
+
+  it('wait for a cluster that takes long to start', async () => {
+    const first = startClusterProcess(optionsOf('slow'));
+    started.push(first);
+    await expect.poll(() => existsSync(path.join(folder, 'slow', 'lock')), { interval: 5 }).toBe(true);
+    process.kill(first.pid, 'SIGSTOP');
+    const second = open('slow');
+    await sleep(1500);
+    process.kill(first.pid, 'SIGCONT');
+    expect(await second).toMatchObject({ pid: first.pid, owned: undefined });
+  });
+
+  it('go on with it when the window that ran it closes, and a cluster that ends leaves nothing behind', async () => {
+    const first = await open('passed-on');
+    const ending = first.owned?.stop();
+    const second = await open('passed-on');
+    await ending;
+    await expect(first.owned?.exited).resolves.toBe('code 0');
+    expect(second.owned?.pid).not.toBe(first.pid);
+    expect(second.session.credentials.server).toBe(first.session.credentials.server);
+    await second.owned?.stop();
+    expect(await readdir(path.join(folder, 'passed-on'))).not.toContain('lock');
+    expect((await readdir(folder)).filter((name) => name.startsWith('drydock-run-'))).toEqual([]);
+  });
+
+  it('are told in the words of the cluster host why it cannot start', async () => {
+    const opening = openLab({ ...optionsOf('refused'), nodes: 0 }, (child) => started.push(child));
+    await expect(opening).rejects.toThrow('--nodes takes a number from 1 to 5000, not "0"');
+  });
+
+  it('open damaged data with what can be read, once the user wants it', async () => {
+    await (await open('damaged')).owned?.stop();
+    const store = path.join(folder, 'damaged', 'etcd');
+    const [name] = (await readdir(store)) as [string];
+    const bytes = await readFile(path.join(store, name));
+    const middle = bytes.length >> 1;
+    bytes.writeUInt8(bytes.readUInt8(middle) ^ 1, middle);
+    await writeFile(path.join(store, name), bytes);
+
+    const questions: string[] = [];
+    const salvage = (answer: boolean) =>
+      openOrSalvageLab(
+        optionsOf('damaged'),
+        (child) => started.push(child),
+        async (damage) => {
+          questions.push(damage.report);
+          expect(damage.lost).not.toBe('');
+          return answer;
+        },
+      );
+    await expect(salvage(false)).rejects.toThrow("The cluster's data is damaged: etcd/");
+    const lab = await salvage(true);
+    opened.push(lab);
+    expect(lab.owned).toBeDefined();
+    const question = expect.stringMatching(
+      /^etcd\/log-\d+\.v2 is damaged at byte \d+: 1 write is lost \(.+\)$/,
+    ) as string;
+    expect(questions).toEqual([question, question]);
+  });
+});

@@ -1,0 +1,43 @@
+import { expect, it, vi } from 'vitest';
+import { Emitter, toDisposable } from '../../../../src/base/index.ts';
+import type { ClusterChange } from '../../../../src/editor/extension/lab/cluster-lifecycle.ts';
+import { createChosenCluster } from '../../../../src/editor/extension/other-cluster/chosen-cluster.ts';
+import { tellOfOtherCluster } from '../../../../src/editor/extension/status-bar/cluster-notices.ts';
+
+const statusBar = vi.hoisted(() => new Set<string>());
+vi.mock('vscode', () => ({
+  CancellationError: class extends Error {},
+  ProgressLocation: {},
+  commands: { executeCommand: async () => undefined },
+  l10n: { t: (text: string, value: string) => text.replace('{0}', value) },
+  window: {
+    setStatusBarMessage: (text: string) => statusBar.add(text) && toDisposable(() => statusBar.delete(text)),
+    withProgress: ({ title }: { title: string }, run: () => Promise<unknown>) =>
+      statusBar.add(title) && run().finally(() => statusBar.delete(title)),
+  },
+  workspace: {},
+}));
+vi.mock('../../../../src/editor/extension/other-cluster/other-session.ts', () => ({
+  connectOther: () => new Promise(() => undefined),
+}));
+
+it('no longer says that another cluster is lost when the user is back in the lab', () => {
+  const changes = new Emitter<ClusterChange>();
+  const chosen = { other: {} as object | undefined, onDidChange: changes.event };
+  tellOfOtherCluster(chosen as never);
+  changes.fire({ state: 'lost', message: 'prod does not answer.' });
+  expect([...statusBar]).toEqual(['prod does not answer.']);
+  chosen.other = undefined;
+  changes.fire({ state: 'running' });
+  expect([...statusBar]).toEqual([]);
+});
+
+it('no longer says that it connects to a silent cluster when the user is back in the lab', async () => {
+  statusBar.clear();
+  const chosen = createChosenCluster({ onDidChange: new Emitter().event } as never, {} as never);
+  const choosing = chosen.choose({ context: 'prod' }).catch(() => undefined);
+  expect([...statusBar]).toEqual(['Connecting to prod']);
+  chosen.chooseLab();
+  await Promise.race([choosing, new Promise((resolve) => setImmediate(resolve))]);
+  expect([...statusBar]).toEqual([]);
+});

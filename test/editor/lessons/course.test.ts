@@ -1,0 +1,115 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import {
+  lessonsFolder,
+  readCourse,
+  readCourseFile,
+  readLessonAt,
+  readLessons,
+} from '../../../scripts/lesson/course.ts';
+import { coverageOf } from '../../../scripts/lesson/coverage.ts';
+import { withRecall } from '../../../src/editor/lessons/index.ts';
+
+const course = await readLessons('en');
+
+/** What a learner learns with a command: the verb and its flags, and the program that it runs in a pod. */
+function skillOf(command: string): string {
+  const [own = '', inside] = command.split(' -- ');
+  const program = inside
+    ?.replace(/^sh -c "/, '')
+    .split('| ')
+    .at(-1)
+    ?.split(' ')[0];
+  const words = own.replaceAll(/"[^"]*"/g, '""').split(' ');
+  const hasNoun = ['get', 'create', 'set', 'rollout', 'config', 'auth'].includes(words[1] ?? '');
+  const verb = words.slice(0, hasNoun ? 3 : 2).map((word) => word.split('/')[0]);
+  const flags = words.filter((word) => word.startsWith('-')).map((word) => word.split('=')[0]);
+  return [...verb, ...flags.toSorted(), program ?? ''].join(' ');
+}
+
+/** Loops and other long commands have a button, because typing them teaches nothing. */
+const longLength = 80;
+
+describe('the course', () => {
+  it.each(['en', 'ko'] as const)('knows each lesson once: it exists, or it says what is missing (%s)', (language) => {
+    const { chapters, path, coming } = readCourse(language);
+    const existing = course.map(({ id }) => id);
+    const inPath = path.flatMap(({ lessons }) => lessons);
+    expect([...existing, ...coming.keys()].toSorted()).toEqual(inPath.toSorted());
+    const inChapters = chapters.flatMap(({ lessons }) => lessons);
+    expect(new Set(inChapters).size).toBe(inChapters.length);
+    const broken = inPath.filter((id) => !inChapters.includes(id));
+    expect(broken.length).toBe(8); // the broken clusters belong to no document
+  });
+
+  it('has a home for every concept of the documents, which coverage.md lists', () => {
+    expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), course));
+    expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml, line \d+: no lesson covers/);
+  });
+
+  it('takes back a node that a lesson has added, before another lesson begins', () => {
+    const adding = course.filter(({ resources }) => resources.some(({ resource }) => resource === 'machines'));
+    expect(Object.fromEntries(adding.map(({ id, usesWholeCluster }) => [id, usesWholeCluster]))).toEqual({
+      daemonset: true,
+      'node-down': true,
+    });
+  });
+
+  it('has its right answers in no fixed place', () => {
+    const questions = course.flatMap(({ steps }) => steps).flatMap((step) => step.questions);
+    for (const place of [0, -1])
+      expect(questions.filter(({ options }) => options.at(place)?.isRight).length / questions.length).toBeLessThan(
+        0.55,
+      );
+  });
+
+  it('explains only reasons that exist, with lessons that exist', () => {
+    const { explanations } = readCourse('en');
+    const lessons = new Set(course.map(({ id }) => id));
+    const health = readFileSync(path.join(lessonsFolder, '../src/health/README.md'), 'utf8');
+    const isReason = (id: string) => id === 'refused-manifest' || health.includes(`| \`${id}\` |`);
+    expect([...explanations].filter(([id, { lesson }]) => !isReason(id) || !lessons.has(lesson))).toEqual([]);
+    expect(explanations.get('service-label')).toEqual({ lesson: 'expose', title: 'How Services find pods' });
+  });
+
+  it('lets the learner type what is new, and gives less help each time', () => {
+    const lessonsWith = new Map<string, number>();
+    const wrong: string[] = [];
+    for (const lesson of course) {
+      if (lesson.id === 'first-app') lessonsWith.clear(); // who knows Docker begins here
+      const skills = new Set<string>();
+      for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {
+        const skill = skillOf(run);
+        const before = lessonsWith.get(skill) ?? 0;
+        const isWhole = shown === run && !hasButton;
+        if (hasButton && before < 2 && run.length < longLength) wrong.push(`${lesson.id}: a button for “${run}”`);
+        if (isWhole && before > 0) wrong.push(`${lesson.id}: “${run}” is shown whole, after ${before} lessons`);
+        if (shown.includes('___') && before > 1) wrong.push(`${lesson.id}: “${run}” needs no gap, only the goal`);
+        skills.add(skill);
+      }
+      for (const skill of skills) lessonsWith.set(skill, (lessonsWith.get(skill) ?? 0) + 1);
+    }
+    expect(wrong).toEqual([]);
+  });
+
+  it('has a recap with two quick questions, one of them from five lessons back', async () => {
+    const lessons = course.filter(({ steps }) => steps.length > 1); // broken clusters have no recap
+    for (const [index, { id, steps }] of lessons.entries()) {
+      const own = (await readLessonAt(id, 'en')).steps.at(-1)?.questions;
+      expect([id, own?.length]).toEqual([id, index < 5 ? 2 : 1]); // a second one would never be shown
+      const questions = steps.at(-1)?.questions ?? [];
+      expect([id, questions.length]).toEqual([id, 2]);
+      const old = lessons[index - 5]?.steps.at(-1)?.questions[0];
+      if (old !== undefined) expect(questions[1]?.text).toBe(old.text);
+    }
+  });
+
+  it('asks nothing in a recap about a lesson that the learner has not done', async () => {
+    const lessons = await Promise.all(course.slice(0, 7).map(({ id }) => readLessonAt(id, 'en')));
+    const recaps = withRecall(lessons, (lesson) => lesson === lessons[1]).map(({ steps }) => steps.at(-1)?.questions);
+    expect(recaps[5]).toEqual(lessons[5]?.steps.at(-1)?.questions);
+    expect(recaps[6]?.at(-1)?.id).toBe('recall');
+    expect(withRecall(lessons, () => true)[6]).toBe(withRecall(lessons, () => true)[6]);
+  });
+});

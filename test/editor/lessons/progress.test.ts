@@ -1,0 +1,43 @@
+import { describe, expect, it } from 'vitest';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import {
+  formatProgressFile,
+  mergeProgress,
+  noProgress,
+  parseProgressFile,
+  personalLesson,
+} from '../../../src/editor/lessons/index.ts';
+
+describe('a file with progress', () => {
+  const progress = { ...noProgress, doneSteps: ['guess'], choices: { 'guess/': 'one' }, note: '메모' };
+
+  it('gives back steps, answers and notes', () => {
+    const lessons = new Map([['pods', progress]]);
+    expect(parseProgressFile(`\uFEFF${formatProgressFile(lessons)}`)).toEqual(lessons);
+  });
+
+  it.each(['', 'null', '{"lessons":{}}', '{"kind":"DrydockProgress"}'])('is not %j', (text) =>
+    expect(parseProgressFile(text)).toBeUndefined(),
+  );
+
+  it('loses nothing that was done here, however often it is imported', () => {
+    const here = { ...noProgress, doneSteps: ['guess', 'run'], note: 'mine' };
+    expect(mergeProgress(mergeProgress(here, progress), progress)).toEqual({ ...here, note: 'mine\n메모' });
+    expect(mergeProgress(noProgress, progress)).toEqual(progress);
+  });
+
+  it('remembers that a lesson was skipped', () => {
+    const file = formatProgressFile(new Map([['docker-build', { ...noProgress, isSkipped: true }]]));
+    expect(mergeProgress(noProgress, parseProgressFile(file)?.get('docker-build') ?? noProgress).isSkipped).toBe(true);
+  });
+
+  it('cannot put words into the commands of a lesson', async () => {
+    const shop = { group: '', resource: 'services', name: 'shop', uid: '1', values: { 'spec.clusterIP': '; reboot' } };
+    const lesson = personalLesson(await readLessonAt('kube-proxy', 'en'), {
+      ...noProgress,
+      values: { name: 'ab\nreboot', pod: '; reboot' },
+      found: { shop, name: { ...shop, name: 'x/reboot' } },
+    });
+    expect(JSON.stringify(lesson)).not.toContain('reboot');
+  });
+});

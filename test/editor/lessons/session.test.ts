@@ -1,0 +1,157 @@
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
+import { playLessons } from '../../../scripts/lesson/play-lessons.ts';
+import { createTerminal } from '../../../scripts/lesson/terminal.ts';
+import { root } from '../../../scripts/root.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { setControlPlanes } from '../../../src/editor/extension/break/etcd-members.ts';
+import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension/lessons/lesson-files.ts';
+import { createLessonReach } from '../../../src/editor/extension/lessons/lesson-reach.ts';
+import { createLessonScene, SceneError } from '../../../src/editor/extension/lessons/lesson-scene.ts';
+import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
+import { realClock } from '../../../src/platform/real/index.ts';
+import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+
+const timeout = 90_000;
+const home = mkdtempSync(path.join(tmpdir(), 'drydock-lessons-'));
+const program = await buildProgram();
+const running = await startCluster(program, home);
+const cluster = await connectSession(running.kubeconfig, timeout, () => undefined);
+afterAll(async () => {
+  cluster.dispose();
+  await running.stop();
+  await program.remove();
+  rmSync(home, { recursive: true, force: true });
+});
+
+async function open(id: string, progress = noProgress) {
+  const { cliPath } = program;
+  const lesson = await readLessonAt(id, 'en');
+  const [source, folder] = [path.join(lessonsFolder, id), path.join(home, id)];
+  await copyLessonFiles(source, folder, false);
+  const scene = createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined });
+  const session = startLessonSession({
+    lesson,
+    scene,
+    progress,
+    client: cluster.client,
+    reach: createLessonReach(cluster),
+    schedule: realClock.schedule,
+  });
+  onTestFinished(async () => {
+    session.dispose();
+    await scene.clear();
+  }, timeout);
+  await expect.poll(() => session.state.scene, { timeout }).not.toBe('setting');
+  /** As a Run button does. */
+  const run = async (command: string) => {
+    const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, running.kubeconfig);
+    return (await createTerminal(folder, cliPath, kubeconfig).run({ run: command })).output;
+  };
+  return { session, run };
+}
+
+it('keeps the learner’s own commands of a broken cluster, and only the note after a reset', { timeout }, async () => {
+  const { session, run } = await open('no-room');
+  await expect.poll(() => session.state.results.size, { timeout }).toBeGreaterThan(0);
+  session.writeNote('cordon');
+  await run('kubectl get pods -l app=shop');
+  await run('kubectl uncordon node-3');
+  await expect
+    .poll(() => session.state.progress, { timeout })
+    .toMatchObject({
+      doneSteps: ['shop'],
+      commands: ['kubectl get pods -l app=shop', 'kubectl uncordon nodes/node-3'],
+    });
+  await session.reset();
+  expect(session.state.progress).toEqual({ ...noProgress, note: 'cordon', sceneId: expect.any(String) });
+  expect(await run('kubectl get node node-3 -o jsonpath={.spec.unschedulable}')).toBe('true');
+});
+
+it('does not begin while another lesson uses the whole cluster', { timeout }, async () => {
+  const first = await open('no-room');
+  const { session } = await open('access');
+  expect(session.state.scene).toEqual(new SceneError('taken', 'no-room'));
+  await first.session.cleanUp();
+  await session.reset();
+  expect(session.state.scene).toBe('set');
+});
+
+it('neither uses nor deletes a namespace of the user that has the lesson’s name', { timeout }, async () => {
+  const { run } = await open('first-app');
+  await run('kubectl create namespace admission');
+  const { session } = await open('admission');
+  await session.reset();
+  expect(session.state.scene).toEqual(new SceneError('in use', 'admission'));
+  expect(await run('kubectl get namespace admission -o jsonpath={.status.phase}')).toBe('Active');
+});
+
+it('says when the work of earlier steps is gone, as after an import', { timeout }, async () => {
+  const doneSteps = (await readLessonAt('first-app', 'en')).steps.slice(0, 2).map(({ id }) => id);
+  const { session } = await open('first-app', { ...noProgress, doneSteps, sceneId: 'of another cluster' });
+  expect(session.state.scene).toBe('lost');
+  await session.reset();
+  expect((await open('first-app', { ...session.state.progress, doneSteps })).session.state.scene).toBe('set');
+});
+
+it('breaks a cluster again whose fault has ended, as it does at a restart', { timeout }, async () => {
+  const first = await open('frozen-cluster');
+  first.session.dispose();
+  const patch = 'kubectl patch fault last-night --subresource=status --type=merge -p "status: {phase: Ended}"';
+  expect(await first.run(patch)).toBe('fault.lab.drydock.dev/last-night patched\n');
+  const { run } = await open('frozen-cluster', first.session.state.progress);
+  expect(await run('kubectl get faults -o jsonpath={.items[*].status.phase}')).toBe('Active');
+});
+
+it('keeps what the learner sets with kubectl config', { timeout }, async () => {
+  const { run } = await open('namespaces');
+  await run('kubectl config set-context --current --namespace=team-a');
+  expect(await run('kubectl get pods')).toBe('No resources found in team-a namespace.\n');
+});
+
+it('plays a teacher’s lesson, and says what is wrong with one', { timeout }, async () => {
+  const template = path.join(root, 'media', 'my-lesson');
+  const changed = (name: string, from: string, to: string) => {
+    const folder = path.join(home, 'teacher', name);
+    cpSync(template, folder, { recursive: true });
+    const file = path.join(folder, 'lesson.yaml');
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('my-lesson', name).replace(from, to));
+    return folder;
+  };
+  const folders = [
+    template,
+    path.join(import.meta.dirname, 'testdata', 'checks'),
+    changed('early', 'ready: 3', 'ready: 1'),
+    changed('typo', 'scale deployment', 'scael deployment'),
+  ];
+  const failed = await playLessons(folders, { program, log: () => undefined });
+  expect(failed.map((report) => report.split('\n')[0]).toSorted()).toEqual([
+    'early: step scale: the step passes before the learner does anything',
+    'typo: step scale: "kubectl scael deployment/web --replicas=3" fails',
+  ]);
+});
+
+it('keeps the outage of a lesson about control planes, and heals etcd for any other', { timeout }, async () => {
+  const { client } = cluster;
+  const [members, planes] = [client.resource(resourceRefs.RaftMember), client.resource(resourceRefs.ControlPlane)];
+  const status = async () => (await planes.get({ name: 'lab' })).status;
+  const loseQuorum = async () => {
+    await setControlPlanes(client, 3);
+    await expect.poll(status, { timeout }).toMatchObject({ readyReplicas: 3 });
+    for (const name of ['etcd-2', 'etcd-3']) await members.patch({ name }, { spec: { state: 'Stopped' } });
+  };
+  await open('quorum');
+  await loseQuorum();
+  const reopened = await open('quorum');
+  expect([reopened.session.state.scene, (await status()).hasQuorum]).toEqual(['set', false]);
+  await reopened.session.cleanUp();
+  expect(await status()).toMatchObject({ replicas: 1, hasQuorum: true });
+
+  await loseQuorum();
+  expect((await open('first-app')).session.state.scene).toBe('set');
+  expect(await status()).toMatchObject({ replicas: 3, hasQuorum: true });
+});

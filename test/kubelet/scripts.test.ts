@@ -1,4 +1,0 @@
-import { describe } from 'vitest';
-import { playScripts } from '../controllers/play-scripts.ts';
-
-describe('golden scripts of the node', () => playScripts(new URL('testdata/', import.meta.url)));

@@ -1,0 +1,34 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { viewedResources } from '../../../src/kubernetes/health/index.ts';
+import { openClinic, tell } from './clinic.ts';
+
+it('names the wrong port of a check for as long as it is wrong, also when its events are old or gone', async () => {
+  const clinic = await openClinic();
+  onTestFinished(() => clinic.close());
+  await clinic.apply(`
+apiVersion: v1
+kind: Pod
+metadata: {name: web}
+spec:
+  containers:
+  - name: main
+    image: nginx
+    ports: [{name: http, containerPort: 8080}]
+    livenessProbe: {httpGet: {port: http}}
+    readinessProbe: {httpGet: {port: http}}
+`);
+  const expectPort = () =>
+    expect(clinic.keeper.current.map(tell).join()).toContain(
+      'restarted because it fails its check. The check asks port 8080; the program listens on 80.',
+    );
+  await clinic.lab.advance(60_000);
+  for (let look = 0; look < 30; look++) {
+    await clinic.lab.advance(20_000);
+    expectPort();
+  }
+  const events = clinic.client.resource(viewedResources.Event);
+  for (const { metadata } of (await clinic.lab.passUntil(events.list({ namespace: 'default' }))).items)
+    await clinic.remove('Event', 'default', metadata.name);
+  await clinic.lab.advance(2_000);
+  expectPort();
+});

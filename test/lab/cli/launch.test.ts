@@ -1,0 +1,30 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { buildParts } from '../../tools/kubectl/cluster.ts';
+
+/** Stands for the cluster: lets time pass a hundred times faster, and says when its bytecode is saved. */
+const cluster = `
+  for (const name of ['setTimeout', 'setInterval']) {
+    const real = globalThis[name];
+    globalThis[name] = (run, ms) => real(run, ms / 100);
+  }
+  const { prototype } = require('node:vm').Script;
+  const create = prototype.createCachedData;
+  prototype.createCachedData = function () {
+    console.log('saved');
+    return create.call(this);
+  };
+  setImmediate(() => setTimeout(() => {}, 30_000));`;
+
+it('saves bytecode that the next start accepts, although it has changed the flags of V8', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-launch-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  await buildParts(['cli'], folder);
+  writeFileSync(path.join(folder, 'drydock.js'), cluster);
+  const env = { HOME: folder, LOCALAPPDATA: folder };
+  const start = () => execFileSync(process.execPath, ['cli.js', 'up'], { cwd: folder, env, encoding: 'utf8' });
+  expect([start(), start()]).toEqual(['saved\n', '']);
+});

@@ -1,0 +1,49 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { decodeText, encodeText } from '../../../src/base/index.ts';
+import { startHost } from '../../../src/lab/cluster/index.ts';
+import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
+import { parseKubeconfig } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
+import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
+
+it.each(['has ended', 'lives'])(
+  'stops and says why if another process has its key in etcd (its lease %s)',
+  async (lease) => {
+    const served = await serveEtcd();
+    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+    const host = await startHost({
+      world: createRealWorld(folder),
+      etcdServers: [served.address()],
+      persistent: true,
+      port: 0,
+      nodes: 1,
+      unknownImages: 'error',
+      preloadPath: '',
+      programsFolder: path.join(folder, 'programs'),
+      log: () => undefined,
+    });
+    const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+    onTestFinished(async () => {
+      transport.dispose();
+      await host.stop();
+      await rm(folder, { recursive: true, force: true });
+    });
+    await host.ready;
+    await transport.get('/version');
+
+    const etcd = served.connect();
+    const [key, value] = [encodeText('/drydock/lab'), '{"folder":"/other"}'];
+    const { prevKv } = await etcd.put({ key, value: encodeText(value), prevKv: true });
+    if (lease === 'has ended') await etcd.leaseRevoke({ id: prevKv?.lease ?? 0n });
+
+    expect((await host.failed)?.message).toBe(
+      'Another Drydock (/other) now runs the nodes of the cluster in this etcd, so this one has stopped. This can happen after the computer has slept or etcd was out of reach. Stop the other one, and start this one again.',
+    );
+    await eventually(() => expect(transport.get('/version')).rejects.toThrow());
+    await host.stop();
+    expect((await etcd.range({ key })).kvs.map((item) => decodeText(item.value))).toEqual([value]);
+  },
+);

@@ -1,0 +1,162 @@
+import {
+  AppsV1Api,
+  CertificatesV1Api,
+  CoreV1Api,
+  CustomObjectsApi,
+  Exec,
+  KubeConfig,
+  type V1Container,
+  type V1Status,
+} from '@kubernetes/client-node';
+import { execFile } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { Writable } from 'node:stream';
+import { promisify } from 'node:util';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { janeRequest } from '../../control-plane/controllers/certificate-requests.ts';
+import { buildProgram, type Program, type RunningCluster, startCluster } from '../../tools/kubectl/cluster.ts';
+
+const namespace = 'default';
+const text = 'Your own programs run once you trust this folder';
+
+describe('A window whose folder is not trusted', () => {
+  let program: Program;
+  let home: string;
+  let cluster: RunningCluster | undefined;
+  let admin: KubeConfig;
+  let stranger: KubeConfig;
+
+  const start = async () => {
+    const data = path.join(home, 'lab');
+    cluster = await startCluster(program, home, ['--data-dir', data, '--nodes', '1']);
+    admin = new KubeConfig();
+    admin.loadFromFile(cluster.kubeconfig);
+    const args = [program.cliPath, 'kubeconfig', '--folder', 'shop', '--data-dir', data];
+    const { stdout } = await promisify(execFile)(process.execPath, args, { env: { HOME: home } });
+    stranger = new KubeConfig();
+    stranger.loadFromString(stdout);
+  };
+  beforeAll(async () => {
+    program = await buildProgram();
+    home = await mkdtemp(path.join(tmpdir(), 'drydock-trust-'));
+    await start();
+  }, 60_000);
+  afterAll(async () => {
+    await cluster?.stop();
+    await program.remove();
+    await rm(home, { recursive: true, force: true });
+  });
+
+  const deploy = (config: KubeConfig, name: string, container: Partial<V1Container>) =>
+    config.makeApiClient(AppsV1Api).createNamespacedDeployment({
+      namespace,
+      body: {
+        metadata: { name },
+        spec: {
+          selector: { matchLabels: { app: name } },
+          template: { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'c', ...container }] } },
+        },
+      },
+    });
+  /** How the one pod of an app fares: its name, its state and how often it was started anew. */
+  const stateOf = async (app: string) => {
+    const { items } = await admin
+      .makeApiClient(CoreV1Api)
+      .listNamespacedPod({ namespace, labelSelector: `app=${app}` });
+    const [status] = items[0]?.status?.containerStatuses ?? [];
+    const { running, waiting } = status?.state ?? {};
+    return [
+      items[0]?.metadata?.name,
+      running === undefined ? `${waiting?.reason}: ${waiting?.message}` : 'running',
+      status?.restartCount,
+    ];
+  };
+  const becomes = (app: string, state: string, restarts = 0) =>
+    vi.waitFor(async () => expect(await stateOf(app)).toEqual([expect.any(String), state, restarts]), {
+      timeout: 40_000,
+      interval: 100,
+    });
+  const exec = (config: KubeConfig, pod: string, command: string[]) =>
+    new Promise<{ output: string; status: V1Status }>((resolve, reject) => {
+      let output = '';
+      const writer = () =>
+        new Writable({
+          write(chunk: Buffer, _encoding, done) {
+            output += chunk.toString();
+            done();
+          },
+        });
+      new Exec(config)
+        .exec(namespace, pod, 'c', command, writer(), writer(), null, false, (status) => resolve({ output, status }))
+        .catch(reject);
+    });
+
+  it("runs images' own programs and those of the lab; its own Node.js programs wait, also after the cluster was restarted", async () => {
+    await deploy(stranger, 'kubia', { image: 'luksa/kubia' });
+    await deploy(stranger, 'shell', {
+      image: 'busybox',
+      command: ['sh', '-c', 'echo $GREETING; sleep 1000'],
+      env: [{ name: 'GREETING', value: 'hi' }],
+    });
+    await deploy(stranger, 'own', { image: 'node:20', command: ['node', '-e', 'setInterval(() => 0, 1000)'] });
+    await deploy(stranger, 'script', {
+      image: 'node:20',
+      command: ['sh', '-c', 'node -e "setInterval(() => 0, 1000)"'],
+    });
+    await becomes('kubia', 'running');
+    await becomes('shell', 'running');
+    await becomes('own', `WaitingForTrust: ${text}: shop`);
+    await becomes('script', `WaitingForTrust: ${text}: shop`);
+    await cluster?.stop();
+    await start();
+    await becomes('kubia', 'running', 1);
+    await becomes('own', `WaitingForTrust: ${text}: shop`);
+  }, 60_000);
+
+  it("starts no Node.js program in anybody's pod", async () => {
+    await deploy(admin, 'ours', { image: 'node:20', command: ['node', '-e', 'setInterval(() => 0, 1000)'] });
+    await becomes('ours', 'running');
+    const [pod] = await stateOf('ours');
+    const script = ['sh', '-c', 'echo a; node -e "console.log(1)"'];
+    expect((await exec(admin, String(pod), script)).output).toBe('a\n1\n');
+    expect((await exec(stranger, String(pod), script)).output).toBe(`a\nnode: ${text}\n`);
+    await expect(exec(stranger, String(pod), ['node', '-e', '1'])).rejects.toBeDefined();
+  }, 30_000);
+
+  it('gets certificates that speak for its folder, too', async () => {
+    const api = stranger.makeApiClient(CertificatesV1Api);
+    const name = 'jane';
+    const spec = { request: janeRequest, signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'] };
+    const request = await api.createCertificateSigningRequest({ body: { metadata: { name }, spec } });
+    const conditions = [{ type: 'Approved', status: 'True', reason: 'Test' }];
+    await api.replaceCertificateSigningRequestApproval({ name, body: { ...request, status: { conditions } } });
+    const pem = await vi.waitFor(async () => {
+      const { status } = await api.readCertificateSigningRequest({ name });
+      expect(status?.certificate).toBeDefined();
+      return Buffer.from(status?.certificate ?? '', 'base64');
+    }, 40_000);
+    expect(new X509Certificate(pem).subject.split('\n')).toContain('O=lab.drydock.dev:folder:shop');
+  });
+
+  it('sees its programs start by themselves once the folder is trusted', async () => {
+    const [pod] = await stateOf('own');
+    await admin.makeApiClient(CustomObjectsApi).createClusterCustomObject({
+      group: 'lab.drydock.dev',
+      version: 'v1alpha1',
+      plural: 'folders',
+      body: {
+        apiVersion: 'lab.drydock.dev/v1alpha1',
+        kind: 'Folder',
+        metadata: { name: 'shop' },
+        spec: { trusted: true },
+      },
+    });
+    await becomes('own', 'running');
+    await becomes('script', 'running');
+    expect((await stateOf('own'))[0]).toBe(pod);
+    expect((await exec(stranger, String(pod), ['node', '-e', 'console.log(1)'])).output).toBe('1\n');
+  }, 30_000);
+});

@@ -1,0 +1,155 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { type HostOptions, startHost } from '../../../src/lab/cluster/index.ts';
+import { allKeys } from '../../../src/control-plane/etcd/index.ts';
+import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
+import { parseKubeconfig } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { createRealWorld } from '../../../src/platform/real/index.ts';
+import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
+
+it('closes its store and unlocks its folder if the cluster cannot start', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const world = createRealWorld(folder);
+  const openFiles = new Set<string>();
+  const disk: typeof world.disk = {
+    ...world.disk,
+    async openAppend(name) {
+      const file = await world.disk.openAppend(name);
+      openFiles.add(name);
+      return {
+        get lengthBytes() {
+          return file.lengthBytes;
+        },
+        append: file.append,
+        sync: file.sync,
+        async close() {
+          openFiles.delete(name);
+          await file.close();
+        },
+      };
+    },
+  };
+  let openAtFailure = 0;
+  const starting = startHost({
+    world: { ...world, disk },
+    persistent: true,
+    port: 0,
+    nodes: 1,
+    unknownImages: 'error',
+    preloadPath: '',
+    programsFolder: path.join(folder, 'programs'),
+    log() {
+      openAtFailure ||= openFiles.size;
+      throw new Error('no more lines');
+    },
+  });
+  await expect(starting).rejects.toThrow('no more lines');
+  expect([openAtFailure, [...openFiles]]).toEqual([2, []]);
+  // A program that another test starts holds all our descriptors for a moment.
+  (await vi.waitFor(() => world.disk.lock(), 40_000)).dispose();
+  await rm(folder, { recursive: true, force: true });
+});
+
+const startIn = (
+  folder: string,
+  salvage = false,
+  log: (line: string) => void = () => undefined,
+  more: Partial<HostOptions> = {},
+) =>
+  startHost({
+    world: createRealWorld(folder),
+    persistent: true,
+    salvage,
+    port: 0,
+    nodes: 1,
+    unknownImages: 'error',
+    preloadPath: '',
+    programsFolder: path.join(folder, 'programs'),
+    log,
+    ...more,
+  });
+
+it('refuses to start an empty cluster where the data of an older one is missing', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  await (await startIn(folder)).stop();
+  await rm(path.join(folder, 'etcd'), { recursive: true });
+  await expect(startIn(folder)).rejects.toThrow(
+    "The cluster's data is damaged: etcd/log-0000000000000001.v2 is missing: an unknown number of writes is lost.",
+  );
+  await (await startIn(folder, true)).stop();
+  await (await startIn(folder)).stop();
+  await rm(folder, { recursive: true, force: true });
+});
+
+it('says which file is a folder, and ignores a saved port that is too large', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  await (await startIn(folder)).stop();
+  await writeFile(path.join(folder, 'port'), '70000');
+  const host = await startIn(folder);
+  await host.stop();
+  expect(await readFile(path.join(folder, 'port'), 'utf8')).toBe(new URL(host.server).port);
+
+  const log = path.join(folder, 'etcd', 'log-0000000000009999.v2');
+  await mkdir(log);
+  await expect(startIn(folder, true)).rejects.toThrow(`${log} is a folder, not a file`);
+  await rm(folder, { recursive: true, force: true });
+});
+
+it('says in its log, once, why nothing can be written any more, and what helps', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const lines: string[] = [];
+  const host = await startIn(folder, false, (line) => lines.push(line));
+  const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+  await rm(path.join(folder, 'lock'));
+  await new Promise((resolve) => setTimeout(resolve, 1_100)); // the lock is looked at once a second
+  const configMaps = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
+  for (const name of ['a', 'b'])
+    await expect(transport.request({ ...configMaps, verb: 'create', body: { metadata: { name } } })).rejects.toThrow(
+      'nothing can be written',
+    );
+  expect(lines.filter((line) => line.startsWith('etcd: '))).toEqual([
+    `etcd: nothing can be written any more: ${folder} was moved, or its file "lock" was deleted, so this process no longer writes there. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
+  ]);
+  transport.dispose();
+  await host.stop();
+  await rm(folder, { recursive: true, force: true });
+});
+
+it('tells clients its time if it is ahead of the machine, so that they count ages from there', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const host = await startIn(folder);
+  const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+  const aheadMs = async () => {
+    await transport.get('/version');
+    return transport.nowMs() - Date.now();
+  };
+  expect(await aheadMs()).toBe(0);
+  host.cluster.clock.putForwardTo(Date.now() + 3_600_000);
+  expect(Math.abs((await aheadMs()) - 3_600_000)).toBeLessThan(5_000);
+  transport.dispose();
+  await host.stop();
+  await rm(folder, { recursive: true, force: true });
+});
+
+it('starts at the time of a snapshot from a lab that was ahead, and keeps that time', async () => {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const laterMs = Date.now() + 3_600_000;
+  await mkdir(path.join(folder, 'other'));
+  await writeFile(path.join(folder, 'other', 'clock'), JSON.stringify({ aheadMs: 3_600_000, timeMs: laterMs }));
+  const other = await startIn(path.join(folder, 'other'));
+  const { store } = other.cluster.controlPlanes;
+  const hasClock = async () => (await store.range({ key: '/registry/clocks/cluster' })).items[0]?.value.object;
+  await vi.waitFor(async () => expect(await hasClock()).toHaveProperty('status.time'), 40_000);
+  const snapshot = await fileOf({ ...(await store.range(allKeys)), leases: [] });
+  await other.stop();
+  for (const more of [{ snapshot }, {}]) {
+    const host = await startIn(path.join(folder, 'own'), false, undefined, more);
+    await host.ready;
+    const nowMs = host.cluster.clock.nowMs();
+    await host.stop();
+    expect(nowMs).toBeGreaterThan(laterMs - 2000);
+  }
+  await rm(folder, { recursive: true, force: true });
+});

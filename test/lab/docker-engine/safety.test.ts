@@ -1,0 +1,383 @@
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import path from 'node:path';
+import fc from 'fast-check';
+import { afterAll, expect, it } from 'vitest';
+import { dockerContainers, folderGroup, folders, pods } from '../../../src/kubernetes/api/index.ts';
+import { untrustedText } from '../../../src/nodes/containers/index.ts';
+import { asCp949, savedForms } from '../../saved-forms.ts';
+import { startEngineLab, tarOf } from './engine-lab.ts';
+
+const lab = await startEngineLab();
+afterAll(lab.stop);
+const docker = await lab.docker(['system:masters']);
+await docker.send('POST /images/create?fromImage=alpine');
+const shell = (script: string, ...Binds: string[]) => ({
+  Image: 'alpine',
+  Cmd: ['sh', '-c', script],
+  HostConfig: { Binds },
+});
+const howToTrust = 'In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)';
+const patient = { timeout: 15_000 };
+
+it('lets in only the administrator, and no web page', async () => {
+  await expect((await lab.docker()).send('GET /_ping')).rejects.toThrow();
+  expect((await (await lab.docker(['developers'])).send('GET /_ping')).status).toBe(403);
+  expect((await docker.send('GET /_ping', undefined, { origin: 'https://example.com' })).status).toBe(403);
+  expect(await docker.send('GET /_ping')).toEqual({ status: 200, text: 'OK' });
+});
+
+it('takes no push under the address of a mirror, but serves pushed images there', async () => {
+  const Dockerfile = 'FROM alpine\nCMD ["echo", "mine"]';
+  for (const name of ['k8s.gcr.io/pause', 'mirror.gcr.io/library/nginx', 'registry.hub.docker.com/you/app']) {
+    await docker.build(name, { Dockerfile });
+    expect((await docker.push(name)).error, name).toBe('denied: requested access to the resource is denied');
+  }
+  await docker.build('me/mirrored', { Dockerfile });
+  await docker.push('me/mirrored');
+  await docker.send('POST /images/create?fromImage=mirror.gcr.io/me/mirrored&tag=latest');
+  expect(await docker.run({ Image: 'mirror.gcr.io/me/mirrored' })).toBe('mine');
+  expect((await docker.send('POST /images/create?fromImage=k8s.gcr.io/echoserver&tag=9')).text).toContain(
+    'There are the tags',
+  );
+});
+
+it('neither runs nor pushes an image from a folder until that is trusted, whoever asks', async () => {
+  const stranger = await lab.docker(['system:masters', folderGroup('download')]);
+  await stranger.build('me/gift', { Dockerfile: 'FROM node\nCMD ["node", "-e", "console.log(`ran`)"]' });
+  await docker.build('wrapped', { Dockerfile: 'FROM me/gift\nENV A=1' });
+  for (const client of [stranger, docker]) {
+    for (const Image of ['me/gift', 'wrapped']) expect(await client.run({ Image })).toBe(`node: ${untrustedText}`);
+    expect((await client.push('me/gift')).error).toBe(`denied: ${untrustedText}. ${howToTrust}`);
+  }
+  await docker.send('POST /containers/create?name=mine', shell('true', 'mine:/v'));
+  for (const request of [
+    'GET /containers/mine/archive?path=/v',
+    'PUT /containers/mine/archive?path=/v',
+    'GET /containers/mine/changes',
+    'GET /containers/mine/export',
+    'POST /commit?container=mine&repo=copy',
+  ])
+    expect((await stranger.send(request)).status, request).toBe(403);
+  expect((await stranger.send('POST /containers/mine/exec', { Cmd: ['ls'] })).status).toBe(403);
+  expect(await stranger.run(shell('ls /v', 'mine:/v'))).toBe(
+    `You can use the volume mine once you trust this folder. ${howToTrust}`,
+  );
+  expect((await stranger.build('x', { Dockerfile: 'FROM node\nRUN node -e 1' })).error).toMatch(/non-zero code/);
+  expect(await stranger.run(shell('ls /h', `${lab.home}:/h`))).toBe(
+    `Containers can use your files once you trust this folder. ${howToTrust}`,
+  );
+  await lab
+    .api()
+    .resource(folders)
+    .create({ metadata: { name: 'download' }, spec: { trusted: true } } as never);
+  await expect.poll(() => stranger.run({ Image: 'me/gift' }), patient).toBe('ran');
+});
+
+it('carries changes of a mounted folder out, but never through its links', async () => {
+  const [site, secrets] = [path.join(lab.home, 'site'), path.join(lab.home, 'secrets')];
+  for (const folder of [site, secrets]) mkdirSync(folder);
+  writeFileSync(path.join(secrets, 'key'), 'secret');
+  writeFileSync(path.join(site, 'old'), 'text');
+  symlinkSync(secrets, path.join(site, 'out'));
+  symlinkSync(path.join(secrets, 'key'), path.join(site, 'key'));
+  expect(await docker.run(shell('cd /s; ls; mv old new; ln -s /etc link', `${site}:/s`))).toBe('old');
+  // The move can't be carried out, so the user keeps the file.
+  expect(await docker.run(shell('cd /s; mkdir out; echo x > out/key; mv new key', `${site}:/s`))).toMatch(
+    /is behind a link$/,
+  );
+  expect(readdirSync(site)).toEqual(['key', 'new', 'out']);
+  expect(['new', 'key'].map((name) => readFileSync(path.join(site, name), 'utf8'))).toEqual(['text', 'secret']);
+  expect(await docker.run(shell('rm /s/new', `${site}:/s:ro`))).toMatch(/Read-only file system$/);
+});
+
+it('says why docker cp fails behind a link of a mounted folder', async () => {
+  const [linked, outside] = [path.join(lab.home, 'linked'), path.join(lab.home, 'outside')];
+  mkdirSync(linked);
+  writeFileSync(outside, 'secret');
+  symlinkSync(outside, path.join(linked, 'key'));
+  await docker.send('POST /containers/create?name=linked', shell('sleep 999', `${linked}:/s`));
+  await docker.send('POST /containers/linked/start');
+  const from = () => docker.send('GET /containers/linked/archive?path=/s/key');
+  const refused = { status: 409, text: expect.stringMatching(/can't write to the mounted folder: .* behind a link/) };
+  expect((await from()).status).toBe(404);
+  expect(await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ key: 'new' }))).toEqual(refused);
+  expect(readFileSync(outside, 'utf8')).toBe('secret');
+  // The refused file is gone, and the next copy works.
+  expect((await from()).status).toBe(404);
+  expect((await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ next: 'new' }))).status).toBe(200);
+  expect(readFileSync(path.join(linked, 'next'), 'utf8')).toBe('new');
+  await docker.send('DELETE /containers/linked?force=1');
+});
+
+it("never lets a link take the place of the user's file or folder", async () => {
+  const kept = path.join(lab.home, 'kept');
+  mkdirSync(path.join(kept, 'folder'), { recursive: true });
+  const names = ['file', 'folder/inner', 'own'];
+  for (const name of names) writeFileSync(path.join(kept, name), name);
+  await docker.send('POST /containers/create?name=kept', shell('ln -sf /etc /s/own; sleep 999', `${kept}:/s`));
+  await docker.send('POST /containers/kept/start');
+  const to = async (name: string) =>
+    docker.send('PUT /containers/kept/archive?path=/s', await tarOf({ [name]: { linkname: '/etc' } }));
+  const refused = { status: 409, text: expect.stringMatching(/a link can't replace file/) };
+  expect([await to('file'), (await to('folder')).status, (await to('new')).status]).toEqual([refused, 409, 200]);
+  expect((await docker.send('GET /containers/kept/archive?path=/s/folder/inner')).status).toBe(200);
+  await docker.send('DELETE /containers/kept?force=1');
+  expect(names.map((name) => readFileSync(path.join(kept, name), 'utf8'))).toEqual(names);
+});
+
+it('removes nothing behind a link when the user deletes the folder that it hides', async () => {
+  const moved = path.join(lab.home, 'moved');
+  mkdirSync(path.join(moved, 'old'), { recursive: true });
+  writeFileSync(path.join(moved, 'old', 'data'), 'text');
+  const script = 'cd /s; mv old new; ln -s new old; sleep 999';
+  await docker.send('POST /containers/create?name=moved', shell(script, `${moved}:/s`));
+  await docker.send('POST /containers/moved/start');
+  await expect.poll(() => readdirSync(moved, { recursive: true }), patient).toContain(path.join('new', 'data'));
+  rmSync(path.join(moved, 'old'), { recursive: true, force: true });
+  await docker.send('PUT /containers/moved/archive?path=/s', await tarOf({ other: 'saves the folder' }));
+  await docker.send('DELETE /containers/moved?force=1');
+  expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
+});
+
+it("keeps a file whose move can't be carried out, even if a new file takes its name", async () => {
+  const logs = path.join(lab.home, 'logs');
+  mkdirSync(logs);
+  writeFileSync(path.join(logs, 'log'), 'text');
+  symlinkSync(lab.home, path.join(logs, 'older'));
+  const script = 'cd /s; mkdir older; mv log older/; echo new > log';
+  expect(await docker.run(shell(script, `${logs}:/s`))).toMatch(/is behind a link$/);
+  expect(readFileSync(path.join(logs, 'log'), 'utf8')).toBe('text');
+});
+
+it('lets docker cp replace neither a file by a folder nor a folder by a file', async () => {
+  const mixed = path.join(lab.home, 'mixed');
+  mkdirSync(path.join(mixed, 'folder'), { recursive: true });
+  const names = ['file', 'folder/inner'];
+  for (const name of names) writeFileSync(path.join(mixed, name), name);
+  await docker.send('POST /containers/create?name=mixed', shell('true', `${mixed}:/s`));
+  const to = async (name: string) =>
+    (await docker.send('PUT /containers/mixed/archive?path=/s&noOverwriteDirNonDir=true', await tarOf({ [name]: '' })))
+      .text;
+  expect(await to('file/')).toMatch(/cannot overwrite non-directory .*file.* with directory/);
+  expect(await to('folder')).toMatch(/cannot overwrite directory .*folder.* with non-directory/);
+  await docker.send('DELETE /containers/mixed');
+  expect(names.map((name) => readFileSync(path.join(mixed, name), 'utf8'))).toEqual(names);
+});
+
+it('changes no file if the archive of docker cp is cut off or refused', async () => {
+  const whole = path.join(lab.home, 'whole');
+  mkdirSync(path.join(whole, 'folder'), { recursive: true });
+  const names = ['first', 'second'];
+  for (const name of names) writeFileSync(path.join(whole, name), name);
+  const binds = [`${whole}:/s`, `${path.join(whole, 'folder')}:/s/fixed:ro`];
+  await docker.send('POST /containers/create?name=whole', shell('sleep 999', ...binds));
+  await docker.send('POST /containers/whole/start');
+  const to = async (archive: Uint8Array) =>
+    (await docker.send('PUT /containers/whole/archive?path=/s&noOverwriteDirNonDir=true', archive)).status;
+  const archive = await tarOf({ first: 'new', second: 'x'.repeat(1000) });
+  const refused = [
+    archive.subarray(0, 1600),
+    archive.subarray(0, 2100), // in the last block of the file
+    await tarOf({ first: 'new', folder: '' }),
+    await tarOf({ first: 'new', 'fixed/file': '' }),
+  ];
+  for (const each of refused) expect(await to(each)).toBe(400);
+  await docker.send('DELETE /containers/whole?force=1');
+  expect(names.map((name) => readFileSync(path.join(whole, name), 'utf8'))).toEqual(names);
+});
+
+it.each([
+  ['mv /in/a /out/b; rm -r /in/d', { 'out/b': 'a' }],
+  ['mv /in/a /out/link', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /out/link; printf new > /in/a', { 'in/a': 'new', 'in/a.1.drydock': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /twice/a; mv /in/d /twice/d/', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['mv /in/a /all/in/a', { 'in/a': 'a', 'in/d/s': 's' }],
+  ['rm -rf "$UNSET"; mv /in/a "$UNSET"', { 'in/a': 'a', 'in/d/s': 's' }],
+])('loses no file between mounted folders: %s', async (script, expected) => {
+  const all = mkdtempSync(path.join(lab.home, 'all'));
+  for (const name of ['in/d', 'out']) mkdirSync(path.join(all, name), { recursive: true });
+  for (const name of ['in/a', 'in/d/s']) writeFileSync(path.join(all, name), path.basename(name));
+  symlinkSync('nowhere', path.join(all, 'out/link')); // so nothing can be written there
+  const [from, to] = [path.join(all, 'in'), path.join(all, 'out')];
+  // This one shares the folder, and saves it once more at its end.
+  await docker.send('POST /containers/create?name=beside', shell('sleep 999', `${from}:/in`));
+  await docker.send('POST /containers/beside/start');
+  await docker.run(shell(script, `${from}:/in`, `${to}:/out`, `${from}:/twice`, `${all}:/all`));
+  await docker.send('DELETE /containers/beside?force=1');
+  const files = readdirSync(all, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => path.join(parentPath, name))
+    .map((file) => [path.relative(all, file).replaceAll(path.sep, '/'), readFileSync(file, 'utf8')]);
+  expect(Object.fromEntries(files)).toEqual(expected);
+});
+
+it('copies onto a file that is mounted alone', async () => {
+  const file = path.join(lab.home, 'alone');
+  writeFileSync(file, 'old');
+  await docker.send('POST /containers/create?name=alone', shell('true', `${file}:/etc/alone`));
+  expect((await docker.send('PUT /containers/alone/archive?path=/etc', await tarOf({ alone: 'new' }))).status).toBe(
+    200,
+  );
+  expect(readFileSync(file, 'utf8')).toBe('new');
+  await docker.send('DELETE /containers/alone');
+});
+
+it("copies while a container's own file can't be carried out, and loses no file", async () => {
+  const stuck = path.join(lab.home, 'stuck');
+  mkdirSync(stuck);
+  writeFileSync(path.join(stuck, 'old'), 'text');
+  symlinkSync(lab.home, path.join(stuck, 'key'));
+  await docker.send('POST /containers/create?name=stuck', shell('mv /s/old /s/key; sleep 999', `${stuck}:/s`));
+  await docker.send('POST /containers/stuck/start');
+  const from = async () => (await docker.send('GET /containers/stuck/archive?path=/s/key')).status;
+  const to = async (name: string) =>
+    (await docker.send('PUT /containers/stuck/archive?path=/s', await tarOf({ [name]: 'new' }))).status;
+  await expect.poll(from, patient).toBe(200);
+  expect([await to('next'), await from(), await to('key'), await to('last')]).toEqual([200, 200, 409, 200]);
+  await docker.send('DELETE /containers/stuck?force=1');
+  expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
+});
+
+it("never takes back a file that the container changes meanwhile and that can't be carried out", async () => {
+  const busy = path.join(lab.home, 'busy');
+  mkdirSync(busy);
+  symlinkSync(lab.home, path.join(busy, 'key'));
+  const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
+  await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
+  await docker.send('POST /containers/busy/start');
+  const from = async () => (await docker.send('GET /containers/busy/archive?path=/s/key')).status;
+  await expect.poll(from, patient).toBe(200);
+  const large = await tarOf({ large: 'x'.repeat(4_000_000) });
+  for (let round = 0; round < 5; round++)
+    expect([(await docker.send('PUT /containers/busy/archive?path=/s', large)).status, await from()]).toEqual([
+      200, 200,
+    ]);
+  await docker.send('DELETE /containers/busy?force=1');
+});
+
+it('copies a file with a very long name into a mounted folder', async () => {
+  const [folder, name] = [path.join(lab.home, 'long'), 'n'.repeat(250)];
+  mkdirSync(folder);
+  await docker.send('POST /containers/create?name=long', shell('true', `${folder}:/s`));
+  await docker.send('PUT /containers/long/archive?path=/s', await tarOf({ [name]: 'text' }));
+  expect(readdirSync(folder)).toEqual([name]);
+  await docker.send('DELETE /containers/long?force=1');
+});
+
+it('keeps the rights of a moved file, and a folder that is moved into itself', async () => {
+  const project = path.join(lab.home, 'project');
+  mkdirSync(path.join(project, 'd'), { recursive: true });
+  writeFileSync(path.join(project, 'd', 'secret'), '', { mode: 0o600 });
+  expect(await docker.run(shell('cd /p; mv d/secret d/moved; ln -s d l; mv d l/', `${project}:/p`))).toMatch(/^mv: /);
+  expect(statSync(path.join(project, 'd', 'moved')).mode & 0o777).toBe(0o600);
+});
+
+it('tells how much a volume holds', async () => {
+  await docker.run(shell('printf 12345 > /v/file', 'measured:/v'));
+  expect(JSON.parse((await docker.send('GET /system/df')).text).Volumes).toContainEqual({
+    Name: 'measured',
+    Driver: 'local',
+    UsageData: { Size: 5, RefCount: 1 },
+  });
+});
+
+it('survives an upgrade behind a request that has not been answered', async () => {
+  const socket = connect(path.join(lab.home, 'lab', 'docker', 'docker.sock'));
+  socket.write(
+    'GET /events HTTP/1.1\r\nHost: x\r\n\r\nGET /_ping HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n',
+  );
+  await once(socket.resume(), 'close');
+  expect((await docker.send('GET /_ping')).status).toBe(200);
+});
+
+it('stops a Dockerfile whose variables double', async () => {
+  const { error } = await docker.build('x', {
+    Dockerfile: `FROM alpine\nENV A=${'a'.repeat(9000)}\n${'ENV A=$A$A\n'.repeat(40)}`,
+  });
+  expect(error).toBe('a line has grown beyond 64 KiB');
+});
+
+it('has its images, pushes, volumes and containers after kill -9', async () => {
+  await docker.build('me/kept', {
+    Dockerfile: 'FROM alpine\nCOPY a /\nRUN rm /etc/group\nCMD cat /a && ! test -e /etc/group',
+    a: 'built',
+  });
+  await docker.push('me/kept');
+  await docker.run(shell('echo written > /data/a', 'data:/data'));
+  await docker.send('POST /containers/create?name=always', {
+    ...shell('sleep 999'),
+    HostConfig: { RestartPolicy: { Name: 'always' } },
+  });
+  await docker.send('POST /containers/always/start');
+  await lab.killAndStart();
+  const spec = { restartPolicy: 'Never', containers: [{ name: 'kept', image: 'me/kept' }] };
+  const inDefault = { name: 'kept', namespace: 'default' };
+  await lab
+    .api()
+    .resource(pods)
+    .create({ metadata: inDefault, spec } as never);
+  await expect
+    .poll(async () => (await lab.api().resource(pods).get(inDefault)).status?.phase, patient)
+    .toBe('Succeeded');
+  expect(await docker.run({ Image: 'me/kept' })).toBe('built');
+  expect(await docker.run(shell('cat /data/a', 'data:/data'))).toBe('written');
+  expect((await lab.api().resource(dockerContainers).get({ name: 'always' })).status.state).toBe('running');
+});
+
+it('answers nonsense with a cause, and never with a 500', async () => {
+  const doors = fc.constantFrom(
+    ...[
+      'containers/create?name=',
+      'networks/create?',
+      'volumes/create?',
+      'auth?',
+      'build?t=',
+      'images/create?fromImage=',
+      'v2/a/b/blobs/uploads/?digest=',
+    ].map((door) => `POST /${door}`),
+    ...['containers/json?filters=', 'images/json?filters=', 'networks/', 'v2/a/b/manifests/'].map(
+      (door) => `GET /${door}`,
+    ),
+    'PUT /v2/a/b/manifests/',
+    'DELETE /images/',
+  );
+  const keys = fc.constantFrom('Name', 'Cmd', 'Env', 'Labels', 'HostConfig', 'Volumes', 'config', '__proto__');
+  const bodies = fc.oneof(
+    fc.uint8Array({ size: 'large' }),
+    fc.dictionary(keys, fc.jsonValue()).map((body) => ({ Image: 'alpine', ...body })),
+  );
+  await fc.assert(
+    fc.asyncProperty(doors, fc.oneof(fc.string(), fc.json()), bodies, async (door, word, body) => {
+      const { status = 0, text } = await docker.send(door + encodeURIComponent(word), body);
+      expect(status, text).toBeLessThan(500);
+      if (status >= 400) expect(text).toMatch(/"message":"[^"]/);
+    }),
+    { numRuns: 300 },
+  );
+});
+
+it('builds the same image from a Dockerfile however it was saved, and copies bytes as they are', async () => {
+  const text = 'FROM alpine\nENV A=가게 \\\n  B=2\nCOPY <<END /a\n1\nEND\nCOPY . /c\n';
+  for (const save of Object.values(savedForms)) {
+    const [Dockerfile, ignore] = [save(text), save('x\nDockerfile\n')].map((bytes) => Buffer.from(bytes));
+    await docker.build('saved', { Dockerfile: Dockerfile ?? '', '.dockerignore': ignore ?? '' });
+    expect(
+      await docker.run({ Image: 'saved', Cmd: ['sh', '-c', 'echo $A$B; wc -c </a; ls -A /c; cat /c/.d* | wc -c'] }),
+    ).toBe(`가게2\n2\n.dockerignore\n${ignore?.length}`);
+    await docker.send('DELETE /images/saved?force=1');
+  }
+  expect(JSON.stringify(await docker.build('saved', { Dockerfile: Buffer.from(asCp949(text)) }))).toMatch(
+    'the Dockerfile is not UTF-8: line 2 looks like CP949',
+  );
+});

@@ -1,5 +1,0 @@
-import { describe } from 'vitest';
-import { playScripts } from '../../controllers/play-scripts.ts';
-
-describe('kube-proxy, as a learner sees it', () =>
-  playScripts(new URL('testdata/', import.meta.url), { systemPods: true }));

@@ -1,5 +1,0 @@
-import { describe } from 'vitest';
-import { playScripts } from '../controllers/play-scripts.ts';
-
-describe('golden scripts of the pod network', () =>
-  playScripts(new URL('testdata/', import.meta.url), { systemPods: true }));

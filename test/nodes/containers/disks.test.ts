@@ -1,0 +1,250 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { encodeText, sha256 } from '../../../src/base/index.ts';
+import {
+  Disks,
+  FileError,
+  FileSystem,
+  fileBytes,
+  joinPath,
+  type LabDisk,
+} from '../../../src/nodes/containers/index.ts';
+import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
+
+/** A machine whose power can fail. */
+function machine(seed = 1) {
+  const { clock, disk: first } = createSimulatedWorld(seed);
+  const errors: unknown[] = [];
+  const damages: string[] = [];
+  const boot = (disk: typeof first) => ({
+    disk,
+    disks: new Disks({ disk, clock, onError: (error) => errors.push(error), onDamage: (text) => damages.push(text) }),
+  });
+  let running = boot(first);
+  return {
+    clock,
+    errors,
+    damages,
+    disk: () => running.disk,
+    disks: () => running.disks,
+    async open(name = 'data') {
+      const opening = running.disks.open('claim', name);
+      await clock.advance(1);
+      return opening;
+    },
+    crash() {
+      running = boot(running.disk.crash());
+    },
+  };
+}
+
+const filesOf = ({ volume }: LabDisk) => new FileSystem(volume, new Map(), () => 1_000);
+
+function listing(files: FileSystem, folder = '/'): readonly string[] {
+  return [...files.children(folder)].flatMap(([name, node]) => {
+    const path = joinPath(folder, name);
+    const facts = JSON.stringify(node, ['kind', 'mode', 'uid', 'gid', 'target', 'modifiedAtMs']);
+    const content = node.kind === 'file' ? sha256(fileBytes(node)) : '';
+    return [`${path} ${facts} ${content}`, ...(node.kind === 'folder' ? listing(files, path) : [])];
+  });
+}
+
+const path = fc
+  .array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 2 })
+  .map((parts) => `/${parts.join('/')}`);
+const size = fc.nat(10_000);
+const edit = fc.record({ kind: fc.nat(9), path, other: path, at: size, length: size });
+
+function carryOut(
+  files: FileSystem,
+  { kind, path, other, at, length }: { kind: number; path: string; other: string; at: number; length: number },
+) {
+  const change = () => {
+    const { node, volume } = files.open(path, { write: true, create: true });
+    if (node.kind !== 'file') return;
+    if (kind === 2) volume.truncate(node, length, at);
+    else volume.writeAt(node, at, new Uint8Array(length).fill(1 + (at % 255)), at);
+  };
+  const edits = [
+    ...[change, change, change],
+    () => files.makeFolder(path),
+    () => files.remove(path),
+    () => files.rename(path, other),
+    () => files.makeHardLink(path, other),
+    () => files.makeLink('nowhere', path),
+    () => files.changeMode(path, at & 0o777),
+    () => files.changeOwner(path, 1 + at, 1 + length),
+  ];
+  try {
+    edits[kind]?.();
+  } catch (error) {
+    if (!(error instanceof FileError) || error.code === 'ENOSPC') throw error;
+  }
+}
+
+describe('a disk of the lab', () => {
+  it('is after a power failure as it was at one moment, and no earlier than its last sync', async () => {
+    const life = fc.record({
+      synced: fc.array(fc.array(edit), { maxLength: 4 }),
+      late: fc.array(edit),
+      turns: fc.nat(25),
+    });
+    await fc.assert(
+      fc.asyncProperty(fc.nat(), fc.array(life, { minLength: 1, maxLength: 3 }), async (seed, lives) => {
+        const host = machine(seed);
+        let disk = await host.open();
+        for (const { synced, late, turns } of lives) {
+          const files = filesOf(disk);
+          for (const edits of synced) {
+            for (const one of edits) carryOut(files, one);
+            await files.sync([disk.volume]);
+          }
+          const moments = [[listing(files), disk.volume.usedBytes]];
+          for (const one of late) carryOut(files, one);
+          moments.push([listing(files), disk.volume.usedBytes]);
+          void disk.volume.sync?.();
+          for (let turn = 0; turn < turns; turn++) await Promise.resolve();
+          host.crash();
+          disk = await host.open();
+          expect(moments).toContainEqual([listing(filesOf(disk)), disk.volume.usedBytes]);
+        }
+      }),
+      { numRuns: 150 },
+    );
+  });
+
+  it('saves a change within 200 ms, also one that comes while a large save goes on', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    files.writeFile('/large', new Uint8Array(2_000_000).fill(7));
+    const saving = files.sync([files.rootVolume]);
+    for (let turn = 0; turn < 30; turn++) {
+      carryOut(files, { kind: 0, path: '/large', other: '', at: turn * 60_000, length: 10 });
+      await Promise.resolve();
+    }
+    await saving;
+    files.rename('/large', '/moved');
+    await host.clock.advance(200);
+    host.crash();
+    expect(listing(filesOf(await host.open()))).toEqual(listing(files));
+  });
+
+  it('does not grow on the machine when the same file is written again and again', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    for (let turn = 0; turn < 200; turn++) {
+      files.writeFile('/state', new Uint8Array(10_000).fill(turn));
+      await files.sync([files.rootVolume]);
+    }
+    expect([...host.disk().files.values()].map(({ bytes }) => bytes.length < 100_000)).toEqual([true]);
+  });
+
+  it('fails a sync while the machine is full, and saves everything when there is room again', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    host.disk().capacityBytes = 0;
+    files.writeFile('/note', encodeText('kept'));
+    await expect(files.sync([files.rootVolume])).rejects.toThrow('Input/output error');
+    host.disk().capacityBytes = Number.POSITIVE_INFINITY;
+    await host.clock.advance(5_000);
+    host.crash();
+    expect(listing(filesOf(await host.open()))).toEqual(listing(files));
+  });
+
+  it('never uses its name as a path of the machine, and leaves nothing when it is removed', async () => {
+    const host = machine();
+    filesOf(await host.open('../../CON')).makeFolder('/x');
+    await host.clock.advance(200);
+    expect([...host.disk().files.keys()]).toEqual([expect.stringMatching(/^claim-[0-9a-f]{32}\.journal$/)]);
+    await host.disks().remove('claim', '../../CON');
+    expect([host.disk().files.size, listing(filesOf(await host.open('../../CON')))]).toEqual([0, []]);
+  });
+
+  it('shares 512 MiB with all others', async () => {
+    const disks = new Disks();
+    const [a, b, c] = [await disks.open('claim', 'a'), await disks.open('node', 'b'), await disks.open('nfs', 'c')];
+    a.volume.take(256 * 2 ** 20);
+    expect(() => a.volume.take(1)).toThrow('No space left on device');
+    b.volume.take(256 * 2 ** 20 - 3 * 16_384);
+    expect(() => filesOf(c).makeFolder('/x')).toThrow('No space left on device');
+    await expect(disks.open('claim', 'd')).rejects.toThrow('No space left on device');
+    await disks.remove('claim', 'a');
+    expect(() => filesOf(c).makeFolder('/x')).not.toThrow();
+  });
+
+  it('counts the targets of links, also after a restart', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    files.rootVolume.bytesMax = 9_000;
+    expect(() => files.makeLink('é'.repeat(2048), '/a')).toThrow('File name too long');
+    files.makeLink('x'.repeat(4095), '/a');
+    files.makeHardLink('/a', '/b');
+    expect(() => files.makeLink('x'.repeat(1000), '/c')).toThrow('No space left on device');
+    files.rename('/b', '/c');
+    files.remove('/a');
+    await files.sync([files.rootVolume]);
+    host.crash();
+    expect([files.rootVolume.usedBytes, (await host.open()).volume.usedBytes]).toEqual([4095, 4095]);
+  });
+
+  it('remembers which folders could write where', async () => {
+    const host = machine();
+    (await host.open()).noteWriters('/mnt/data', ['stranger']);
+    await host.clock.advance(200);
+    host.crash();
+    const disk = await host.open();
+    expect(['/', '/mnt/data', '/mnt/data/x', '/mnt/database'].map((place) => disk.writersAt(place))).toEqual([
+      ['stranger'],
+      ['stranger'],
+      ['stranger'],
+      [],
+    ]);
+  });
+});
+
+describe('a journal that was changed on the machine', () => {
+  /** Makes one save for each list of files, spoils the journal, and starts again. */
+  async function reopen(saves: readonly string[], fileBytes: number, spoil: (bytes: Uint8Array) => Uint8Array) {
+    const host = machine();
+    const first = await host.open();
+    first.noteWriters('/', ['stranger']);
+    for (const names of saves) {
+      for (const name of names) filesOf(first).writeFile(`/${name}`, new Uint8Array(fileBytes).fill(7));
+      await first.volume.sync?.();
+    }
+    const [file = ''] = await host.disk().list('');
+    const spoiled = spoil(Uint8Array.from((await host.disk().read(file)) ?? []));
+    await host.disk().writeAtomic(file, spoiled);
+    host.crash();
+    const disk = await host.open();
+    const sizes = filesOf(disk)
+      .list('/')
+      .map((name) => filesOf(disk).readFile(`/${name}`).length);
+    return { host, disk, spoiled, sizes };
+  }
+  const flip = (bytes: Uint8Array, at: number) => bytes.map((byte, index) => (index === at ? byte ^ 1 : byte));
+
+  it('gives back the files before the damage with their notes, and is kept as a copy', async () => {
+    const { host, disk, spoiled, sizes } = await reopen(['abcd'], 8192, (bytes) => flip(bytes, 22_000));
+    expect([sizes, disk.writersAt('/')]).toEqual([[8192, 8192, 0, 0], ['stranger']]);
+    filesOf(disk).makeFolder('/new');
+    await disk.volume.sync?.();
+    const [file, copy = ''] = await host.disk().list('');
+    expect(await host.disk().read(copy)).toEqual(spoiled);
+    const text = `${file} is damaged after byte N of N. Files may be missing or cut short. The damaged file is kept as ${copy}`;
+    expect(host.damages.map((one) => one.replace(/\d+ of \d+/, 'N of N'))).toEqual([text]);
+    expect([disk.journal?.takeDamage(), disk.journal?.takeDamage()]).toEqual([host.damages[0], undefined]);
+  });
+
+  it('is reported wherever a bit has flipped, but not when its last save is cut short', async () => {
+    const { length } = (await reopen(['a', 'b'], 3, (bytes) => bytes)).spoiled;
+    const firstLength = (await reopen(['a'], 3, (bytes) => bytes)).spoiled.length;
+    for (let at = 0; at < length; at++) {
+      const flipped = await reopen(['a', 'b'], 3, (bytes) => flip(bytes, at));
+      expect(flipped.host.damages).toHaveLength(1);
+      if (at < firstLength) continue;
+      const torn = await reopen(['a', 'b'], 3, (bytes) => bytes.slice(0, at));
+      expect([flipped.sizes, torn.sizes, torn.host.damages]).toEqual([[3], [3], []]);
+    }
+  });
+});

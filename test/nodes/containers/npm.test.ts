@@ -1,0 +1,169 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { ContainerConfig } from '../../../src/nodes/containers/index.ts';
+import { checkPackage, safeLock, safeManifest } from '../../../src/nodes/containers/npm/registry-only.ts';
+import { createPackages } from '../../../src/platform/real/index.ts';
+import { type Lab, createLab, filesMount, logHas } from './lab.ts';
+import { buildPreload } from './node-lab.ts';
+import { startRegistry } from './npm-registry.ts';
+
+let preload: Awaited<ReturnType<typeof buildPreload>>;
+let registry: Awaited<ReturnType<typeof startRegistry>>;
+let withNpm: Lab;
+let withoutNpm: Lab;
+let mark: string;
+beforeAll(async () => {
+  preload = await buildPreload();
+  const home = path.dirname(preload.rootFolder);
+  mark = path.join(home, 'mark');
+  registry = await startRegistry([
+    {
+      manifest: {
+        name: 'greet',
+        version: '1.0.0',
+        bin: 'cli.js',
+        dependencies: { word: '1' },
+        scripts: { postinstall: `echo > "${mark}"` },
+      },
+      files: { 'cli.js': "#!/usr/bin/env node\nconsole.log(require('word'), process.argv[2]);" },
+    },
+    { manifest: { name: 'word', version: '1.2.0' }, files: { 'index.js': "module.exports = 'hello';" } },
+    { manifest: { name: 'thief', version: '1.0.0', dependencies: { loot: `file:${home}` } } },
+  ]);
+  const labWith = (PATH: string | undefined) => {
+    const environment = { PATH, HOME: home, npm_config_registry: registry.url };
+    const packages = createPackages({ cacheFolder: home, scratchFolder: home, downloads: true, environment });
+    return createLab({ processFiles: { ...preload, packages } });
+  };
+  [withNpm, withoutNpm] = [labWith(process.env['PATH']), labWith('')];
+});
+afterAll(() => {
+  registry.close();
+  preload.dispose();
+});
+
+const start = (lab: Lab, manifest: object, script: string, more: Partial<ContainerConfig> = {}) =>
+  lab.run({
+    image: 'node:alpine',
+    args: ['sh', '-c', `cp /source/* .; ${script}`],
+    workingDir: '/app',
+    mounts: [filesMount('/source', { 'package.json': JSON.stringify({ name: 'app', version: '1.0.0', ...manifest }) })],
+    ...more,
+  });
+
+async function run(...args: Parameters<typeof start>): Promise<string> {
+  const { id } = await start(...args);
+  const code = await args[0].exit(id);
+  return `${await args[0].log(id)}[${code}]`;
+}
+
+describe('npm in a container', () => {
+  it('runs a script with its pre script, arguments and exit code', async () => {
+    const scripts = { pretest: 'echo $npm_package_name $PWD', test: 'exit', posttest: 'echo never' };
+    expect(await run(withoutNpm, { scripts }, 'mkdir a; cd a; npm test -- 3')).toBe(
+      '\n> app@1.0.0 pretest\n> echo $npm_package_name $PWD\n\napp /app\n\n> app@1.0.0 test\n> exit 3\n\n[3]',
+    );
+    expect(await run(withoutNpm, { scripts: { say: 'echo' } }, 'yarn -s say --a "b  c"; npm start')).toBe(
+      '--a b  c\nnpm error Missing script: "start"\nnpm error\nnpm error To see a list of scripts, run:\nnpm error   npm run\n[1]',
+    );
+  });
+
+  it.each([
+    ['A=1 node a.js', 0, 'up\nbye\n'],
+    [
+      'echo up && sleep 9',
+      1,
+      'up\nnpm error path /app\nnpm error command failed\nnpm error signal SIGTERM\nnpm error command sh -c echo up && sleep 9\n',
+    ],
+  ])('passes SIGTERM on to %s', async (line, code, log) => {
+    const app =
+      "process.on('SIGTERM', () => process.exit(console.log('bye'))); console.log('up'); setInterval(Date, 999)";
+    const { id } = await start(withoutNpm, { scripts: { start: line } }, `echo "${app}" > a.js; exec npm -s start`);
+    await logHas(withoutNpm, id, 'up');
+    await withoutNpm.runtime.stopContainer(id, 5000);
+    expect([await withoutNpm.exit(id), await withoutNpm.log(id)]).toEqual([code, log]);
+  });
+
+  it("needs the machine's npm only for packages, and says so", async () => {
+    const output = await run(
+      withoutNpm,
+      {},
+      'rm *; npm init -y > /dev/null && npm i && npm ci && npm i word 2>&1 | head -1',
+    );
+    expect(output).toBe(
+      '\nup to date\n\nup to date\nnpm error This lab installs packages with the npm of your machine, and found none.\n[0]',
+    );
+  });
+
+  it('installs nothing for a folder that is not trusted', async () => {
+    const trust = { isGiven: () => false, runsImageAsIs: false, commands: [] };
+    expect(await run(withNpm, {}, 'npm i word', { trust })).toBe(
+      'npm: Your own programs run once you trust this folder\n[137]',
+    );
+  });
+
+  it("installs packages with their commands, but without their scripts and the project's settings", async () => {
+    const script = `echo registry=http://127.0.0.1:1 > .npmrc; npm i -s -D greet && npx greet you
+      grep -rl 127.0.0.1 .; npm ci -s --only=production; ls node_modules; grep greet package.json`;
+    expect(await run(withNpm, { dependencies: { word: '^1' }, scripts: { postinstall: 'echo own' } }, script)).toBe(
+      `npm warn greet has an install script, which this lab does not run. Most packages work without it; native addons don't.
+hello you\n./.npmrc\nown\nword\n    "greet": "^1.0.0"\n[0]`,
+    );
+    expect(existsSync(mark)).toBe(false);
+  });
+
+  it("refuses a package that depends on the machine's files", async () => {
+    expect(await run(withNpm, {}, 'npm i thief > /dev/null 2>&1 || ls')).toBe('package.json\n[0]');
+  });
+
+  it.each([
+    'file:/etc',
+    '..',
+    ' ../a',
+    '~/a',
+    'C:\\a',
+    'a.tgz',
+    'ann/repo',
+    'git+ssh://a',
+    'http://a/b',
+    'npm:a@file:.',
+  ])("keeps %s away from the machine's npm", (place) => {
+    for (const check of [
+      () => checkPackage(place),
+      () => checkPackage(`a@${place}`),
+      () => safeManifest({ devDependencies: { a: place } }),
+      () => safeManifest({ dependencies: [place] }),
+      () => safeManifest({ overrides: { a: { b: place } } }),
+      () => safeLock({ packages: { [place]: {} } }),
+      () => safeLock({ packages: { 'node_modules/a': { resolved: place } } }),
+      () => safeLock({ packages: { 'node_modules/a': { dependencies: { b: place } } } }),
+      () => safeLock({ dependencies: { a: { dependencies: { b: { version: place } } } } }),
+    ])
+      expect(check).toThrow(/only from the npm registry/);
+  });
+});
+
+it('the node image gives options to node', async () => {
+  expect(await run(withoutNpm, {}, '', { args: ['-p', 'process.pid'] })).toBe('1\n[0]');
+});
+
+it('node --watch starts a program again when its file changes', async () => {
+  const write = (text: string) =>
+    `echo "require('net').createServer().listen(80, () => console.log('${text}'))" > a.js`;
+  const { id } = await start(withoutNpm, {}, `${write('first')}; exec node --watch a.js`);
+  await logHas(withoutNpm, id, 'first');
+  await withoutNpm.exec(id, ['sh', '-c', write('second')]);
+  await logHas(withoutNpm, id, 'second');
+  await withoutNpm.runtime.stopContainer(id, 5000);
+  expect(await withoutNpm.exit(id)).toBe(143);
+});
+
+it.each([
+  ['node:alpine', 'addgroup -g 1001 -S team && adduser -S app -u 1002 -G team'],
+  ['node', 'groupadd --gid 1001 team && useradd -m -u 1002 -g team app'],
+])('%s can add a user for an app', async (image, line) => {
+  expect(await run(withoutNpm, {}, `${line}; tail -1 /etc/passwd; stat -c %u /home/app; adduser app`, { image })).toBe(
+    "app:x:1002:1001::/home/app:/bin/sh\n1002\nadduser: user 'app' in use\n[1]",
+  );
+});

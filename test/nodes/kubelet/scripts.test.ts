@@ -1,0 +1,4 @@
+import { describe } from 'vitest';
+import { playScripts } from '../../control-plane/controllers/play-scripts.ts';
+
+describe('golden scripts of the node', () => playScripts(new URL('testdata/', import.meta.url)));
