@@ -10,6 +10,7 @@ import {
   type Term,
   withRecall,
 } from '../../src/editor/lessons/index.ts';
+import { decodeTextFile } from '../../src/formats/index.ts';
 import { openTextFolder } from '../../src/platform/real/index.ts';
 import { root } from '../root.ts';
 
@@ -27,7 +28,7 @@ export const readGlossary = (language: Language): readonly Term[] =>
 
 /** Reads a lesson of the course by its id, or any other by its absolute path. */
 export async function readLessonAt(folder: string, language: Language): Promise<Lesson> {
-  return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder)), language);
+  return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
 }
 
 /** All lessons in the recommended order, with the questions from earlier ones that are done. */

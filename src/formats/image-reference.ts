@@ -1,5 +1,14 @@
 import { shortText } from '../base/index.ts';
-import { ImageError } from '../nodes/containers/cri.ts';
+
+/** A pull failed. The message of `NotFound` lists what the registry has. */
+export class ImageError extends Error {
+  readonly code: 'NotFound' | 'InvalidName' | 'Unavailable';
+  constructor(code: ImageError['code'], message: string) {
+    super(message);
+    this.name = 'ImageError';
+    this.code = code;
+  }
+}
 
 /** A Docker image name in its long form, split into parts. */
 export interface ImageReference {

@@ -1,70 +1,10 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
+import { sourceFolders, wrongImports } from './import-rules.ts';
 import { readSourceFiles, type SourceFile } from './source-files.ts';
-
-/** Who may import whom. A folder may always import itself, and all but `base` may import `formats`. */
-const mayImport: Readonly<Record<string, readonly string[]>> = {
-  base: [],
-  formats: ['base'],
-  world: ['base'],
-  api: ['base'],
-  etcd: ['base', 'world'],
-  client: ['api', 'base', 'world'],
-  cel: ['api', 'base'],
-  template: ['base'],
-  apiserver: ['etcd', 'api', 'base', 'world', 'client', 'cel'],
-  controllers: ['client', 'api', 'base', 'world', 'cel'],
-  scheduler: ['client', 'api', 'base', 'world'],
-  network: ['client', 'api', 'base', 'world'],
-  containers: ['base', 'world', 'network', 'prometheus'],
-  kubelet: ['client', 'api', 'base', 'world', 'containers', 'network'],
-  cluster: [
-    'apiserver',
-    'etcd',
-    'api',
-    'base',
-    'world',
-    'client',
-    'controllers',
-    'scheduler',
-    'network',
-    'containers',
-    'kubelet',
-    'docker',
-  ],
-  docker: ['kubectl', 'template', 'api', 'containers', 'network', 'base', 'world'],
-  workflow: ['docker', 'kubectl', 'containers', 'protocol', 'api', 'base', 'world'],
-  cli: ['cluster', 'protocol', 'world', 'base', 'api', 'client', 'etcd', 'apiserver'],
-  etcdctl: ['etcd', 'kubectl', 'template', 'api', 'base', 'world'],
-  kubectl: ['client', 'api', 'base', 'world', 'template'],
-  helm: ['kubectl', 'docker', 'template', 'client', 'api', 'base', 'world'],
-  'repo-server': ['helm', 'kubectl', 'api', 'base', 'world'],
-  health: ['api', 'base'],
-  prometheus: ['template', 'api', 'base', 'world'],
-  language: ['helm', 'template', 'health', 'lessons', 'world', 'api', 'base', 'client'],
-  graph: ['health', 'api', 'base', 'client'],
-  dashboard: ['health', 'base'],
-  stories: ['health', 'api', 'base', 'client'],
-  lessons: ['health', 'api', 'base', 'client'],
-  protocol: ['health', 'graph', 'api', 'base'],
-  extension: [
-    'health',
-    'kubectl',
-    'language',
-    'graph',
-    'stories',
-    'lessons',
-    'protocol',
-    'client',
-    'api',
-    'base',
-    'world',
-  ],
-  webview: ['protocol', 'health', 'graph', 'dashboard', 'base'],
-};
 
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
@@ -134,35 +74,23 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
 ];
 
 const sources = readSourceFiles('src', 'webview');
-const folderOf = (file: string): string => (file.startsWith('webview/') ? 'webview' : (file.split('/')[1] as string));
 
 describe('the code keeps to its own rules', () => {
-  it('imports only in the directions of the table', () => {
-    const wrong: string[] = [];
-    for (const source of sources) {
-      for (const { target } of source.imports) {
-        if (target === undefined || target.endsWith('.json') || target.endsWith('.css')) continue;
-        const from = folderOf(source.path);
-        const to = target.startsWith('src/') || target.startsWith('webview/') ? folderOf(target) : undefined;
-        if (
-          to === undefined ||
-          (to !== from && (to !== 'formats' || from === 'base') && !(mayImport[from] ?? []).includes(to))
-        )
-          wrong.push(`${source.path} imports ${target}`);
-      }
-    }
-    expect(wrong).toEqual([]);
+  it('imports only what the tables allow, and other parts through their index', () => {
+    expect(sources.flatMap(wrongImports)).toEqual([]);
   });
 
-  it('imports other folders through their index', () => {
-    const wrong: string[] = [];
-    for (const source of sources) {
-      for (const { target } of source.imports) {
-        if (target === undefined || folderOf(target) === folderOf(source.path) || !target.endsWith('.ts')) continue;
-        if (!target.endsWith('/index.ts')) wrong.push(`${source.path} imports ${target}`);
-      }
-    }
-    expect(wrong).toEqual([]);
+  it.each([
+    ['src/nodes/kubelet/a.ts', 'src/control-plane/apiserver/index.ts', 'which its wing may not'],
+    ['src/editor/extension/a.ts', 'src/lab/cluster/index.ts', 'which its wing may not'],
+    ['src/tools/etcdctl/a.ts', 'src/control-plane/etcd/index.ts', 'which its wing may not'],
+    ['src/platform/a.ts', 'src/formats/index.ts', 'which its wing may not'],
+    ['src/control-plane/scheduler/a.ts', 'src/control-plane/etcd/index.ts', 'which its part may not'],
+    ['src/tools/docker/a.ts', 'src/tools/kubectl/index.ts', 'which its part may not'],
+    ['src/tools/helm/a.ts', 'src/tools/kubectl/errors.ts', 'and not its index'],
+  ])('refuses that %s imports %s', (file, target, why) => {
+    const imports = [{ specifier: '', target, typeOnly: false, isNamespace: false }];
+    expect(wrongImports({ path: file, imports })).toEqual([`${file} imports ${target}, ${why}`]);
   });
 
   it('describes a request to the API server in one record', () => {
@@ -236,11 +164,8 @@ describe('the code keeps to its own rules', () => {
     ).toEqual([]);
   });
 
-  it('has a README in each folder of src', () => {
-    const folders = readdirSync(path.join(root, 'src'), { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map((entry) => entry.name);
-    expect(folders.filter((folder) => !existsSync(path.join(root, 'src', folder, 'README.md')))).toEqual([]);
+  it('has a README in each wing and part', () => {
+    expect(sourceFolders.filter((folder) => !existsSync(path.join(root, 'src', folder, 'README.md')))).toEqual([]);
   });
 
   it('says of every exported function and class what it is', () => {

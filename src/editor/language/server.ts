@@ -10,6 +10,7 @@ import {
   TextDocumentSyncKind,
   type TextEdit,
 } from 'vscode-languageserver/node';
+import { decodeTextFile } from '../../formats/index.ts';
 import { openTextFolder } from '../../platform/real/index.ts';
 import { createClusterChecks } from './checks/cluster-checks.ts';
 import { isLiveFile } from './checks/live-file.ts';
@@ -183,7 +184,7 @@ function publishChanged(): void {
 }
 
 async function publishLesson(uri: string, file: TextFile): Promise<void> {
-  const problems = await openTextFolder(fileURLToPath(new URL('.', uri))).then(
+  const problems = await openTextFolder(fileURLToPath(new URL('.', uri)), decodeTextFile).then(
     (folder) => lessonProblems(file.text, folder),
     () => [], // the folder was deleted
   );

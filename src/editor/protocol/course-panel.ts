@@ -1,6 +1,6 @@
 import type { TermView } from './lesson-panel.ts';
 import { fromEveryPanel, type Strings } from './panel.ts';
-import { type MessageOf, parseMessage, parseText } from '../../formats/messages/parse.ts';
+import { type MessageOf, parseMessage, parseText } from '../../formats/messages/index.ts';
 
 /** A lesson on the course map. */
 export interface CourseLessonView {

@@ -1,5 +1,5 @@
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
-import { type MessageOf, oneOf, parseCount, parseMessage, parseText } from '../../formats/messages/parse.ts';
+import { type MessageOf, oneOf, parseCount, parseMessage, parseText } from '../../formats/messages/index.ts';
 
 /** The dashboards that come with Drydock, by the names of their files in media/monitoring/dashboards. */
 export const builtInDashboards = ['cluster', 'nodes', 'workloads', 'golden-signals'] as const;

@@ -11,11 +11,10 @@ import {
   parseFields,
   parseFlag,
   parseMessage,
-  parseObjectRef,
   parseOptionalText,
   parseText,
   ProtocolError,
-} from '../../formats/messages/parse.ts';
+} from '../../formats/messages/index.ts';
 import type { GraphMoments, GraphPast, GraphStory, PastObject } from './past.ts';
 import type { GraphMembers, GraphRaft } from './raft.ts';
 
@@ -225,5 +224,19 @@ function parsePastObject(fields: Fields, name: string): PastObject {
     ...(namespace === undefined ? {} : { namespace }),
     name: parseText(object, 'name'),
     revision: parseRevision(object, 'revision'),
+  };
+}
+
+/** Reads an ObjectRef. Ignores fields that do not belong to it. */
+function parseObjectRef(fields: Fields, name: string): ObjectRef {
+  const ref = parseFields(fields[name]);
+  const namespace = parseOptionalText(ref, 'namespace');
+  const uid = parseOptionalText(ref, 'uid');
+  return {
+    apiVersion: parseText(ref, 'apiVersion'),
+    kind: parseText(ref, 'kind'),
+    name: parseText(ref, 'name'),
+    ...(namespace === undefined ? {} : { namespace }),
+    ...(uid === undefined ? {} : { uid }),
   };
 }

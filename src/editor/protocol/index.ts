@@ -1,14 +1,11 @@
 export type { ObjectRef, SchedulingDecision } from '../../kubernetes/api/index.ts';
-export * from '../../formats/messages/cluster-host.ts';
 export * from './dashboard-panel.ts';
 export * from './graph-panel.ts';
 export * from './lesson-panel.ts';
 export * from './menu-words.ts';
 export * from './panel.ts';
 export * from './past.ts';
-export { messageTextLengthMax, ProtocolError } from '../../formats/messages/parse.ts';
 export * from './welcome-panel.ts';
 export * from './course-panel.ts';
 export type * from './packet.ts';
 export type * from './raft.ts';
-export * from '../../formats/messages/workflow.ts';

@@ -6,7 +6,7 @@ import {
   parseOptionalText,
   parseText,
   ProtocolError,
-} from '../../formats/messages/parse.ts';
+} from '../../formats/messages/index.ts';
 
 /** One check of a step, as the panel shows it. */
 export interface LessonCheckView {

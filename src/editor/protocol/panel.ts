@@ -1,4 +1,4 @@
-import { parseText } from '../../formats/messages/parse.ts';
+import { parseText } from '../../formats/messages/index.ts';
 
 /** The display strings of a panel: English text → text in the user's language. A missing key is shown in English. */
 export type Strings = Readonly<Record<string, string>>;

@@ -1,5 +1,5 @@
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
-import { type MessageOf, oneOf, parseMessage } from '../../formats/messages/parse.ts';
+import { type MessageOf, oneOf, parseMessage } from '../../formats/messages/index.ts';
 
 /** The state of the learner's first app. */
 export interface WelcomeApp {

@@ -1,9 +1,9 @@
+import { parseDuration } from '../../formats/index.ts';
 import {
   apiPathOf,
   type Event,
   isPodReady,
   type KubernetesObject,
-  parseDuration,
   parseTime,
   type Pod,
   type RequestTrace,

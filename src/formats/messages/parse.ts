@@ -1,4 +1,3 @@
-import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { ownValue } from '../../base/index.ts';
 
 /** The error for a message of a wrong form. The receiver logs it and ignores the message. */
@@ -75,19 +74,5 @@ export function oneOf<const T extends string>(...known: readonly T[]): (fields: 
     const found = known.find((value) => value === fields[name]);
     if (found === undefined) throw new ProtocolError(`unknown ${name} ${JSON.stringify(fields[name])}`);
     return found;
-  };
-}
-
-/** Reads an ObjectRef. Ignores fields that do not belong to it. */
-export function parseObjectRef(fields: Fields, name: string): ObjectRef {
-  const ref = parseFields(fields[name]);
-  const namespace = parseOptionalText(ref, 'namespace');
-  const uid = parseOptionalText(ref, 'uid');
-  return {
-    apiVersion: parseText(ref, 'apiVersion'),
-    kind: parseText(ref, 'kind'),
-    name: parseText(ref, 'name'),
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(uid === undefined ? {} : { uid }),
   };
 }

@@ -5,7 +5,6 @@ export { isRequestKind } from './define-resource.ts';
 export * from './field-error.ts';
 export * from './meta.ts';
 export type * from './types.ts';
-export * from '../../formats/duration.ts';
 export * from './encoding/index.ts';
 export * from './int-or-string.ts';
 export {

@@ -1,4 +1,5 @@
-import { type ObjectRef, parseDuration, quorumAmong, type RaftLink, type RaftMember } from '../api/index.ts';
+import { parseDuration } from '../../formats/index.ts';
+import { type ObjectRef, quorumAmong, type RaftLink, type RaftMember } from '../api/index.ts';
 import { type Message, message } from './message.ts';
 
 /** A member of etcd, with what is wrong with it. */

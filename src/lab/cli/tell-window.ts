@@ -1,4 +1,4 @@
-import type { ClusterHostMessage } from '../../editor/protocol/index.ts';
+import type { ClusterHostMessage } from '../../formats/messages/index.ts';
 
 /** Tells the VS Code window that has started this program. Resolves when the message is sent. Never rejects. */
 export function tellWindow(message: ClusterHostMessage): Promise<void> {

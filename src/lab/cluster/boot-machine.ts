@@ -18,8 +18,7 @@ import {
 } from '../../nodes/network/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import type { ComponentPorts, OpenPorts } from './component-ports.ts';
-import { ControlWire } from '../controllers/node-api-connection.ts';
-import type { Damage } from '../controllers/fault-effects.ts';
+import { ControlWire, type Damage } from '../controllers/index.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
 import { drydockVersion, type RunningPlane, type SystemLogs } from './system-pods.ts';

@@ -10,7 +10,7 @@ import type { CertificateSigner } from '../../control-plane/controllers/index.ts
 import type { Store } from '../../control-plane/etcd/index.ts';
 import type { Disk, RepoServer } from '../../platform/index.ts';
 import type { MachinesSpec } from './boot-machine.ts';
-import type { DockerLists } from '../controllers/shown-objects.ts';
+import type { DockerLists } from '../controllers/index.ts';
 
 /** What a cluster is made of. */
 export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encryption'> {

@@ -24,13 +24,16 @@ import { type AdjustableClock, type Clock, createAdjustableClock, type World } f
 import type { ClusterSpec } from './cluster-spec.ts';
 import { componentPorts } from './component-ports.ts';
 import { type ControlPlanes, type EtcdHome, startControlPlanes } from './control-planes/index.ts';
-import { writeClockStatus } from '../controllers/clock.ts';
-import { connectionMetrics } from '../controllers/connection-metrics.ts';
-import { type Damage, noDamage } from '../controllers/fault-effects.ts';
+import {
+  connectionMetrics,
+  type Damage,
+  keepTime,
+  noDamage,
+  PacketTraces,
+  TrafficFlows,
+  writeClockStatus,
+} from '../controllers/index.ts';
 import { startLab } from '../controllers/index.ts';
-import { keepTime } from '../controllers/kept-time.ts';
-import { PacketTraces } from '../controllers/packet-traces.ts';
-import { TrafficFlows } from '../controllers/traffic-flows.ts';
 import { createMachines } from './machines.ts';
 import { markControlPlane } from './mark-control-plane.ts';
 import { installNetwork } from './network-addon.ts';

@@ -5,7 +5,7 @@ import type { Decisions } from '../../control-plane/scheduler/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { leadingComponents } from './control-planes/index.ts';
-import { createDockerLists } from '../controllers/shown-objects.ts';
+import { createDockerLists } from '../controllers/index.ts';
 import { apiAddress } from './node-settings.ts';
 
 export const serviceCidr = '10.96.0.0/12';

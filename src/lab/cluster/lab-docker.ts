@@ -8,11 +8,12 @@ import {
 import type { Certificates } from '../../control-plane/apiserver/http/index.ts';
 import { type Disposable, DisposableStore, messageOf } from '../../base/index.ts';
 import { createClient, createFolderTrust, createInformerFactory } from '../../kubernetes/client/index.ts';
-import { familiarName, kernelRelease, parseImageReference, type RuntimeOptions } from '../../nodes/containers/index.ts';
+import { familiarName, parseImageReference } from '../../formats/index.ts';
+import { kernelRelease, type RuntimeOptions } from '../../nodes/containers/index.ts';
 import { type Engine, type EngineOptions, loadEngine, openDoor } from '../docker-engine/index.ts';
 import { openMachineFolder } from '../../platform/real/index.ts';
 import type { Cluster } from './cluster.ts';
-import { createDockerLists, type DockerLists, type Shown } from '../controllers/shown-objects.ts';
+import { createDockerLists, type DockerLists, type Shown } from '../controllers/index.ts';
 
 const apiVersion = 'lab.drydock.dev/v1alpha1';
 

@@ -4,7 +4,7 @@ import type { KubeletConnector } from '../../kubernetes/client/index.ts';
 import { createRegistry, type ImageStore, imageCatalog } from '../../nodes/containers/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
-import { type Damage, lost, noDamage } from '../controllers/fault-effects.ts';
+import { type Damage, lost, noDamage } from '../controllers/index.ts';
 import { controlPlaneNode, nodeSettings, podRangeFor, smallNodesMax } from './node-settings.ts';
 import { systemPods } from './system-pods.ts';
 

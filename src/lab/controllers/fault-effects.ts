@@ -1,4 +1,5 @@
-import { type Fault, parseDuration, type StoppableComponent } from '../../kubernetes/api/index.ts';
+import { parseDuration } from '../../formats/index.ts';
+import type { Fault, StoppableComponent } from '../../kubernetes/api/index.ts';
 import { type Pressure, pressures } from '../../nodes/kubelet/index.ts';
 import type { Trouble } from '../../nodes/network/index.ts';
 

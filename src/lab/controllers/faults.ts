@@ -1,13 +1,6 @@
 import { type Disposable, DisposableStore, messageOf, toDisposable } from '../../base/index.ts';
-import {
-  type Fault,
-  faults,
-  formatTime,
-  parseDuration,
-  type Pod,
-  pods,
-  quantityMilliValue,
-} from '../../kubernetes/api/index.ts';
+import { parseDuration } from '../../formats/index.ts';
+import { type Fault, faults, formatTime, type Pod, pods, quantityMilliValue } from '../../kubernetes/api/index.ts';
 import { type Client, createInformerFactory, type InformerFactory } from '../../kubernetes/client/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { type ActiveFault, type Damage, damageOf } from './fault-effects.ts';

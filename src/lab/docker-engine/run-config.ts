@@ -1,5 +1,5 @@
 import type { ImageConfig } from '../../nodes/containers/index.ts';
-import { keySet } from '../../formats/docker-api-values.ts';
+import { keySet } from '../../formats/index.ts';
 import { count, flag, listOf, mapOf, orNull, struct, text, texts } from './json-shapes.ts';
 
 const set = mapOf(struct({}));

@@ -75,16 +75,6 @@ export interface ImageState {
   readonly user?: string;
 }
 
-/** A pull failed. The message of `NotFound` lists what the registry has. */
-export class ImageError extends Error {
-  readonly code: 'NotFound' | 'InvalidName' | 'Unavailable';
-  constructor(code: ImageError['code'], message: string) {
-    super(message);
-    this.name = 'ImageError';
-    this.code = code;
-  }
-}
-
 /** The runtime refused a request. */
 export class RuntimeError extends Error {
   readonly code: 'NotFound' | 'NotRunning' | 'CommandNotFound' | 'CannotRun' | 'Untrusted';

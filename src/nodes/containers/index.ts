@@ -15,12 +15,6 @@ export {
 export { type ImageRegistry, createRegistry } from './images/image-registry.ts';
 export type { ImageStore } from './images/image-service.ts';
 export { catalog as imageCatalog } from './images/catalog/catalog.ts';
-export {
-  familiarName,
-  imageNameLengthMax,
-  type ImageReference,
-  parseImageReference,
-} from '../../formats/image-reference.ts';
 export { diskBytesMax, Disks, type LabDisk } from './disks/disks.ts';
 // What Docker needs besides the CRI.
 export { Journal } from './disks/journal.ts';
@@ -44,4 +38,3 @@ export { parseSignal, type SignalName } from './process/signals.ts';
 export { containerUser } from './process/user.ts';
 export { hasPattern, matchesPattern } from './shell/glob-pattern.ts';
 export { formatLogTime } from './strftime.ts';
-export type { AgentMessage, RunnerMessage } from './programs/apps/workflow-agent.ts';

@@ -3,7 +3,7 @@ import type { World } from '../../platform/index.ts';
 import type { Machine } from './files/proc.ts';
 import type { ImageStore } from './images/image-service.ts';
 import type { Image } from './images/image.ts';
-import type { ImageReference } from '../../formats/image-reference.ts';
+import type { ImageReference } from '../../formats/index.ts';
 import type { ImageRegistry } from './images/image-registry.ts';
 import type { ProcessFiles } from './nodejs/node-program.ts';
 

@@ -1,6 +1,7 @@
 import { messageOf, shortText } from '../../base/index.ts';
-import { type Container, formatDuration, type Pod } from '../../kubernetes/api/index.ts';
-import { ImageError, imageNameLengthMax, type ImageService, type ImageState } from '../containers/index.ts';
+import { formatDuration, ImageError, imageNameLengthMax } from '../../formats/index.ts';
+import type { Container, Pod } from '../../kubernetes/api/index.ts';
+import type { ImageService, ImageState } from '../containers/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import { type Backoff, backoffEndMs, nextBackoff, relistMs, syncBackoffMs } from './pod/crash-and-pull-backoff.ts';
 

@@ -1,4 +1,4 @@
-import { flag } from '../kubectl/index.ts';
+import { flag } from '../shared/index.ts';
 import { buildCommand } from './commands/build-command.ts';
 import { containerActions } from './commands/container-actions.ts';
 import { diffCommand, portCommand, psCommand, topCommand } from './commands/container-lists.ts';

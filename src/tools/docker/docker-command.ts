@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/index.ts';
-import { FlagError, type Flags, type FlagValues, type UserFiles } from '../kubectl/index.ts';
+import { FlagError, type Flags, type FlagValues, type UserFiles } from '../shared/index.ts';
 import type { DockerMachine, EngineClient } from './engine-client.ts';
 
 /** What a command works with. */

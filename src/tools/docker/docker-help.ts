@@ -1,4 +1,5 @@
-import { type Flag, TabWriter } from '../kubectl/index.ts';
+import type { Flag } from '../shared/index.ts';
+import { TabWriter } from '../../formats/index.ts';
 import type { CommandGroup, DockerCommand } from './docker-command.ts';
 
 const typeNames: Readonly<Record<Flag['kind'], string>> = {

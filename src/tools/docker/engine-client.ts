@@ -7,7 +7,7 @@ import {
   type Machine,
   type ServerAddress,
   UpgradeRefused,
-} from '../kubectl/index.ts';
+} from '../shared/index.ts';
 import type { InspectedContainer, ListedContainer } from './engine-answers.ts';
 
 /** Everything that docker needs from the computer. */

@@ -1,5 +1,4 @@
 // The runner of workflows is a client of the engine too, and gives this docker to its steps.
-export { readDockerignore } from '../../formats/dockerignore.ts';
 export { type DockerMachine, EngineClient, ifFound, readJsonAnswer, streamLines } from './engine-client.ts';
 export { packEntries } from './input/pack-files.ts';
 export { findEngine, findLabAccess, type LabAccess } from './lab-engine.ts';

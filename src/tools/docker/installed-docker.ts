@@ -1,4 +1,4 @@
-import type { Machine } from '../kubectl/index.ts';
+import type { Machine } from '../shared/index.ts';
 import { findEngine, findLabAccess } from './lab-engine.ts';
 import { changeClientSettings, writeConfigFile } from './saved-logins.ts';
 

@@ -1,5 +1,5 @@
 import { decodeBase64, decodeText, messageOf } from '../../base/index.ts';
-import { loadKubeconfig, type Machine, type ServerAddress } from '../kubectl/index.ts';
+import { loadKubeconfig, type Machine, type ServerAddress } from '../shared/index.ts';
 import { readJsonAnswer } from './engine-client.ts';
 
 /** The lab's API server, and the folder that takes the place of ~/.docker. */

@@ -1,6 +1,6 @@
 import { messageOf, ownValue } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { flag, FlagError, type Flags, parseFlags, UserFiles } from '../kubectl/index.ts';
+import { flag, FlagError, type Flags, parseFlags, UserFiles } from '../shared/index.ts';
 import { allCommands } from './command-tree.ts';
 import { type CommandGroup, type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
 import { countProblem, dockerHelp, withUsage } from './docker-help.ts';

@@ -1,5 +1,5 @@
 import { decodeBase64, decodeText, encodeBase64, encodeText, ownValue } from '../../base/index.ts';
-import type { Machine } from '../kubectl/index.ts';
+import type { Machine } from '../shared/index.ts';
 import { findLabAccess } from './lab-engine.ts';
 
 /** config.json in the lab's folder. The real docker reads and writes the same file. */

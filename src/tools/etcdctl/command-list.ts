@@ -1,4 +1,4 @@
-import type { Flags } from '../kubectl/index.ts';
+import type { Flags } from '../shared/index.ts';
 import { type Command, command } from './command.ts';
 import { alarmDisarm, alarmList } from './commands/alarm.ts';
 import { defrag, endpointHashKv, endpointHealth, endpointStatus } from './commands/endpoint.ts';

@@ -1,4 +1,4 @@
-import type { Flags, FlagValues, Machine } from '../kubectl/index.ts';
+import type { Flags, FlagValues, Machine } from '../shared/index.ts';
 import type { Connection } from './connection.ts';
 import { badArguments } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';

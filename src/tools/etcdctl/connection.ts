@@ -1,6 +1,6 @@
 import type { Disposable } from '../../base/index.ts';
 import { Code, ConnectError, connectEtcd, type EtcdClient } from '../../control-plane/etcd/wire/index.ts';
-import type { Machine } from '../kubectl/index.ts';
+import type { Machine } from '../shared/index.ts';
 import { EtcdctlExit, problemOf } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';
 import { findTarget, labHint, type Target } from './target.ts';

@@ -1,4 +1,4 @@
-import { flag, type FlagValues } from '../kubectl/index.ts';
+import { flag, type FlagValues } from '../shared/index.ts';
 
 /** The flags of every command. Each can also be set by a variable: --dial-timeout by ETCDCTL_DIAL_TIMEOUT. */
 export const globalFlags = {

@@ -1,6 +1,6 @@
-import { formatDuration } from '../../kubernetes/api/index.ts';
+import { formatDuration } from '../../formats/index.ts';
 import { ownValue } from '../../base/index.ts';
-import type { Flags } from '../kubectl/index.ts';
+import type { Flags } from '../shared/index.ts';
 import { allCommands, lackingCommands } from './command-list.ts';
 import { globalFlags } from './global-flags.ts';
 

@@ -1,4 +1,4 @@
-import { type Machine, parseFlags } from '../kubectl/index.ts';
+import { type Machine, parseFlags } from '../shared/index.ts';
 import { wordPlaces } from './command-list.ts';
 import { howToRestore } from './commands/snapshot.ts';
 import { createConnection } from './connection.ts';

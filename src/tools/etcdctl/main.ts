@@ -1,4 +1,4 @@
-import { createNodeMachine } from '../kubectl/index.ts';
+import { createNodeMachine } from '../shared/index.ts';
 import { runEtcdctl } from './run-etcdctl.ts';
 
 /** Runs etcdctl as a program. */

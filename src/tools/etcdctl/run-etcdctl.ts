@@ -1,6 +1,6 @@
 import { closest, concatBytes, encodeText, ownValue } from '../../base/index.ts';
 import { argumentsHint, showInvisible } from '../../formats/index.ts';
-import { FlagError, type Machine, type Output, parseFlags } from '../kubectl/index.ts';
+import { FlagError, type Machine, type Output, parseFlags } from '../shared/index.ts';
 import type { Call, Lines } from './command.ts';
 import { allCommands, lackingCommands, lackingFlags, wordPlaces } from './command-list.ts';
 import { createConnection } from './connection.ts';

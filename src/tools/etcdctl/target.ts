@@ -1,7 +1,7 @@
 import { etcdVariables } from '../../base/index.ts';
 import type { EtcdAddress } from '../../control-plane/etcd/wire/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
-import type { Machine } from '../kubectl/index.ts';
+import type { Machine } from '../shared/index.ts';
 import { readEtcdEndpoints } from '../../platform/real/index.ts';
 import { badArguments, problemOf } from './exit.ts';
 

@@ -1,4 +1,4 @@
-import { createNodeMachine } from '../kubectl/index.ts';
+import { createNodeMachine } from '../shared/index.ts';
 import { runHelm } from './commands/run-helm.ts';
 
 /** Runs helm as a program. */

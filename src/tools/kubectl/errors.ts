@@ -1,6 +1,6 @@
 import { hasReason, StatusError } from '../../kubernetes/api/index.ts';
 import { messageOf, missingWorkloadHint } from '../../base/index.ts';
-import type { ConnectionError } from '../shared/machine.ts';
+import type { ConnectionError } from '../shared/index.ts';
 
 /** Ends a command. `error: ` is printed before the message, unless standsAlone is true. */
 export class CommandError extends Error {

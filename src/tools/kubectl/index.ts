@@ -4,19 +4,9 @@ export { buildKustomization } from './kustomize/build.ts';
 export { objectHeadType } from './manifests/object-head.ts';
 export { withLastApplied } from './resources/last-applied.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
-export { createHttpClient } from '../shared/node/http-client.ts';
 export { discover } from './server/discovery.ts';
 
 // The built-in docker is made of the same parts.
-export * as flag from '../shared/flag.ts';
-export type { Flag, Flags, FlagValues } from '../shared/flag.ts';
-export { FlagError, parseFlags } from '../shared/parse-flags.ts';
-export { loadKubeconfig } from '../shared/kubeconfig/load-kubeconfig.ts';
-export * from '../shared/machine.ts';
-export { nearNameHint, UserFiles } from '../shared/user-files.ts';
-export { createNodeMachine, toByteStream } from '../shared/node/node-machine.ts';
-export { TabWriter } from '../../formats/tab-writer.ts';
-export { createTarParser, createTarReader, tarEnd, type TarEntry, writeEntry } from '../../formats/tar.ts';
 
 // So is helm, which also talks to the cluster as kubectl does.
 export { type GlobalValues, globalFlags } from './command-line/global-flags.ts';

@@ -1,7 +1,7 @@
 import type { GlobalValues } from './command-line/global-flags.ts';
 import { type ClientConfig, readClientConfig, readOfflineConfig } from './config/client-config.ts';
 import { fail } from './errors.ts';
-import type { Machine } from '../shared/machine.ts';
+import type { Machine } from '../shared/index.ts';
 import { type Api, createApi } from './server/api.ts';
 import { createMapper, type Mapper } from './server/mapper.ts';
 import { createRequestLog } from './server/request-log.ts';

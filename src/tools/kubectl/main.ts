@@ -1,4 +1,4 @@
-import { createNodeMachine } from '../shared/node/node-machine.ts';
+import { createNodeMachine } from '../shared/index.ts';
 import { runRestore } from './restore.ts';
 import { runKubectl } from './run-kubectl.ts';
 

@@ -1,11 +1,9 @@
 import { encodeBase64 } from '../../base/index.ts';
 import { type Restore, restoreBytesMax, resourceRefs } from '../../kubernetes/api/index.ts';
-import { boolean, type FlagValues, text } from '../shared/flag.ts';
+import { boolean, type FlagValues, type Machine, parseFlags, text } from '../shared/index.ts';
 import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
-import { parseFlags } from '../shared/parse-flags.ts';
 import { describeError, fail } from './errors.ts';
 import { createKubectl } from './kubectl.ts';
-import type { Machine } from '../shared/machine.ts';
 
 const flags = {
   revision: text('A revision of this cluster'),

@@ -1,17 +1,14 @@
 import { showInvisible } from '../../formats/index.ts';
 import { type Call, type Command, subcommandOf } from './command-line/command.ts';
 import { findPlugin, runPlugin } from './command-line/find-plugin.ts';
-import type { Flags } from '../shared/flag.ts';
+import { findFlag, FlagError, type Flags, type Machine, parseFlags, UserFiles } from '../shared/index.ts';
 import { globalFlags, type GlobalValues } from './command-line/global-flags.ts';
 import { helpText } from './command-line/help.ts';
-import { findFlag, FlagError, parseFlags } from '../shared/parse-flags.ts';
 import { unknownCommand } from './command-line/unknown-command.ts';
 import { describeError, fail, ServerUnreachable, usageError } from './errors.ts';
 import { createKubectl, matchServerVersion } from './kubectl.ts';
-import type { Machine } from '../shared/machine.ts';
 import { PrintError } from './printers/object-printer.ts';
 import { root } from './root-command.ts';
-import { UserFiles } from '../shared/user-files.ts';
 
 /** Runs one command line (without the program's name) and resolves with its exit code. Never rejects. */
 export async function runKubectl(machine: Machine, args: readonly string[]): Promise<number> {

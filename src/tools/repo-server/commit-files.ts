@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { encodeText } from '../../base/index.ts';
-import type { FileFacts } from '../kubectl/index.ts';
+import type { FileFacts } from '../shared/index.ts';
 
 const fileBytesMax = 5 * 1024 * 1024;
 

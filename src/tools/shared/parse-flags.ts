@@ -1,5 +1,5 @@
 import { messageOf } from '../../base/index.ts';
-import { durationProblem, parseDuration } from '../../kubernetes/api/index.ts';
+import { durationProblem, parseDuration } from '../../formats/index.ts';
 import type { Flag, Flags } from './flag.ts';
 
 /** The arguments of a command after parsing. */

@@ -1,8 +1,8 @@
 import { messageOf } from '../../base/index.ts';
 import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../docker/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { type Files, flag, type FlagValues, parseFlags, UserFiles } from '../kubectl/index.ts';
-import { eventText, type WorkflowResult } from '../../editor/protocol/index.ts';
+import { type Files, flag, type FlagValues, parseFlags, UserFiles } from '../shared/index.ts';
+import { eventText, type WorkflowResult } from '../../formats/messages/index.ts';
 import { checkTrust } from './check-trust.ts';
 import { readWorkflow } from './file/read-workflow.ts';
 import type { Workflow } from './file/workflow.ts';

@@ -2,7 +2,7 @@ import { Agent } from 'node:http';
 import { createRequire } from 'node:module';
 import { duplexPair } from 'node:stream';
 import { vi } from 'vitest';
-import { parseDuration } from '../../../src/kubernetes/api/index.ts';
+import { parseDuration } from '../../../src/formats/index.ts';
 import { startHttpServer } from '../../../src/control-plane/apiserver/http/index.ts';
 import { decodeText, encodeText, messageOf } from '../../../src/base/index.ts';
 import { version } from '../../../src/lab/cluster/version.ts';

@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments, parseDocument } from 'yaml';
 import { lessonsFolder, readCourseFile, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { LessonError, parsePlaces, readLesson, readSceneManifests } from '../../../src/editor/lessons/index.ts';
+import { decodeTextFile } from '../../../src/formats/index.ts';
 import { openTextFolder } from '../../../src/platform/real/index.ts';
 import { inCp949, savedForms } from '../extension/saved-forms.ts';
 import { withOneValueReplaced } from '../extension/wrong-values.ts';
@@ -104,7 +105,7 @@ describe('a teacher’s lesson', () => {
 
   it('gives a LessonError or nothing if one value is null, a string, a list or a map', async () => {
     for (const [seed, file] of globSync('*/lesson.yaml', { cwd: lessonsFolder }).sort().entries()) {
-      const folder = await openTextFolder(path.join(lessonsFolder, path.dirname(file)));
+      const folder = await openTextFolder(path.join(lessonsFolder, path.dirname(file)), decodeTextFile);
       const lesson: unknown = parse(readFileSync(path.join(lessonsFolder, file), 'utf8'));
       for (const text of withOneValueReplaced(lesson, seed, 6)) {
         const read = async (name: string) => (name === 'lesson.yaml' ? text : folder.read(name));

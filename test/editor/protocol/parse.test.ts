@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  messageTextLengthMax,
-  parseClusterHostMessage,
-  parseGraphPanelMessage,
-  parseLessonPanelMessage,
-} from '../../../src/editor/protocol/index.ts';
+import { messageTextLengthMax, parseClusterHostMessage } from '../../../src/formats/messages/index.ts';
+import { parseGraphPanelMessage, parseLessonPanelMessage } from '../../../src/editor/protocol/index.ts';
 
 const ref = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'web' };
 const said = (run: () => unknown) => {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { isQuantity, parseDuration } from '../../../src/kubernetes/api/index.ts';
+import { parseDuration } from '../../../src/formats/index.ts';
+import { isQuantity } from '../../../src/kubernetes/api/index.ts';
 import { expand } from '../../../src/nodes/kubelet/pod/environment.ts';
 import { computedMs } from '../../nodes/containers/holds.ts';
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { formatAge, formatDuration, parseDuration } from '../../../src/formats/index.ts';
 import {
   addQuantities,
   canonicalQuantity,
@@ -9,14 +10,11 @@ import {
   dns1123LabelErrors,
   dns1123SubdomainErrors,
   encodedJson,
-  formatAge,
-  formatDuration,
   formatMicroTime,
   formatQuantity,
   formatTime,
   generateName,
   labelValueErrors,
-  parseDuration,
   parseQuantity,
   parseTime,
   qualifiedNameErrors,

@@ -1,12 +1,7 @@
 import { similarImage } from '../../../src/kubernetes/health/similar-images.ts';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import {
-  type ImageError,
-  type ImageSpec,
-  createRegistry,
-  imageCatalog,
-  parseImageReference,
-} from '../../../src/nodes/containers/index.ts';
+import { type ImageError, parseImageReference } from '../../../src/formats/index.ts';
+import { type ImageSpec, createRegistry, imageCatalog } from '../../../src/nodes/containers/index.ts';
 import { createLab } from './lab.ts';
 
 // Images load their programs. An import that outlives this file fails, and stays failed for the worker's later files.

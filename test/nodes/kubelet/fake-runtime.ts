@@ -1,9 +1,9 @@
 import { type ByteReader, createBytePipe, createDuplexPair, encodeText } from '../../../src/base/index.ts';
+import { ImageError } from '../../../src/formats/index.ts';
 import {
   type ContainerConfig,
   type ContainerEvent,
   type ContainerState,
-  ImageError,
   type ImageService,
   type ImageState,
   type PodSandboxConfig,

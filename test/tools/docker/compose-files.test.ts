@@ -1,4 +1,4 @@
-import { UserFiles } from '../../../src/tools/kubectl/index.ts';
+import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

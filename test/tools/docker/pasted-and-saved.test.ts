@@ -4,7 +4,8 @@ import { type DockerMachine, runDocker } from '../../../src/tools/docker/index.t
 import { readVariables } from '../../../src/tools/docker/input/container-flags.ts';
 import { packContext } from '../../../src/tools/docker/input/pack-context.ts';
 import { pairWordsOf, parseDockerfile, wordsOf } from '../../../src/lab/docker-engine/build/parse-dockerfile.ts';
-import { createTarParser, UserFiles } from '../../../src/tools/kubectl/index.ts';
+import { createTarParser } from '../../../src/formats/index.ts';
+import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 

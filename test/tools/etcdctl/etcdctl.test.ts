@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { rowsOf, sizeText } from '../../../src/tools/etcdctl/output.ts';
 import { openMembers } from '../../../src/control-plane/etcd/raft/index.ts';
 import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
-import { createNodeMachine } from '../../../src/tools/kubectl/index.ts';
+import { createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { realClock, realRandom } from '../../../src/platform/real/index.ts';
 import { machineWith } from '../docker/machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';

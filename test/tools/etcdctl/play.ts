@@ -4,7 +4,7 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import type { ReadStream } from 'node:tty';
 import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
-import { createNodeMachine } from '../../../src/tools/kubectl/index.ts';
+import { createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { createNodeFiles } from '../../../src/tools/shared/node/files.ts';
 import { toInput } from '../../../src/tools/shared/node/terminal.ts';
 import { type Exchange, parseTranscript } from '../kubectl/transcript.ts';

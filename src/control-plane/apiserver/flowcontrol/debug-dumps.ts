@@ -1,4 +1,5 @@
-import { apiVersionOf, formatDuration, formatMicroTime } from '../../../kubernetes/api/index.ts';
+import { formatDuration } from '../../../formats/index.ts';
+import { apiVersionOf, formatMicroTime } from '../../../kubernetes/api/index.ts';
 import type { FlowControl } from './flow-control.ts';
 import type { FlowRequest } from './queue-set.ts';
 

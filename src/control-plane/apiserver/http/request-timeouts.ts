@@ -1,5 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
-import { durationProblem, parseDuration } from '../../../kubernetes/api/index.ts';
+import { durationProblem, parseDuration } from '../../../formats/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { Deadline } from '../call.ts';
 import { newBadRequest } from '../errors.ts';

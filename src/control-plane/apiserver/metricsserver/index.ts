@@ -1,6 +1,6 @@
+import { formatDuration } from '../../../formats/index.ts';
 import {
   apiVersionOf,
-  formatDuration,
   formatQuantity,
   formatTime,
   type KubernetesObject,

@@ -1,10 +1,10 @@
 // Argo CD: controller/appcontroller.go, autoSync.
+import { parseDuration } from '../../../formats/index.ts';
 import {
   type Application,
   type ApplicationStatus,
   automationOf,
   type OperationState,
-  parseDuration,
   parseTime,
   type SyncOperation,
 } from '../../../kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+import { parseDuration } from '../../../formats/index.ts';
 import {
   type CrossVersionObjectReference,
   customMetricsApi,
@@ -5,7 +6,6 @@ import {
   externalMetricsApi,
   type MetricIdentifier,
   type MetricValue,
-  parseDuration,
   parseTime,
   type PodMetrics,
   podMetrics,

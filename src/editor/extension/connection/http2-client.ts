@@ -1,6 +1,6 @@
 import { on } from 'node:events';
 import http2 from 'node:http2';
-import { createHttpClient, type HttpAnswer, type HttpClient } from '../../../tools/kubectl/index.ts';
+import { createHttpClient, type HttpAnswer, type HttpClient } from '../../../tools/shared/index.ts';
 import type { ClusterCredentials } from './kubeconfig.ts';
 
 const { NGHTTP2_CANCEL, NGHTTP2_NO_ERROR } = http2.constants;

@@ -22,7 +22,7 @@ import {
   type HttpRequest,
   type MessageSocket,
   UpgradeRefused,
-} from '../../../tools/kubectl/index.ts';
+} from '../../../tools/shared/index.ts';
 import { createHttp2Client } from './http2-client.ts';
 import { JsonLines } from './json-lines.ts';
 import type { ClusterCredentials } from './kubeconfig.ts';

@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
-import { parseClusterHostMessage } from '../../protocol/index.ts';
+import { parseClusterHostMessage } from '../../../formats/messages/index.ts';
 
 /** The options for starting the cluster host. */
 export interface ClusterProcessOptions {

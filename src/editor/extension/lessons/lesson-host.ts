@@ -11,12 +11,12 @@ import {
   stateWithoutCluster,
   type Term,
 } from '../../lessons/index.ts';
+import { ProtocolError } from '../../../formats/messages/index.ts';
 import {
   type LessonHostMessage,
   type LessonPanelMessage,
   type LessonStepView,
   parseLessonPanelMessage,
-  ProtocolError,
 } from '../../protocol/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';

@@ -18,6 +18,7 @@ import {
   withRecall,
   withTerms,
 } from '../../lessons/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { setFolderNamespace } from '../manifests/file-namespace.ts';
@@ -88,7 +89,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
         try {
           if (taken.has(name)) throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
           lessons.push(
-            withTerms(await readLesson(await openTextFolder(folder), currentLanguage().language), await glossary()),
+            withTerms(
+              await readLesson(await openTextFolder(folder, decodeTextFile), currentLanguage().language),
+              await glossary(),
+            ),
           );
           taken.add(name);
           sources.set(name, folder);

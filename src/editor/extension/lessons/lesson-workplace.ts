@@ -1,7 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Lesson } from '../../lessons/index.ts';
-import { ProtocolError } from '../../protocol/index.ts';
+import { ProtocolError } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { TerminalPlace } from '../terminal/user-terminal.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import type { ObjectName } from '../../../kubernetes/client/index.ts';
-import { toByteStream } from '../../../tools/kubectl/index.ts';
+import { toByteStream } from '../../../tools/shared/index.ts';
 import type { HttpsTransport } from '../connection/https-transport.ts';
 import { podPath } from '../connection/session.ts';
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import type { ProgramCall, ProgramEnd } from '../../../tools/kubectl/index.ts';
+import type { ProgramCall, ProgramEnd } from '../../../tools/shared/index.ts';
 import { callOf } from '../../../platform/real/systems/index.ts';
 import type { UserPlaces } from './contexts.ts';
 

@@ -1,11 +1,6 @@
 import { jsonEqual } from '../../../base/index.ts';
-import {
-  type ClientConfig,
-  createHttpClient,
-  type HttpClient,
-  type ServerAddress,
-  UpgradeRefused,
-} from '../../../tools/kubectl/index.ts';
+import { createHttpClient, type HttpClient, type ServerAddress, UpgradeRefused } from '../../../tools/shared/index.ts';
+import type { ClientConfig } from '../../../tools/kubectl/index.ts';
 import type { Login } from './login.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/index.ts';
-import { ProtocolError } from '../../protocol/index.ts';
+import { ProtocolError } from '../../../formats/messages/index.ts';
 import { currentLanguage } from './l10n.ts';
 
 /** A panel's folder in webview/. Its script and its view type have this name too. */

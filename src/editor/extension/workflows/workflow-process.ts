@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import type { Readable } from 'node:stream';
 import type * as vscode from 'vscode';
-import type { WorkflowEvent } from '../../protocol/index.ts';
+import type { WorkflowEvent } from '../../../formats/messages/index.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 
 /** Runs `drydock workflow run` to its end. Rejects with its words if it ends without a result. */

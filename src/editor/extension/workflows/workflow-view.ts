@@ -8,7 +8,7 @@ import {
   type RunPart,
   type WorkflowEvent,
   type WorkflowResult,
-} from '../../protocol/index.ts';
+} from '../../../formats/messages/index.ts';
 import { t } from '../ui/l10n.ts';
 import { sayWorkflowMessage } from './workflow-words.ts';
 

@@ -1,4 +1,4 @@
-import { durationProblem, parseDuration } from '../../../formats/duration.ts';
+import { durationProblem, parseDuration } from '../../../formats/index.ts';
 import type { CronJobSpec } from '../types.ts';
 import { type CronField, type CronFields, nextActivation } from './cron-next.ts';
 import { loadTimeZone, type TimeZone, utc } from './time-zone.ts';

@@ -1,6 +1,6 @@
 import { workloadNameWarnings } from '../core/pod-spec/warnings.ts';
 import { defineResource, statusSubresource } from '../define-resource.ts';
-import { formatAge } from '../../../formats/duration.ts';
+import { formatAge } from '../../../formats/index.ts';
 import { validateObjectMetaUpdate } from '../object-meta-validation.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { workloadWideColumns } from '../printers/workload-columns.ts';

@@ -1,5 +1,5 @@
 import { defineResource, statusSubresource } from '../define-resource.ts';
-import { formatAge } from '../../../formats/duration.ts';
+import { formatAge } from '../../../formats/index.ts';
 import { ageColumn, column, nameColumn } from '../printers/columns.ts';
 import { withSpecOf, withStatusOf } from '../strategy-parts.ts';
 import type { CertificateSigningRequest } from '../types.ts';

@@ -1,5 +1,5 @@
 import { decodeText, encodeBase64, messageOf } from '../../../base/index.ts';
-import { formatDuration } from '../../../formats/duration.ts';
+import { formatDuration } from '../../../formats/index.ts';
 import { setOwn } from '../json-object.ts';
 import { newStatusError } from '../meta.ts';
 import type { AnySchema, Field, MapSchema, ObjectSchema, Schema } from '../schema/schema.ts';

@@ -1,5 +1,5 @@
 import { assertDefined, compareText, decodeBase64 } from '../../../base/index.ts';
-import { parseDuration } from '../../../formats/duration.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import type { AnySchema, Field, ListSchema, MapSchema, ObjectSchema, Schema } from '../schema/schema.ts';
 import { builtInSchema } from '../schema/built-in-schemas.ts';
 import { parseTime } from '../time.ts';

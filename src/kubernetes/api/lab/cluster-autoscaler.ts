@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../formats/duration.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import { between, must, present, validateFields } from '../field-checks.ts';
 import type { FieldError } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';

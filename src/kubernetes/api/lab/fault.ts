@@ -1,5 +1,5 @@
 import { statusSubresource } from '../define-resource.ts';
-import { durationProblem, parseDuration } from '../../../formats/duration.ts';
+import { durationProblem, parseDuration } from '../../../formats/index.ts';
 import { between } from '../field-checks.ts';
 import { type FieldError, forbidden, invalid, notSupported, required } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';

@@ -1,4 +1,4 @@
-import { formatAge } from '../../../formats/duration.ts';
+import { formatAge } from '../../../formats/index.ts';
 import { parseTime } from '../time.ts';
 
 /**

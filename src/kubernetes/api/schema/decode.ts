@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../formats/duration.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import { setOwn } from '../json-object.ts';
 import { canonicalQuantity, QuantityError } from '../quantity.ts';
 import { canonicalTime } from '../time.ts';

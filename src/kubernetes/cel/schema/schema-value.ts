@@ -1,4 +1,5 @@
-import { parseDurationNanos, itemsOf, propertyOf, valuesOf } from '../../api/index.ts';
+import { parseDurationNanos } from '../../../formats/index.ts';
+import { itemsOf, propertyOf, valuesOf } from '../../api/index.ts';
 import { decodeBase64, jsonEqual } from '../../../base/index.ts';
 import { celEquals } from '../values/equality.ts';
 import { newDuration, newTimestamp, parseDate, parseTimestamp } from '../values/time.ts';

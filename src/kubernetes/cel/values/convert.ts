@@ -1,4 +1,4 @@
-import { parseDurationNanos } from '../../api/index.ts';
+import { parseDurationNanos } from '../../../formats/index.ts';
 import { decodeExactText, encodeText, parseBool } from '../../../base/index.ts';
 import { formatDurationSeconds, formatTimestamp, newDuration, newTimestamp, parseTimestamp } from './time.ts';
 import {

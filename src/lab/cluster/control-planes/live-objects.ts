@@ -2,7 +2,7 @@ import { type Disposable, toDisposable } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { ComputedResource } from '../../../control-plane/apiserver/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { ShownObjects } from '../../controllers/shown-objects.ts';
+import { ShownObjects } from '../../controllers/index.ts';
 import type { ControlPlanes } from './control-planes.ts';
 
 /** Watchers get changes at most this often. */

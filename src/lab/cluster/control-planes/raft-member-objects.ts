@@ -1,9 +1,9 @@
 import { messageOf } from '../../../base/index.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import {
   formatTime,
   newInvalidError,
   notSupported,
-  parseDuration,
   type RaftMember,
   raftMessagesSelector,
   forbidden,

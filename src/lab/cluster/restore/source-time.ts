@@ -1,5 +1,5 @@
 import { clockName, type LabClock, type Lease, parseTime } from '../../../kubernetes/api/index.ts';
-import { aheadMsMax } from '../../controllers/kept-time.ts';
+import { aheadMsMax } from '../../controllers/index.ts';
 import { objectIn, prefix } from './keys.ts';
 import type { Source } from './plan.ts';
 

@@ -1,3 +1,4 @@
+import { parseDuration } from '../../../formats/index.ts';
 import {
   type ClusterAutoscaler,
   daemonSets,
@@ -10,7 +11,6 @@ import {
   type ObjectReference,
   oldestFirst,
   type OwnerReference,
-  parseDuration,
   parseOptionalTime,
   type Pod,
   podDisruptionBudgets,

@@ -1,15 +1,13 @@
 import { compileRegex, messageOf } from '../../../base/index.ts';
 import {
-  containerUser,
+  decodeTextFile,
   familiarName,
-  type FileSystem,
   type ImageReference,
   parseImageReference,
-  resolvePath,
-} from '../../../nodes/containers/index.ts';
-import { decodeTextFile } from '../../../formats/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
-import { readDockerignore } from '../../../formats/dockerignore.ts';
+  readDockerignore,
+  shortId,
+} from '../../../formats/index.ts';
+import { containerUser, type FileSystem, resolvePath } from '../../../nodes/containers/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
 import { CommandFailed, refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';

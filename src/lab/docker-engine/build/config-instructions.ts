@@ -1,6 +1,5 @@
-import { durationProblem, parseDurationNanos } from '../../../kubernetes/api/index.ts';
+import { durationProblem, keySet, parseDurationNanos } from '../../../formats/index.ts';
 import { resolvePath } from '../../../nodes/containers/index.ts';
-import { keySet } from '../../../formats/docker-api-values.ts';
 import { refuse } from '../docker-error.ts';
 import { type RunConfig, toEnv, variablesOf } from '../run-config.ts';
 import { firstWord, type Instruction, jsonForm, pairWordsOf, wordsOf } from './parse-dockerfile.ts';

@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { shortId } from '../../../formats/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { byIdPrefix, checkName, newId, newName } from '../identifiers.ts';

@@ -20,7 +20,7 @@ import {
   type FileSystemNode,
   toMountPoint,
 } from '../../../nodes/containers/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { shortId } from '../../../formats/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';

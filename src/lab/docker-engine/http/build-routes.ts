@@ -1,5 +1,5 @@
 /** The requests that make new images: `docker build` and `docker commit`. */
-import { parseImageReference } from '../../../nodes/containers/index.ts';
+import { parseImageReference } from '../../../formats/index.ts';
 import { Builder } from '../build/builder.ts';
 import { refuse } from '../docker-error.ts';
 import { copyOf, emptyTree } from '../files/file-tree.ts';

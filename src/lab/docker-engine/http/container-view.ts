@@ -1,5 +1,5 @@
 /** A container as `docker ps` and `docker inspect` get it. */
-import { humanDuration } from '../../../formats/docker-api-values.ts';
+import { humanDuration } from '../../../formats/index.ts';
 import { gatewayOf, prefixLengthOf } from '../bridge-networks.ts';
 import type { DockerContainer } from '../containers/docker-container.ts';
 import type { Engine } from '../engine.ts';

@@ -1,4 +1,4 @@
-import { familiarName, type ImageReference, parseImageReference } from '../../../nodes/containers/index.ts';
+import { familiarName, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { type LocalImage, type Removal, tagsOf } from '../images/local-images.ts';

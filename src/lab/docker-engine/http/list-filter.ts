@@ -1,4 +1,4 @@
-import { parseDuration } from '../../../kubernetes/api/index.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import { compileRegex, ownValue } from '../../../base/index.ts';
 import { refuse } from '../docker-error.ts';
 import { flag, mapOf, parseAs, texts } from '../json-shapes.ts';

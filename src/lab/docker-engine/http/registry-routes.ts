@@ -1,5 +1,5 @@
 /** The registry for tools like skopeo and crane. OCI: distribution-spec. The name luksa/kubia means docker.io's. */
-import { familiarName, parseImageReference } from '../../../nodes/containers/index.ts';
+import { familiarName, parseImageReference } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { treeBytesMax } from '../files/file-tree.ts';

@@ -1,13 +1,10 @@
+import { familiarName, ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import {
   buildImage,
   createRegistry,
-  familiarName,
   otherLanguageText,
   type Image,
   imageCatalog,
-  ImageError,
-  type ImageReference,
-  parseImageReference,
   untrustedText,
 } from '../../../nodes/containers/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';

@@ -1,5 +1,4 @@
-import { familiarName, type ImageReference, parseImageReference } from '../../../nodes/containers/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { familiarName, type ImageReference, parseImageReference, shortId } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import { byIdPrefix } from '../identifiers.ts';
 import type { KeptMap } from '../kept-map.ts';

@@ -1,6 +1,6 @@
 /** Pulls and pushes, with the lines that Docker prints for them. */
-import { familiarName, fetchNodeVersion, type ImageReference } from '../../../nodes/containers/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { familiarName, type ImageReference, shortId } from '../../../formats/index.ts';
+import { fetchNodeVersion } from '../../../nodes/containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { allFolders } from '../engine-options.ts';

@@ -1,8 +1,7 @@
-import { ImageError } from '../cri.ts';
+import { ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import { type ImageFamily, openFamily } from './family.ts';
 import { type Image, type ImageSpec, buildImage } from './image.ts';
 import { notFoundText } from './not-found.ts';
-import { type ImageReference, parseImageReference } from '../../../formats/image-reference.ts';
 import { type TagList, listTags } from './tags.ts';
 
 /** The lab's image registry, one for the whole cluster. It replaces docker.io and all others. */

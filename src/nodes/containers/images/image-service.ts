@@ -1,7 +1,7 @@
-import { type ImageService, type ImageState, ImageError } from '../cri.ts';
+import { ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
+import type { ImageService, ImageState } from '../cri.ts';
 import { buildImage, type Image } from './image.ts';
 import type { ImageRegistry } from './image-registry.ts';
-import { type ImageReference, parseImageReference } from '../../../formats/image-reference.ts';
 
 /** The images that one node has pulled, by long name. They stay when the runtime restarts. */
 export type ImageStore = Map<string, StoredImage>;

@@ -1,5 +1,5 @@
 import { builtInAddOn, builtInAddOnText, closest } from '../../../base/index.ts';
-import { familiarName, type ImageReference } from '../../../formats/image-reference.ts';
+import { familiarName, type ImageReference } from '../../../formats/index.ts';
 import type { TagList } from './tags.ts';
 
 /** A short list, because learners read it in an event. */

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../base/index.ts';
 import type { DownloadProgress, NodeBinary, Packages } from '../../../platform/index.ts';
-import type { ImageReference } from '../../../formats/image-reference.ts';
+import type { ImageReference } from '../../../formats/index.ts';
 import type { Process } from '../process/process.ts';
 
 /** The preload does not run in older versions. */

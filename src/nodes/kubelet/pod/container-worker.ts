@@ -1,4 +1,5 @@
-import { formatDuration, type Pod } from '../../../kubernetes/api/index.ts';
+import { formatDuration } from '../../../formats/index.ts';
+import type { Pod } from '../../../kubernetes/api/index.ts';
 import { backoffEndMs, nextBackoff, relistMs } from './crash-and-pull-backoff.ts';
 import type { Effects, PodInput, ProbeKind } from './effects.ts';
 import {

@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand, flagValue } from '../docker-command.ts';
 import type { Query } from '../engine-client.ts';
 import { readVariables } from '../input/container-flags.ts';

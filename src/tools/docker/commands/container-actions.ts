@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand, forEachName } from '../docker-command.ts';
 import { DaemonError } from '../engine-client.ts';
 import { readImageName } from '../input/parse-flag-values.ts';

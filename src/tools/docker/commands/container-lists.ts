@@ -1,6 +1,6 @@
-import { flag, TabWriter } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { shortId, TabWriter } from '../../../formats/index.ts';
 import { formatText } from '../../../formats/template/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import type { ListedContainer, TextMap } from '../engine-answers.ts';
 import { filtersQuery, listFlags, printRows } from '../output/format-rows.ts';

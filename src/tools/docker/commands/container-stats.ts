@@ -1,5 +1,5 @@
-import { flag } from '../../kubectl/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { flag } from '../../shared/index.ts';
+import { shortId } from '../../../formats/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';
 import { listFlags, type ListRow, printRows } from '../output/format-rows.ts';

@@ -1,5 +1,6 @@
 import { decodeBase64, decodeText } from '../../../base/index.ts';
-import { createTarReader, flag, type HttpAnswer } from '../../kubectl/index.ts';
+import { createTarReader } from '../../../formats/index.ts';
+import { flag, type HttpAnswer } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';
 import { packEntries, readTree } from '../input/pack-files.ts';

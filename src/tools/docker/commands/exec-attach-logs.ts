@@ -1,5 +1,5 @@
-import { parseDuration } from '../../../kubernetes/api/index.ts';
-import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { parseDuration } from '../../../formats/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit } from '../docker-command.ts';
 import type { Query } from '../engine-client.ts';
 import { processFlags, readVariables } from '../input/container-flags.ts';

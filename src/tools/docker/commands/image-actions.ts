@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand, forEachName } from '../docker-command.ts';
 import type { RemovedImage } from '../engine-answers.ts';
 import { readAnswer } from '../engine-client.ts';

@@ -1,5 +1,5 @@
-import { flag } from '../../kubectl/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { flag } from '../../shared/index.ts';
+import { shortId } from '../../../formats/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { readImageName } from '../input/parse-flag-values.ts';
 import { filtersQuery, listFlags, printRows } from '../output/format-rows.ts';

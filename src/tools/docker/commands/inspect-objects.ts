@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, type DockerCommand, dockerCommand, forEachName } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';
 import { formatAnswer } from '../output/format-rows.ts';

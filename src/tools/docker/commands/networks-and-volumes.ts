@@ -1,5 +1,5 @@
-import { flag } from '../../kubectl/index.ts';
-import { shortId } from '../../../formats/docker-api-values.ts';
+import { flag } from '../../shared/index.ts';
+import { shortId } from '../../../formats/index.ts';
 import { type CommandGroup, dockerCommand, forEachName } from '../docker-command.ts';
 import type { TextMap } from '../engine-answers.ts';
 import { ifFound } from '../engine-client.ts';

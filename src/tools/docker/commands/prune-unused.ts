@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import type { RemovedImage } from '../engine-answers.ts';
 import { createAsker } from '../output/ask-user.ts';

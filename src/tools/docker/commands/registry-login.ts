@@ -1,6 +1,6 @@
 import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { createAsker } from '../output/ask-user.ts';
 import { changeClientSettings, type Login, loginKey, savedLogins } from '../saved-logins.ts';

@@ -1,5 +1,5 @@
 import { createDeferred, messageOf } from '../../../base/index.ts';
-import { flag, FlagError } from '../../kubectl/index.ts';
+import { flag, FlagError } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit, forEachName } from '../docker-command.ts';
 import type { CreatedContainer } from '../engine-answers.ts';
 import { ifFound, readJsonAnswer } from '../engine-client.ts';

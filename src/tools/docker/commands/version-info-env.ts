@@ -1,5 +1,5 @@
 import { variableLines } from '../../../base/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { dockerCommand } from '../docker-command.ts';
 import { clientApiVersion } from '../engine-client.ts';
 import { dockerVariables } from '../installed-docker.ts';

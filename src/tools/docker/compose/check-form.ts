@@ -1,4 +1,4 @@
-import { durationProblem, parseDuration } from '../../../kubernetes/api/index.ts';
+import { durationProblem, parseDuration } from '../../../formats/index.ts';
 import { messageOf, ownValue } from '../../../base/index.ts';
 import { readMemoryBytes } from '../input/parse-flag-values.ts';
 import { ComposeFormError, isMapping } from './compose-value.ts';

@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { readBuildArguments } from '../commands/build-command.ts';
 import { type CommandGroup, type Docker, dockerCommand } from '../docker-command.ts';
 import { DaemonError, ifFound } from '../engine-client.ts';

@@ -1,4 +1,4 @@
-import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { execFlags, execInContainer } from '../commands/exec-attach-logs.ts';
 import { followContainer } from '../commands/run-container.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';

@@ -1,6 +1,6 @@
 import { messageOf, ownValue } from '../../../base/index.ts';
 import { goTimeOf, readYamlStream, type YamlScalar, type YamlValue } from '../../../formats/index.ts';
-import { type Machine, nearNameHint } from '../../kubectl/index.ts';
+import { type Machine, nearNameHint } from '../../shared/index.ts';
 import { type Docker, DockerExit } from '../docker-command.ts';
 import { checkForm } from './check-form.ts';
 import { composeFileForm } from './compose-schema.ts';

@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { findComposeFiles, readComposeFiles } from './compose-files.ts';
 import { composeWarning } from './compose-reports.ts';

@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { containerFields, containerLayout } from '../commands/container-lists.ts';
 import { logFlags, logQuery } from '../commands/exec-attach-logs.ts';
 import { dockerCommand } from '../docker-command.ts';

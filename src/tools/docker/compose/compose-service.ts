@@ -1,5 +1,5 @@
-import type { Machine, UserFiles } from '../../kubectl/index.ts';
-import { keySet } from '../../../formats/docker-api-values.ts';
+import type { Machine, UserFiles } from '../../shared/index.ts';
+import { keySet } from '../../../formats/index.ts';
 import type { TextMap } from '../engine-answers.ts';
 import {
   readMemoryBytes,

@@ -1,5 +1,5 @@
 import { createDeferred } from '../../../base/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit } from '../docker-command.ts';
 import { ifFound, readJsonAnswer } from '../engine-client.ts';
 import { splitPair } from '../input/parse-flag-values.ts';

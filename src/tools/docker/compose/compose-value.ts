@@ -1,6 +1,5 @@
-import { durationProblem, parseDuration } from '../../../kubernetes/api/index.ts';
+import { durationProblem, parseDuration, writeFloat } from '../../../formats/index.ts';
 import { ownValue } from '../../../base/index.ts';
-import { writeFloat } from '../../../formats/index.ts';
 import { splitPair } from '../input/parse-flag-values.ts';
 
 /** A value of a Compose file has the wrong form. */

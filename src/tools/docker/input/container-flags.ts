@@ -1,7 +1,6 @@
 import { ownValue } from '../../../base/index.ts';
-import { showInvisible } from '../../../formats/index.ts';
-import { flag, type FlagValues } from '../../kubectl/index.ts';
-import { keySet } from '../../../formats/docker-api-values.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
+import { keySet, showInvisible } from '../../../formats/index.ts';
 import { type Docker, flagValue } from '../docker-command.ts';
 import {
   pairsToMap,

@@ -1,7 +1,6 @@
 import { decodeText, encodeText, messageOf } from '../../../base/index.ts';
-import { decodeTextFile } from '../../../formats/index.ts';
-import type { Machine, TarEntry } from '../../kubectl/index.ts';
-import { readDockerignore } from '../../../formats/dockerignore.ts';
+import type { Machine } from '../../shared/index.ts';
+import { decodeTextFile, readDockerignore, type TarEntry } from '../../../formats/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { packEntries, readTree } from './pack-files.ts';
 

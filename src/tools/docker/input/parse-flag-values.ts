@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import { parseImageReference } from '../../../nodes/containers/images/index.ts';
+import { parseImageReference } from '../../../formats/index.ts';
 import type { HostPort, TextMap } from '../engine-answers.ts';
 
 /** Splits `name=value` at the first equals sign. The value is undefined if there is none. */

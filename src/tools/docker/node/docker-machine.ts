@@ -1,6 +1,6 @@
 import { request } from 'node:https';
 import { text } from 'node:stream/consumers';
-import { createNodeMachine, toByteStream, UpgradeRefused } from '../../kubectl/index.ts';
+import { createNodeMachine, toByteStream, UpgradeRefused } from '../../shared/index.ts';
 import type { DockerMachine } from '../engine-client.ts';
 
 /** kubectl's machine, and what only docker needs. */

@@ -1,5 +1,5 @@
 import { concatBytes, createDeferred, DisposableStore } from '../../../base/index.ts';
-import type { ByteStream } from '../../kubectl/index.ts';
+import type { ByteStream } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 
 /** How a process is connected to this terminal. */

@@ -1,5 +1,6 @@
 import { messageOf, ownValue } from '../../../base/index.ts';
-import { flag, TabWriter } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { TabWriter } from '../../../formats/index.ts';
 import { fromJson, goFunction, GoInteger, GoObject, type GoValue, Templates } from '../../../formats/template/index.ts';
 import { type Docker, flagValue } from '../docker-command.ts';
 import type { TextMap } from '../engine-answers.ts';

@@ -1,4 +1,4 @@
-import { humanDuration } from '../../../formats/docker-api-values.ts';
+import { humanDuration } from '../../../formats/index.ts';
 import type { ListedPort, TextMap } from '../engine-answers.ts';
 
 /** A size in powers of 1,000, such as 4.26MB. Docker: go-units, HumanSizeWithPrecision. */

@@ -1,4 +1,4 @@
-import type { HttpAnswer, Output } from '../../kubectl/index.ts';
+import type { HttpAnswer, Output } from '../../shared/index.ts';
 import { DockerExit } from '../docker-command.ts';
 import { streamLines } from '../engine-client.ts';
 import { decimalSize } from './human-units.ts';

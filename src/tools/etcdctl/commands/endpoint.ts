@@ -1,7 +1,7 @@
-import { formatDuration } from '../../../kubernetes/api/index.ts';
+import { formatDuration } from '../../../formats/index.ts';
 import { encodeText } from '../../../base/index.ts';
 import { enums, type EtcdClient, type Received } from '../../../control-plane/etcd/wire/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Call, command } from '../command.ts';
 import { EtcdctlExit, problemOf } from '../exit.ts';
 import { answerJson, omitEmpty, rowsOf, show, sizeText } from '../output.ts';

@@ -1,6 +1,6 @@
 import { encodeText } from '../../../base/index.ts';
 import type { Received, Sent } from '../../../control-plane/etcd/wire/index.ts';
-import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { command, numberOf, onlyArgument } from '../command.ts';
 import { badArguments, EtcdctlExit } from '../exit.ts';
 import { answerJson, pairJson, pairLines, type Shown, show } from '../output.ts';

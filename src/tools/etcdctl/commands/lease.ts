@@ -1,6 +1,6 @@
 import { decodeText } from '../../../base/index.ts';
 import { ConnectError, type EtcdClient, type Received } from '../../../control-plane/etcd/wire/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { command, numberOf, onlyArgument } from '../command.ts';
 import { onlyRequest } from '../connection.ts';
 import { badArguments, EtcdctlExit } from '../exit.ts';

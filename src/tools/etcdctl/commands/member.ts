@@ -1,5 +1,5 @@
 import type { Received } from '../../../control-plane/etcd/wire/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Call, command, numberOf, onlyArgument } from '../command.ts';
 import { badArguments } from '../exit.ts';
 import { answerJson, omitEmpty, rowsOf, show } from '../output.ts';

@@ -6,7 +6,7 @@ import {
   verifyChecksum,
   withoutChecksum,
 } from '../../../control-plane/etcd/backup/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { type Call, command, onlyArgument } from '../command.ts';
 import { EtcdctlExit, problemOf } from '../exit.ts';
 import { rowsOf, show, sizeText } from '../output.ts';

@@ -1,7 +1,7 @@
 import { concatBytes, encodeText } from '../../../base/index.ts';
 import { enums, type Received, type Sent } from '../../../control-plane/etcd/wire/index.ts';
 import { decodeTextFile, fileHint } from '../../../formats/index.ts';
-import { type Flags, type FlagValues, flag, type Input, parseFlags } from '../../kubectl/index.ts';
+import { flag, type Flags, type FlagValues, type Input, parseFlags } from '../../shared/index.ts';
 import { unescapeText } from '../../../formats/template/index.ts';
 import { command, numberOf } from '../command.ts';
 import { badArguments, EtcdctlExit } from '../exit.ts';

@@ -1,5 +1,5 @@
 import { enums, type Received } from '../../../control-plane/etcd/wire/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { command } from '../command.ts';
 import { onlyRequest } from '../connection.ts';
 import { badArguments, EtcdctlExit, lacking } from '../exit.ts';

@@ -1,5 +1,5 @@
 import { cleanPath } from '../../../base/index.ts';
-import { createTarParser } from '../../kubectl/index.ts';
+import { createTarParser } from '../../../formats/index.ts';
 import type { ChartFiles } from './chart.ts';
 import { ChartError, explained } from './chart-error.ts';
 import type { ChartHost } from './host.ts';

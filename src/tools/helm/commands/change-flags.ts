@@ -1,5 +1,5 @@
 /** The flags that say how a release is changed. */
-import { flag, type FlagValues } from '../../kubectl/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Manner } from '../release/release.ts';
 

@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { flag, type Flags } from '../../kubectl/index.ts';
+import { flag, type Flags } from '../../shared/index.ts';
 import { helmVersion } from '../chart/capabilities.ts';
 import { type Command, command, globalFlags } from './command.ts';
 import { create } from './create.ts';

@@ -1,4 +1,4 @@
-import { flag, type Flags, type FlagValues, type Machine } from '../../kubectl/index.ts';
+import { flag, type Flags, type FlagValues, type Machine } from '../../shared/index.ts';
 import type { Cluster } from '../release/release.ts';
 
 /** The flags of every command. */

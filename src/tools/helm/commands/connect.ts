@@ -1,11 +1,10 @@
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { type Machine, parseFlags } from '../../shared/index.ts';
 import {
   createKubectl,
   createLocalTimes,
   globalFlags as kubectlFlags,
   type GlobalValues as KubectlValues,
-  type Machine,
-  parseFlags,
   textInside,
 } from '../../kubectl/index.ts';
 import { fail, failWith } from '../errors.ts';

@@ -1,7 +1,7 @@
 /** Helm: pkg/downloader/manager.go, internal/resolver. */
 import { encodeText, sha256 } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
-import { flag, type Machine } from '../../kubectl/index.ts';
+import { flag, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { explained } from '../chart/chart-error.ts';
 import { loadChart } from '../chart/load.ts';

@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import type { Chart } from '../chart/chart.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import { loadChart } from '../chart/load.ts';

@@ -1,5 +1,5 @@
 import { toYaml } from '../../../formats/index.ts';
-import { flag, type Flags } from '../../kubectl/index.ts';
+import { flag, type Flags } from '../../shared/index.ts';
 import type { Release } from '../release/release.ts';
 import { revisionOf } from '../release/secret-storage.ts';
 import { computedValues } from '../release/content.ts';

@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import type { Chart, Values } from '../chart/chart.ts';
 import { fillTable } from '../chart/coalesce.ts';
 import { resolveDependencies } from '../chart/dependencies.ts';

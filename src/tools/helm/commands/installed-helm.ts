@@ -1,5 +1,5 @@
 import { dockerVariables, findLabAccess } from '../../docker/index.ts';
-import type { Machine } from '../../kubectl/index.ts';
+import type { Machine } from '../../shared/index.ts';
 import { parseReference, tagsOf } from '../registry/registry.ts';
 import { loadChartAt } from './chart-files.ts';
 import { findName } from './command-list.ts';

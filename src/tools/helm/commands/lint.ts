@@ -1,4 +1,5 @@
-import { flag, textInside } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { textInside } from '../../kubectl/index.ts';
 import { readArchive } from '../chart/archive.ts';
 import { defaultCapabilities } from '../chart/capabilities.ts';
 import { fail } from '../errors.ts';

@@ -1,5 +1,6 @@
 import { compareText, compileRegex } from '../../../base/index.ts';
-import { createLocalTimes, flag, type FlagValues } from '../../kubectl/index.ts';
+import { flag, type FlagValues } from '../../shared/index.ts';
+import { createLocalTimes } from '../../kubectl/index.ts';
 import { fail } from '../errors.ts';
 import type { Release } from '../release/release.ts';
 import { allRevisions, historyOf } from '../release/secret-storage.ts';

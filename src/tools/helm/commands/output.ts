@@ -1,6 +1,6 @@
 /** Tables, times and data as Helm prints them. */
 import { toYaml } from '../../../formats/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Call } from './command.ts';
 

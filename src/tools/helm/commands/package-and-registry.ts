@@ -2,7 +2,7 @@
 import { encodeBase64, encodeText } from '../../../base/index.ts';
 import { changeClientSettings, loginKey } from '../../docker/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { readArchive } from '../chart/archive.ts';
 import { loadChart } from '../chart/load.ts';
 import { parseVersion } from '../chart/semver.ts';

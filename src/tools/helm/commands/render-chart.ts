@@ -1,6 +1,7 @@
 /** From the command line to a rendered release. */
 import { apiVersionOf } from '../../../kubernetes/api/index.ts';
-import { flag, pathOf } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { pathOf } from '../../kubectl/index.ts';
 import type { Capabilities } from '../chart/capabilities.ts';
 import type { Chart } from '../chart/chart.ts';
 import { missingDependencies } from '../chart/dependencies.ts';

@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import { historyOf } from '../release/secret-storage.ts';
 import { uninstall as uninstallRelease } from '../release/uninstall.ts';

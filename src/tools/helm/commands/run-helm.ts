@@ -1,6 +1,7 @@
 import { closest, ownValue } from '../../../base/index.ts';
 import { showInvisible } from '../../../formats/index.ts';
-import { FlagError, type Flags, type Machine, parseFlags, textInside, UserFiles } from '../../kubectl/index.ts';
+import { FlagError, type Flags, type Machine, parseFlags, UserFiles } from '../../shared/index.ts';
+import { textInside } from '../../kubectl/index.ts';
 import { fail, hintOf, lacking } from '../errors.ts';
 import { type Call, type Command, globalFlags } from './command.ts';
 import { allCommands, findName, lackingCommands, lackingFlags } from './command-list.ts';

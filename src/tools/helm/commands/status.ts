@@ -1,7 +1,8 @@
 import type { KubernetesList } from '../../../kubernetes/api/index.ts';
 import { addTo } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
-import { acceptTable, flag, pathOf, placePath, TablePrinter, toTable } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { acceptTable, pathOf, placePath, TablePrinter, toTable } from '../../kubectl/index.ts';
 import { manifestText } from '../chart/manifests.ts';
 import { type Item, itemsOf } from '../release/objects.ts';
 import type { Cluster, Release, StoredHook } from '../release/release.ts';

@@ -1,4 +1,5 @@
-import { flag, textInside } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
+import { textInside } from '../../kubectl/index.ts';
 import { defaultCapabilities } from '../chart/capabilities.ts';
 import { compileGlob } from '../chart/glob.ts';
 import { manifestText, sortManifests, splitManifests } from '../chart/manifests.ts';

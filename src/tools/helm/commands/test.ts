@@ -1,4 +1,4 @@
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { failWith, failWithAll } from '../errors.ts';
 import { cleanUpHooks, hooksOf, runHook } from '../release/hooks.ts';
 import type { StoredHook } from '../release/release.ts';

@@ -1,5 +1,5 @@
 import { decodeTextFile } from '../../../formats/index.ts';
-import { flag } from '../../kubectl/index.ts';
+import { flag } from '../../shared/index.ts';
 import { textOf } from '../../../formats/template/index.ts';
 import type { Values } from '../chart/chart.ts';
 import { userValues } from '../chart/user-values.ts';

@@ -1,11 +1,5 @@
-import {
-  durationProblem,
-  formatDuration,
-  formatTime,
-  loadTimeZone,
-  parseDuration,
-  utc,
-} from '../../../kubernetes/api/index.ts';
+import { durationProblem, formatDuration, parseDuration } from '../../../formats/index.ts';
+import { formatTime, loadTimeZone, utc } from '../../../kubernetes/api/index.ts';
 import { createLocalTimes } from '../../kubectl/index.ts';
 import { type GoValue, goFunction, goInt, wholeNumberOf } from '../../../formats/template/index.ts';
 import type { ChartHost } from '../chart/host.ts';

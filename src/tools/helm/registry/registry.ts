@@ -2,7 +2,7 @@
 import { formatTime } from '../../../kubernetes/api/index.ts';
 import { compareVersions, concatBytes, decodeText, encodeText, messageOf, sha256 } from '../../../base/index.ts';
 import { findEngine } from '../../docker/index.ts';
-import type { HttpRequest, Machine } from '../../kubectl/index.ts';
+import type { HttpRequest, Machine } from '../../shared/index.ts';
 import { chartLimits } from '../chart/archive.ts';
 import type { Metadata } from '../chart/chart.ts';
 import { isInRange, parseVersion } from '../chart/semver.ts';

@@ -1,6 +1,6 @@
 import type { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Flag, Flags, FlagValues } from '../../shared/flag.ts';
+import type { Flag, Flags, FlagValues } from '../../shared/index.ts';
 import type { GlobalFlags } from './global-flags.ts';
 
 /** One command: its names, its flags and what it does. */

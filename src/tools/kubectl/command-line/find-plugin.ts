@@ -1,5 +1,5 @@
 import { fail } from '../errors.ts';
-import type { Machine } from '../../shared/machine.ts';
+import type { Machine } from '../../shared/index.ts';
 
 /** A plugin: a program on the PATH that is named `kubectl-…` after the first words of the command line. */
 export interface Plugin {

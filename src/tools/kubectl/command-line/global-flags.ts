@@ -1,4 +1,4 @@
-import { boolean, integer, list, text, type FlagValues } from '../../shared/flag.ts';
+import { boolean, type FlagValues, integer, list, text } from '../../shared/index.ts';
 
 /** The flags that every command takes. */
 export const globalFlags = {

@@ -1,5 +1,5 @@
 import type { Command } from './command.ts';
-import type { Flag, Flags } from '../../shared/flag.ts';
+import type { Flag, Flags } from '../../shared/index.ts';
 
 /** What `--help` prints: the form is kubectl's, the words are ours. */
 export function helpText(command: Command, path: string): string {

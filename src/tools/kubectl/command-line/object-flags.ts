@@ -1,6 +1,5 @@
 import { fail } from '../errors.ts';
-import { boolean, type FlagValues, list, text } from '../../shared/flag.ts';
-import { truthOf } from '../../shared/parse-flags.ts';
+import { boolean, type FlagValues, list, text, truthOf } from '../../shared/index.ts';
 
 /** Which files a command reads. Kubernetes: resource.FilenameOptions. */
 export const fileFlags = {

@@ -4,7 +4,7 @@ import {
   applyStrategicMergePatch,
   type ObjectSchema,
 } from '../../../kubernetes/api/index.ts';
-import { text } from '../../shared/flag.ts';
+import { text } from '../../shared/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import type { NewFields } from '../resources/send-typed.ts';
 

@@ -1,11 +1,9 @@
-import { readUserText } from '../../shared/user-text.ts';
+import { boolean, type FlagValues, readUserText, text, truthOf } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { type DryRun, printNames } from '../printers/name.ts';
 import { objectPrinter, type PrintOptions } from '../printers/output-formats.ts';
 import { logPrefix } from '../server/request-log.ts';
-import { boolean, type FlagValues, text } from '../../shared/flag.ts';
-import { truthOf } from '../../shared/parse-flags.ts';
 
 /** How a command that changes something says what it did. Kubernetes: genericclioptions.PrintFlags. */
 export const printFlags = {

@@ -1,6 +1,6 @@
 import type { ObjectMeta } from '../../../kubernetes/api/index.ts';
 import type { Call } from './command.ts';
-import { boolean } from '../../shared/flag.ts';
+import { boolean } from '../../shared/index.ts';
 
 /** Stores the command line in the object; `rollout history` shows it. Kubernetes: genericclioptions.RecordFlags. */
 export const recordFlag = {

@@ -1,10 +1,9 @@
 import { apiVersionOf } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, list, text } from '../../shared/flag.ts';
+import { boolean, list, text } from '../../shared/index.ts';
 import { fail, usageError } from '../errors.ts';
 import { toJson } from '../printers/go-json.ts';
-import { toYaml } from '../../../formats/index.ts';
-import { alignRows } from '../../../formats/tab-writer.ts';
+import { alignRows, toYaml } from '../../../formats/index.ts';
 import { groupResource, type Mapping, preferredVersions } from '../server/mapping.ts';
 
 export const apiResources = command({

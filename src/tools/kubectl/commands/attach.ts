@@ -1,10 +1,9 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { command } from '../command-line/command.ts';
-import { text } from '../../shared/flag.ts';
+import { type Input, text } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Input } from '../../shared/machine.ts';
 import { findContainer, podPath, podToAttach, readObject, readPodTimeout } from '../resources/pods.ts';
 import { Detached, joinProcess } from '../server/process-streams.ts';
 import { chooseStreams, refuseCompleted, streamFlags } from './exec.ts';

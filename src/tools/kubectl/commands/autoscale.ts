@@ -6,7 +6,7 @@ import {
   type MetricTarget,
 } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { integer, text } from '../../shared/flag.ts';
+import { integer, text } from '../../shared/index.ts';
 import { fileFlags } from '../command-line/object-flags.ts';
 import { readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { fail } from '../errors.ts';

@@ -1,6 +1,6 @@
 import { type CertificateSigningRequest, formatTime, hasReason } from '../../../kubernetes/api/index.ts';
 import { type Command, command } from '../command-line/command.ts';
-import { boolean } from '../../shared/flag.ts';
+import { boolean } from '../../shared/index.ts';
 import { fileFlags, hasFiles } from '../command-line/object-flags.ts';
 import { printFlags, resultPrinter } from '../command-line/print-flags.ts';
 import { fail } from '../errors.ts';

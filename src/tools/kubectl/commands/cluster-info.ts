@@ -1,6 +1,6 @@
 import type { KubernetesList, Pod, Service } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, duration, list, text } from '../../shared/flag.ts';
+import { boolean, duration, list, text } from '../../shared/index.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { toJson } from '../printers/go-json.ts';
 import { toYaml } from '../../../formats/index.ts';

@@ -1,12 +1,11 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { cleanPath } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, integer, text } from '../../shared/flag.ts';
+import { boolean, type Files, integer, type Output, text } from '../../shared/index.ts';
 import { CommandError } from '../errors.ts';
-import type { Files, Output } from '../../shared/machine.ts';
 import { findContainer, podPath } from '../resources/pods.ts';
 import { joinProcess, type ProcessStreams } from '../server/process-streams.ts';
-import { createTarReader, tarEnd, writeEntry } from '../../../formats/tar.ts';
+import { createTarReader, tarEnd, writeEntry } from '../../../formats/index.ts';
 import { refuseCompleted } from './exec.ts';
 
 const cpFlags = {

@@ -1,7 +1,7 @@
 import { hasReason } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, integer } from '../../shared/flag.ts';
+import { boolean, integer } from '../../shared/index.ts';
 import { fileFlags, hasFiles, selectorFlag } from '../command-line/object-flags.ts';
 import { describeObject } from '../describe/describe-object.ts';
 import { fail, throwErrors } from '../errors.ts';

@@ -1,10 +1,10 @@
 import { apiVersionOf, type Event } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, integer, list, text } from '../../shared/flag.ts';
+import { boolean, integer, list, text } from '../../shared/index.ts';
 import { printFlags, resultPrinter } from '../command-line/print-flags.ts';
 import { eventAge } from '../describe/events.ts';
 import { fail, unmarked } from '../errors.ts';
-import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/tab-writer.ts';
+import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/index.ts';
 import { splitPair } from '../resources/arguments.ts';
 import { listPages } from '../server/list-pages.ts';
 import type { Mapper } from '../server/mapper.ts';

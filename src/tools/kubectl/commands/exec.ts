@@ -1,6 +1,6 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, list, text } from '../../shared/flag.ts';
+import { boolean, list, text } from '../../shared/index.ts';
 import { fail, usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { findContainer, podPath, podTimeoutFlag, podToAttach, readObject, readPodTimeout } from '../resources/pods.ts';

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { type FlagValues, text } from '../../shared/flag.ts';
+import { type FlagValues, text } from '../../shared/index.ts';
 import { parseInteger } from '../command-line/go-numbers.ts';
 import { fileFlags } from '../command-line/object-flags.ts';
 import { override, overrideFlags } from '../command-line/override-flags.ts';

@@ -1,5 +1,5 @@
 import { command } from '../command-line/command.ts';
-import { text } from '../../shared/flag.ts';
+import { text } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 

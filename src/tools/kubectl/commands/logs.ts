@@ -1,6 +1,6 @@
 import { formatTime, hasReason, parseTime, type Pod, StatusError } from '../../../kubernetes/api/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, duration, integer, text } from '../../shared/flag.ts';
+import { boolean, duration, integer, text } from '../../shared/index.ts';
 import { selectorFlag } from '../command-line/object-flags.ts';
 import { fail, textInside, usageError } from '../errors.ts';
 import {

@@ -9,14 +9,13 @@ import {
 import { describeJsonError, jsonEqual, messageOf, ownValue } from '../../../base/index.ts';
 import type { PatchType } from '../../../kubernetes/client/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, text } from '../../shared/flag.ts';
+import { boolean, readUserText, text } from '../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, localAndServer } from '../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../command-line/record-flag.ts';
 import { fail } from '../errors.ts';
 import { applyJsonSteps } from '../resources/json-steps.ts';
 import { readYaml } from '../../../formats/index.ts';
-import { readUserText } from '../../shared/user-text.ts';
 import { toCompactJson } from '../printers/go-json.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import { selectByFlags } from '../resources/select.ts';

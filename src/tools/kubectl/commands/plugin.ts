@@ -1,5 +1,5 @@
 import { command } from '../command-line/command.ts';
-import { boolean } from '../../shared/flag.ts';
+import { boolean } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 
 const pluginList = command({

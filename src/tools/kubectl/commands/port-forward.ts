@@ -1,11 +1,10 @@
 import type { Pod, Service } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { command } from '../command-line/command.ts';
-import { list } from '../../shared/flag.ts';
+import { list, type Listener } from '../../shared/index.ts';
 import { parseInteger } from '../command-line/go-numbers.ts';
 import { fail, usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Listener } from '../../shared/machine.ts';
 import { containersOf, podPath, podTimeoutFlag, podToAttach, readObject, readPodTimeout } from '../resources/pods.ts';
 import { connectToPod, type PodConnections } from '../server/pod-connections.ts';
 import { logPrefix } from '../server/request-log.ts';

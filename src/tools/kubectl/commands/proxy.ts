@@ -1,8 +1,7 @@
 import { cleanPath, decodeText, encodeText, messageOf, ownValue } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
-import { boolean, duration, integer, text } from '../../shared/flag.ts';
+import { boolean, duration, type HttpAnswer, integer, type ServedRequest, text } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
-import type { HttpAnswer, ServedRequest } from '../../shared/machine.ts';
 import { logPrefix } from '../server/request-log.ts';
 
 const proxyFlags = {

@@ -1,5 +1,5 @@
 import { type Call, command } from '../command-line/command.ts';
-import { text } from '../../shared/flag.ts';
+import { text } from '../../shared/index.ts';
 import {
   checkRawFile,
   fieldManagerFlag,

@@ -1,6 +1,6 @@
 import { hasReason, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, duration, integer, text } from '../../shared/flag.ts';
+import { boolean, duration, integer, text } from '../../shared/index.ts';
 import { fileFlags, selectorFlag } from '../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../command-line/record-flag.ts';

@@ -1,6 +1,6 @@
 import { type KubernetesObject, labelValueErrors, qualifiedNameErrors } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean } from '../../shared/flag.ts';
+import { boolean } from '../../shared/index.ts';
 import { fieldManagerFlag, readValidation, selectorFlag, validateFlag } from '../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-line/print-flags.ts';
 import { fail, throwErrors, unmarked, usageError } from '../errors.ts';

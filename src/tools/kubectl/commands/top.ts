@@ -12,11 +12,11 @@ import {
   totalUsage,
 } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
-import { boolean, text } from '../../shared/flag.ts';
+import { boolean, text } from '../../shared/index.ts';
 import { selectorFlag } from '../command-line/object-flags.ts';
 import { fail, usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { alignRows } from '../../../formats/tab-writer.ts';
+import { alignRows } from '../../../formats/index.ts';
 
 const common = {
   ...selectorFlag,

@@ -1,5 +1,5 @@
 import { command } from '../command-line/command.ts';
-import { boolean, text } from '../../shared/flag.ts';
+import { boolean, text } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import { kubectlVersion } from '../kubectl.ts';
 import { toYaml } from '../../../formats/index.ts';

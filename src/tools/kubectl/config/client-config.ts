@@ -1,13 +1,17 @@
-import { parseDuration } from '../../../kubernetes/api/index.ts';
+import { parseDuration } from '../../../formats/index.ts';
 import { decodeBase64, decodeText } from '../../../base/index.ts';
 import { globalFlags, type GlobalValues } from '../command-line/global-flags.ts';
-import { parseFlags } from '../../shared/parse-flags.ts';
+import {
+  type LoadedKubeconfig,
+  loadKubeconfig,
+  type Machine,
+  parseFlags,
+  readUserText,
+  type ServerAddress,
+  type UserEntry,
+} from '../../shared/index.ts';
 import { fail, unmarked } from '../errors.ts';
-import type { Machine, ServerAddress } from '../../shared/machine.ts';
-import { readUserText } from '../../shared/user-text.ts';
 import { execCredentials } from './exec-credentials.ts';
-import type { UserEntry } from '../../shared/kubeconfig/kubeconfig.ts';
-import { type LoadedKubeconfig, loadKubeconfig } from '../../shared/kubeconfig/load-kubeconfig.ts';
 
 /** The server, user and namespace that follow from flags, environment and kubeconfig. */
 export interface ClientConfig {

@@ -1,6 +1,5 @@
 import { unmarked } from '../errors.ts';
-import type { Machine } from '../../shared/machine.ts';
-import type { ClusterEntry, ExecEntry } from '../../shared/kubeconfig/kubeconfig.ts';
+import type { ClusterEntry, ExecEntry, Machine } from '../../shared/index.ts';
 
 /** The credentials that a program prints. */
 export interface ExecCredentials {

@@ -1,8 +1,12 @@
 import type { Kubectl } from '../kubectl.ts';
-import type { Files } from '../../shared/machine.ts';
+import {
+  emptyKubeconfig,
+  type Files,
+  type Kubeconfig,
+  type KubeconfigFile,
+  type LoadedKubeconfig,
+} from '../../shared/index.ts';
 import { toYaml } from '../../../formats/index.ts';
-import { emptyKubeconfig, type Kubeconfig } from '../../shared/kubeconfig/kubeconfig.ts';
-import type { KubeconfigFile, LoadedKubeconfig } from '../../shared/kubeconfig/load-kubeconfig.ts';
 
 type Lists = 'clusters' | 'users' | 'contexts';
 type Entry = { readonly name: string; readonly cluster?: object; readonly user?: object; readonly context?: object };

@@ -1,7 +1,7 @@
+import { formatAge } from '../../../formats/index.ts';
 import {
   type CertificateRequest,
   type CertificateSigningRequest,
-  formatAge,
   formatIp,
   formatLabels,
   parseCertificateRequest,

@@ -1,5 +1,5 @@
 import { createLocalTimes, type LocalTimes } from '../printers/local-times.ts';
-import { describeColumns, escapeTerminal, TabWriter } from '../../../formats/tab-writer.ts';
+import { describeColumns, escapeTerminal, TabWriter } from '../../../formats/index.ts';
 
 export type Cell = string | number | boolean | undefined;
 

@@ -1,11 +1,5 @@
-import {
-  type CronJob,
-  formatAge,
-  type Job,
-  type JobSpec,
-  parseTime,
-  selectorOf,
-} from '../../../kubernetes/api/index.ts';
+import { formatAge } from '../../../formats/index.ts';
+import { type CronJob, type Job, type JobSpec, parseTime, selectorOf } from '../../../kubernetes/api/index.ts';
 import type { Description } from './description-writer.ts';
 import { orNone, trueOrFalse } from './go-values.ts';
 import { writeController, writeHead, writeLabelsAndAnnotations, writeNames } from './metadata.ts';

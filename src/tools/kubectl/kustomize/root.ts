@@ -1,6 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import type { Files as AllFiles, Machine, Output } from '../../shared/machine.ts';
-import { decodeUserText } from '../../shared/user-text.ts';
+import { decodeUserText, type Files as AllFiles, type Machine, type Output } from '../../shared/index.ts';
 
 type Files = Pick<AllFiles, 'read' | 'stat' | 'join' | 'isAbsolute' | 'resolve' | 'realPath'>;
 

@@ -1,6 +1,6 @@
 import { concatBytes } from '../../../base/index.ts';
 import { CommandError } from '../errors.ts';
-import type { HttpAnswer, Machine } from '../../shared/machine.ts';
+import type { HttpAnswer, Machine } from '../../shared/index.ts';
 
 /** Go: defaultCheckRedirect in net/http. */
 const requestsMax = 10;

@@ -5,7 +5,7 @@ import { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { toCompactJson } from '../printers/go-json.ts';
-import { decodeUserText, readUserText } from '../../shared/user-text.ts';
+import { decodeUserText, readUserText } from '../../shared/index.ts';
 import { download } from './download.ts';
 import { objectHeadType } from './object-head.ts';
 

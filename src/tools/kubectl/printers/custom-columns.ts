@@ -2,7 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import { goText } from './go-text.ts';
 import { compileJsonPath, relaxedJsonPath } from './json-path/json-path.ts';
 import { isWatchEvent, type ObjectPrinter, PrintError } from './object-printer.ts';
-import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/tab-writer.ts';
+import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/index.ts';
 
 /** A column that the user asked for. */
 export interface CustomColumn {

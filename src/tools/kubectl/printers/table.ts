@@ -1,7 +1,6 @@
-import { formatAge, parseTime } from '../../../kubernetes/api/index.ts';
+import { escapeTerminal, formatAge, tableColumns, TabWriter, writeNumber } from '../../../formats/index.ts';
+import { parseTime } from '../../../kubernetes/api/index.ts';
 import { ownValue } from '../../../base/index.ts';
-import { writeNumber } from '../../../formats/index.ts';
-import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/tab-writer.ts';
 
 /** The server's answer to `kubectl get`: a `meta.k8s.io/v1` Table. */
 export interface Table {

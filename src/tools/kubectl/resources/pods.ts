@@ -6,10 +6,9 @@ import {
   type Pod,
   selectorOf,
 } from '../../../kubernetes/api/index.ts';
-import { duration } from '../../shared/flag.ts';
+import { duration, type Output } from '../../shared/index.ts';
 import { fail, usageError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Output } from '../../shared/machine.ts';
 import { withType } from './arguments.ts';
 import { type LoadedTarget, selectTargets } from './select.ts';
 

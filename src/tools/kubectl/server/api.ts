@@ -1,6 +1,6 @@
 import { messageOf } from '../../../base/index.ts';
+import { formatDuration } from '../../../formats/index.ts';
 import {
-  formatDuration,
   type KubernetesList,
   type KubernetesObject,
   newStatusError,
@@ -21,7 +21,7 @@ import {
   type Machine,
   type MessageSocket,
   UpgradeRefused,
-} from '../../shared/machine.ts';
+} from '../../shared/index.ts';
 import type { RequestLog } from './request-log.ts';
 
 /** The options of a request. */

@@ -1,6 +1,6 @@
 import { concatBytes, decodeText, encodeText } from '../../../base/index.ts';
 import type { Api } from './api.ts';
-import type { ByteStream } from '../../shared/machine.ts';
+import type { ByteStream } from '../../shared/index.ts';
 
 /** SPDY frames in the messages of a WebSocket. Kubernetes: client-go/tools/portforward, tunneling. */
 const protocol = 'SPDY/3.1+portforward.k8s.io';

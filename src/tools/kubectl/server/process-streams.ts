@@ -2,7 +2,7 @@ import type { Status } from '../../../kubernetes/api/index.ts';
 import { decodeText, DisposableStore, encodeText } from '../../../base/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import type { Input, MessageSocket, Output } from '../../shared/machine.ts';
+import type { Input, MessageSocket, Output } from '../../shared/index.ts';
 
 /** The protocol for exec and attach. The first byte of a message is its stream's number. Kubernetes: remotecommand. */
 const protocol = 'v5.channel.k8s.io';

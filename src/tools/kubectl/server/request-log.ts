@@ -1,5 +1,5 @@
 import { decodeText } from '../../../base/index.ts';
-import type { HttpAnswer, HttpRequest, Machine } from '../../shared/machine.ts';
+import type { HttpAnswer, HttpRequest, Machine } from '../../shared/index.ts';
 
 /** Logs requests to stderr. -v decides how much. Kubernetes: client-go/transport, debuggingRoundTripper. */
 export interface RequestLog {

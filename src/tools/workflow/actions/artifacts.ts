@@ -1,4 +1,4 @@
-import { readDockerignore } from '../../docker/index.ts';
+import { readDockerignore } from '../../../formats/index.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
 import { type Action, linesOf } from './action.ts';
 

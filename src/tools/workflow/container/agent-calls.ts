@@ -1,7 +1,7 @@
 import { createDeferred, decodeBase64, encodeBase64, encodeText, messageOf } from '../../../base/index.ts';
-import type { AgentMessage, RunnerMessage } from '../../../nodes/containers/index.ts';
+import type { AgentMessage, RunnerMessage } from '../../../formats/messages/index.ts';
 import { outputFrames, streamLines } from '../../docker/index.ts';
-import type { ByteStream } from '../../kubectl/index.ts';
+import type { ByteStream } from '../../shared/index.ts';
 
 /** Takes what a program prints: 1 is its standard output, 2 its errors. */
 export type Print = (descriptor: 1 | 2, data: Uint8Array | string) => Promise<void>;

@@ -1,6 +1,6 @@
 import { toDisposable } from '../../../base/index.ts';
 import { type DockerMachine, type LabAccess, runDocker } from '../../docker/index.ts';
-import { flag, type HttpRequest, type Output, parseFlags } from '../../kubectl/index.ts';
+import { flag, type HttpRequest, type Output, parseFlags } from '../../shared/index.ts';
 import type { Call } from './agent-calls.ts';
 import { containerFiles } from './container-files.ts';
 import type { JobContainer } from './job-container.ts';

@@ -1,4 +1,4 @@
-import type { WorkflowResult } from '../../../editor/protocol/index.ts';
+import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
 import { stepDocker } from '../container/step-docker.ts';

@@ -1,5 +1,5 @@
 import { encodeBase64, encodeText } from '../../../base/index.ts';
-import type { Annotation, RunPart, WorkflowEvent } from '../../../editor/protocol/index.ts';
+import type { Annotation, RunPart, WorkflowEvent } from '../../../formats/messages/index.ts';
 import type { Print } from '../container/agent-calls.ts';
 
 /** A step that prints without end must not fill the editor. */

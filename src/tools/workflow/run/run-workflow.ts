@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import type { WorkflowResult } from '../../../editor/protocol/index.ts';
+import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { expand, expandText, holds, type Scope } from '../file/expressions.ts';
 import { type Combination, combinationsOf } from '../file/matrix.ts';
 import type { Job } from '../file/workflow.ts';

@@ -3,7 +3,7 @@ import { createServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createHttp2Client } from '../../../../src/editor/extension/connection/http2-client.ts';
-import type { HttpClient } from '../../../../src/tools/kubectl/index.ts';
+import type { HttpClient } from '../../../../src/tools/shared/index.ts';
 
 describe("the lab's HTTP/2 client", () => {
   const server = createServer().on('stream', (stream, headers) => {

@@ -9,7 +9,7 @@ import {
   renderFiles,
   userValues,
 } from '../../../../src/tools/helm/index.ts';
-import { tarEnd, writeEntry } from '../../../../src/tools/kubectl/index.ts';
+import { tarEnd, writeEntry } from '../../../../src/formats/index.ts';
 import { chartOf, errorOf, outputOf, release } from './small-chart.ts';
 
 const tooMuch = 'the chart needs too much time or memory';

@@ -6,7 +6,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { toYaml } from '../../../../src/formats/index.ts';
-import { createNodeMachine } from '../../../../src/tools/kubectl/index.ts';
+import { createNodeMachine } from '../../../../src/tools/shared/index.ts';
 import { runKubectl } from '../../../../src/tools/kubectl/run-kubectl.ts';
 import { startServer } from '../../../control-plane/apiserver/harness.ts';
 import { openDoor } from '../../../control-plane/apiserver/http/harness.ts';

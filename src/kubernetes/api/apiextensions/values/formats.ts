@@ -1,5 +1,5 @@
 import { isDate } from '../../../../base/index.ts';
-import { parseDuration } from '../../../../formats/duration.ts';
+import { parseDuration } from '../../../../formats/index.ts';
 import { parseCidr, parseIp } from '../../ip.ts';
 import { dns1123LabelErrors, dns1123SubdomainErrors } from '../../names.ts';
 import type { JsonSchemaProps } from '../types.ts';

@@ -3,25 +3,10 @@
  * messages on. The runner decides what a call may do.
  */
 import { createDeferred, createTurns, decodeBase64, encodeBase64 } from '../../../../base/index.ts';
+import type { AgentMessage, RunnerMessage } from '../../../../formats/messages/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { linesOf } from '../input.ts';
 import { programName } from '../parse-options.ts';
-
-/** From the container to the runner, one line of JSON each: a program was started, or has read its input (base64). */
-export type AgentMessage =
-  | {
-      readonly id: number;
-      readonly args: readonly string[];
-      readonly folder: string;
-      readonly environment: Readonly<Record<string, string>>;
-    }
-  | { readonly id: number; readonly input: string };
-
-/** From the runner to a started program: write this (base64), read your input, or end. */
-export type RunnerMessage =
-  | { readonly id: number; readonly descriptor: 1 | 2; readonly data: string }
-  | { readonly id: number; readonly wantsInput: true }
-  | { readonly id: number; readonly exitCode: number };
 
 const inputBytesMax = 1024 * 1024;
 

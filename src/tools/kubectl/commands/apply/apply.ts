@@ -1,7 +1,7 @@
 import type { Deployment, KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { builtInAddOn, builtInAddOnText } from '../../../../base/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, text, texts } from '../../../shared/flag.ts';
+import { boolean, text, texts } from '../../../shared/index.ts';
 import {
   allAndSelector,
   fieldManagerFlag,

@@ -1,6 +1,6 @@
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags } from '../../command-line/object-flags.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail } from '../../errors.ts';

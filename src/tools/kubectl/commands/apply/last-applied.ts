@@ -1,6 +1,6 @@
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
+import { boolean, text } from '../../../shared/index.ts';
 import { fileFlags, selectorFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail, usageError, withSource } from '../../errors.ts';

@@ -1,9 +1,9 @@
 import type { PolicyRule } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
+import { boolean, text } from '../../../shared/index.ts';
 import { ruleColumns, ruleRows } from '../../describe/roles-and-bindings.ts';
 import { fail } from '../../errors.ts';
-import { alignRows } from '../../../../formats/tab-writer.ts';
+import { alignRows } from '../../../../formats/index.ts';
 import type { Mapping } from '../../server/mapping.ts';
 
 const verbs =

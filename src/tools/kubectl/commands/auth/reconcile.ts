@@ -8,7 +8,7 @@ import {
   type Subject,
 } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean } from '../../../shared/index.ts';
 import { fileFlags, requireFiles } from '../../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { goValue } from '../../describe/go-values.ts';

@@ -2,7 +2,7 @@ import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/ind
 import { command } from '../../command-line/command.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { goValue } from '../../describe/go-values.ts';
-import { alignRows } from '../../../../formats/tab-writer.ts';
+import { alignRows } from '../../../../formats/index.ts';
 
 interface UserInfo {
   readonly username?: string;

@@ -1,8 +1,7 @@
 import type { KubernetesList } from '../../../../kubernetes/api/index.ts';
 import { type Call, type Command, command, subcommandOf } from '../../command-line/command.ts';
-import type { Flag } from '../../../shared/flag.ts';
+import { findFlag, type Flag } from '../../../shared/index.ts';
 import { globalFlags } from '../../command-line/global-flags.ts';
-import { findFlag } from '../../../shared/parse-flags.ts';
 import { createKubectl, type Kubectl } from '../../kubectl.ts';
 import { getFormats } from '../../printers/output-formats.ts';
 import { groupResource, pathOf } from '../../server/mapping.ts';

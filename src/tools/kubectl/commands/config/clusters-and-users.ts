@@ -1,6 +1,6 @@
 import { encodeBase64 } from '../../../../base/index.ts';
 import { type Command, command } from '../../command-line/command.ts';
-import { boolean, list, text, texts } from '../../../shared/flag.ts';
+import { boolean, list, text, texts } from '../../../shared/index.ts';
 import { saveEntry, storedEntry } from '../../config/save-kubeconfig.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';

@@ -1,9 +1,8 @@
 import { type Command, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
-import { loadKubeconfig } from '../../../shared/kubeconfig/load-kubeconfig.ts';
+import { boolean, loadKubeconfig, text } from '../../../shared/index.ts';
 import { saveCurrentContext, saveEntry, storedEntry } from '../../config/save-kubeconfig.ts';
 import { fail, throwErrors } from '../../errors.ts';
-import { alignRows } from '../../../../formats/tab-writer.ts';
+import { alignRows } from '../../../../formats/index.ts';
 
 /** The commands of `kubectl config` for contexts. */
 export const contextCommands: readonly Command[] = [

@@ -1,6 +1,6 @@
 import { encodeBase64, encodeText } from '../../../../base/index.ts';
 import { type Command, command } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean } from '../../../shared/index.ts';
 import { saveCurrentContext, saveEntry, storedEntry } from '../../config/save-kubeconfig.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';

@@ -1,8 +1,7 @@
 import { encodeBase64 } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean, type Kubeconfig } from '../../../shared/index.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
-import type { Kubeconfig } from '../../../shared/kubeconfig/kubeconfig.ts';
 import { shownKubeconfig } from '../../config/save-kubeconfig.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';

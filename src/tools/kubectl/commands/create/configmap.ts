@@ -1,5 +1,5 @@
 import { decodeExactText, encodeBase64 } from '../../../../base/index.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { withHash } from '../../resources/name-hash.ts';
 import { generator } from './generator.ts';

@@ -1,5 +1,5 @@
 import { randomSuffix } from '../../../../kubernetes/api/index.ts';
-import { integer, list } from '../../../shared/flag.ts';
+import { integer, list } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';
 

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, type Command, command } from '../../command-line/command.ts';
-import type { Flags } from '../../../shared/flag.ts';
+import type { Flags } from '../../../shared/index.ts';
 import { fieldManagerFlag, readValidation, saveConfigFlag, validateFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { textInside, usageError } from '../../errors.ts';

@@ -1,5 +1,5 @@
 import { type KubernetesObject, type ObjectMeta, splitApiVersion } from '../../../../kubernetes/api/index.ts';
-import { text } from '../../../shared/flag.ts';
+import { text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { containerOf } from './deployment.ts';

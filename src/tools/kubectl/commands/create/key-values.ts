@@ -1,10 +1,8 @@
 import { configMapKeyErrors } from '../../../../kubernetes/api/index.ts';
 import { encodeText } from '../../../../base/index.ts';
-import { list, texts } from '../../../shared/flag.ts';
+import { list, type Machine, readUserText, texts } from '../../../shared/index.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';
 import { fail } from '../../errors.ts';
-import type { Machine } from '../../../shared/machine.ts';
-import { readUserText } from '../../../shared/user-text.ts';
 
 /** The flags that say where ConfigMaps and Secrets get their entries from. */
 export const keyValueFlags = {

@@ -1,4 +1,4 @@
-import { text } from '../../../shared/flag.ts';
+import { text } from '../../../shared/index.ts';
 import { readLabelSelector } from '../../command-line/label-selector.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';

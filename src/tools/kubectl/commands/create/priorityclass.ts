@@ -1,4 +1,4 @@
-import { boolean, integer, text } from '../../../shared/flag.ts';
+import { boolean, integer, text } from '../../../shared/index.ts';
 import { generator } from './generator.ts';
 
 export const priorityclass = generator({

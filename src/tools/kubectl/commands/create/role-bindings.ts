@@ -1,4 +1,4 @@
-import { type FlagValues, text, texts } from '../../../shared/flag.ts';
+import { type FlagValues, text, texts } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';
 

@@ -1,5 +1,5 @@
 import type { Call } from '../../command-line/command.ts';
-import { list, texts } from '../../../shared/flag.ts';
+import { list, texts } from '../../../shared/index.ts';
 import { fail, unmarked } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { generator } from './generator.ts';

@@ -1,8 +1,7 @@
 import { decodeText, encodeBase64, encodeText } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, list, text } from '../../../shared/flag.ts';
+import { boolean, list, type Machine, text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
-import type { Machine } from '../../../shared/machine.ts';
 import { toCompactJson } from '../../printers/go-json.ts';
 import { withHash } from '../../resources/name-hash.ts';
 import { generator } from './generator.ts';

@@ -1,6 +1,6 @@
 import { dns1123SubdomainErrors, portNameErrors, portNumberErrors } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { integer, list, text } from '../../../shared/flag.ts';
+import { integer, list, text } from '../../../shared/index.ts';
 import { parseInteger } from '../../command-line/go-numbers.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';

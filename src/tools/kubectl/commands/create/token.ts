@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { duration, type FlagValues, text, texts } from '../../../shared/flag.ts';
+import { duration, type FlagValues, text, texts } from '../../../shared/index.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail, textInside } from '../../errors.ts';
 import { asTyped } from '../../resources/typed.ts';

@@ -1,5 +1,5 @@
 import type { Call } from '../../command-line/command.ts';
-import { boolean, list, text } from '../../../shared/flag.ts';
+import { boolean, list, text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 
 export const debugFlags = {

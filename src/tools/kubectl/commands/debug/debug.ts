@@ -4,7 +4,7 @@ import { command } from '../../command-line/command.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { decodeGo, readYaml } from '../../../../formats/index.ts';
-import { readUserText } from '../../../shared/user-text.ts';
+import { readUserText } from '../../../shared/index.ts';
 import { withType } from '../../resources/arguments.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { followObject, longestWaitMs } from '../../server/follow.ts';

@@ -1,6 +1,5 @@
-import { boolean, duration, integer, text } from '../../../shared/flag.ts';
+import { boolean, duration, integer, text, truthOf } from '../../../shared/index.ts';
 import { fileFlags } from '../../command-line/object-flags.ts';
-import { truthOf } from '../../../shared/parse-flags.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import type { Propagation } from '../../server/write-objects.ts';

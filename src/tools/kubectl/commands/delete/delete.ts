@@ -1,6 +1,6 @@
 import { decodeText } from '../../../../base/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
+import { boolean, text } from '../../../shared/index.ts';
 import { checkRawFile, selectorFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, readDryRun } from '../../command-line/print-flags.ts';
 import { fail, throwUnlessIgnored } from '../../errors.ts';

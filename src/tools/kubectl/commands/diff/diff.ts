@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, integer, texts } from '../../../shared/flag.ts';
+import { boolean, integer, texts } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, requireFiles, selectorFlag } from '../../command-line/object-flags.ts';
 import { allowNotFound, CommandError, describeError, fail, usageError } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';

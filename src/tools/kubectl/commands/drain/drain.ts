@@ -1,7 +1,7 @@
 import { parseLabelSelector, type Pod } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, duration, integer, text } from '../../../shared/flag.ts';
+import { boolean, duration, integer, text } from '../../../shared/index.ts';
 import { selectorFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, readDryRun } from '../../command-line/print-flags.ts';
 import { Errors, fail } from '../../errors.ts';

@@ -1,4 +1,5 @@
-import { formatDuration, hasReason, type Pod } from '../../../../kubernetes/api/index.ts';
+import { formatDuration } from '../../../../formats/index.ts';
+import { hasReason, type Pod } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { allowNotFound, Errors, fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';

@@ -1,7 +1,7 @@
 import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { jsonEqual, messageOf } from '../../../../base/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import type { Flag } from '../../../shared/flag.ts';
+import type { Flag } from '../../../shared/index.ts';
 import { CommandError, fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { readObjects } from '../../manifests/read-manifests.ts';

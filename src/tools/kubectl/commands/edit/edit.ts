@@ -5,7 +5,7 @@ import {
   type KubernetesObject,
 } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
+import { boolean, text } from '../../../shared/index.ts';
 import {
   fieldManagerFlag,
   fileFlags,

@@ -1,6 +1,5 @@
 import { fail } from '../../errors.ts';
-import type { Machine } from '../../../shared/machine.ts';
-import { readUserText } from '../../../shared/user-text.ts';
+import { type Machine, readUserText } from '../../../shared/index.ts';
 
 /**
  * Opens a file in the user's editor and resolves with its text once the editor is closed. Rejects with upstream's

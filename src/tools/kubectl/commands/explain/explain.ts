@@ -1,6 +1,6 @@
 import { apiVersionOf, splitApiVersion } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, integer, text } from '../../../shared/flag.ts';
+import { boolean, integer, text } from '../../../shared/index.ts';
 import { fail, unmarked } from '../../errors.ts';
 import { explainSchema, type OpenApiDocument } from './schema-text.ts';
 

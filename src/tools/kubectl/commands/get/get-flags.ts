@@ -1,5 +1,5 @@
 import type { Call } from '../../command-line/command.ts';
-import { boolean, type FlagValues, integer, list, text } from '../../../shared/flag.ts';
+import { boolean, type FlagValues, integer, list, text } from '../../../shared/index.ts';
 import { selectorFlag } from '../../command-line/object-flags.ts';
 import { printFlags } from '../../command-line/print-flags.ts';
 import { selectByFlags, type Selection, type Targets } from '../../resources/select.ts';

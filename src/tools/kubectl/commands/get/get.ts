@@ -1,5 +1,5 @@
 import { command } from '../../command-line/command.ts';
-import type { FlagValues } from '../../../shared/flag.ts';
+import type { FlagValues } from '../../../shared/index.ts';
 import { hasFiles } from '../../command-line/object-flags.ts';
 import { fail, usageError } from '../../errors.ts';
 import { sendRaw } from '../../server/raw.ts';

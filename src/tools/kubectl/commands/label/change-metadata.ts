@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import { boolean, text } from '../../../shared/flag.ts';
+import { boolean, text } from '../../../shared/index.ts';
 import {
   allAndSelector,
   fieldManagerFlag,

@@ -1,9 +1,9 @@
 import { command } from '../../command-line/command.ts';
-import { integer } from '../../../shared/flag.ts';
+import { integer } from '../../../shared/index.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { templateText } from '../../describe/pod-template.ts';
 import { fail } from '../../errors.ts';
-import { alignRows, describeColumns } from '../../../../formats/tab-writer.ts';
+import { alignRows, describeColumns } from '../../../../formats/index.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { groupKind } from '../../server/mapping.ts';
 import { readRevisions, type Revision } from './revisions.ts';

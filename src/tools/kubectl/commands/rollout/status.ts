@@ -1,6 +1,6 @@
 import type { DaemonSet, Deployment, KubernetesObject, StatefulSet } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, duration, integer } from '../../../shared/flag.ts';
+import { boolean, duration, integer } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { followObject, longestWaitMs, withoutPlace } from '../../server/follow.ts';
 import { groupKind } from '../../server/mapping.ts';

@@ -6,7 +6,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { jsonEqual } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
-import { integer } from '../../../shared/flag.ts';
+import { integer } from '../../../shared/index.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { templateText } from '../../describe/pod-template.ts';
 import { fail, textInside } from '../../errors.ts';

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, duration, text, texts } from '../../../shared/flag.ts';
+import { boolean, duration, text, texts } from '../../../shared/index.ts';
 import { parseInteger } from '../../command-line/go-numbers.ts';
 import { override, overrideFlags } from '../../command-line/override-flags.ts';
 import { readLabels, readPairs } from '../../command-line/pairs.ts';

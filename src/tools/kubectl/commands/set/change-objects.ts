@@ -5,7 +5,7 @@ import {
   type ObjectSchema,
 } from '../../../../kubernetes/api/index.ts';
 import type { Call } from '../../command-line/command.ts';
-import { boolean } from '../../../shared/flag.ts';
+import { boolean } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags, refuseLocalNames, selectorFlag } from '../../command-line/object-flags.ts';
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../../command-line/record-flag.ts';

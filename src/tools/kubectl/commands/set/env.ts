@@ -1,9 +1,8 @@
 import type { EnvVar, KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
-import { boolean, list, text, texts } from '../../../shared/flag.ts';
+import { boolean, decodeUserText, list, text, texts } from '../../../shared/index.ts';
 import { allAndSelector, localAndServer, noResources } from '../../command-line/object-flags.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { decodeUserText } from '../../../shared/user-text.ts';
 import { changeContainers, changePodSpec } from '../../resources/pod-spec.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { variableNameProblem } from '../../command-line/variable-names.ts';

@@ -1,5 +1,5 @@
 import { command } from '../../command-line/command.ts';
-import { text } from '../../../shared/flag.ts';
+import { text } from '../../../shared/index.ts';
 import { allAndSelector, localAndServer } from '../../command-line/object-flags.ts';
 import { readQuantities } from '../../command-line/pairs.ts';
 import { fail } from '../../errors.ts';

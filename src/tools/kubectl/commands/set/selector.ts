@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { text } from '../../../shared/flag.ts';
+import { text } from '../../../shared/index.ts';
 import { readLabelSelector } from '../../command-line/label-selector.ts';
 import { fail } from '../../errors.ts';
 import { changeObjects, setFlags } from './change-objects.ts';

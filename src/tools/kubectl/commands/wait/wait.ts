@@ -1,6 +1,6 @@
 import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { command } from '../../command-line/command.ts';
-import { boolean, duration, text } from '../../../shared/flag.ts';
+import { boolean, duration, text } from '../../../shared/index.ts';
 import { fileFlags, refuseLocalNames, selectorFlag } from '../../command-line/object-flags.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail, throwUnlessIgnored } from '../../errors.ts';

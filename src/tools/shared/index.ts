@@ -1,0 +1,10 @@
+export * from './flag.ts';
+export * as flag from './flag.ts';
+export * from './kubeconfig/kubeconfig.ts';
+export * from './kubeconfig/load-kubeconfig.ts';
+export * from './machine.ts';
+export * from './node/http-client.ts';
+export * from './node/node-machine.ts';
+export * from './parse-flags.ts';
+export * from './user-files.ts';
+export * from './user-text.ts';

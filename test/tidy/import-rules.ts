@@ -1,0 +1,86 @@
+import type { SourceFile } from './source-files.ts';
+
+const ground = ['base', 'platform', 'formats', 'kubernetes'];
+
+/** Which wings, or folders in them, a wing may import besides itself. */
+const wings: Readonly<Record<string, readonly string[]>> = {
+  base: [],
+  platform: ['base'],
+  formats: ['base'],
+  kubernetes: ['base', 'platform', 'formats'],
+  'control-plane': ground,
+  nodes: ground,
+  lab: [...ground, 'control-plane', 'nodes', 'tools'],
+  tools: [...ground, 'control-plane/etcd/wire', 'control-plane/etcd/backup'],
+  editor: [...ground, 'tools'],
+  webview: ['base', 'kubernetes/health', 'editor/protocol', 'editor/graph', 'editor/dashboard'],
+};
+
+/**
+ * The parts inside the wings, and which other parts each may import, by the last word of their paths. Where its wing
+ * allows it, a part may always import base and formats.
+ */
+const parts: Readonly<Record<string, string>> = {
+  base: '',
+  platform: '',
+  formats: '',
+  'formats/messages': '',
+  'formats/template': '',
+  'kubernetes/api': '',
+  'kubernetes/cel': 'api',
+  'kubernetes/client': 'api platform',
+  'kubernetes/health': 'api',
+  'control-plane/apiserver': 'etcd api client cel platform',
+  'control-plane/controllers': 'api client cel platform',
+  'control-plane/etcd': 'platform',
+  'control-plane/scheduler': 'api client platform',
+  'nodes/containers': 'network prometheus messages platform',
+  'nodes/containers/prometheus': 'template api platform',
+  'nodes/kubelet': 'containers network api client platform',
+  'nodes/network': 'api client platform',
+  'lab/cli': 'cluster apiserver etcd api client messages platform',
+  'lab/cluster': 'controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
+  'lab/controllers': 'apiserver etcd scheduler controllers containers kubelet network api client platform',
+  'lab/docker-engine': 'containers network api platform',
+  'tools/docker': 'shared template api platform',
+  'tools/etcdctl': 'shared etcd template api platform',
+  'tools/helm': 'shared kubectl docker template api client platform',
+  'tools/kubectl': 'shared template api client platform',
+  'tools/repo-server': 'shared helm kubectl api platform',
+  'tools/shared': 'platform',
+  'tools/workflow': 'shared docker messages api platform',
+  'editor/dashboard': 'health',
+  'editor/extension': 'language graph traces lessons protocol shared kubectl messages health api client platform',
+  'editor/graph': 'health api client',
+  'editor/language': 'lessons helm template health api client platform',
+  'editor/lessons': 'health api client',
+  'editor/protocol': 'graph messages health api',
+  'editor/traces': 'health api client',
+  webview: 'protocol health graph dashboard',
+};
+
+/** The folders of all wings and parts below src. */
+export const sourceFolders = [...new Set([...Object.keys(wings), ...Object.keys(parts)])].filter(
+  (folder) => folder !== 'webview',
+);
+
+const isIn = (file: string, folder: string): boolean => file.replace(/^src\//, '').startsWith(`${folder}/`);
+const partOf = (file: string) => Object.keys(parts).findLast((part) => isIn(file, part));
+
+/** What is wrong with the imports of a file. */
+export function wrongImports({ path, imports }: Pick<SourceFile, 'path' | 'imports'>): string[] {
+  const from = partOf(path);
+  if (from === undefined) return [`${path} is in no part`];
+  const [wing = ''] = from.split('/');
+  const allowed = ['base', 'formats', ...(parts[from] ?? '').split(' ')];
+  return imports.flatMap(({ target }) => {
+    if (target === undefined || /\.(json|css)$/.test(target)) return [];
+    const to = partOf(target);
+    if (to === from) return [];
+    if (![wing, ...(wings[wing] ?? [])].some((folder) => isIn(target, folder)))
+      return [`${path} imports ${target}, which its wing may not`];
+    if (!allowed.includes(to?.split('/').at(-1) ?? target))
+      return [`${path} imports ${target}, which its part may not`];
+    return target.endsWith('/index.ts') ? [] : [`${path} imports ${target}, and not its index`];
+  });
+}
