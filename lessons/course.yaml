@@ -81,7 +81,7 @@ path:
     lessons: [pod-network, kube-proxy, ingress, network-policy]
   - title: { en: Out to sea, ko: 밖으로 }
     lessons: [real-clusters, web-service, gitops, monitoring]
-# What the graph offers to read beside a problem: the lesson that explains it. The reasons are those of src/health.
+# What the graph offers to read beside a problem: the lesson that explains it. The reasons are those of src/kubernetes/health.
 explains:
   - lesson: pods
     title: { en: When a container dies, ko: 컨테이너가 죽으면 }

@@ -67,7 +67,7 @@ describe('the course', () => {
   it('explains only reasons that exist, with lessons that exist', () => {
     const { explanations } = readCourse('en');
     const lessons = new Set(course.map(({ id }) => id));
-    const health = readFileSync(path.join(lessonsFolder, '../src/health/README.md'), 'utf8');
+    const health = readFileSync(path.join(lessonsFolder, '../src/kubernetes/health/README.md'), 'utf8');
     const isReason = (id: string) => id === 'refused-manifest' || health.includes(`| \`${id}\` |`);
     expect([...explanations].filter(([id, { lesson }]) => !isReason(id) || !lessons.has(lesson))).toEqual([]);
     expect(explanations.get('service-label')).toEqual({ lesson: 'expose', title: 'How Services find pods' });
