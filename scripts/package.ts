@@ -18,6 +18,8 @@ const packed = [
   'package.nls.json',
   'package.nls.ko.json',
   'README.md',
+  'README.ko.md',
+  'docs',
   'CHANGELOG.md',
   'LICENSE',
   '.vscodeignore',

@@ -1,4 +1,4 @@
-/** Reads learner.yaml: what the scripted learner does besides the commands of a step. lessons/README.md explains it. */
+/** Reads learner.yaml: what the scripted learner does besides the commands of a step. docs/writing-lessons.md explains it. */
 import { type Lesson, parsePlaces, type Place } from '../../src/editor/lessons/index.ts';
 
 /** Every `replace` in a text becomes `with`. */

@@ -1,6 +1,6 @@
 import { checkFields, requestFields } from './parse-check.ts';
 
-/** The fields of lesson.yaml: of the lesson, and of the items of its lists. lessons/README.md explains them. */
+/** The fields of lesson.yaml: of the lesson, and of the items of its lists. docs/writing-lessons.md explains them. */
 export const fields = {
   lesson: [
     'id',

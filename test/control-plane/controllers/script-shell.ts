@@ -12,7 +12,7 @@ import { testCertificates } from '../apiserver/http/harness.ts';
 import { admin, type ConformanceCluster, type Loose } from '../../conformance/cluster.ts';
 import { createFakeMachine } from '../../tools/kubectl/fake-machine.ts';
 
-/** Runs the commands of golden scripts. test/README.md lists them. */
+/** Runs the commands of golden scripts. docs/testing.md lists them. */
 export interface ScriptShell {
   /** Runs one or more lines. Resolves with all that they print, and each exit code that is not 0. */
   run(lines: string): Promise<string>;
