@@ -168,15 +168,26 @@ const forAuthors = ['learner.yaml', 'concepts.yaml', 'coverage.md'];
 
 /** Deletes dist and builds it again. */
 export async function buildAll(): Promise<void> {
-  await rm(path.join(root, 'dist'), { recursive: true, force: true });
-  await mkdir(path.join(root, 'dist'), { recursive: true });
-  await generateSchema();
+  await prepareDist();
   const results = await Promise.all(bundles.map((options) => build(options)));
-  await copyPostgresFiles(path.join(root, 'dist', 'postgres'));
   const inputs = results.flatMap(({ metafile }) => Object.keys(metafile?.inputs ?? {}));
   await writeFile(path.join(root, 'dist', 'NOTICE.txt'), noticeOf(inputs));
+}
+
+/** Deletes dist, and makes all that is not a bundle. */
+export async function prepareDist(): Promise<void> {
+  await rm(path.join(root, 'dist'), { recursive: true, force: true });
+  await mkdir(path.join(root, 'dist', 'postgres'), { recursive: true });
+  await generateSchema();
+  await copyPostgresFiles(path.join(root, 'dist', 'postgres'));
   // The package is an ES module, but VS Code loads extensions with require().
   await writeFile(path.join(root, 'dist', 'package.json'), '{"type":"commonjs"}\n');
+  await copyLessons();
+}
+
+/** Replaces the lessons in dist. */
+export async function copyLessons(): Promise<void> {
+  await rm(path.join(root, 'dist', 'lessons'), { recursive: true, force: true });
   await cp(path.join(root, 'lessons'), path.join(root, 'dist', 'lessons'), {
     recursive: true,
     filter: (file) => !forAuthors.includes(path.basename(file)),
