@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { chromium, type Browser, type Frame, type Page } from 'playwright-core';
 
 /** Arguments that Chromium needs to run as root and without a network. */
@@ -14,8 +16,28 @@ const chromiumArgs = [
 /** Options of a browser's context. Without them, code-server compresses its 20 MB of scripts for each window. */
 export const plainFiles = { extraHTTPHeaders: { 'accept-encoding': 'identity' } };
 
-/** Starts the system's Chromium without a window. */
-export function launchChromium(executablePath: string): Promise<Browser> {
+/** Chromium, Chrome or Edge: the one that CHROMIUM names, one on the PATH, or one where its installer puts it. */
+export function findChromium(): string | undefined {
+  const { env } = process;
+  const inFolders = (folders: readonly (string | undefined)[], names: readonly string[]): string[] =>
+    names.flatMap((name) => folders.flatMap((folder) => (folder ? path.join(folder, name) : [])));
+  const onMac = ['Chromium', 'Google Chrome', 'Microsoft Edge'].map((name) => `${name}.app/Contents/MacOS/${name}`);
+  const onWindows = ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
+  return [
+    env['CHROMIUM'],
+    ...inFolders(
+      [...(env['PATH']?.split(path.delimiter) ?? []), '/usr/bin'],
+      ['chromium', 'chromium-browser', 'google-chrome'],
+    ),
+    ...inFolders(['/Applications'], onMac),
+    ...inFolders([env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']], onWindows),
+  ].find((file) => file !== undefined && existsSync(file));
+}
+
+/** Starts the system's Chromium without a window. Throws if there is none. */
+export function launchChromium(): Promise<Browser> {
+  const executablePath = findChromium();
+  if (executablePath === undefined) throw new Error('there is no Chromium, Chrome or Edge: name one in CHROMIUM');
   return chromium.launch({ executablePath, args: chromiumArgs });
 }
 

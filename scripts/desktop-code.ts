@@ -18,6 +18,16 @@ export async function findDesktopCode(): Promise<DesktopCode | undefined> {
   return undefined;
 }
 
+/** True if @vscode/test-electron can download a desktop VS Code, and there is a screen for it. */
+export async function canRunDesktopCode(): Promise<boolean> {
+  if (process.platform === 'linux' && process.env['DISPLAY'] === undefined) return false;
+  const releases = 'https://update.code.visualstudio.com/api/releases/stable';
+  return fetch(releases, { signal: AbortSignal.timeout(3000) }).then(
+    ({ ok }) => ok,
+    () => false,
+  );
+}
+
 function installedAt(): readonly string[] {
   const { env, platform } = process;
   if (platform === 'darwin') {

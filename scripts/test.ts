@@ -2,7 +2,9 @@ import { execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
+import { findChromium } from './browser.ts';
 import { ensureCodeServer } from './code-server.ts';
+import { canRunDesktopCode } from './desktop-code.ts';
 import { generateSchema } from './generate-schema.ts';
 import { packageVsix } from './package.ts';
 import { root } from './root.ts';
@@ -32,18 +34,18 @@ await Promise.all([
   part('types of the webviews', () => run(...tsc, 'webview')),
   part('build and package', async () => void (await packageVsix())),
 ]);
-const chromium = findChromium();
+const noBrowser =
+  process.platform === 'win32'
+    ? 'code-server is not made for Windows'
+    : (findChromium() ?? installChromium()) === undefined && 'no Chromium, and it could not be installed';
 // VS Code is downloaded while the other tests run. If that fails, the first suite tries again and reports it.
-await Promise.all([vitest(), chromium && ensureCodeServer(() => undefined).catch(() => undefined)]);
-await suite('lessons', 'scripts/lesson.ts', undefined, ['check']);
-if (chromium === undefined) {
-  skip('extension host: no Chromium, and it could not be installed (it draws the VS Code that the suite runs in)');
-  skip('browser walk: no Chromium, and it could not be installed');
-} else {
-  await suite('extension host', 'test/extension-host/run.ts', chromium);
-  // The other walks are in test/long: each needs a VS Code of its own, which is slow to start.
-  await suite('browser walk', 'test/browser/run.ts', chromium, ['panels', 'first']);
-}
+await Promise.all([vitest(), noBrowser || ensureCodeServer(() => undefined).catch(() => undefined)]);
+await suite('lessons', 'scripts/lesson.ts', ['check']);
+if (noBrowser && !(await canRunDesktopCode())) skip(`extension host: no desktop VS Code can be had, and ${noBrowser}`);
+else await suite('extension host', 'test/extension-host/run.ts');
+// The other walks are in test/long: each needs a VS Code of its own, which is slow to start.
+if (noBrowser) skip(`browser walk: ${noBrowser}`);
+else await suite('browser walk', 'test/browser/run.ts', ['panels', 'first']);
 
 for (const line of skips) console.log(`skipped: ${line}`);
 console.log(`\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
@@ -98,17 +100,11 @@ async function vitest(): Promise<void> {
 }
 
 /** Runs a suite in a program of its own. The program's last line must be `N passed, N failed, N skipped`. */
-async function suite(
-  name: string,
-  script: string,
-  browser: string | undefined,
-  args: readonly string[] = [],
-): Promise<void> {
+async function suite(name: string, script: string, args: readonly string[] = []): Promise<void> {
   const started = performance.now();
   const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', path.join(root, script), ...args], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'inherit'],
-    env: { ...process.env, CHROMIUM: browser },
   });
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => {
@@ -147,25 +143,12 @@ function spawned(command: string, args: readonly string[]): Promise<number | nul
   return new Promise((resolve) => spawn(command, args, { cwd: root, stdio: 'inherit' }).once('exit', resolve));
 }
 
-/**
- * Finds Chromium on this machine. If there is none, installs it from the system's packages if this user may do that.
- */
-function findChromium(): string | undefined {
-  const known = [
-    process.env['CHROMIUM'],
-    '/usr/bin/chromium',
-    '/usr/bin/chromium-browser',
-    '/usr/bin/google-chrome',
-    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  ];
-  const find = () => known.find((file) => file !== undefined && existsSync(file));
-  if (find() === undefined && process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')) {
-    console.log('Installing Chromium from the system packages …');
-    spawnSync(
-      'sh',
-      ['-c', 'apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium fonts-nanum zsh fish'],
-      { stdio: ['ignore', 'ignore', 'inherit'] },
-    );
-  }
-  return find();
+/** As root on a system with apt, installs Chromium, a Korean font, and the shells that tests of the terminal use. */
+function installChromium(): string | undefined {
+  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
+  const packages = 'chromium fonts-nanum zsh fish';
+  console.log(`There is no Chromium. Installing these system packages with apt-get: ${packages}`);
+  const command = `apt-get update -qq && apt-get install -y -qq --no-install-recommends ${packages}`;
+  spawnSync('sh', ['-c', command], { stdio: ['ignore', 'ignore', 'inherit'] });
+  return findChromium();
 }

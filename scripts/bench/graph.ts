@@ -23,7 +23,7 @@ const megabytesMax = 150;
  */
 export async function measureGraph(): Promise<readonly Row[]> {
   await buildAll();
-  const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+  const browser = await launchChromium();
   try {
     const times = await measureGraphFrames(browser, path.join(tmpdir(), 'drydock-graph.png'));
     const row = (id: string, ours: number, unit: string, max: number) =>

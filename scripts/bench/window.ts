@@ -21,7 +21,7 @@ export async function measureWindow(scratch: string): Promise<readonly Row[]> {
   const workspace = path.join(scratch, 'work');
   mkdirSync(workspace);
   writeFileSync(path.join(workspace, 'bench.yaml'), manifest);
-  const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+  const browser = await launchChromium();
   const settings = { 'drydock.nodes': 6, 'editor.quickSuggestions': { other: 'off', strings: 'off' } };
   const code = await startVsCode({ browser, vsix, scratch }, 'code', { settings });
   let session: ClusterSession | undefined;

@@ -74,7 +74,7 @@ function badTexts({ page }: GraphPage): Promise<readonly string[]> {
 if (process.argv[1] === import.meta.filename) {
   const [graph] = bundles.filter(({ entryPoints }) => entryPoints !== undefined && 'webview/graph' in entryPoints);
   await build({ ...graph, entryPoints: { 'webview/graph': 'webview/graph/main.ts' } });
-  const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+  const browser = await launchChromium();
   try {
     await takeGraphPictures(browser, process.argv.length > 2 ? process.argv.slice(2) : Object.keys(graphScenes));
   } finally {

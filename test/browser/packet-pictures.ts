@@ -44,7 +44,7 @@ const korean = JSON.parse(readFileSync(path.join(root, 'media/l10n/bundle.l10n.k
   string,
   string
 >;
-const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+const browser = await launchChromium();
 try {
   for (const [width, height] of [
     [540, 475],

@@ -115,7 +115,7 @@ const korean = JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.
   string
 >;
 const story = await recordStory();
-const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+const browser = await launchChromium();
 try {
   for (const width of [520, 1040])
     for (const theme of ['dark', 'light', 'high-contrast'] as const) {

@@ -45,7 +45,7 @@ assert.ok(vsix !== undefined, 'npm run package comes first');
 /** What VS Code itself asks for: its gallery, and its own name for a webview's files. */
 const vsCodeOwn = /^https:\/\/(open-vsx\.org\/|[^/]*\.vscode-cdn\.net\/)|^vscode-/;
 const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
-const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+const browser = await launchChromium();
 const { step, end } = countSteps(browser, 'walk');
 const walks = {
   sample: sampleWalk,

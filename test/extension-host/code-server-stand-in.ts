@@ -33,7 +33,7 @@ const running = await startCodeServer(server, {
   settings: quietSettings,
   extraArgs: ['--disable-workspace-trust', '--vscode-option', 'enable-smoke-test-driver'],
 });
-const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+const browser = await launchChromium();
 let exitCode = 1;
 try {
   const page = await (await browser.newContext({ viewport: { width: 1280, height: 800 }, ...plainFiles })).newPage();

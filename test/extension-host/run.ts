@@ -3,11 +3,8 @@ import { build } from 'esbuild';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { canRunDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
-
-/** A desktop VS Code is worth having where it can be downloaded and shown. */
-const updateServer = 'https://update.code.visualstudio.com/api/releases/stable';
-const probeMsMax = 3000;
 
 const suite = path.join(root, '.vscode-test', 'suite', 'suite.cjs');
 await build({
@@ -24,29 +21,22 @@ await build({
 const home = mkdtempSync(path.join(tmpdir(), 'dd-home-'));
 const workspace = path.join(home, 'workspace');
 cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
-process.env['HOME'] = home; // the lab of the tests must not be the user's
+// The lab of the tests must not be the user's.
+Object.assign(process.env, { HOME: home, USERPROFILE: home });
 process.env['PATH'] = `${path.join(root, 'node_modules', '.bin')}${path.delimiter}${process.env['PATH'] ?? ''}`;
-const desktop = await canRunDesktop();
+const desktop = await canRunDesktopCode();
 console.log(desktop ? 'in the desktop VS Code' : 'in code-server, since no desktop VS Code can be had here');
 try {
   await runTests({
     ...(desktop ? {} : { vscodeExecutablePath: path.join(root, 'test', 'extension-host', 'code-server-stand-in.ts') }),
     extensionDevelopmentPath: root,
     extensionTestsPath: suite,
-    launchArgs: [workspace],
+    // A socket in the profile's folder must have a short path on macOS.
+    launchArgs: desktop ? [workspace, `--user-data-dir=${path.join(home, 'data')}`] : [workspace],
   });
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;
 } finally {
   rmSync(home, { recursive: true, force: true, maxRetries: 3 });
-}
-
-async function canRunDesktop(): Promise<boolean> {
-  if (process.platform === 'linux' && process.env['DISPLAY'] === undefined) return false;
-  try {
-    return (await fetch(updateServer, { signal: AbortSignal.timeout(probeMsMax) })).ok;
-  } catch {
-    return false; // no network: the stand-in it is
-  }
 }

@@ -29,7 +29,7 @@ beforeAll(async () => {
   program = await buildProgram();
   cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')]);
   terminal = createTerminal(home, program.cliPath, cluster.kubeconfig);
-  browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+  browser = await launchChromium();
 });
 afterAll(async () => {
   for (const server of squatters) server.close();

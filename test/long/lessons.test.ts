@@ -52,7 +52,7 @@ it.each([
 ] as const)('takes lessons in VS Code: %s, %s, %j', async (language, theme, ids) => {
   const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
   onTestFinished(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
-  const browser = await launchChromium(process.env['CHROMIUM'] ?? '/usr/bin/chromium');
+  const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const settings = {
     'drydock.language': language,
