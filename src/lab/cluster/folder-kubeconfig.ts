@@ -6,7 +6,7 @@ import {
 } from '../../control-plane/apiserver/http/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
-import { portFile } from './host.ts';
+import { portFile } from './host-port.ts';
 
 /**
  * A kubeconfig for a folder that is not trusted. It has an administrator's rights, but Node.js programs that are

@@ -3,16 +3,16 @@ import {
   createTokenSigner,
   jsonWebSignatures,
   kubeconfigText,
-  loadOrCreateCertificates,
   startHttpServer,
   verifySignature,
 } from '../../control-plane/apiserver/http/index.ts';
 import { assertDefined } from '../../base/index.ts';
 import { SocketError } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
-import { type ClusterHost, type HostOptions, openAudit, openInOrder, portFile } from './host.ts';
+import { type ClusterHost, connectOuterEtcd, openAudit, openLabFolder } from './host.ts';
+import type { HostOptions } from './host-options.ts';
 import { apiAddress } from './node-settings.ts';
-import { openOuterEtcd } from './external-etcd.ts';
+import { openInOrder } from './open-in-order.ts';
 import { version } from './version.ts';
 
 /**
@@ -22,13 +22,10 @@ import { version } from './version.ts';
 export function startFurtherApiServer(options: HostOptions): Promise<Omit<ClusterHost, 'cluster'>> {
   const { world, log } = options;
   return openInOrder(async (onOpen) => {
-    const lock = await world.disk.lock();
-    onOpen(() => lock.dispose());
-    const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
+    const start = await openLabFolder(options, onOpen);
+    const { certificates } = start;
     const authorityPem = certificates.authority.certificatePem;
-    const hasRun = (await world.disk.read(portFile)) !== undefined;
-    const store = assertDefined(await openOuterEtcd(options, authorityPem, hasRun), 'the etcd of --etcd-servers');
-    onOpen(() => store.close());
+    const store = assertDefined(await connectOuterEtcd(start), 'the etcd of --etcd-servers');
     await checkEncryption(store, options);
     const apiServer = createApiServer({
       world,

@@ -1,6 +1,6 @@
-import { createDeferred, createTurns, decodeText, encodeText, messageOf } from '../../base/index.ts';
-import type { ApiServerOptions, AuditPolicy } from '../../control-plane/apiserver/index.ts';
+import { createDeferred, messageOf } from '../../base/index.ts';
 import {
+  type Certificates,
   createCertificateSigner,
   createOutbound,
   createTokenSigner,
@@ -12,67 +12,22 @@ import {
   startHttpServer,
   verifySignature,
 } from '../../control-plane/apiserver/http/index.ts';
-import { StoreError } from '../../control-plane/etcd/index.ts';
-import { type Disk, type Packages, type RepoServer, SocketError, subDisk, type World } from '../../platform/index.ts';
+import { subDisk } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
+import type { ClusterSpec } from './cluster-spec.ts';
 import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
 import { openEtcdDoor } from './etcd-door.ts';
-import { startLabDocker } from './lab-docker.ts';
-import { openOuterEtcd, type OuterEtcdOptions } from './external-etcd.ts';
+import { type OuterEtcd, openOuterEtcd } from './external-etcd.ts';
+import type { HostOptions } from './host-options.ts';
+import { listenAsBefore, portFile } from './host-port.ts';
+import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-docker.ts';
+import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
 const volumesFolder = 'volumes';
-
-/** This file in the lab's folder keeps the port of the last start. */
-export const portFile = 'port';
-const portMax = 65_535;
-
-export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'encryption'> {
-  /** Its disk is the lab's folder. */
-  readonly world: World;
-  /** The place of that folder on this machine. Without it, Docker has no socket. */
-  readonly folder?: string;
-  /** If false, the state stays in memory, and only keys and certificates are written to the disk. */
-  readonly persistent: boolean;
-  /** If the store is damaged, opens it with everything that can be read, and logs what is lost. */
-  readonly salvage?: boolean;
-  /** A snapshot of etcd that replaces what the store has. */
-  readonly snapshot?: Uint8Array;
-  readonly port: number;
-  readonly nodes: number;
-  /** 1, 3 or 5. Default: as many as the last time, or one. */
-  readonly controlPlanes?: number | undefined;
-  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
-  readonly binPacking?: boolean;
-  readonly unknownImages: 'error' | 'placeholder';
-  readonly preloadPath: string;
-  /** A folder on the real machine for the files of pods' Node.js programs. */
-  readonly programsFolder: string;
-  /** Where `npm install` and other versions of Node.js come from. Default: nowhere. */
-  readonly packages?: Packages;
-  /** Reads git repositories. Default: the cluster has no Applications. */
-  readonly repoServer?: RepoServer;
-  readonly log: (line: string) => void;
-  /** Users who may log in besides the administrator. Kubernetes: --token-auth-file, --authentication-config. */
-  readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration'>;
-  /** Which requests to the API server are recorded, and in which file of the machine. Default: none. */
-  readonly audit?: { readonly policy: AuditPolicy; readonly file: string };
-}
-
-/** The cluster's data is damaged. */
-export class DamagedDataError extends Error {
-  /** Says which file is damaged, where, and what is lost. */
-  readonly report: string;
-  constructor(report: string) {
-    super(
-      `The cluster's data is damaged: ${report}. To start with everything that can be read, run: drydock up --salvage`,
-    );
-    this.report = report;
-  }
-}
 
 /** A running cluster that other programs can reach. */
 export interface ClusterHost {
@@ -101,108 +56,169 @@ export async function startHost(options: HostOptions): Promise<ClusterHost> {
   return host;
 }
 
-/** Opens the parts of a host. If one fails, those before it are closed. */
-export async function openInOrder<T>(
-  open: (onOpen: (close: Closer) => void) => Promise<T>,
-): Promise<T & { stop(): Promise<void> }> {
-  const closers: Closer[] = [];
-  const inTurn = createTurns();
-  /** Closes what was opened, the last first. A second call waits for the first. */
-  const stop = () =>
-    inTurn(async () => {
-      for (let close = closers.pop(); close !== undefined; close = closers.pop()) await close();
-    });
-  try {
-    return { ...(await open((close) => closers.push(close))), stop };
-  } catch (error) {
-    await stop();
-    throw error instanceof StoreError && error.code === 'corrupt' ? new DamagedDataError(error.message) : error;
-  }
+/** The steps of a start. The host stops in the opposite order. */
+async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<ClusterHost, 'stop'>> {
+  const { world, log } = options;
+  const start = await openLabFolder(options, onOpen);
+  const outerEtcd = await connectOuterEtcd(start);
+  const runtime = runtimeOptions(options);
+  const started = createDeferred<Cluster>();
+  const docker = await startDocker(start, runtime, started.promise);
+  const https: HttpsParts = {};
+  const cluster = await startKubernetes(start, { outerEtcd, runtime, docker, https });
+  started.resolve(cluster);
+  onOpen(docker.stopContainers);
+  onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log }));
+  https.port = await serveHttps(start, cluster, https.outbound);
+  const server = `https://127.0.0.1:${https.port}`;
+  const { authority, admin } = start.certificates;
+  const kubeconfig = kubeconfigText({ server, authorityPem: authority.certificatePem, client: admin });
+  return { cluster, server, kubeconfig, ready: cluster.ready, failed: outerEtcd?.lost };
 }
 
-type Closer = () => Promise<void> | void;
+/** What every step of a start has. */
+interface Start {
+  readonly options: HostOptions;
+  readonly onOpen: OnOpen;
+  readonly certificates: Certificates;
+  /** True if the folder has data of an earlier start. */
+  readonly hasRun: boolean;
+}
 
-/** Starts the parts of the host one after the other, and calls onOpen with how to close each. */
-async function openHost(options: HostOptions, onOpen: (close: Closer) => void): Promise<Omit<ClusterHost, 'stop'>> {
+/** What the cluster and its HTTPS server need of each other. Each is set when it is known. */
+interface HttpsParts {
+  port?: number;
+  outbound?: HttpOutbound;
+}
+
+/** What the cluster is built on. */
+interface Foundation {
+  readonly outerEtcd: OuterEtcd | undefined;
+  readonly runtime: LabDockerOptions['runtime'];
+  readonly docker: LabDocker;
+  readonly https: HttpsParts;
+}
+
+/** Locks the lab's folder, and loads or makes its certificates. */
+export async function openLabFolder(options: HostOptions, onOpen: OnOpen): Promise<Start> {
   const { world } = options;
   const lock = await world.disk.lock();
   onOpen(() => lock.dispose());
   const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
   const hasRun = (await world.disk.read(portFile)) !== undefined; // it is written after the store's first data
+  return { options, onOpen, certificates, hasRun };
+}
+
+/** Connects to the etcd of --etcd-servers, if there is one. */
+export async function connectOuterEtcd({
+  options,
+  onOpen,
+  certificates,
+  hasRun,
+}: Start): Promise<OuterEtcd | undefined> {
   const outerEtcd = await openOuterEtcd(options, certificates.authority.certificatePem, hasRun);
   onOpen(() => outerEtcd?.close());
-  const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log: options.log };
-  const store = outerEtcd ?? (options.persistent ? folderHome(folder) : memoryHome());
-  let port: number | undefined;
-  let outbound: HttpOutbound | undefined;
-  const runtime = {
-    unknownImages: options.unknownImages,
-    processFiles: {
-      preloadPath: options.preloadPath,
-      rootFolder: options.programsFolder,
-      packages: options.packages,
-      onVersionNote: options.log,
-      onUnconfined: sayOnce(options.log, unconfinedText),
-    },
-  };
-  const started = createDeferred<Cluster>();
+  return outerEtcd;
+}
+
+/** Docker and the nodes run their containers in the same way. */
+function runtimeOptions(options: HostOptions): Foundation['runtime'] {
+  const { unknownImages, preloadPath, programsFolder: rootFolder, packages, log } = options;
+  const onUnconfined = sayOnce(log, unconfinedText);
+  return { unknownImages, processFiles: { preloadPath, rootFolder, packages, onVersionNote: log, onUnconfined } };
+}
+
+async function startDocker(
+  { options, onOpen, certificates }: Start,
+  runtime: Foundation['runtime'],
+  cluster: Promise<Cluster>,
+): Promise<LabDocker> {
+  const { world, log } = options;
   const docker = await startLabDocker({
     world: { ...world, disk: { ...world.disk, ...subDisk(world.disk, dockerFolder) } },
     folder: options.folder && `${options.folder}/${dockerFolder}`,
     runtime,
     certificates,
-    cluster: started.promise,
-    log: options.log,
+    cluster,
+    log,
   });
   onOpen(() => docker.dispose());
-  const cluster = await startCluster({
-    world,
-    store,
-    spec: {
-      nodes: options.nodes,
-      encryption: options.encryption,
-      etcdHealth: outerEtcd?.health,
-      controlPlanes: options.controlPlanes,
-      async checkStore(opened, catchUp) {
-        if (options.snapshot !== undefined) {
-          const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
-          const { restoreAtStart } = await import('./restore/restorer.ts');
-          const { revision, items } = await restoreAtStart(opened, options.snapshot, {
-            lab,
-            machineClock: world.clock,
-            catchUp,
-          });
-          options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
-        }
-        await checkEncryption(opened, options);
-      },
-      binPacking: options.binPacking === true,
-      authorityPem: certificates.authority.certificatePem,
-      tokenSigner: createTokenSigner(certificates.tokenKeyPem),
-      apiPort: () => port,
-      ...(options.persistent ? { momentsDisk: subDisk(world.disk, pastFolder), clockDisk: world.disk } : {}),
-      ...(options.persistent ? { volumesDisk: subDisk(world.disk, volumesFolder) } : {}),
-      log: options.log,
-      certificateSigner: createCertificateSigner(certificates.authority, world),
-      verifySignature,
-      ...(options.authentication === undefined
-        ? {}
-        : { authentication: { ...options.authentication, signatures: jsonWebSignatures } }),
-      frontProxyCa: certificates.frontProxy.authority.certificatePem,
-      outbound(dialer) {
-        const opened = createOutbound({ clock: world.clock, dialer, frontProxy: certificates.frontProxy.client });
-        onOpen(() => opened.dispose());
-        return (outbound = opened);
-      },
-      runtime: { ...runtime, pushedImage: docker.pushedImage },
-      docker: docker.lists,
-      repoServer: options.repoServer,
+  return docker;
+}
+
+async function startKubernetes(start: Start, { outerEtcd, runtime, docker, https }: Foundation): Promise<Cluster> {
+  const { options, onOpen, certificates, hasRun } = start;
+  const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
+  const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log };
+  const spec: ClusterSpec = {
+    ...{ nodes, controlPlanes, encryption, repoServer, log },
+    ...credentialsSpec(start),
+    ...disksSpec(options),
+    binPacking: options.binPacking === true,
+    etcdHealth: outerEtcd?.health,
+    checkStore: storeCheck(start),
+    runtime: { ...runtime, pushedImage: docker.pushedImage },
+    docker: docker.lists,
+    apiPort: () => https.port,
+    outbound(dialer) {
+      const opened = createOutbound({ clock: world.clock, dialer, frontProxy: certificates.frontProxy.client });
+      onOpen(() => opened.dispose());
+      return (https.outbound = opened);
     },
-  });
+  };
+  const store = outerEtcd ?? (options.persistent ? folderHome(folder) : memoryHome());
+  const cluster = await startCluster({ world, store, spec });
   onOpen(() => cluster.stop());
-  started.resolve(cluster);
-  onOpen(docker.stopContainers);
-  onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log: options.log }));
+  return cluster;
+}
+
+/** Who signs certificates and tokens, and who may log in. */
+function credentialsSpec({
+  options: { world, authentication },
+  certificates,
+}: Start): Pick<
+  ClusterSpec,
+  'authorityPem' | 'frontProxyCa' | 'tokenSigner' | 'certificateSigner' | 'verifySignature' | 'authentication'
+> {
+  return {
+    authorityPem: certificates.authority.certificatePem,
+    frontProxyCa: certificates.frontProxy.authority.certificatePem,
+    tokenSigner: createTokenSigner(certificates.tokenKeyPem),
+    certificateSigner: createCertificateSigner(certificates.authority, world),
+    verifySignature,
+    ...(authentication === undefined ? {} : { authentication: { ...authentication, signatures: jsonWebSignatures } }),
+  };
+}
+
+function disksSpec({
+  persistent,
+  world: { disk },
+}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk'> {
+  if (!persistent) return {};
+  return { momentsDisk: subDisk(disk, pastFolder), clockDisk: disk, volumesDisk: subDisk(disk, volumesFolder) };
+}
+
+/** Before the API server starts: restores the snapshot, if there is one, and checks that the keys fit the data. */
+function storeCheck({ options, certificates }: Start): NonNullable<ClusterSpec['checkStore']> {
+  return async (store, catchUp) => {
+    if (options.snapshot !== undefined) {
+      const lab = labFactsOf({ ...options, authorityPem: certificates.authority.certificatePem });
+      const { restoreAtStart } = await import('./restore/restorer.ts');
+      const machineClock = options.world.clock;
+      const { revision, items } = await restoreAtStart(store, options.snapshot, { lab, machineClock, catchUp });
+      options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
+    }
+    await checkEncryption(store, options);
+  };
+}
+
+/** Resolves with the port. */
+async function serveHttps(
+  { options, onOpen, certificates }: Start,
+  cluster: Cluster,
+  outbound: HttpOutbound | undefined,
+): Promise<number> {
+  const { world } = options;
   const audit = openAudit(options, onOpen);
   const http = await listenAsBefore(world.disk, options, (wanted) =>
     startHttpServer({
@@ -219,23 +235,11 @@ async function openHost(options: HostOptions, onOpen: (close: Closer) => void): 
     }),
   );
   onOpen(() => http.close());
-  port = http.port;
-  const server = `https://127.0.0.1:${port}`;
-  return {
-    cluster,
-    server,
-    ready: cluster.ready,
-    failed: outerEtcd?.lost,
-    kubeconfig: kubeconfigText({
-      server,
-      authorityPem: certificates.authority.certificatePem,
-      client: certificates.admin,
-    }),
-  };
+  return http.port;
 }
 
 /** Opens the audit log, if there is one. */
-export function openAudit({ audit, world, log }: HostOptions, onOpen: (close: Closer) => void) {
+export function openAudit({ audit, world, log }: HostOptions, onOpen: OnOpen) {
   if (audit === undefined) return undefined;
   const sink = openAuditLog(audit.file, world.clock, log);
   onOpen(() => sink.close());
@@ -251,30 +255,4 @@ function sayOnce(log: (line: string) => void, line: string): () => void {
     if (!isSaid) log(line);
     isSaid = true;
   };
-}
-
-/**
- * If any port will do, uses the port of the last start, so that programs with the old address find the cluster again.
- */
-async function listenAsBefore<T extends { readonly port: number }>(
-  disk: Disk,
-  options: HostOptions,
-  listen: (port: number) => Promise<T>,
-): Promise<T> {
-  const remembered = options.port === 0 && options.persistent ? await readPort(disk) : options.port;
-  let http: T;
-  try {
-    http = await listen(remembered);
-  } catch (error) {
-    if (options.port !== 0 || !(error instanceof SocketError)) throw error;
-    http = await listen(0); // another program uses the old port now
-  }
-  if (options.persistent && http.port !== remembered) await disk.writeAtomic(portFile, encodeText(String(http.port)));
-  return http;
-}
-
-/** Returns the port of the last start. Returns 0 if the file is missing or has no port. */
-async function readPort(disk: Disk): Promise<number> {
-  const port = Number(decodeText((await disk.read(portFile)) ?? new Uint8Array()));
-  return Number.isInteger(port) && port > 0 && port <= portMax ? port : 0;
 }

@@ -1,0 +1,35 @@
+import type { ApiServerOptions, AuditPolicy } from '../../control-plane/apiserver/index.ts';
+import type { Packages, RepoServer, World } from '../../platform/index.ts';
+import type { OuterEtcdOptions } from './external-etcd.ts';
+
+export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'encryption'> {
+  /** Its disk is the lab's folder. */
+  readonly world: World;
+  /** The place of that folder on this machine. Without it, Docker has no socket. */
+  readonly folder?: string;
+  /** If false, the state stays in memory, and only keys and certificates are written to the disk. */
+  readonly persistent: boolean;
+  /** If the store is damaged, opens it with everything that can be read, and logs what is lost. */
+  readonly salvage?: boolean;
+  /** A snapshot of etcd that replaces what the store has. */
+  readonly snapshot?: Uint8Array;
+  readonly port: number;
+  readonly nodes: number;
+  /** 1, 3 or 5. Default: as many as the last time, or one. */
+  readonly controlPlanes?: number | undefined;
+  /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
+  readonly binPacking?: boolean;
+  readonly unknownImages: 'error' | 'placeholder';
+  readonly preloadPath: string;
+  /** A folder on the real machine for the files of pods' Node.js programs. */
+  readonly programsFolder: string;
+  /** Where `npm install` and other versions of Node.js come from. Default: nowhere. */
+  readonly packages?: Packages;
+  /** Reads git repositories. Default: the cluster has no Applications. */
+  readonly repoServer?: RepoServer;
+  readonly log: (line: string) => void;
+  /** Users who may log in besides the administrator. Kubernetes: --token-auth-file, --authentication-config. */
+  readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration'>;
+  /** Which requests to the API server are recorded, and in which file of the machine. Default: none. */
+  readonly audit?: { readonly policy: AuditPolicy; readonly file: string };
+}
