@@ -3,6 +3,7 @@ import type { Commands } from './command-ids.ts';
 import { chartCommands } from './helm-charts/chart-preview.ts';
 import { labCommands } from './lab/lab-commands.ts';
 import { lessonCommands } from './lessons/lesson-commands.ts';
+import { manifestCommands } from './manifests/manifest-commands.ts';
 import { monitoringCommands } from './monitoring/monitoring-commands.ts';
 import { objectCommands } from './objects/object-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
@@ -17,6 +18,7 @@ export function createCommands(parts: Parts): Commands {
   return {
     ...labCommands(parts),
     ...chooseCommands(parts),
+    ...manifestCommands(parts),
     ...objectCommands(parts),
     ...applicationCommands(parts),
     ...lessonCommands(parts),

@@ -3,30 +3,12 @@ import type { Fix } from '../../../kubernetes/health/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { refOfEntry, refOfManifest } from '../command-target.ts';
 import { lastChange } from '../graph/graph-time-line.ts';
-import { fixAll } from '../manifests/fix-all.ts';
-import { pickManifests, pickOneManifest } from '../manifests/pick-manifests.ts';
 import type { Parts } from '../parts.ts';
 
-/** The commands for manifests and for the objects of a cluster. */
+/** The commands for the objects of a cluster. */
 export function objectCommands(parts: Parts) {
-  const { language, manifests, objects, forwards, graph, reasons, withSession, withLab, withObject } = parts;
+  const { objects, forwards, graph, reasons, withLab, withObject } = parts;
   return {
-    'drydock.apply': async (args) => {
-      const picked = await pickManifests(language, args);
-      return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
-    },
-    'drydock.diff': async (args) => {
-      const first = await pickOneManifest(language, args);
-      return first === undefined ? undefined : withSession((session) => manifests.diff(session, first));
-    },
-    'drydock.deleteManifests': async (args) => {
-      const picked = await pickManifests(language, args);
-      return picked.length === 0 ? undefined : withSession((session) => manifests.remove(session, picked));
-    },
-    'drydock.fixAll': ([given]) => {
-      const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
-      return uri && fixAll(uri);
-    },
     'drydock.showInGraph': async (args) => graph.show(refOfEntry(args[0]) ?? (await refOfManifest(parts, args))),
     'drydock.follow': async (args) => {
       const ref = await refOfManifest(parts, args);
@@ -52,9 +34,5 @@ export function objectCommands(parts: Parts) {
     'drydock.deleteObject': (args) => withObject(args, objects.remove),
     'drydock.fix': ([fix]) => reasons.apply(fix as Fix),
     'drydock.copyName': ([entry]) => vscode.env.clipboard.writeText(refOfEntry(entry)?.name ?? ''),
-    'drydock.newManifest': async () => {
-      await vscode.window.showTextDocument(await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }));
-      await vscode.commands.executeCommand('editor.action.triggerSuggest');
-    },
   } satisfies Partial<Commands>;
 }
