@@ -79,7 +79,7 @@ function findInSteps(document: ManifestDocument, schema: SchemaSource, translate
     () => findSeparatorProblems(document, translate),
   ];
   const ofManifest = [
-    () => findSyntaxProblems(document, countProblems, translate),
+    () => findSyntaxProblems(document, schema, countProblems, translate),
     () => findHeaderProblems(document, schema, translate, countProblems),
     () => explainMisplaced(document, fieldProblems(document, schema, translate), schema, countProblems, translate),
     () => findRuleProblems(document, schema, translate).filter((problem) => !isAboutPlaceholder(problem)),

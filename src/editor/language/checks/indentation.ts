@@ -90,7 +90,8 @@ function fitsBelow(parent: string, { yaml, header }: ManifestDocument, offset: n
   return kind !== undefined && resolvePath(schema, kind.type, path.toSpliced(-2, 1, parent)) !== undefined;
 }
 
-function roleOfKey(text: string, offset: number, schema: SchemaSource): 'field' | 'free key' | undefined {
+/** What the key at an offset is to the schema: a field, a key of a map such as labels, or nothing. */
+export function roleOfKey(text: string, offset: number, schema: SchemaSource): 'field' | 'free key' | undefined {
   const { yaml, header } = parseManifestDocument(text);
   const kind = findKind(schema, header);
   const path = yaml.errors.length > 0 ? undefined : findTarget(yaml.contents, offset)?.path;

@@ -37,7 +37,13 @@ export function findLeftovers({ text, yaml }: ManifestDocument, translate: Trans
     if (line.content.startsWith('#')) continue;
     const kind = kindOf(line, rootColumn, yaml.errors.length > 0);
     if (kind !== undefined) outline ??= outlineOf(text);
-    if (kind && outline && !isInString(outline, line.start) && !isInFlow(outline, line.lineStart - 1)) {
+    if (
+      kind &&
+      outline &&
+      !isInString(outline, line.start) &&
+      !isInFlow(outline, line.lineStart - 1) &&
+      !endsScriptText(text, line, outline)
+    ) {
       const isInside = outline.spans[indexStartingAt(outline.spans, line.lineStart - 1)]?.kind === 'block';
       if (leftovers.push({ line, kind, isInside }) === problemsMax) break;
       continue;
@@ -47,6 +53,13 @@ export function findLeftovers({ text, yaml }: ManifestDocument, translate: Trans
     passed = leftovers.length;
   }
   return leftovers.map((leftover) => toProblem(leftover, translate));
+}
+
+/** True if the line ends a here-document that a script in the manifest has begun. It then only lacks its indentation. */
+function endsScriptText(text: string, { content, lineStart }: Line, outline: Outline): boolean {
+  if (!/^\w+$/.test(content)) return false;
+  const last = text.lastIndexOf(content, lineStart - 1);
+  return last > 0 && /<<-? *["'\\]?$/.test(text.slice(Math.max(0, last - 8), last)) && isInString(outline, last);
 }
 
 function kindOf({ content, start, lineStart }: Line, rootColumn: number, isBroken: boolean): LeftoverKind | undefined {

@@ -1,11 +1,13 @@
 import type { YAMLParseError } from 'yaml';
 import type { ManifestDocument } from '../documents/document.ts';
-import { contentLineFrom, lineEndOf, lineStartOf, linesOf } from '../documents/lines.ts';
+import { contentLineFrom, indentOf, lineEndOf, lineStartOf, linesOf } from '../documents/lines.ts';
 import { isInFlow, isInString, outlineOf } from '../documents/spans.ts';
 import { bestRepair, type CountProblems, type Repair, repairCharactersMax } from '../fixes/best-repair.ts';
 import { fixDuplicateKey } from '../fixes/duplicate-key.ts';
 import { dashRepairs, documentRepairs, indentationRepairs, lostLineRepairs, signRepairs } from '../fixes/repairs.ts';
 import { applyEdits, type Problem, problemsMax, type TextEdit, type Translate } from '../problem.ts';
+import type { SchemaSource } from '../schema/schema.ts';
+import { roleOfKey } from './indentation.ts';
 
 /** The reader may notice a mistake only many lines below it. So many lines above the error are tried. */
 const linesAboveMax = 12;
@@ -16,6 +18,7 @@ const linesAboveMax = 12;
  */
 export function findSyntaxProblems(
   document: ManifestDocument,
+  schema: SchemaSource,
   countProblems: CountProblems,
   translate: Translate,
 ): readonly Problem[] {
@@ -24,7 +27,7 @@ export function findSyntaxProblems(
   if (first === undefined) return [];
   if (first.code !== 'DUPLICATE_KEY') return [syntaxProblem(document, first, countProblems, translate)];
   const repair =
-    text.length > repairCharactersMax ? undefined : separateKeys(document, first, countProblems, translate);
+    text.length > repairCharactersMax ? undefined : separateKeys(document, first, schema, countProblems, translate);
   if (repair !== undefined) return [{ ...repair, severity: 'error', code: 'yaml-syntax' }];
   return yaml.errors.slice(0, problemsMax).map((error) => {
     const [start, end] = error.pos;
@@ -42,6 +45,7 @@ export function findSyntaxProblems(
 function separateKeys(
   document: ManifestDocument,
   { pos: [at, end] }: YAMLParseError,
+  schema: SchemaSource,
   countProblems: CountProblems,
   translate: Translate,
 ): Repair | undefined {
@@ -53,10 +57,19 @@ function separateKeys(
   // The same key in the next line is a repetition. Many maps have room for it, so moving it would hide the mistake.
   const isRepeated = text.startsWith(text.slice(line, end), above[0]) && text[end] === ':';
   const repairs = [line, ...above].flatMap((start) => [
-    ...(isRepeated ? [] : indentationRepairs(text, start, translate)),
+    ...(isRepeated
+      ? []
+      : indentationRepairs(text, start, translate).filter((one) => !joinsMap(text, start, one, schema))),
     ...dashRepairs(text, start, translate),
   ]);
   return bestRepair(text, repairs, countProblems, 1);
+}
+
+/** Labels and the like take any key, so moving a line to the end of such a map always seems to help. */
+function joinsMap(text: string, line: number, { fix }: Repair, schema: SchemaSource): boolean {
+  const mended = applyEdits(text, fix.edits);
+  const key = line + indentOf(mended.slice(line, lineEndOf(mended, line)));
+  return !text.slice(0, line).trimEnd().endsWith(':') && roleOfKey(mended, key, schema) === 'free key';
 }
 
 function syntaxProblem(

@@ -43,15 +43,37 @@ export function findPastedMistakes(text: string): readonly PastedMistake[] {
   });
   const placed = withoutParagraphIndents(text, spans, found);
   const judge = createJudge(outlined, placed);
+  const singleQuotes = quotesAroundBackslashes(outlined, spans, placed);
   return widenDashes(
     text,
     placed.flatMap((one) => {
       const verdict = judge(one);
       if (verdict === 'prose') return [];
       const needsSpace = one.pasted.plain === ':' && !one.span && /\S/.test(outlined.charAt(one.at + 1));
-      return [{ ...one.pasted, ...(needsSpace && { plain: ': ' }), isCertain: verdict === 'wrong' }];
+      const plain = needsSpace ? ': ' : singleQuotes.has(one.at) ? "'" : inString(one);
+      return [{ ...one.pasted, plain, isCertain: verdict === 'wrong' }];
     }),
   );
+}
+
+/** What was meant, written so that it does not end the string around it. */
+function inString({ pasted: { plain }, span }: Placed): string {
+  return plain === '' || plain !== span?.quote ? plain : plain === '"' ? '\\"' : "''";
+}
+
+/** The offsets of the curly quotes around a string such as “\d+”. In double quotes, its backslash would be an error. */
+function quotesAroundBackslashes(
+  outlined: string,
+  spans: readonly Span[],
+  placed: readonly Placed[],
+): ReadonlySet<number> {
+  const curly = new Set(placed.filter(({ pasted }) => pasted.kind === 'curly quote').map(({ at }) => at));
+  const quoted = spans.filter(({ start, end, quote }) => {
+    if (quote !== '"' || !curly.has(start - 1) || !curly.has(end)) return false;
+    const content = outlined.slice(start, end);
+    return content.includes('\\') && !/['"\u2018-\u201f]/.test(content) && 'error' in readDocument(`"${content}"`);
+  });
+  return new Set(quoted.flatMap(({ start, end }) => [start - 1, end]));
 }
 
 /** A character without width at the edge of a key or a plain value is outside of it. */
@@ -122,11 +144,12 @@ function createJudge(outlined: string, placed: readonly Placed[]): (one: Placed)
   const known = new Map<Span, SpanFacts>();
   return ({ pasted: { kind, plain }, at, span }) => {
     if (span === undefined) return 'wrong';
-    if (kind !== 'entity' && plain === span.quote && plain !== '') return 'prose'; // it would end the string
+    if (kind !== 'entity' && plain === span.quote && plain !== '' && span.holds !== 'command') return 'prose';
     const facts = known.get(span) ?? describeSpan(outlined, span, pastedAt);
     known.set(span, facts);
     if (kind === 'entity' && (kindsInSyntax.has(kind) || (at === span.start && span.kind === 'plain')))
       return plain === span.quote ? 'prose' : 'wrong';
+    if (kind === 'entity' && facts.hasTag) return 'prose';
     if (kind === 'no-break space' && areSpacesReplaced && !facts.hasPlainSpace) return 'wrong';
     if (span.holds === 'name') return facts.isWord && kind !== 'curly quote' ? 'wrong' : 'prose';
     if (span.holds === 'prose') return plain === '' && facts.isWord && span.kind !== 'comment' ? 'doubtful' : 'prose';
@@ -141,6 +164,8 @@ interface SpanFacts {
   /** True if it is also one word with a letter, such as a name. */
   readonly isWord: boolean;
   readonly hasPlainSpace: boolean;
+  /** True if it has HTML, in which entities are meant. */
+  readonly hasTag: boolean;
 }
 
 function describeSpan(outlined: string, { start, end }: Span, pastedAt: ReadonlySet<number>): SpanFacts {
@@ -152,7 +177,8 @@ function describeSpan(outlined: string, { start, end }: Span, pastedAt: Readonly
     hasPlainSpace ||= outlined[at] === ' ';
   }
   const content = outlined.slice(start, end).trim();
-  return { isAscii, hasPlainSpace, isWord: isAscii && !/\s/.test(content) && /[a-z]/i.test(content) };
+  const hasTag = /<\/[a-z]\w*>/i.test(content);
+  return { isAscii, hasPlainSpace, hasTag, isWord: isAscii && !/\s/.test(content) && /[a-z]/i.test(content) };
 }
 
 /** True for an apostrophe, and for a dash that does not start a flag. A command may print them. */

@@ -36,6 +36,7 @@ function betterValue({ type, detail }: FieldError, value: string): string | unde
     const supported = [...detail.matchAll(/"([^"]+)"/g)].map((match) => match[1] ?? '');
     return closest(value, supported) ?? (supported.length === 1 ? supported[0] : undefined);
   }
+  if (value.includes('{{')) return undefined; // a placeholder
   if (/lowercase RFC 1123|RFC 1035 label|must contain only alphanumeric/i.test(detail)) {
     const name = value
       .toLowerCase()

@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import { inEditor } from './editor.ts';
+
+const object = (kind: string, rest: string) => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: web\n${rest}`;
+const pod = (lines: string) => object('Pod', `spec:\n  containers:\n  - name: c\n    image: nginx\n    ${lines}\n`);
+const containerAfterFixAll = (text: string) =>
+  (inEditor(inEditor(text).fixAll()).bodies()[0] as any).spec.containers[0];
+
+describe('Fix all keeps what a manifest means', () => {
+  it.each([
+    [
+      'type',
+      object('Service', 'spec:\n  type: ClusterIP\n  ports:\n  - port: 80\n  selector:\n    a: b\n  type: NodePort\n'),
+    ],
+    ['namespace', object('ConfigMap', '  namespace: dev\n  labels:\n    a: b\n  namespace: prod\n')],
+  ])('makes no label of a second %s', (key, text) => {
+    expect(inEditor(text).said()).toEqual([`error <${key}> ${key} is there twice [Remove the second ${key}]`]);
+    expect(inEditor(text).fixAll()).toBe(text);
+  });
+
+  it('still moves a key into a map that has none', () => {
+    const text = object('ConfigMap', '  labels:\n  name: shop\n');
+    expect(inEditor(text).fixAll()).toBe(text.replace('  name: shop', '    name: shop'));
+  });
+
+  it.each(['', '    echo done\n'])("does not remove the end of a script's here-document before %j", (rest) => {
+    const text = object('ConfigMap', `data:\n  run.sh: |\n    cat > /a <<'EOF'\n    hi\nEOF\n${rest}`);
+    expect(inEditor(text).fixAll()).toContain('EOF\n');
+    expect(inEditor(text).said()).toEqual([expect.stringMatching(/^error <EOF> .*\[Fix the indentation\]$/)]);
+  });
+
+  it('mends the quotes inside a command too', () => {
+    expect(containerAfterFixAll(pod('command: [“sh”, “-c”, “echo “hi there” > /a”]')).command).toEqual([
+      'sh',
+      '-c',
+      'echo "hi there" > /a',
+    ]);
+    expect(inEditor(pod('command: ["echo “hi”"]')).said()).toEqual([
+      expect.stringMatching(/^warning <“>/),
+      expect.stringMatching(/^warning <”>/),
+    ]);
+  });
+
+  it.each(['\\d+', 'C:\\Users\\new'])('keeps the backslashes of %j, which are no escapes', (value) => {
+    expect(containerAfterFixAll(pod(`env:\n    - name: A\n      value: “${value}”`)).env).toEqual([
+      { name: 'A', value },
+    ]);
+  });
+
+  it('leaves a placeholder in a name', () => {
+    const text = object('ConfigMap', '').replace('web', 'web-{{uid}}');
+    expect(inEditor(text).fixAll()).toBe(text);
+  });
+
+  it('leaves the entities of a web page that a command writes', () => {
+    expect(inEditor(pod(`command: ["sh", "-c", "echo '<p>a &lt; b</p>' > /a"]`)).said()).toEqual([]);
+  });
+});
