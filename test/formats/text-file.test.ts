@@ -40,18 +40,30 @@ it('does not take Western letters for Korean ones', () => {
   expect(() => read(Buffer.from('name: café\nsize: größer\n', 'latin1'))).toThrow('line 1 looks like Windows-1252');
 });
 
-it.each(['# ', '  #', 'a: b # ', 'a: "b" # ', 'a: ["b"] # '])('reads a comment in CP949 after %j', (before) => {
-  expect(read(bytes(before, cp949, '\r\nc: d\r\n'))).toBe(`${before}가게\nc: d\n`);
-});
+it.each(['# ', '  #', 'a: b # ', "a: it's # ", 'a: "b" # ', 'a: ["b"] # '])(
+  'reads a comment in CP949 after %j',
+  (before) => {
+    expect(read(bytes(before, cp949, '\r\nc: d\r\n'))).toBe(`${before}가게\nc: d\n`);
+  },
+);
 
-it('refuses a comment that can only be read in part', () => {
-  expect(() => read(bytes('# ', [0xff], cp949, '\na: b\n'))).toThrow('line 1 looks like CP949');
+it.each([
+  ['broken CP949', [0xff, ...cp949]],
+  ['GBK', [0xd5, 0xe2, 0xca, 0xc7, 0xc5, 0xe4, 0xd6, 0xc3]],
+  ['Windows-1251', [0xef, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2]],
+])('takes a comment in %s only where it cannot be a part of a value', (_, word) => {
+  expect(read(bytes('# ', word, '\na: b\n'))).toMatch(/^# .*\na: b\n$/);
+  expect(() => read(bytes('a: |\n  # ', word, '\n'))).toThrow('a.txt is not UTF-8: line 2 ');
 });
 
 it.each([
-  ['UTF-16 appended to UTF-8', bytes('A=1\n', utf16('B=2\r\n')), 'a.txt is partly UTF-16, from line 2 on'],
+  [
+    'UTF-16 appended to UTF-8',
+    bytes('A=1\n', utf16('B=2\r\n')),
+    'a.txt is partly UTF-16: its encoding changes in line 2',
+  ],
   ['UTF-16 with a BOM appended to UTF-8', bytes('A=1\n', utf16('\ufeffB=2\r\n')), 'a.txt is partly UTF-16'],
-  ['UTF-8 appended to UTF-16', bytes(utf16('\ufeffA=1\r\n'), 'B=2\n'), 'does not go on as UTF-16'],
-  ['an odd number of bytes after UTF-16', bytes(utf16('\ufeffA=1\r\n'), 'B=22\n'), 'does not go on as UTF-16'],
+  ['UTF-8 appended to UTF-16', bytes(utf16('\ufeffA=1\r\n'), 'B=2\n'), 'changes in line 2'],
+  ['an odd number of bytes after UTF-16', bytes(utf16('\ufeffA=1\r\n'), 'B=22\n'), 'changes in line 2'],
   ['UTF-32', bytes([0xff, 0xfe, 0, 0, 0x41, 0, 0, 0]), 'a.txt is saved as UTF-32'],
 ])('refuses %s', (_, data, message) => expect(() => read(data)).toThrow(message));

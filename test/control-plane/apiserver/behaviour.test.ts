@@ -144,7 +144,7 @@ describe('fieldValidation', () => {
         call(
           'POST',
           `${configMaps}?fieldValidation=Strict`,
-          'metadata:\n  name: y\ndata:\n  a: "1"\n  a: "2"\n',
+          'metadata:\n  name: x\ndata:\n  a: "1"\n  a: "2"\n',
           'application/yaml',
         ),
       ),
@@ -175,7 +175,7 @@ describe('fieldValidation', () => {
     const yaml = await call(
       'POST',
       configMaps,
-      'metadata:\n  name: y\ndata:\n  a: "1"\n  a: "2"\n',
+      'metadata:\n  name: x\ndata:\n  a: "1"\n  a: "2"\n',
       'application/yaml',
     );
     expect([yaml.code, yaml.json()['data'], yaml.headers['warning']]).toEqual([

@@ -84,6 +84,16 @@ it('resolves the scalars of a kustomization as kustomize does', async () => {
   );
 });
 
+it('reads yes as true in a JSON patch of a kustomization', async () => {
+  const kustomization = 'resources: [a.json]\npatches: [{path: p.yaml, target: {kind: ConfigMap}}]';
+  const files = {
+    ...texts,
+    'kustomization.yaml': kustomization,
+    'p.yaml': '- {op: add, path: /immutable, value: yes}',
+  };
+  expect((await run('kustomize .', files)).output).toContain('\nimmutable: true\n');
+});
+
 describe('a command that fails names what was pasted', () => {
   const errorsOf = async (line: string, files = {}) => (await run(line, files)).errors.split('\n');
 

@@ -71,26 +71,22 @@ export async function saveUnlessMisread(document: vscode.TextDocument): Promise<
 
 /** The message of an error. That of a TextEncodingError is translated. */
 export function sayReadError(error: unknown): string {
-  const message = messageOf(error);
-  if (!(error instanceof TextEncodingError)) return message;
-  const [, name = '', problem = ''] = /^(.*) ((?:is not|is partly|is saved as|starts as) UTF.*)$/s.exec(message) ?? [];
-  const line = /line (\d+)/.exec(problem)?.[1] ?? 1;
-  if (problem.includes('CP949'))
+  if (!(error instanceof TextEncodingError)) return messageOf(error);
+  const { file: name, encoding, line } = error;
+  if (encoding === 'CP949')
     return t(
       '{0} is saved as CP949 (line {1}), not as UTF-8. Click the encoding in the status bar, choose “Reopen with Encoding” and “Korean (EUC-KR)”, then “Save with Encoding” and UTF-8.',
       name,
       line,
     );
-  if (problem.startsWith('is not'))
+  if (encoding === 'Windows-1252')
     return t(
       '{0} is saved as Windows-1252 or a similar encoding (line {1}), not as UTF-8. Click the encoding in the status bar, choose “Reopen with Encoding” and the one that shows it right, then “Save with Encoding” and UTF-8.',
       name,
       line,
     );
-  if (problem.includes('UTF-32')) return t('{0} is saved as UTF-32. Save it as UTF-8.', name);
-  return problem.includes('UTF-16')
-    ? t('Only a part of {0} is UTF-16, as after >> in PowerShell. Paste both parts into a new UTF-8 file.', name)
-    : message;
+  if (encoding === 'UTF-32') return t('{0} is saved as UTF-32. Save it as UTF-8.', name);
+  return t('Only a part of {0} is UTF-16, as after >> in PowerShell. Paste both parts into a new UTF-8 file.', name);
 }
 
 function decodeLossily(bytes: Uint8Array): string {

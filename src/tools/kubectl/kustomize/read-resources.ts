@@ -1,6 +1,6 @@
 import { isJsonObject, type JsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
-import { goTimeOf, readManifestDocuments, type YamlScalar } from '../../../formats/index.ts';
+import { goTimeOf, readManifestDocuments, readYaml, type YamlScalar } from '../../../formats/index.ts';
 import { expectKind } from './check-form.ts';
 
 /*
@@ -18,7 +18,8 @@ export function readResources(text: string): readonly KubernetesObject[] {
 export function readPatches(text: string, name: string): readonly (JsonObject | readonly unknown[])[] {
   try {
     const [first = [], ...others] = documentsOf(text, withTimes);
-    return Array.isArray(first) && others.length === 0 ? [first] : (readResources(text) as unknown as JsonObject[]);
+    if (!Array.isArray(first) || others.length > 0) return readResources(text) as unknown as JsonObject[];
+    return [(readYaml(text) ?? []) as readonly unknown[]]; // only here, `yes` is true
   } catch (error) {
     throw new Error(`unable to parse SM or JSON patch from [${name}]: ${messageOf(error)}`);
   }
