@@ -27,6 +27,11 @@ export function shortText(text: string, charactersMax: number): string {
   return text.length <= charactersMax ? text : `${text.slice(0, charactersMax)}…`;
 }
 
+/** Replaces {0}, {1}, … by the values. A placeholder without a value stays, as in VS Code's l10n.t. */
+export function fillPlaceholders(template: string, values: readonly (string | number)[]): string {
+  return template.replace(/\{(\d+)\}/g, (placeholder, index: string) => String(values[Number(index)] ?? placeholder));
+}
+
 /** A duration as people read it: 0.4 ms, 12 ms, 1.24 s. */
 export function shortDuration(ms: number): string {
   if (ms < 10) return `${Number(ms.toFixed(1))} ms`;

@@ -1,4 +1,4 @@
-import { ownValue, withParticles } from '../../src/base/index.ts';
+import { fillPlaceholders, ownValue, withParticles } from '../../src/base/index.ts';
 import type { Message } from '../../src/kubernetes/health/index.ts';
 import type { PanelInit } from '../../src/editor/protocol/index.ts';
 
@@ -12,9 +12,7 @@ export function setLanguage({ language, strings }: Pick<PanelInit, 'language' | 
 
 /** An English text in the user's language, with {0}, {1} … filled in. */
 export function translate(text: string, ...values: readonly (string | number)[]): string {
-  return withParticles(
-    (ownValue(table, text) ?? text).replace(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)] ?? '')),
-  );
+  return withParticles(fillPlaceholders(ownValue(table, text) ?? text, values));
 }
 
 /** A message of `src/kubernetes/health` in the user's language. */

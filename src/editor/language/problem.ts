@@ -1,4 +1,4 @@
-import { withParticles } from '../../base/index.ts';
+import { fillPlaceholders, withParticles } from '../../base/index.ts';
 
 /** A half-open range of offsets. */
 export interface TextRange {
@@ -114,8 +114,7 @@ export type ProblemCode =
 export type Translate = (message: string, ...values: readonly (string | number)[]) => string;
 
 /** Does not translate: returns the English text with its values. */
-export const inEnglish: Translate = (message, ...values) =>
-  message.replace(/\{(\d+)\}/g, (whole, index: string) => String(values[Number(index)] ?? whole));
+export const inEnglish: Translate = (message, ...values) => fillPlaceholders(message, values);
 
 /** Translates with a table from English to another language. Messages that the table lacks stay English. */
 export function translateWith(strings: Readonly<Record<string, string>>): Translate {

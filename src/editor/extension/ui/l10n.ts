@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { withParticles } from '../../../base/index.ts';
+import { fillPlaceholders, withParticles } from '../../../base/index.ts';
 import type { Strings } from '../../protocol/index.ts';
 
 export type Language = 'en' | 'ko';
@@ -22,7 +22,7 @@ export function initialiseLanguage(extensionPath: string, setting: 'auto' | Lang
 export function t(message: string, ...values: readonly (string | number)[]): string {
   if (!overridden) return withParticles(vscode.l10n.t(message, ...values));
   const text = Object.hasOwn(strings, message) ? (strings[message] ?? message) : message;
-  return withParticles(text.replace(/\{(\d+)\}/g, (whole, index: string) => String(values[Number(index)] ?? whole)));
+  return withParticles(fillPlaceholders(text, values));
 }
 
 /** The language and its texts, for panels and the language server. */
