@@ -11,6 +11,7 @@ export * from './crc32.ts';
 export * from './deferred.ts';
 export * from './dial-error.ts';
 export * from './digest.ts';
+export * from './display-width.ts';
 export * from './disposable.ts';
 export * from './emitter.ts';
 export * from './etcd-door.ts';

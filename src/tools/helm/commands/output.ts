@@ -1,5 +1,6 @@
 /** Tables, times and data as Helm prints them. */
 import { toYaml } from '../../../formats/index.ts';
+import { displayWidth } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Call } from './command.ts';
@@ -23,19 +24,18 @@ export function printAs({ flags, machine }: Call<typeof outputFlag>, data: unkno
 export function tableOf(rows: readonly (readonly unknown[])[]): string {
   const cells = rows.map((row) => row.map((cell) => String(cell).split('\n')));
   const widths =
-    cells[0]?.map((_, column) => Math.max(...cells.flatMap((row) => row[column] ?? []).map(widthOf))) ?? [];
+    cells[0]?.map((_, column) => Math.max(...cells.flatMap((row) => row[column] ?? []).map(displayWidth))) ?? [];
   return cells
     .flatMap((row) =>
       Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>
-        row.map((cell, column) => (cell[line] ?? '') + ' '.repeat((widths[column] ?? 0) - widthOf(cell[line] ?? ''))),
+        row.map(
+          (cell, column) => (cell[line] ?? '') + ' '.repeat((widths[column] ?? 0) - displayWidth(cell[line] ?? '')),
+        ),
       ),
     )
     .map((line) => `${line.join('\t')}\n`)
     .join('');
 }
-
-/** Korean, Chinese and Japanese letters take two columns. */
-const widthOf = (text: string) => text.length + (text.match(/[\u2e80-\ud7a3]/g)?.length ?? 0);
 
 /** e.g. `Sat Dec  5 13:12:50 2026`, in the zone that the time was written in. Go: time.ANSIC. */
 export function shortTime(time = '0001-01-01T00:00:00'): string {

@@ -1,3 +1,4 @@
+import { displayWidth } from '../../../../base/index.ts';
 import { type Rows, sqlText } from './postgres-client.ts';
 
 export interface TableStyle {
@@ -9,8 +10,7 @@ export interface TableStyle {
 /** Columns are not padded beyond this width. */
 const widthMax = 4096;
 
-/** Korean, Chinese and Japanese letters take two places. */
-const widthOf = (text: string) => text.slice(0, widthMax).replace(/[\u2e80-\ud7a3\uff01-\uff60]/g, '  ').length;
+const widthOf = (text: string) => displayWidth(text.slice(0, widthMax));
 const gap = (width: number) => ' '.repeat(Math.max(0, Math.floor(width)));
 const padded = (text: string, width: number) => text + gap(width - widthOf(text));
 const centred = (text: string, width: number) => gap((width - widthOf(text)) / 2) + text;

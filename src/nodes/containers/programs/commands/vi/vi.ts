@@ -1,4 +1,4 @@
-import { decodeText, encodeText } from '../../../../../base/index.ts';
+import { decodeText, displayWidth, encodeText } from '../../../../../base/index.ts';
 import { FileError } from '../../../files/inodes.ts';
 import type { Process, Program } from '../../../process/process.ts';
 import { giveWay } from '../../cpu-and-memory.ts';
@@ -7,8 +7,6 @@ import { ViEditor } from './editor.ts';
 import { viLengthMax } from './text.ts';
 
 const help = 'i a o Esc | h j k l w b 0 $ gg G | x r dw cw D dd yy p J u | / n | :w :q :wq :q!';
-/** Korean, Chinese, Japanese and emoji take two columns. */
-const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\u{1f300}-\u{1faff}]/u;
 
 /** vi FILE: the most used keys, and no regular expressions. */
 export const vi: Program = async (process) => {
@@ -106,7 +104,7 @@ function cellsOf(text: string): readonly string[] {
   const cells: string[] = [];
   for (const letter of text) {
     if (letter === '\t') cells.push(...' '.repeat(8 - (cells.length % 8)));
-    else if (wide.test(letter)) cells.push(letter, '');
+    else if (displayWidth(letter) === 2) cells.push(letter, '');
     else cells.push(/\p{Cc}/u.test(letter) ? '?' : letter);
   }
   return cells;
