@@ -1,4 +1,5 @@
 export { type AdjustableClock, createAdjustableClock } from './adjustable-clock.ts';
+export * from './real/hashes.ts';
 export { subDisk } from './sub-disk.ts';
 export * from './tls.ts';
 export * from './world.ts';

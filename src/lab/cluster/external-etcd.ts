@@ -1,10 +1,10 @@
-import { createDeferred, decodeText, encodeText, sha256 } from '../../base/index.ts';
+import { createDeferred, decodeText, encodeText } from '../../base/index.ts';
 import type { ComponentHealth } from '../../kubernetes/api/index.ts';
 import { isProtobuf, registryPrefix, reviveStoredValue } from '../../control-plane/apiserver/index.ts';
 import type { KeyValue, Store } from '../../control-plane/etcd/index.ts';
 import type { RemoteStore } from '../../control-plane/etcd/remote/index.ts';
 import type { EtcdAddress } from '../../control-plane/etcd/wire/index.ts';
-import type { Disk, World } from '../../platform/index.ts';
+import { type Disk, sha256, type World } from '../../platform/index.ts';
 
 /** This file in the lab's folder says that its objects are in an etcd of other processes. */
 const serversFile = 'etcd-servers';

@@ -1,5 +1,6 @@
-import { crc32, toDisposable } from '../../base/index.ts';
+import { toDisposable } from '../../base/index.ts';
 import { type RootDisk, DiskError, type Random } from '../world.ts';
+import { crc32 } from '../real/hashes.ts';
 
 /** The longest hole that a crash leaves in data that was not synced. */
 const holeBytesMax = 200;

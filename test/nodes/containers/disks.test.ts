@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { encodeText, sha256 } from '../../../src/base/index.ts';
+import { encodeText } from '../../../src/base/index.ts';
 import {
   Disks,
   FileError,
@@ -10,6 +10,7 @@ import {
   type LabDisk,
 } from '../../../src/nodes/containers/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
+import { sha256 } from '../../../src/platform/index.ts';
 
 /** A machine whose power can fail. */
 function machine(seed = 1) {

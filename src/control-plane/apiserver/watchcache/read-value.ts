@@ -1,4 +1,4 @@
-import { crc32, deepFreeze, encodeText, messageOf, toByteString } from '../../../base/index.ts';
+import { deepFreeze, encodeText, messageOf, toByteString } from '../../../base/index.ts';
 import {
   apiVersionOf,
   decodeStrict,
@@ -9,6 +9,7 @@ import {
   schemaOf,
   type StatusError,
 } from '../../../kubernetes/api/index.ts';
+import { crc32 } from '../../../platform/index.ts';
 import type { KeyValue, StoredValue } from '../../etcd/index.ts';
 import { withRevision } from './cache-event.ts';
 import { fromKeyText } from './keys.ts';

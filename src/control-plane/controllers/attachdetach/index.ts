@@ -10,8 +10,9 @@ import {
   type VolumeAttachment,
   volumeAttachments,
 } from '../../../kubernetes/api/index.ts';
-import { encodeText, sha256 } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import { attachmentsByVolume, claimKeyOf, claimKeysOf, podsByClaim } from '../shared/volume-lookups.ts';

@@ -9,8 +9,9 @@ import {
   type Service,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { crc32, encodeText } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
 import { type InformerFactory, unlessGone } from '../../../kubernetes/client/index.ts';
+import { crc32 } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { newControllerReference } from '../shared/owners.ts';

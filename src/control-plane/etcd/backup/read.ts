@@ -1,4 +1,5 @@
-import { crc32c, createSha256, decodeHex, SortedMap, toByteString } from '../../../base/index.ts';
+import { crc32c, decodeHex, SortedMap, toByteString } from '../../../base/index.ts';
+import { createSha256 } from '../../../platform/index.ts';
 import type { Contents } from '../commands.ts';
 import type { KeyValue } from '../store.ts';
 import { BackupError } from './bolt-format.ts';

@@ -1,4 +1,5 @@
-import { addTo, concatBytes, createSha256, decodeHex, fromByteString } from '../../../base/index.ts';
+import { addTo, concatBytes, decodeHex, fromByteString } from '../../../base/index.ts';
+import { createSha256 } from '../../../platform/index.ts';
 import type { Contents } from '../commands.ts';
 import type { KeyValue } from '../store.ts';
 import type { Entry } from './bolt-format.ts';

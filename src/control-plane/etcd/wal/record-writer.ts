@@ -1,4 +1,4 @@
-import { type Checksum, crc32, encodeText } from '../../../base/index.ts';
+import { type Checksum, encodeText } from '../../../base/index.ts';
 import { encodeCommand } from '../machine/encoding.ts';
 import type { Change, KeyValue } from '../store.ts';
 import { headerBytes, marker, type NoteRecord, operationTypes, type Position, recordTypes } from './record.ts';
@@ -120,7 +120,7 @@ export class RecordWriter {
     this.view.setUint32(start, marker);
     this.view.setUint32(start + 4, this.offset - payload);
     this.view.setUint32(start + 8, this.checksum(this.buffer.subarray(payload, this.offset)));
-    this.view.setUint32(start + 12, crc32(this.buffer, start, start + 12));
+    this.view.setUint32(start + 12, this.checksum(this.buffer.subarray(start, start + 12)));
   }
 
   private u8(value: number): void {

@@ -1,4 +1,5 @@
-import { type Checksum, crc32, decodeText } from '../../../base/index.ts';
+import { type Checksum, decodeText } from '../../../base/index.ts';
+import { crc32 } from '../../../platform/index.ts';
 import { decodeCommand } from '../machine/encoding.ts';
 import type { Command } from '../commands.ts';
 
@@ -101,7 +102,7 @@ export function frameAt(file: Uint8Array, view: DataView, offset: number, checks
 export function endOfRecord(file: Uint8Array, view: DataView, offset: number): number | undefined {
   const start = offset + headerBytes;
   if (start > file.length || view.getUint32(offset) !== marker) return undefined;
-  if (crc32(file, offset, offset + 12) !== view.getUint32(offset + 12)) return undefined;
+  if (crc32(file.subarray(offset, offset + 12)) !== view.getUint32(offset + 12)) return undefined;
   return start + view.getUint32(offset + 4);
 }
 

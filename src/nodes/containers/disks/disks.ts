@@ -1,4 +1,5 @@
-import { Emitter, encodeText, sha256 } from '../../../base/index.ts';
+import { Emitter, encodeText } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { FileError } from '../files/inodes.ts';
 import { Volume, type VolumePool } from '../files/volume.ts';
 import { Journal, type JournalPlace } from './journal.ts';

@@ -1,4 +1,5 @@
-import { encodeText, sha256 } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { createFileNode, createFolderNode, fileBytes, type FolderNode, nodeBelow, setOwner } from '../files/inodes.ts';
 import { programMark } from '../process/system.ts';
 

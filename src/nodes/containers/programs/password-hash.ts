@@ -1,4 +1,5 @@
-import { decodeHex, encodeText, md5 } from '../../../base/index.ts';
+import { decodeHex, encodeText } from '../../../base/index.ts';
+import { md5 } from '../../../platform/index.ts';
 import type { Work } from './cpu-and-memory.ts';
 
 /** The letters of a salt, and the digits of a hash. */

@@ -1,5 +1,6 @@
 /** What the modes of kube-proxy have in common. */
-import { encodeText, sha256 } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import type { AddressRange } from '../address.ts';
 import type { BaseChain, Chain, Kernel, Rule, Verdict, Walk } from './netfilter.ts';
 import { portsAt, type RuleTable } from './rule-table.ts';

@@ -1,4 +1,5 @@
-import { encodeText, messageOf, sha256 } from '../../../base/index.ts';
+import { encodeText, messageOf } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { sendBuild } from '../commands/build-command.ts';
 import { requestPull } from '../commands/image-actions.ts';
 import type { Docker } from '../docker-command.ts';

@@ -1,6 +1,7 @@
 /** Helm: pkg/downloader/manager.go, internal/resolver. */
-import { encodeText, sha256 } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { flag, type Machine } from '../../shared/index.ts';
 import type { Chart, Dependency } from '../chart/chart.ts';
 import { explained } from '../chart/chart-error.ts';

@@ -1,6 +1,7 @@
 /** Charts in the lab's registry. OCI: distribution-spec; Helm: pkg/registry. */
 import { formatTime } from '../../../kubernetes/api/index.ts';
-import { compareVersions, concatBytes, decodeText, encodeText, messageOf, sha256 } from '../../../base/index.ts';
+import { compareVersions, concatBytes, decodeText, encodeText, messageOf } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { findEngine } from '../../docker/index.ts';
 import type { HttpRequest, Machine } from '../../shared/index.ts';
 import { chartLimits } from '../chart/archive.ts';

@@ -1,4 +1,5 @@
-import { encodeText, sha256 } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { toCompactJson } from '../printers/go-json.ts';
 
 const letters: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };

@@ -1,6 +1,7 @@
-import { concatBytes, decodeHex, messageOf, sha256 } from '../../../base/index.ts';
+import { concatBytes, decodeHex, messageOf } from '../../../base/index.ts';
 import { readDockerignore } from '../../../formats/index.ts';
 import type { RunPart, WorkflowResult } from '../../../formats/messages/index.ts';
+import { sha256 } from '../../../platform/index.ts';
 import { runAction } from '../actions/run-action.ts';
 import { pathInside } from '../container/paths.ts';
 import { expand, expandText, expandTexts, holds, type Scope } from '../file/expressions.ts';

@@ -1,4 +1,4 @@
-import { type Digest, createMd5, createSha256 } from '../../../../base/index.ts';
+import { type Digest, createMd5, createSha256 } from '../../../../platform/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { chunksOf, forEachInput, inputsOf, linesOf } from '../input.ts';
 import { printText } from '../output.ts';

@@ -1,5 +1,6 @@
 // What nginx takes from its cache, and what it keeps there. nginx: ngx_http_upstream.c, ngx_http_upstream_cache.
-import { concatBytes, decodeHex, encodeText, md5 } from '../../../../base/index.ts';
+import { concatBytes, decodeHex, encodeText } from '../../../../base/index.ts';
+import { md5 } from '../../../../platform/index.ts';
 import { FileError } from '../../files/inodes.ts';
 import type { ClientRequest } from '../http/http-client.ts';
 import { HttpProtocolError } from '../http/http-message.ts';

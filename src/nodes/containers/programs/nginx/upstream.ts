@@ -1,4 +1,5 @@
-import { crc32, encodeText } from '../../../../base/index.ts';
+import { encodeText } from '../../../../base/index.ts';
+import { crc32 } from '../../../../platform/index.ts';
 import { readMs } from './directives.ts';
 import { configError, type Directive } from './parse.ts';
 

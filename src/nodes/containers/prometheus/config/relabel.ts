@@ -1,5 +1,6 @@
 // Prometheus: model/relabel.
-import { encodeText, md5, type Regex, replacer } from '../../../../base/index.ts';
+import { encodeText, type Regex, replacer } from '../../../../base/index.ts';
+import { md5 } from '../../../../platform/index.ts';
 import { isPlainLabelName, type Labels, matchWhole, wholePattern, type Work } from '../storage/index.ts';
 import { checked, count, listOf, struct, text } from './decode.ts';
 

@@ -1,4 +1,5 @@
-import { crc32, encodeText, messageOf } from '../../../../base/index.ts';
+import { encodeText, messageOf } from '../../../../base/index.ts';
+import { crc32 } from '../../../../platform/index.ts';
 import type { Job } from '../config/config.ts';
 import { credentialsOf } from '../config/http-settings.ts';
 import type { GetResponse, Host } from '../program/host.ts';
