@@ -8,8 +8,9 @@ import {
 import { createClient } from '../../src/kubernetes/client/index.ts';
 import { startCluster } from '../../src/lab/cluster/index.ts';
 import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
-import { formatIpv4, parseCidr } from '../../src/nodes/network/index.ts';
+import { parseCidr } from '../../src/nodes/network/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
+import { formatIpv4 } from '../../src/formats/index.ts';
 import { atMost, middleOf, type Row } from './row.ts';
 
 const serviceCount = 5_000;

@@ -3,6 +3,7 @@ export * from './dockerignore.ts';
 export * from './duration.ts';
 export * from './go-struct.ts';
 export * from './image-reference.ts';
+export * from './ipv4.ts';
 export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';

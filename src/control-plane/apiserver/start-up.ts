@@ -1,4 +1,5 @@
 import type { DisposableStore } from '../../base/index.ts';
+import { formatIpv4 } from '../../formats/index.ts';
 import type { RunningAggregator } from './aggregator/index.ts';
 import type { CustomResources } from './apiextensions/index.ts';
 import { bootstrap, type BootstrapOptions, keepKubernetesService } from './bootstrap/index.ts';
@@ -9,7 +10,6 @@ import type { Foundation } from './settings-and-caches.ts';
 import { moveOldKeys } from './old-keys.ts';
 import type { Records } from './traces-and-moments.ts';
 import { AddressKeeper } from './registry/services/address-keeper.ts';
-import { numberToIp } from './registry/services/ip-range.ts';
 
 /** The parts of bootstrap(), with the names in upstream's health checks. */
 const bootstrapHooks = [
@@ -96,7 +96,7 @@ function bootstrapOptionsOf(foundation: Foundation): BootstrapOptions {
     random,
     endpoints,
     address: options.address,
-    kubernetesIp: numberToIp(serviceRange.base + 1),
+    kubernetesIp: formatIpv4(serviceRange.base + 1),
     serviceRange: serviceRange.cidr,
     clientCa: options.clientCa ?? '',
     requestHeaderCa: options.frontProxyCa ?? '',

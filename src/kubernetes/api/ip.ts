@@ -1,3 +1,4 @@
+import { parseSloppyIpv4 } from '../../formats/index.ts';
 import { type FieldError, invalid } from './field-error.ts';
 
 /** An IP address as bytes. */
@@ -13,10 +14,9 @@ export function parseIp(text: string): IpAddress | undefined {
 }
 
 function parseIpv4(text: string): IpAddress | undefined {
-  const parts = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text);
-  if (parts === null) return undefined;
-  const bytes = parts.slice(1).map(Number);
-  return bytes.every((byte) => byte <= 255) ? { family: 4, bytes } : undefined;
+  const value = parseSloppyIpv4(text);
+  if (value === undefined) return undefined;
+  return { family: 4, bytes: [value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255] };
 }
 
 function parseIpv6(text: string): IpAddress | undefined {

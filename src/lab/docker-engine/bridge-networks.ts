@@ -5,17 +5,16 @@ import {
   containerInterfaces,
   dnsTypes,
   establish,
-  formatIpv4,
   NetNamespace,
   notFoundError,
   parseCidr,
-  parseIpv4,
   type PodNetwork,
   type Trouble,
   Troubles,
   UdpSocket,
   Way,
 } from '../../nodes/network/index.ts';
+import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
 import { refuse } from './docker-error.ts';
 import { byIdPrefix, checkName, newId, timeText } from './identifiers.ts';
 import type { KeptMap } from './kept-map.ts';

@@ -1,29 +1,5 @@
 import { assert } from '../../base/index.ts';
-
-/** Parses an IPv4 address into an unsigned number. Returns undefined if the text is not an IPv4 address. */
-export function parseIpv4(text: string): number | undefined {
-  // Each rule of a Service asks, so this makes no arrays.
-  let [value, byte, digits, dots] = [0, 0, 0, 0];
-  for (let index = 0; index < text.length; index++) {
-    const digit = text.charCodeAt(index) - 48;
-    if (text[index] === '.' && digits > 0) {
-      value = value * 256 + byte;
-      byte = digits = 0;
-      dots++;
-      continue;
-    }
-    if (digit < 0 || digit > 9 || (digits > 0 && byte === 0)) return undefined;
-    byte = byte * 10 + digit;
-    digits++;
-    if (byte > 255) return undefined;
-  }
-  return dots === 3 && digits > 0 ? value * 256 + byte : undefined;
-}
-
-/** Turns an unsigned number into the text of an IPv4 address. */
-export function formatIpv4(value: number): string {
-  return `${(value >>> 24) & 255}.${(value >>> 16) & 255}.${(value >>> 8) & 255}.${value & 255}`;
-}
+import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
 
 /** A range of IPv4 addresses. first is the network address, last the broadcast address. */
 export interface Cidr {

@@ -1,4 +1,5 @@
-import { formatIpv4, hashOf, parseCidr, parseIpv4 } from './address.ts';
+import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
+import { hashOf, parseCidr } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import { type Route, type Router, type Topology, tunnelIpOf } from './topology.ts';
 

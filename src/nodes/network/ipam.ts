@@ -1,4 +1,5 @@
-import { formatIpv4, parseCidr, parseIpv4 } from './address.ts';
+import { formatIpv4, parseIpv4 } from '../../formats/index.ts';
+import { parseCidr } from './address.ts';
 
 /** Assigns the addresses of one node's pod CIDR. Kubernetes: CNI's host-local IPAM. */
 export interface Ipam {

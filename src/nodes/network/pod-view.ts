@@ -1,6 +1,7 @@
 import type { ByteDuplex } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
-import { isLoopback, parseIpv4 } from './address.ts';
+import { parseIpv4 } from '../../formats/index.ts';
+import { isLoopback } from './address.ts';
 import { askDns } from './dns/dns-client.ts';
 import { type DnsType, dnsTypes, isDnsName } from './dns/dns-message.ts';
 import { notFoundError } from './errors.ts';

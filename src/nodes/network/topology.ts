@@ -1,4 +1,5 @@
-import { type Cidr, formatIpv4, parseCidr, rangeContains } from './address.ts';
+import { formatIpv4 } from '../../formats/index.ts';
+import { type Cidr, parseCidr, rangeContains } from './address.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Packet, PacketFilter, PacketRecorder, Translation, Translator, Verdict } from './packet.ts';
 import type { ShownRules } from './proxy/node-rules.ts';

@@ -5,7 +5,6 @@ import {
   createNetwork,
   formatRoute,
   parseCidr,
-  parseIpv4,
   type Route,
   type Flow,
   type Network,
@@ -13,6 +12,7 @@ import {
   type PodNetwork,
 } from '../../../src/nodes/network/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../../src/platform/simulated/index.ts';
+import { parseIpv4 } from '../../../src/formats/index.ts';
 import { addPod, newService, newSlice, tableOf, viewOf } from './objects.ts';
 
 let world: SimulatedWorld;

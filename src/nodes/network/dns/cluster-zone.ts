@@ -1,5 +1,5 @@
 import type { EndpointSlice, Service } from '../../../kubernetes/api/index.ts';
-import { parseIpv4 } from '../address.ts';
+import { parseIpv4 } from '../../../formats/index.ts';
 import { type DnsAnswer, type DnsRecord, type DnsType, isDnsName } from './dns-message.ts';
 import { endpointIsReady } from '../proxy/service-ports.ts';
 

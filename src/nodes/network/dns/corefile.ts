@@ -1,4 +1,4 @@
-import { parseIpv4 } from '../address.ts';
+import { parseIpv4 } from '../../../formats/index.ts';
 import { isDnsName, ttlDefault } from './dns-message.ts';
 
 /** What the ConfigMap kube-system/coredns says at first. Kubernetes: kubeadm's Corefile. */

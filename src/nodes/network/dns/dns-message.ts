@@ -1,5 +1,5 @@
 import { concatBytes, decodeText, encodeText } from '../../../base/index.ts';
-import { formatIpv4, parseIpv4 } from '../address.ts';
+import { formatIpv4, parseIpv4 } from '../../../formats/index.ts';
 
 /** The types of questions, with their numbers on the wire. */
 export const dnsTypes = {

@@ -1,4 +1,4 @@
-import { parseIpv4 } from '../address.ts';
+import { parseIpv4 } from '../../../formats/index.ts';
 
 /** What a scheduler sees of an endpoint. */
 export interface Load {

@@ -6,11 +6,11 @@ import {
   type KubernetesObject,
   type Service,
 } from '../../../../kubernetes/api/index.ts';
+import { parseSloppyIpv4 } from '../../../../formats/index.ts';
 import { isSharedStore, type Store, type TxnRequest } from '../../../etcd/index.ts';
 import type { Clock, Random } from '../../../../platform/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { deleteOperation, putOperation } from '../commit.ts';
-import { ipToNumber } from './ip-range.ts';
 
 const family = 'ipaddress.kubernetes.io/ip-family';
 const managedBy = 'ipaddress.kubernetes.io/managed-by';
@@ -149,5 +149,5 @@ function isOf({ spec }: IPAddress, { metadata }: Service): boolean {
 
 function addressesOf(object: KubernetesObject | undefined): readonly string[] {
   const ip = (object as Service | undefined)?.spec.clusterIP;
-  return ip === undefined || ipToNumber(ip) === undefined ? [] : [ip];
+  return ip === undefined || parseSloppyIpv4(ip) === undefined ? [] : [ip];
 }

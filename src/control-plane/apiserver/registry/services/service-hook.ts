@@ -7,13 +7,14 @@ import {
   type ServiceSpec,
 } from '../../../../kubernetes/api/index.ts';
 import type { Random } from '../../../../platform/index.ts';
+import { parseSloppyIpv4, formatIpv4 } from '../../../../formats/index.ts';
 import { newInternalError } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { Hooked, WriteHook } from '../hooks/write-hooks.ts';
 import { isAllocated } from './address-keeper.ts';
 import { Allocator, type NumberRange, type Take } from './allocator.ts';
 import { withFamilies } from './ip-families.ts';
-import { ipToNumber, numberToIp, parseIpRange } from './ip-range.ts';
+import { parseIpRange } from './ip-range.ts';
 import { isExposed, nodePortRange, nodePortsOf, withNodePorts } from './node-ports.ts';
 import { createSharedRanges } from './shared-ranges.ts';
 
@@ -47,8 +48,8 @@ export function serviceHook(
   });
   addresses.onChange((object, previous) => {
     // Only addresses without a Service of this server count here. The Services hold their own, see above.
-    if (previous !== undefined && !isAllocated(previous)) ips.release(ipToNumber(previous.metadata.name) ?? 0);
-    if (object !== undefined && !isAllocated(object)) ips.hold(ipToNumber(object.metadata.name) ?? 0);
+    if (previous !== undefined && !isAllocated(previous)) ips.release(parseSloppyIpv4(previous.metadata.name) ?? 0);
+    if (object !== undefined && !isAllocated(object)) ips.hold(parseSloppyIpv4(object.metadata.name) ?? 0);
   });
   const allocate = (service: Service, old: Service | undefined): Hooked => {
     const taken: (() => void)[] = [];
@@ -110,7 +111,7 @@ function withClusterIp(
   if (wanted === none) return spec;
   if (wanted !== '') {
     if (old !== undefined && old.spec.clusterIP === wanted) return spec;
-    const number = ipToNumber(wanted);
+    const number = parseSloppyIpv4(wanted);
     if (number === undefined) return spec; // validation refuses this value
     const refuse = (why: string) =>
       newInvalidError('', 'Service', service.metadata.name, [
@@ -124,7 +125,7 @@ function withClusterIp(
   const number = ips.reserveNext();
   if (number === undefined) throw newInternalError('failed to allocate a serviceIP: range is full');
   take(ips, number);
-  const ip = numberToIp(number);
+  const ip = formatIpv4(number);
   return { ...spec, clusterIP: ip, clusterIPs: [ip] };
 }
 
@@ -176,6 +177,6 @@ function withoutClusterIp(spec: ServiceSpec): ServiceSpec {
 
 function ipsOf(service: Service): readonly number[] {
   const ip = service.spec.clusterIP;
-  const number = ip === undefined ? undefined : ipToNumber(ip);
+  const number = ip === undefined ? undefined : parseSloppyIpv4(ip);
   return number === undefined ? [] : [number];
 }

@@ -1,3 +1,4 @@
+import { parseIpv4 } from '../../../../formats/index.ts';
 import {
   type DnsRecord,
   type DnsReply,
@@ -5,7 +6,6 @@ import {
   NetworkError,
   type QueryOptions,
   dnsTypes,
-  parseIpv4,
   rcodes,
 } from '../../../network/index.ts';
 import { formatCalendar } from '../../strftime.ts';

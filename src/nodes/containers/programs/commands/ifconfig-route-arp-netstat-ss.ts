@@ -1,4 +1,5 @@
-import { type Link, type SocketState, formatIpv4, parseCidr } from '../../../network/index.ts';
+import { formatIpv4 } from '../../../../formats/index.ts';
+import { type Link, type SocketState, parseCidr } from '../../../network/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { printResult } from '../output.ts';
 import { type Options, optionsOf } from '../parse-options.ts';

@@ -1,12 +1,11 @@
+import { formatIpv4, parseIpv4 } from '../../../../formats/index.ts';
 import {
   type Interfaces,
   type Link,
   type Route,
   cidrContains,
-  formatIpv4,
   formatRoute,
   parseCidr,
-  parseIpv4,
 } from '../../../network/index.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { hasBusybox } from '../error-messages.ts';

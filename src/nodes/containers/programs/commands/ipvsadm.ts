@@ -1,4 +1,5 @@
-import { type VirtualServer, parseIpv4 } from '../../../network/index.ts';
+import { parseIpv4 } from '../../../../formats/index.ts';
+import type { VirtualServer } from '../../../network/index.ts';
 import type { Program } from '../../process/process.ts';
 import { refuseChange } from '../error-messages.ts';
 import { printLines } from '../output.ts';

@@ -1,4 +1,5 @@
-import { type Cidr, cidrContains, parseCidr, parseIpv4 } from '../../../network/index.ts';
+import { parseIpv4 } from '../../../../formats/index.ts';
+import { type Cidr, cidrContains, parseCidr } from '../../../network/index.ts';
 
 /** One `allow` or `deny` directive. Without a range, it fits no client of the lab, for example `allow ::1`. */
 export interface AccessRule {
