@@ -22,3 +22,8 @@ export function parseBool(text: string | undefined = ''): boolean | undefined {
   if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return true;
   return /^(?:0|f|F|false|False|FALSE)$/.test(text) ? false : undefined;
 }
+
+/** Quotes a text like Go's %q. */
+export function goQuote(text: string): string {
+  return JSON.stringify(text).replace(/\\(?:u00(..)|.)/g, (escape, code) => (code ? `\\x${code}` : escape));
+}

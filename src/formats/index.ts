@@ -2,6 +2,7 @@ export * from './docker-api-values.ts';
 export * from './dockerignore.ts';
 export * from './duration.ts';
 export * from './go-struct.ts';
+export * from './go-url.ts';
 export * from './image-reference.ts';
 export * from './ipv4.ts';
 export * from './manifest-documents.ts';

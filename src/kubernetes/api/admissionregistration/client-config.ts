@@ -1,8 +1,8 @@
+import { parseGoUrl } from '../../../formats/index.ts';
 import { between, type Check, validateDns1035Label } from '../field-checks.ts';
 import { type FieldError, invalid, required } from '../field-error.ts';
 import { dns1123SubdomainErrors } from '../names.ts';
 import type { ServiceReference, WebhookClientConfig } from '../types.ts';
-import { parseGoUrl } from './go-url.ts';
 
 const urlForm = '; desired format: https://host[/path]';
 

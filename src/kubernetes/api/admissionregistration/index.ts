@@ -12,4 +12,3 @@ export * from './mutating-webhook-configuration.ts';
 export * from './validating-admission-policy.ts';
 export * from './validating-admission-policy-binding.ts';
 export * from './validating-webhook-configuration.ts';
-export { parseGoUrl } from './go-url.ts';

@@ -7,9 +7,8 @@ import {
   networkOf,
   parseCidr,
 } from '../../api/index.ts';
-import { jsonEqual } from '../../../base/index.ts';
+import { goQuote, jsonEqual } from '../../../base/index.ts';
 import { opaqueType } from '../types.ts';
-import { goQuote } from '../values/convert.ts';
 import { CelError, CelOpaque, noSuchOverload, type Value, type CelFunction } from '../values/value.ts';
 import { AddressError, parseAddress } from './parse-address.ts';
 

@@ -1,3 +1,4 @@
+import { parseRequestUri } from '../../../formats/index.ts';
 import {
   dns1035LabelErrors,
   dns1123LabelErrors,
@@ -10,7 +11,6 @@ import { ownValue } from '../../../base/index.ts';
 import { objectType } from '../types.ts';
 import { parseDate, parseTimestamp } from '../values/time.ts';
 import { CelOpaque, CelOptional, noSuchOverload, type Value, ValueList, type CelFunction } from '../values/value.ts';
-import { parseRequestUri } from './parse-url.ts';
 
 const type = objectType('kubernetes.NamedFormat');
 const uuid = /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i;
@@ -36,7 +36,7 @@ export class CelFormat extends CelOpaque {
 
 function uriErrors(text: string): readonly string[] {
   const url = parseRequestUri(text);
-  return typeof url === 'string' ? [url] : [];
+  return 'problem' in url ? [url.problem] : [];
 }
 
 const formats: Readonly<Record<string, CelFormat>> = {

@@ -1,5 +1,5 @@
+import { goQuote } from '../../../base/index.ts';
 import type { IpAddress } from '../../api/index.ts';
-import { goQuote } from '../values/convert.ts';
 
 /** A text is not an IP address. The message is the same as Go's. */
 export class AddressError extends Error {}

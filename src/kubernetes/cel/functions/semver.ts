@@ -1,6 +1,5 @@
-import { compareVersions, type Semver } from '../../../base/index.ts';
+import { compareVersions, goQuote, type Semver } from '../../../base/index.ts';
 import { objectType } from '../types.ts';
-import { goQuote } from '../values/convert.ts';
 import { CelError, type CelFunction, CelOpaque, fitsUint, noSuchOverload, type Value } from '../values/value.ts';
 
 const type = objectType('kubernetes.Semver');

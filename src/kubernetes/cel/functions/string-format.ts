@@ -1,7 +1,7 @@
-import { compareText, encodeHex, encodeText } from '../../../base/index.ts';
+import { compareText, encodeHex, encodeText, goQuote } from '../../../base/index.ts';
 import type { TypeKind } from '../types.ts';
 import { formatDurationSeconds, formatTimestamp } from '../values/time.ts';
-import { goQuote, toText } from '../values/convert.ts';
+import { toText } from '../values/convert.ts';
 import {
   CelDuration,
   CelError,

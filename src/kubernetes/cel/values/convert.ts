@@ -131,11 +131,6 @@ function toTimestamp(value: Value): Value | undefined {
   return conversionError('google.protobuf.Timestamp');
 }
 
-/** Quotes a text like Go's %q. */
-export function goQuote(text: string): string {
-  return JSON.stringify(text).replace(/\\(?:u00(..)|.)/g, (escape, code) => (code ? `\\x${code}` : escape));
-}
-
 /** Go's %g uses an exponent from this power of ten on. %v uses the one below. */
 const gExponent = 6;
 const vExponent = 21;

@@ -1,5 +1,5 @@
-import { parseGoUrl } from '../../../kubernetes/api/index.ts';
 import { gather, type GoMap, goFunction, spread } from '../../../formats/template/index.ts';
+import { parseGoUrl, splitUrlHost } from '../../../formats/index.ts';
 import { type Functions, kindOf } from './go-types.ts';
 
 /** URLs and the names of hosts. */
@@ -32,7 +32,7 @@ function parseUrl(text: string): GoMap {
   return {
     scheme,
     host,
-    hostname: host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1'),
+    hostname: splitUrlHost(host).hostname,
     path: isOpaque ? '' : decoded(url.path),
     opaque: isOpaque ? url.path : '',
     query,

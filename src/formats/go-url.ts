@@ -1,3 +1,5 @@
+import { goQuote } from '../base/index.ts';
+
 /** The parts of a URL, or the error message of Go's net/url. */
 export type GoUrl =
   | {
@@ -11,13 +13,31 @@ export type GoUrl =
     }
   | { readonly problem: string };
 
+const controlCharacter = /[\u0000-\u001f\u007f]/;
+
 /** Parses a URL like Go, because clients see Go's error messages. Go: net/url.Parse. */
 export function parseGoUrl(text: string): GoUrl {
-  const fail = (why: string): GoUrl => ({ problem: `parse ${JSON.stringify(text)}: ${why}` });
+  return parse(text, false);
+}
+
+/** Like parseGoUrl, but takes only an absolute URL, an absolute path or `*`. Go: net/url.ParseRequestURI. */
+export function parseRequestUri(text: string): GoUrl {
+  return parse(text, true);
+}
+
+/** Splits a valid host into its name, without the brackets of an IPv6 address, and its port. Go: URL.Hostname, Port. */
+export function splitUrlHost(host: string): { readonly hostname: string; readonly port: string } {
+  const port = /:(\d*)$/.exec(host);
+  return { hostname: host.slice(0, port?.index).replace(/^\[(.*)\]$/, '$1'), port: port?.[1] ?? '' };
+}
+
+function parse(text: string, isRequest: boolean): GoUrl {
+  const fail = (why: string): GoUrl => ({ problem: `parse ${goQuote(text)}: ${why}` });
   const hash = text.indexOf('#');
   let rest = hash < 0 ? text : text.slice(0, hash);
   const fragment = hash < 0 ? '' : text.slice(hash + 1);
-  if (/[\u0000-\u001f\u007f]/.test(rest)) return fail('net/url: invalid control character in URL');
+  if (controlCharacter.test(isRequest ? text : rest)) return fail('net/url: invalid control character in URL');
+  if (isRequest && text === '') return fail('empty url');
   const scheme = /^([a-zA-Z][a-zA-Z0-9+.-]*):/.exec(rest)?.[1]?.toLowerCase() ?? '';
   if (scheme !== '') rest = rest.slice(scheme.length + 1);
   else if (rest.startsWith(':')) return fail('missing protocol scheme');
@@ -26,6 +46,7 @@ export function parseGoUrl(text: string): GoUrl {
   if (mark >= 0) rest = rest.slice(0, mark);
   if (!rest.startsWith('/')) {
     if (scheme !== '') return { scheme, host: '', user: undefined, path: rest, query, fragment: unescape(fragment) };
+    if (isRequest && text !== '*') return fail('invalid URI for request');
     if (rest.split('/')[0]?.includes(':')) return fail('first path segment in URL cannot contain colon');
   }
   let authority = '';
@@ -41,7 +62,7 @@ export function parseGoUrl(text: string): GoUrl {
       if (!/^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/.test(user)) return fail('net/url: invalid userinfo');
     }
   }
-  const problem = hostProblem(authority) ?? escapeProblem(rest) ?? escapeProblem(fragment);
+  const problem = hostProblem(authority) ?? escapeProblem(user ?? '') ?? escapeProblem(rest) ?? escapeProblem(fragment);
   if (problem !== undefined) return fail(problem);
   return { scheme, host: authority, user, path: rest, query, fragment: unescape(fragment) };
 }
@@ -56,17 +77,18 @@ function hostProblem(host: string): string | undefined {
   const bad = colon < 0 ? undefined : portProblem(host.slice(colon));
   if (bad !== undefined) return bad;
   const character = /[ <>"\\^`{}|]/.exec(host)?.[0];
-  if (character !== undefined) return `invalid character ${JSON.stringify(character)} in host name`;
-  return escapeProblem(host);
+  if (character !== undefined) return `invalid character ${goQuote(character)} in host name`;
+  // A host may escape only the percent sign and bytes that are not ASCII.
+  return escapeProblem(host, /%(?!25|[89a-f][0-9a-f]).{0,2}/i);
 }
 
 function portProblem(text: string): string | undefined {
-  return text === '' || /^:[0-9]*$/.test(text) ? undefined : `invalid port ${JSON.stringify(text)} after host`;
+  return text === '' || /^:[0-9]*$/.test(text) ? undefined : `invalid port ${goQuote(text)} after host`;
 }
 
-function escapeProblem(text: string): string | undefined {
-  const bad = /%(?![0-9a-fA-F]{2}).{0,2}/.exec(text)?.[0];
-  return bad === undefined ? undefined : `invalid URL escape ${JSON.stringify(bad)}`;
+function escapeProblem(text: string, badEscape = /%(?![0-9a-f]{2}).{0,2}/i): string | undefined {
+  const bad = badEscape.exec(text)?.[0];
+  return bad === undefined ? undefined : `invalid URL escape ${goQuote(bad)}`;
 }
 
 function unescape(text: string): string {
