@@ -1,6 +1,7 @@
 export * from './docker-api-values.ts';
 export * from './dockerignore.ts';
 export * from './duration.ts';
+export * from './go-json.ts';
 export * from './go-struct.ts';
 export * from './go-url.ts';
 export * from './image-reference.ts';

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { toJson } from '../../src/tools/kubectl/printers/go-json.ts';
-import { toYaml } from '../../src/formats/index.ts';
+import { toJson, toYaml } from '../../src/formats/index.ts';
 
 /** Pairs of a value and what Go's `sigs.k8s.io/yaml` 1.4.0 or `encoding/json` printed for it. */
 function recorded(name: string): readonly (readonly [unknown, string])[] {

@@ -26,7 +26,7 @@ const parts: Readonly<Record<string, string>> = {
   formats: '',
   'formats/messages': '',
   'formats/template': '',
-  'kubernetes/api': '',
+  'kubernetes/api': 'template',
   'kubernetes/cel': 'api',
   'kubernetes/client': 'api platform',
   'kubernetes/health': 'api',

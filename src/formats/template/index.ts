@@ -5,5 +5,6 @@ export { floatText } from './format/float-text.ts';
 export { formatText } from './format/printf.ts';
 export { printText } from './format/value-text.ts';
 export { isTrue } from './functions/truth.ts';
+export { compileJsonPath, type JsonPath } from './json-path/json-path.ts';
 export { type Piece, type TemplateOptions, Templates } from './templates.ts';
 export * from './values.ts';

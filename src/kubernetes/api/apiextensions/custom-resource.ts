@@ -7,7 +7,7 @@ import { type OpenApiSchema, schemaFromOpenApi } from '../schema/from-open-api.t
 import { isConditionTrue } from './conditions.ts';
 import { type CheckRules, customStrategy } from './custom-resource-strategy.ts';
 import { decodeCustomResource } from './decode-custom-resource.ts';
-import { parseJsonPath } from './json-path.ts';
+import { compileValueAtPath } from './value-at-path.ts';
 import { customColumns } from './printer-columns.ts';
 import { publishedSchema } from './published-schema.ts';
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion, JsonSchemaProps } from './types.ts';
@@ -78,11 +78,11 @@ function selectableFieldsOf({
 }: CustomResourceDefinitionVersion): ResourceDefinition['selectableFields'] {
   return Object.fromEntries(
     selectableFields.map(({ jsonPath }) => {
-      const path = parseJsonPath(jsonPath);
+      const path = compileValueAtPath(jsonPath);
       return [
         jsonPath.replace(/^\./, ''),
         (object: KubernetesObject): string => {
-          const value = path?.(object)[0];
+          const value = path?.(object);
           return value === undefined || value === null ? '' : String(value);
         },
       ];

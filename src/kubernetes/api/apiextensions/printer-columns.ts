@@ -3,7 +3,7 @@ import type { ColumnDefinition } from '../resource-definition.ts';
 import { ageText } from '../printers/age.ts';
 import { nameColumn } from '../printers/columns.ts';
 import { parseTime } from '../time.ts';
-import { parseJsonPath } from './json-path.ts';
+import { compileValueAtPath } from './value-at-path.ts';
 import type { CustomResourceColumnDefinition } from './types.ts';
 import { numberText } from './values/number-validation.ts';
 
@@ -32,7 +32,7 @@ export function customColumns(
 
 function toColumn(column: CustomResourceColumnDefinition): ColumnDefinition<KubernetesObject> | undefined {
   const { name, type, format = '', priority = 0, jsonPath } = column;
-  const path = parseJsonPath(jsonPath);
+  const path = compileValueAtPath(jsonPath);
   if (path === undefined) return undefined;
   return {
     name,
@@ -41,7 +41,7 @@ function toColumn(column: CustomResourceColumnDefinition): ColumnDefinition<Kube
     priority,
     description: column.description || `Custom resource definition column (in JSONPath format): ${jsonPath}`,
     cell: (object, nowMs) => {
-      const [value] = path(object);
+      const value = path(object);
       return value === undefined ? null : cellOf(type, value, nowMs);
     },
   };

@@ -2,8 +2,7 @@ import { apiVersionOf } from '../../../kubernetes/api/index.ts';
 import { command } from '../command-line/command.ts';
 import { boolean, list, text } from '../../shared/index.ts';
 import { fail, usageError } from '../errors.ts';
-import { toJson } from '../printers/go-json.ts';
-import { alignRows, toYaml } from '../../../formats/index.ts';
+import { alignRows, toJson, toYaml } from '../../../formats/index.ts';
 import { groupResource, type Mapping, preferredVersions } from '../server/mapping.ts';
 
 export const apiResources = command({

@@ -2,8 +2,7 @@ import type { KubernetesList, Pod, Service } from '../../../kubernetes/api/index
 import { command } from '../command-line/command.ts';
 import { boolean, duration, list, text } from '../../shared/index.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { toJson } from '../printers/go-json.ts';
-import { toYaml } from '../../../formats/index.ts';
+import { toJson, toYaml } from '../../../formats/index.ts';
 
 const dump = command({
   name: 'dump',

@@ -15,8 +15,7 @@ import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../command-li
 import { recorded, recordFlag } from '../command-line/record-flag.ts';
 import { fail } from '../errors.ts';
 import { applyJsonSteps } from '../resources/json-steps.ts';
-import { readYaml } from '../../../formats/index.ts';
-import { toCompactJson } from '../printers/go-json.ts';
+import { readYaml, toCompactJson } from '../../../formats/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import { selectByFlags } from '../resources/select.ts';
 import { patchObject, patchTypes } from '../server/write-objects.ts';

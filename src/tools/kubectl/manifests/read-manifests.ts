@@ -1,10 +1,9 @@
 import { jsonKind, messageOf } from '../../../base/index.ts';
-import { decodeGo, type Mark, readManifestDocuments, YamlError } from '../../../formats/index.ts';
+import { decodeGo, type Mark, readManifestDocuments, toCompactJson, YamlError } from '../../../formats/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
-import { toCompactJson } from '../printers/go-json.ts';
 import { decodeUserText, readUserText } from '../../shared/index.ts';
 import { download } from './download.ts';
 import { objectHeadType } from './object-head.ts';

@@ -1,8 +1,9 @@
 import { messageOf } from '../../../base/index.ts';
+import { compileJsonPath } from '../../../formats/template/index.ts';
 import { goText } from './go-text.ts';
-import { compileJsonPath, relaxedJsonPath } from './json-path/json-path.ts';
 import { isWatchEvent, type ObjectPrinter, PrintError } from './object-printer.ts';
 import { escapeTerminal, tableColumns, TabWriter } from '../../../formats/index.ts';
+import { relaxedJsonPath } from './relaxed-json-path.ts';
 
 /** A column that the user asked for. */
 export interface CustomColumn {

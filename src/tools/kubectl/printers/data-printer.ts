@@ -1,5 +1,4 @@
-import { toCompactJson, toJson } from './go-json.ts';
-import { toYaml } from '../../../formats/index.ts';
+import { toCompactJson, toJson, toYaml } from '../../../formats/index.ts';
 import { printNames } from './name.ts';
 import { isWatchEvent, type ObjectPrinter } from './object-printer.ts';
 

@@ -8,7 +8,7 @@ import {
   Templates,
   wholeNumberOf,
 } from '../../../formats/template/index.ts';
-import { toCompactJson } from './go-json.ts';
+import { toCompactJson } from '../../../formats/index.ts';
 import { goText } from './go-text.ts';
 import { type ObjectPrinter, PrintError } from './object-printer.ts';
 

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../base/index.ts';
+import { compileJsonPath, type JsonPath } from '../../../formats/template/index.ts';
 import { goText } from './go-text.ts';
-import { compileJsonPath, type JsonPath } from './json-path/json-path.ts';
 import type { ObjectPrinter } from './object-printer.ts';
 
 /** -o jsonpath and jsonpath-as-json. Throws if the template has an error. Kubernetes: cli-runtime, JSONPathPrinter. */

@@ -1,8 +1,8 @@
 import { compareQuantities, isQuantity, parseQuantity, type Quantity } from '../../../kubernetes/api/index.ts';
-import { fromJson, typeName } from '../../../formats/template/index.ts';
+import { compileJsonPath, fromJson, typeName } from '../../../formats/template/index.ts';
 import { goText } from './go-text.ts';
-import { compileJsonPath, relaxedJsonPath } from './json-path/json-path.ts';
 import type { TableRow } from './table.ts';
+import { relaxedJsonPath } from './relaxed-json-path.ts';
 
 /** Go uses insertion sort for lists of up to this many items. */
 const insertionSortMax = 12;

@@ -1,5 +1,5 @@
 import { annotationLastApplied, type KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { toCompactJson } from '../printers/go-json.ts';
+import { toCompactJson } from '../../../formats/index.ts';
 
 /** The configuration that was last applied, from the object's annotation. Returns undefined if the object has none. */
 export const lastAppliedOf = ({ metadata }: KubernetesObject): string | undefined =>

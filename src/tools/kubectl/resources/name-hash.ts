@@ -1,6 +1,6 @@
 import { encodeText } from '../../../base/index.ts';
 import { sha256 } from '../../../platform/index.ts';
-import { toCompactJson } from '../printers/go-json.ts';
+import { toCompactJson } from '../../../formats/index.ts';
 
 const letters: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
 

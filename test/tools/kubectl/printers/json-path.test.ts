@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { compileJsonPath, relaxedJsonPath } from '../../../../src/tools/kubectl/printers/json-path/json-path.ts';
+import { compileJsonPath } from '../../../../src/formats/template/index.ts';
+import { relaxedJsonPath } from '../../../../src/tools/kubectl/printers/relaxed-json-path.ts';
 
 interface Case {
   readonly template: string;

@@ -1,10 +1,10 @@
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { toCompactJson } from '../../../../formats/index.ts';
 import { command } from '../../command-line/command.ts';
 import { boolean } from '../../../shared/index.ts';
 import { fieldManagerFlag, fileFlags } from '../../command-line/object-flags.ts';
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { fail } from '../../errors.ts';
-import { toCompactJson } from '../../printers/go-json.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
 import { type LoadedTarget, selectByFlags } from '../../resources/select.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';

@@ -9,9 +9,9 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import type { PatchType } from '../../../../kubernetes/client/index.ts';
+import { toCompactJson } from '../../../../formats/index.ts';
 import { fail, withSource } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { toCompactJson } from '../../printers/go-json.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
 import { patchSchemaOf } from '../../resources/patch-schema.ts';
 import type { LoadedTarget } from '../../resources/select.ts';

@@ -5,9 +5,9 @@ import {
   type KubernetesObject,
 } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
+import { toCompactJson } from '../../../../formats/index.ts';
 import { CommandError } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { toCompactJson } from '../../printers/go-json.ts';
 import { lastAppliedOf } from '../../resources/last-applied.ts';
 import type { LoadedTarget } from '../../resources/select.ts';
 import { type ChangeOptions, patchObject, patchTypes, type Place, placePath } from '../../server/write-objects.ts';

@@ -1,8 +1,8 @@
 import { decodeText, encodeBase64, encodeText } from '../../../../base/index.ts';
+import { toCompactJson } from '../../../../formats/index.ts';
 import { command } from '../../command-line/command.ts';
 import { boolean, list, type Machine, text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
-import { toCompactJson } from '../../printers/go-json.ts';
 import { withHash } from '../../resources/name-hash.ts';
 import { generator } from './generator.ts';
 import { keyProblem, keyValueFlags, readKeyValues } from './key-values.ts';

@@ -4,6 +4,7 @@ import {
   type JsonObject,
   type KubernetesObject,
 } from '../../../../kubernetes/api/index.ts';
+import { toCompactJson } from '../../../../formats/index.ts';
 import { command } from '../../command-line/command.ts';
 import { boolean, text } from '../../../shared/index.ts';
 import {
@@ -16,7 +17,6 @@ import {
 import { printFlags, resultPrinter } from '../../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../../command-line/record-flag.ts';
 import { fail } from '../../errors.ts';
-import { toCompactJson } from '../../printers/go-json.ts';
 import { withLastApplied } from '../../resources/last-applied.ts';
 import { patchSchemaOf } from '../../resources/patch-schema.ts';
 import { selectByFlags } from '../../resources/select.ts';

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { compileJsonPath } from '../../../../formats/template/index.ts';
 import { fail } from '../../errors.ts';
-import { compileJsonPath, relaxedJsonPath } from '../../printers/json-path/json-path.ts';
+import { relaxedJsonPath } from '../../printers/relaxed-json-path.ts';
 
 /** What --for waits for: the object's creation, its deletion, or a test that returns true. */
 export type Condition = 'create' | 'delete' | ((object: KubernetesObject) => boolean);

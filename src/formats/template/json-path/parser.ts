@@ -1,4 +1,4 @@
-import { characterName, unescapeText } from '../../../../formats/template/index.ts';
+import { characterName, unescapeText } from '../format/quote.ts';
 import { type PathNode, NumberConstant, type Slice } from './syntax-tree.ts';
 
 const word = /[\p{L}\p{Nd}_]/u;

@@ -1,5 +1,6 @@
-import { fromJson, printText } from '../../../../formats/template/index.ts';
-import { toCompactJson, toJson } from '../go-json.ts';
+import { toCompactJson, toJson } from '../../index.ts';
+import { printText } from '../format/value-text.ts';
+import { fromJson } from '../values.ts';
 import { type PathNode, plainValue } from './syntax-tree.ts';
 import { parseJsonPath } from './parser.ts';
 import { childrenOf, compareValues, descendantsOf, PathError, selectField, selectSlice } from './select.ts';
@@ -162,17 +163,4 @@ class Finder {
       throw error;
     }
   }
-}
-
-/**
- * Completes a short path, as users write it for custom-columns, --sort-by and wait: `metadata.name`, `.metadata.name`,
- * `{metadata.name}` and `{.metadata.name}` all become `{.metadata.name}`. Throws an Error with kubectl's text.
- */
-export function relaxedJsonPath(expression: string): string {
-  if (expression === '') return '';
-  const match = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(expression);
-  if (match !== null) return `{.${match[1] ?? match[2]}}`;
-  throw new Error(
-    "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
-  );
 }

@@ -1,5 +1,5 @@
-import { compareText, encodeText } from '../../../../base/index.ts';
-import { fromJson, typeName } from '../../../../formats/template/index.ts';
+import { compareText, encodeText } from '../../../base/index.ts';
+import { fromJson, typeName } from '../values.ts';
 import { NumberConstant, plainValue, type Slice } from './syntax-tree.ts';
 
 /** The error for a path that can't be followed. */
