@@ -4,7 +4,7 @@ import { createBackoff } from '../../../src/editor/extension/connection/backoff.
 import { discover } from '../../../src/editor/extension/connection/discovery.ts';
 import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
 import { GraphQueue } from '../../../src/editor/extension/graph/graph-objects.ts';
-import { inNamespace, parseKubeconfig } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { inNamespace, parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { objectPath, parseObjectPath } from '../../../src/editor/extension/live-files/object-path.ts';
 
 describe('the path of a live object', () => {
@@ -56,10 +56,10 @@ describe('a kubeconfig', () => {
   it('is read by its current context', () => {
     const base64 = (text: string) => Buffer.from(text).toString('base64');
     expect(
-      parseKubeconfig(`
+      parseCredentials(`
 current-context: b
 contexts:
-- {name: a, context: {cluster: x, user: y}}
+- {name: a, context: {cluster: x, user: other}}
 - {name: b, context: {cluster: lab, user: me, namespace: team}}
 clusters:
 - {name: lab, cluster: {server: "https://127.0.0.1:1", certificate-authority-data: ${base64('CA')}}}
@@ -88,8 +88,12 @@ users: [{name: me, user: {token: secret}}]
       contexts: [{ name: 'b', context: { cluster: 'lab', user: 'me', namespace: 'shop' } }],
     });
   });
+  it('of another kind, or with a value of the wrong type, is refused as kubectl refuses it', () => {
+    expect(() => parseCredentials('kind: Pod\n')).toThrow('no kind "Pod" is registered');
+    expect(() => parseCredentials('clusters: one\n')).toThrow('cannot unmarshal string');
+  });
   it('without a server is refused', () =>
-    expect(() => parseKubeconfig('kind: Config\n')).toThrow('the kubeconfig names no server'));
+    expect(() => parseCredentials('kind: Config\n')).toThrow('the kubeconfig names no server'));
 });
 
 describe('the waits between starts', () => {

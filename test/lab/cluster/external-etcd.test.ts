@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { startHost } from '../../../src/lab/cluster/index.ts';
 import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
-import { parseKubeconfig } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
 
@@ -25,7 +25,7 @@ it.each(['has ended', 'lives'])(
       programsFolder: path.join(folder, 'programs'),
       log: () => undefined,
     });
-    const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+    const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
     onTestFinished(async () => {
       transport.dispose();
       await host.stop();

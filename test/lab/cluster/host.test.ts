@@ -5,7 +5,7 @@ import { expect, it, vi } from 'vitest';
 import { type HostOptions, startHost } from '../../../src/lab/cluster/index.ts';
 import { allKeys } from '../../../src/control-plane/etcd/index.ts';
 import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
-import { parseKubeconfig } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
 
@@ -101,7 +101,7 @@ it('says in its log, once, why nothing can be written any more, and what helps',
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
   const lines: string[] = [];
   const host = await startIn(folder, false, (line) => lines.push(line));
-  const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+  const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
   await rm(path.join(folder, 'lock'));
   await new Promise((resolve) => setTimeout(resolve, 1_100)); // the lock is looked at once a second
   const configMaps = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
@@ -120,7 +120,7 @@ it('says in its log, once, why nothing can be written any more, and what helps',
 it('tells clients its time if it is ahead of the machine, so that they count ages from there', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
   const host = await startIn(folder);
-  const transport = createHttpsTransport(parseKubeconfig(host.kubeconfig));
+  const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
   const aheadMs = async () => {
     await transport.get('/version');
     return transport.nowMs() - Date.now();

@@ -13,7 +13,7 @@ import type { BoundedWatches } from '../other-cluster/bounded-watches.ts';
 import type { Action } from '../ui/ask.ts';
 import { discover, type Discovery, type ServedResource } from './discovery.ts';
 import { createHttpsTransport, type HttpsTransport } from './https-transport.ts';
-import { type ClusterCredentials, parseKubeconfig, readKubeconfigText } from './kubeconfig.ts';
+import { type ClusterCredentials, parseCredentials, readKubeconfigText } from './kubeconfig.ts';
 import { createObjectStore, type ObjectStore } from './object-store.ts';
 
 /** A connection to a running cluster. */
@@ -76,7 +76,7 @@ export async function connectSession(
   waitMsMax: number,
   log: (line: string) => void,
 ): Promise<LabSession> {
-  const credentials = parseKubeconfig(await readKubeconfigText(kubeconfigPath));
+  const credentials = parseCredentials(await readKubeconfigText(kubeconfigPath));
   const transport = createHttpsTransport(credentials);
   try {
     await waitUntilReady(transport, waitMsMax);

@@ -9,7 +9,7 @@ import { untrustedFoldersOf } from '../../../kubernetes/health/index.ts';
 import type { TrustNotice } from '../../protocol/index.ts';
 import { type Followed, followResources } from '../connection/follow-session.ts';
 import { createHttpsTransport } from '../connection/https-transport.ts';
-import { type ClusterCredentials, parseKubeconfig, readKubeconfigText } from '../connection/kubeconfig.ts';
+import { type ClusterCredentials, parseCredentials, readKubeconfigText } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
 
@@ -52,7 +52,7 @@ export async function windowKubeconfig(
 /** True if this kubeconfig from an earlier start still leads to the cluster. */
 async function leadsTo(file: string, { server, certificateAuthority }: ClusterCredentials): Promise<boolean> {
   try {
-    const known = parseKubeconfig(await readKubeconfigText(file));
+    const known = parseCredentials(await readKubeconfigText(file));
     return known.server === server && known.certificateAuthority === certificateAuthority;
   } catch {
     return false; // the file does not exist yet
@@ -61,7 +61,7 @@ async function leadsTo(file: string, { server, certificateAuthority }: ClusterCr
 
 /** Tells the lab that the user has just trusted this window's folder. Only the administrator may do this. */
 export async function noteTrustGranted(adminKubeconfig: string): Promise<void> {
-  const transport = createHttpsTransport(parseKubeconfig(await readKubeconfigText(adminKubeconfig)));
+  const transport = createHttpsTransport(parseCredentials(await readKubeconfigText(adminKubeconfig)));
   try {
     await noteTrust(createClient(transport));
   } finally {

@@ -52,7 +52,8 @@ async function readKubeconfig(machine: Machine, path: string): Promise<Kubeconfi
   }
 }
 
-function parseKubeconfig(text: string): Kubeconfig {
+/** Reads the text of one kubeconfig. Throws with Go's message if it is not a kubeconfig. */
+export function parseKubeconfig(text: string): Kubeconfig {
   const value = readYaml(text) ?? {};
   if (!isYamlMap(value))
     throw new Error(

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import {
   inNamespace,
-  parseKubeconfig,
+  parseCredentials,
   readKubeconfigText,
 } from '../../../../src/editor/extension/connection/kubeconfig.ts';
 import { readUserKubeconfig } from '../../../../src/editor/extension/other-cluster/contexts.ts';
@@ -38,7 +38,7 @@ afterEach(() => home.remove());
 it.each(Object.entries(savedForms))('reads a kubeconfig that was saved as %s', async (_, save) => {
   writeFileSync(file, save(toYaml(config)));
   expect((await readUserKubeconfig(home.options)).contexts[0]).toEqual({ name: '한글', server });
-  expect(parseKubeconfig(await readKubeconfigText(file))).toMatchObject({ context: '한글', server, token: 'secret' });
+  expect(parseCredentials(await readKubeconfigText(file))).toMatchObject({ context: '한글', server, token: 'secret' });
 });
 
 it('refuses a kubeconfig in CP949', async () => {
@@ -51,7 +51,7 @@ it('gives no JavaScript error if one value is null, a string, a list or a map', 
   for (const text of new Set(withOneValueReplaced(config, 1, 400))) {
     writeFileSync(file, text);
     const readers: readonly (() => unknown)[] = [
-      () => parseKubeconfig(text),
+      () => parseCredentials(text),
       () => inNamespace(text, 'lesson'),
       () => createLogin('한글', home.options).current(),
       async () => {
