@@ -10,6 +10,7 @@ export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';
 export * from './tar.ts';
+export * from './tar-header.ts';
 export * from './text-file.ts';
 export { type ReadOptions, yamlDepthMax } from './yaml/parser.ts';
 export * from './yaml/read-yaml.ts';

@@ -14,8 +14,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { cleanPath } from '../../../../src/base/index.ts';
 import { archiveOf } from '../../../../src/tools/kubectl/commands/cp.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
-import { createTarReader, tarEnd, type TarEntry, writeEntry } from '../../../../src/formats/tar.ts';
+import { createTarReader, type TarEntry, writeEntry } from '../../../../src/formats/tar.ts';
 import path from 'node:path';
+import { tarEnd } from '../../../../src/formats/tar-header.ts';
 
 let folder: string;
 beforeAll(() => {

@@ -1,4 +1,14 @@
-import { decodeText, encodeText } from '../../../../base/index.ts';
+import {
+  isTarExtension,
+  readTarHeader,
+  readTarLongNames,
+  tarBlockBytes,
+  tarEnd,
+  type TarLongNames,
+  tarPadding,
+  writeTarHeader,
+} from '../../../../formats/index.ts';
+import { concatBytes } from '../../../../base/index.ts';
 import { FileError, fileBytes } from '../../files/inodes.ts';
 import { baseName, folderName, joinPath } from '../../files/path.ts';
 import type { Process, Program } from '../../process/process.ts';
@@ -10,7 +20,6 @@ import { openOutput, writeTo } from '../output.ts';
 import { doWork, giveWay } from '../cpu-and-memory.ts';
 import { GzipError, compressor, recoded } from '../zlib.ts';
 
-const blockBytes = 512;
 const withoutEffect = /^--(?:no-same-owner|no-same-permissions|warning=no-unknown-keyword|numeric-owner|overwrite)$/;
 
 /** tar with c, x and t, for ustar, GNU long names and pax paths. This is what kubectl cp and most people need. */
@@ -103,16 +112,16 @@ async function create(
     }
     const shown = node.kind === 'folder' ? (inArchive === '' ? './' : `${inArchive.replace(/\/$/, '')}/`) : inArchive;
     const bytes = node.kind === 'file' ? fileBytes(node) : new Uint8Array(0);
-    if (encodeText(shown).length > 100) {
-      const long = encodeText(`${shown}\0`);
-      await write(header('././@LongLink', 'L', long.length, 0, 0, ''));
-      await write(padded(long));
-    }
-    const type = { folder: '5', link: '2', file: '0' }[node.kind];
-    await write(
-      header(shown, type, bytes.length, modeOf(node), node.modifiedAtMs, node.kind === 'link' ? node.target : ''),
-    );
-    for (const part of partsOfBytes(bytes)) await write(padded(part));
+    const header = {
+      name: shown,
+      flag: { folder: '5', link: '2', file: '0' }[node.kind],
+      sizeBytes: bytes.length,
+      mode: modeOf(node),
+      modifiedMs: node.modifiedAtMs,
+      target: node.kind === 'link' ? node.target : '',
+    };
+    await write(writeTarHeader(header, 'gnu'));
+    for (const part of partsOfBytes(bytes)) await write(concatBytes([part, tarPadding(part.length)]));
     if (node.kind === 'folder')
       for (const child of process.system.files.list(path))
         await add(joinPath(path, child), joinPath(name.replace(/\/$/, ''), child));
@@ -128,7 +137,7 @@ async function create(
       );
     }
   }
-  await write(new Uint8Array(blockBytes * 2));
+  await write(tarEnd.slice()); // the receiver may keep and change its bytes
   await zipped?.end();
   output?.release();
   if (status !== 0)
@@ -140,38 +149,6 @@ async function create(
   return status;
 }
 
-function header(
-  name: string,
-  type: string,
-  size: number,
-  mode: number,
-  modifiedAtMs: number,
-  link: string,
-): Uint8Array {
-  const block = new Uint8Array(blockBytes);
-  const put = (offset: number, length: number, text: string) => block.set(encodeText(text).subarray(0, length), offset);
-  const octal = (value: number, length: number) => value.toString(8).padStart(length - 1, '0');
-  put(0, 100, name);
-  put(100, 8, octal(mode, 8));
-  put(108, 8, octal(0, 8));
-  put(116, 8, octal(0, 8));
-  put(124, 12, octal(size, 12));
-  put(136, 12, octal(Math.max(0, Math.floor(modifiedAtMs / 1000)), 12));
-  put(156, 1, type);
-  put(157, 100, link);
-  put(257, 8, 'ustar  ');
-  put(265, 32, 'root');
-  put(297, 32, 'root');
-  put(148, 8, `${checksum(block).toString(8).padStart(6, '0')}\0 `);
-  return block;
-}
-
-function padded(bytes: Uint8Array): Uint8Array {
-  const out = new Uint8Array(Math.ceil(bytes.length / blockBytes) * blockBytes);
-  out.set(bytes);
-  return out;
-}
-
 async function extract(process: Process, options: TarArguments): Promise<number> {
   const has = (letter: string) => options.letters.includes(letter);
   const base = options.folder === undefined ? process.workingFolder : process.path(options.folder);
@@ -180,34 +157,20 @@ async function extract(process: Process, options: TarArguments): Promise<number>
   const archive = chunksOf(process, options.archive);
   const source = has('z') ? recoded(process, archive, 'decompress') : archive;
   const reader = new BlockReader(process, source);
-  let longName: string | undefined;
-  let longLink: string | undefined;
+  let longNames: TarLongNames = {};
   while (true) {
-    const block = await reader.take(blockBytes);
+    const block = await reader.take(tarBlockBytes);
     if (block === undefined || block.every((byte) => byte === 0)) break;
-    const text = (offset: number, length: number) =>
-      decodeText(block.subarray(offset, offset + length)).split('\0', 1)[0] ?? '';
-    const size = Number.parseInt(text(124, 12).trim() || '0', 8);
-    const type = text(156, 1) || '0';
-    if (Number.isNaN(size) || checksum(block) !== Number.parseInt(text(148, 8).trim(), 8))
-      return process.complain('tar: This does not look like a tar archive', 2);
-    if (type === 'L' || type === 'K' || type === 'x' || type === 'g') {
-      const content = decodeText((await reader.take(size, true)) ?? new Uint8Array(0));
-      if (type === 'L') longName = content.split('\0', 1)[0];
-      else if (type === 'K') longLink = content.split('\0', 1)[0];
-      else if (type === 'x') {
-        longName = extendedValue(content, 'path') ?? longName;
-        longLink = extendedValue(content, 'linkpath') ?? longLink;
-      }
+    const header = readTarHeader(block);
+    if (header === undefined) return process.complain('tar: This does not look like a tar archive', 2);
+    const content = await reader.take(header.sizeBytes, true);
+    if (isTarExtension(header)) {
+      longNames = { ...longNames, ...readTarLongNames(header, content ?? new Uint8Array(0)) };
       continue;
     }
-    const prefix = text(257, 6).startsWith('ustar') && text(263, 2) === '00' ? text(345, 155) : '';
-    const name = longName ?? (prefix === '' ? text(0, 100) : `${prefix}/${text(0, 100)}`);
-    const link = longLink ?? text(157, 100);
-    longName = undefined;
-    longLink = undefined;
-    const content = await reader.take(size, true);
-    if (content === undefined && size > 0) return process.complain('tar: Unexpected EOF in archive', 2);
+    const { name, flag, target } = { ...header, ...longNames };
+    longNames = {};
+    if (content === undefined) return process.complain('tar: Unexpected EOF in archive', 2);
     const relative = name
       .split('/')
       .filter((part) => part !== '' && part !== '.')
@@ -226,40 +189,28 @@ async function extract(process: Process, options: TarArguments): Promise<number>
     if (has('t') || has('v')) await process.write(has('O') ? 2 : 1, `${name}\n`);
     if (has('t')) continue;
     if (has('O')) {
-      if (content !== undefined) await process.write(1, content);
+      await process.write(1, content);
       continue;
     }
     const path = joinPath(base, relative);
-    const mode = Number.parseInt(text(100, 8).trim() || '644', 8) & 0o7777;
-    if (type === '5') files.makeFolders(path);
+    const mode = header.mode & 0o7777;
+    if (flag === '5') files.makeFolders(path);
     else {
       files.makeFolders(folderName(path));
       const existing = files.find(path, false);
-      if (type === '2') {
+      if (flag === '2') {
         if (existing !== undefined) files.remove(path);
-        files.makeLink(link, path);
+        files.makeLink(target, path);
         continue;
       }
       if (existing !== undefined && existing.node.kind === 'link') files.remove(path);
-      await doWork(process, writeInParts(process, path, content ?? new Uint8Array(0), mode));
+      await doWork(process, writeInParts(process, path, content, mode));
       files.changeMode(path, mode);
     }
-    if (!has('m')) files.setModified(path, Number.parseInt(text(136, 12).trim() || '0', 8) * 1000);
+    if (!has('m')) files.setModified(path, header.modifiedMs);
   }
   for await (const _ of source); // reads to the end, because the sender would fail otherwise
   return 0;
-}
-
-/** Finds a value in an extended header, whose lines are `LENGTH NAME=VALUE`. */
-function extendedValue(header: string, name: string): string | undefined {
-  const line = header.split('\n').find((part) => part.slice(part.indexOf(' ') + 1).startsWith(`${name}=`));
-  return line?.slice(line.indexOf('=') + 1);
-}
-
-function checksum(block: Uint8Array): number {
-  let sum = 0;
-  for (let index = 0; index < blockBytes; index++) sum += index >= 148 && index < 156 ? 32 : (block[index] as number);
-  return sum;
 }
 
 class BlockReader {
@@ -274,7 +225,7 @@ class BlockReader {
 
   /** Reads the next bytes. Returns undefined if there are fewer. isPadded: then continues at the next block. */
   async take(size: number, isPadded = false): Promise<Uint8Array | undefined> {
-    const whole = isPadded ? Math.ceil(size / blockBytes) * blockBytes : size;
+    const whole = isPadded ? Math.ceil(size / tarBlockBytes) * tarBlockBytes : size;
     const chunks: Uint8Array[] = [this.buffer];
     let length = this.buffer.length;
     while (length < whole) {
