@@ -20,13 +20,16 @@ const common: BuildOptions = {
 
 /**
  * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
- * it. re2js: only programs that match patterns need it. The same goes for the lab's Prometheus, and for the schemas that
- * few commands of kubectl need.
+ * it. re2js: only programs that match patterns need it. The same goes for the lab's Prometheus, for the clients' ws, and
+ * for the schemas that few commands of kubectl need.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
   setup({ onResolve }) {
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
+    onResolve({ filter: /^ws$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: './ws.js', external: true } : undefined,
+    );
     onResolve({ filter: /\/decode-typed\.ts$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './decode-typed.js', external: true } : undefined,
     );
@@ -125,6 +128,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
+  { ...node, entryPoints: { ws: 'node_modules/ws/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },
   // It also runs in the older versions of Node.js that images name.
   {

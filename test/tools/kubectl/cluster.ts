@@ -26,6 +26,7 @@ export async function buildProgram(): Promise<Program> {
       'etcdctl',
       'yaml',
       're2js',
+      'ws',
       'prometheus',
       'edit',
       'pod-preload',
