@@ -71,6 +71,12 @@ describe('the files of docker', () => {
     );
   });
 
+  it('cause a warning if the list of a command has curly quotes', async () => {
+    const warnings: string[] = [];
+    await packContext(dockerWith({ Dockerfile: 'FROM a\nENTRYPOINT ["a “b”"]\nCMD [“c”]\n' }, warnings), '.', '');
+    expect(warnings).toEqual(['WARNING: this list has curly quotes. Type a plain " in their place: CMD [“c”]']);
+  });
+
   it('cause a warning if the name of a variable has an invisible character', async () => {
     const warnings: string[] = [];
     await readVariables(dockerWith({ 'a.env': 'A\u200b=1' }, warnings), [], ['a.env']);

@@ -15,7 +15,7 @@ const addedName = '.dockerfile.added';
 
 /** Packs a folder for a build. `-` as folder or as file is the standard input; an empty file is the usual one. */
 export async function packContext(
-  { machine, userFiles }: Docker,
+  { machine, userFiles, warn }: Docker,
   folder: string,
   file: string,
 ): Promise<PackedContext> {
@@ -35,6 +35,10 @@ export async function packContext(
   const path = file === '-' ? file : await findDockerfile(machine, root, file);
   const content = path === '-' ? await input.readAll() : await files.read(path);
   userFiles.remember(content, path === '-' ? 'the Dockerfile' : path);
+  // Docker builds such a line, and takes it for a shell's command. Only the container fails.
+  for (const [list] of decodeText(content).matchAll(/^[ \t]*(?:CMD|ENTRYPOINT)[ \t]*\[.*/gim))
+    if (/[[,] ?[\u2018-\u201f]/.test(list))
+      await warn(`WARNING: this list has curly quotes. Type a plain " in their place: ${list.trim()}`);
   const rules = await files.read(files.join(root, '.dockerignore')).catch(() => undefined);
   const ignored = rules && decodeTextFile(rules, '.dockerignore');
   const inside = files.join(root, '/');
