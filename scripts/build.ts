@@ -20,12 +20,26 @@ const common: BuildOptions = {
 
 /**
  * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
- * it. re2js: only programs that match patterns need it. The same goes for the lab's Prometheus, for the clients' ws, and
- * for the schemas that few commands of kubectl need.
+ * it. re2js: only programs that match patterns need it. The same goes for the clients' ws, for secretbox, for the lab's
+ * Prometheus, and for the schemas that few commands of kubectl need.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
-  setup({ onResolve }) {
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^@noble\/ciphers\/salsa\.js$/ }, ({ path: name, namespace }) =>
+      namespace === 'later'
+        ? { path: `./${path.basename(name, '.js')}.js`, external: true }
+        : { path: name, namespace: 'later' },
+    );
+    // A module in the namespace `later` is loaded when one of its names is first used.
+    onLoad({ filter: /./, namespace: 'later' }, ({ path: name }) => ({
+      resolveDir: root,
+      // esbuild copies a module's own properties at once, but keeps its prototype. So the proxy is the prototype.
+      contents: `module.exports = Object.create(new Proxy({}, {
+        get: (_, key, imports) =>
+          key === '__esModule' ? false : Object.defineProperty(imports, key, { value: require('${name}')[key] })[key],
+      }));`,
+    }));
     onResolve({ filter: /^(yaml|re2js)$/ }, ({ path: name }) => ({ path: `./${name}.js`, external: true }));
     onResolve({ filter: /^ws$/ }, ({ kind }) =>
       kind === 'dynamic-import' ? { path: './ws.js', external: true } : undefined,
@@ -45,21 +59,13 @@ const ownFiles: Plugin = {
  */
 const notAtStart: Plugin = {
   name: 'not-at-start',
-  setup({ onResolve, onLoad }) {
+  setup({ onResolve }) {
     onResolve({ filter: /\/(x509|generated\/descriptions)\.ts$/ }, ({ kind, path: file }) =>
       kind === 'dynamic-import' ? { path: `./${path.basename(file, '.ts')}.js`, external: true } : undefined,
     );
     onResolve({ filter: /^(yaml|ws|node:child_process|node:readline)$/ }, ({ path: name, namespace }) =>
       namespace === 'later' ? undefined : { path: name, namespace: 'later' },
     );
-    onLoad({ filter: /./, namespace: 'later' }, ({ path: name }) => ({
-      resolveDir: root,
-      // esbuild copies a module's own properties at once, but keeps its prototype. So the proxy is the prototype.
-      contents: `module.exports = Object.create(new Proxy({}, {
-        get: (_, key, imports) =>
-          key === '__esModule' ? false : Object.defineProperty(imports, key, { value: require('${name}')[key] })[key],
-      }));`,
-    }));
   },
 };
 
@@ -129,6 +135,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { ws: 'node_modules/ws/index.js' }, outdir: 'dist' },
+  { ...node, entryPoints: { salsa: 'node_modules/@noble/ciphers/salsa.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },
   // It also runs in the older versions of Node.js that images name.
   {

@@ -1,4 +1,3 @@
 export { readEncryptionConfiguration } from './configuration.ts';
 export { type Ciphers, type Encryption, noEncryption } from './encryption.ts';
 export { encryptingStore } from './encrypting-store.ts';
-export { openBox, sealBox } from './secretbox.ts';

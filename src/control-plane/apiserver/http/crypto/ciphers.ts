@@ -1,5 +1,6 @@
 import { type CipherGCMTypes, createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
-import { type Ciphers, openBox, sealBox } from '../../encryption/index.ts';
+import { secretbox } from '@noble/ciphers/salsa.js';
+import type { Ciphers } from '../../encryption/index.ts';
 
 const cbc = (secret: Uint8Array) => `aes-${secret.length * 8}-cbc`;
 const gcm = (secret: Uint8Array) => `aes-${secret.length * 8}-gcm` as CipherGCMTypes;
@@ -32,8 +33,8 @@ export const ciphers: Ciphers = {
   secretbox: {
     seal(secret, plain) {
       const nonce = randomBytes(24);
-      return Buffer.concat([nonce, sealBox(secret, nonce, plain)]);
+      return Buffer.concat([nonce, secretbox(secret, nonce).seal(plain)]);
     },
-    open: (secret, sealed) => openBox(secret, sealed.subarray(0, 24), sealed.subarray(24)),
+    open: (secret, sealed) => secretbox(secret, sealed.subarray(0, 24)).open(sealed.subarray(24)),
   },
 };
