@@ -20,13 +20,13 @@ const common: BuildOptions = {
 
 /**
  * Puts some libraries into files of their own, which are loaded when they are first used. yaml: several programs share
- * it. re2js: only programs that match patterns need it. The same goes for the clients' ws, for secretbox, for the lab's
- * Prometheus, and for the schemas that few commands of kubectl need.
+ * it. re2js: only programs that match patterns need it. The same goes for the clients' ws, for secretbox and bcrypt, for
+ * the lab's Prometheus, and for the schemas that few commands of kubectl need.
  */
 const ownFiles: Plugin = {
   name: 'own-files',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^@noble\/ciphers\/salsa\.js$/ }, ({ path: name, namespace }) =>
+    onResolve({ filter: /^(bcryptjs|@noble\/ciphers\/salsa\.js)$/ }, ({ path: name, namespace }) =>
       namespace === 'later'
         ? { path: `./${path.basename(name, '.js')}.js`, external: true }
         : { path: name, namespace: 'later' },
@@ -136,6 +136,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { ws: 'node_modules/ws/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { salsa: 'node_modules/@noble/ciphers/salsa.js' }, outdir: 'dist' },
+  { ...node, entryPoints: { bcryptjs: 'node_modules/bcryptjs/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },
   // It also runs in the older versions of Node.js that images name.
   {

@@ -27,6 +27,7 @@ export async function buildProgram(): Promise<Program> {
       'yaml',
       're2js',
       'ws',
+      'bcryptjs',
       'salsa',
       'prometheus',
       'edit',

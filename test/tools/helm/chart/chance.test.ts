@@ -41,6 +41,10 @@ describe('functions of chance and time', () => {
     );
   });
 
+  it('bcrypt refuses a password that is not UTF-8, and does not hash other bytes', () => {
+    expect(() => bcrypt(Uint8Array.of(0xff), new Uint8Array(16))).toThrow('valid UTF-8');
+  });
+
   it('bcrypt makes the hash that the real Helm made with the same salt', () => {
     const real = '$2a$10$7x5s0J2IoAVTSu/4zVfhBuO58dt7TKWbMYS0dhLlqZHP7vwocaU2e';
     const letters = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
