@@ -123,6 +123,7 @@ export const bundles: readonly BuildOptions[] = [
     entryPoints: {
       kubectl: 'src/tools/kubectl/main.ts',
       'decode-typed': 'src/tools/kubectl/resources/decode-typed.ts',
+      ws: 'node_modules/ws/index.js',
     },
     outdir: 'dist',
   },
@@ -134,7 +135,6 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
-  { ...node, entryPoints: { ws: 'node_modules/ws/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { salsa: 'node_modules/@noble/ciphers/salsa.js' }, outdir: 'dist' },
   { ...node, entryPoints: { bcryptjs: 'node_modules/bcryptjs/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },

@@ -26,7 +26,6 @@ export async function buildProgram(): Promise<Program> {
       'etcdctl',
       'yaml',
       're2js',
-      'ws',
       'bcryptjs',
       'salsa',
       'prometheus',

@@ -38,7 +38,7 @@ export function findKubectls(): readonly Kubectl[] {
 export async function anyKubectl(folder: string): Promise<Kubectl> {
   const [newest] = findKubectls();
   if (newest !== undefined) return newest;
-  await buildParts(['kubectl', 'yaml', 'ws'], path.join(folder, 'dist'));
+  await buildParts(['kubectl', 'yaml'], path.join(folder, 'dist'));
   return { version: 'ours', path: path.join(folder, 'dist', 'kubectl.js') };
 }
 
