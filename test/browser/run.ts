@@ -283,8 +283,6 @@ async function walk(page: Page): Promise<void> {
     await palette('Open Graph');
     await webviewWith(page, '.rail');
     await picture('13-everything');
-    if (process.env['README_PICTURE'] !== undefined)
-      await page.screenshot({ path: path.join(root, 'media', 'screenshot.png') });
   });
   await step('lesson and graph follow the theme', async () => {
     for (const [theme, name] of [
