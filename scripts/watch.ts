@@ -18,6 +18,15 @@ interface Bundle {
 /** An editor saves a file in several steps. */
 const settleMs = 30;
 const forDebugging: BuildOptions = { minify: false, sourcemap: 'linked', sourcesContent: false, logLevel: 'silent' };
+/** The cluster ignores SIGUSR1, with which a debugger would attach. So only this build opens a port, which F5 names. */
+const openDebugPort = `"use strict";
+if (require.main === module && process.argv[2] === "up" && process.env.DRYDOCK_DEBUG_PORT)
+  require("node:inspector").open(Number(process.env.DRYDOCK_DEBUG_PORT), "127.0.0.1");`;
+const optionsFor = (options: BuildOptions): BuildOptions => ({
+  ...options,
+  ...forDebugging,
+  ...('cli' in (options.entryPoints as object) && { banner: { js: openDebugPort } }),
+});
 
 console.log('building all');
 await prepareDist();
@@ -27,7 +36,7 @@ if (!existsSync(workspace)) await cp(path.join(root, 'media', 'sample-workspace'
 const all = await Promise.all(
   bundles.map(
     async (options): Promise<Bundle> => ({
-      builder: await context({ ...options, ...forDebugging }),
+      builder: await context(optionsFor(options)),
       inputs: undefined,
     }),
   ),
