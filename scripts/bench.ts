@@ -99,7 +99,7 @@ console.table(
     ...row,
     ours: row.ours.toFixed(2),
     peer: row.peer?.toFixed(2) ?? '–',
-    ratio: row.ratio?.toFixed(1) ?? '–',
+    ratio: row.ratio?.toFixed(2) ?? '–',
   })),
 );
 
