@@ -47,6 +47,31 @@ describe('Fix all keeps what a manifest means', () => {
     ]);
   });
 
+  it.each([
+    ['two commands', pod('command:\n    - sleep\n    - "10"\n    command:\n    - sleep\n    - "20"')],
+    ['a Korean name', object('ConfigMap', '').replace('web', '설정1')],
+    [
+      'another version in a label',
+      object('ReplicationController', 'spec:\n  selector: {app: web-v1}\n  template:\n    metadata:\n      labels:\n        app: web-v2\n    spec: {containers: [{name: a, image: nginx}]}\n'),
+    ],
+    [
+      'an old backend without a port',
+      object('Ingress', 'spec:\n  defaultBackend:\n    serviceName: web\n').replace('v1', 'networking.k8s.io/v1'),
+    ],
+  ])('leaves the choice to the learner for %s', (_, text) => {
+    expect(inEditor(text).problems()[0]?.fix).toMatchObject({ isManual: true });
+    expect(inEditor(text).fixAll()).toBe(text);
+  });
+
+  it('removes the exact copy of a list', () => {
+    expect(containerAfterFixAll(pod('args:\n    - a\n    args:\n    - a')).args).toEqual(['a']);
+  });
+
+  it('gives two long names of ports two short ones', () => {
+    const ports = 'ports:\n    - {name: first-long-http-port, containerPort: 1}\n    - {name: second-long-http-port, containerPort: 2}';
+    expect(containerAfterFixAll(pod(ports)).ports.map(({ name }: any) => name)).toEqual(['http', 'second-long']);
+  });
+
   it('leaves a placeholder in a name', () => {
     const text = object('ConfigMap', '').replace('web', 'web-{{uid}}');
     expect(inEditor(text).fixAll()).toBe(text);

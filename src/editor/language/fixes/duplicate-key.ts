@@ -23,15 +23,16 @@ export function fixDuplicateKey(document: ManifestDocument, start: number, trans
     return at - lineStartOf(text, at);
   };
   const isAligned = from.column === to.column && columnOf(first) === columnOf(second);
-  if (!isAligned || !canMerge(first.value, second.value)) {
-    const isCopy = text.slice(from.start, from.end).trim() === text.slice(to.start, to.end).trim();
+  const isCopy = text.slice(from.start, from.end).trim() === text.slice(to.start, to.end).trim();
+  if (isCopy || !isAligned || !canMerge(first.value, second.value))
     return { title: translate('Remove the second {0}', keyText(second)), edits: [removal], isManual: !isCopy };
-  }
   const below = text.slice(lineEndOf(text, start) + 1, from.end);
   const newText = below.endsWith('\n') ? below : `${below}\n`;
   return {
     title: translate('Move everything into the first {0}', keyText(second)),
     edits: [insertion(to.end, newText), removal],
+    // Two lists of words, such as two commands, seldom make one.
+    isManual: isSeq(second.value) && !second.value.items.every(isMap),
   };
 }
 

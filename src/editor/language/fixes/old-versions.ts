@@ -52,7 +52,8 @@ function ingress({ text }: ManifestDocument, spec: YAMLMap): readonly TextEdit[]
 export function fixOldBackend(text: string, backend: YAMLMap, translate: Translate): Fix | undefined {
   const edits = backendEdits(text, backend);
   const title = translate('Change to {0}', 'service.name, service.port');
-  return edits.length === 0 ? undefined : { title, edits };
+  // Without a port, 80 is a guess.
+  return edits.length === 0 ? undefined : { title, edits, isManual: keyOf(backend, 'servicePort') === undefined };
 }
 
 function backendEdits(text: string, backend: unknown): readonly TextEdit[] {

@@ -28,6 +28,7 @@ export function fixRule(
   return {
     title: translate('Change to {0}', better),
     edits: [replaceValue(node, better), ...usesOfPort(document, field, String(node.value), better)],
+    isManual: /[^\0-\x7f]/.test(String(node.value)), // the new name has lost these letters
   };
 }
 
@@ -58,10 +59,14 @@ function addMissing(document: ManifestDocument, field: string, translate: Transl
   return { title: translate('Add {0}', line), edits: [insertField(document.text, parent, [line], 'name')] };
 }
 
-/** How the other ports of the same container are called. */
+/** How the other ports of the same container are called, and what the long names above this port are changed to. */
 function otherPortNames(document: ManifestDocument, field: string): ReadonlySet<string> {
   const ports = nodeAt(document, field.replace(/\[\d+\]\.name$/, ''));
-  return new Set(mapsAt(ports).flatMap((port) => textAt(port, 'name') ?? []));
+  const names = mapsAt(ports).map((port) => textAt(port, 'name') ?? '');
+  const taken = new Set(names);
+  for (const name of names.slice(0, Number(/\[(\d+)\]\.name$/.exec(field)?.[1] ?? 0)))
+    if (name.length > 15) taken.add(shortPortName(name, taken) ?? '');
+  return taken;
 }
 
 /** Probes and hooks of the same document name the port too. */

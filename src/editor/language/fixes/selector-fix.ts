@@ -17,13 +17,16 @@ export function changeSelectedLabels(document: ManifestDocument, field: string, 
   const wanted = valueOf(selector, 'matchLabels') ?? selector;
   if (!isMap(wanted) || wanted.items.length === 0) return undefined;
   const edits = labelEdits(document.text, template, wanted);
-  // A label that is far from the selector's is no typo, and may be the right one.
+  // A label that is far from the selector's, or has another number, is no typo, and may be the right one.
   const isManual = edits.some(({ range: { start, end }, newText }) => {
-    return end > start && closest(document.text.slice(start, end), [newText]) === undefined;
+    const label = document.text.slice(start, end);
+    return end > start && (closest(label, [newText]) === undefined || digitsOf(label) !== digitsOf(newText));
   });
   const title = translate('Give the pods the labels of the selector');
   return edits.length === 0 ? undefined : { title, edits, isManual };
 }
+
+const digitsOf = (text: string): string => text.replace(/\D/g, '');
 
 function labelEdits(text: string, template: YAMLMap, wanted: YAMLMap): readonly TextEdit[] {
   const lines = wanted.items.map(({ key, value }) => `${textOf(text, key)}: ${textOf(text, value)}`);
