@@ -10,6 +10,9 @@ export function touchedTests(changed: readonly string[], tests: ReadonlyMap<stri
   const touched = changed.flatMap((file) => {
     if (tests.has(file)) return [file];
     if (file.endsWith('.md')) return all.filter((test) => test.startsWith('test/docs/'));
+    if (file.startsWith('lessons/')) return all.filter((test) => test.startsWith('test/editor/lessons/course'));
+    if (/^(package\.|media\/l10n)/.test(file))
+      return all.filter((test) => tests.get(test)?.includes(path.posix.basename(file)));
     const importers = file.endsWith('/index.ts')
       ? []
       : all.filter((test) => imports(test, tests.get(test) ?? '', file));

@@ -66,7 +66,8 @@ async function rebuild(files: readonly string[]): Promise<void> {
   const startedMs = performance.now();
   const stale = all.filter(({ inputs }) => inputs === undefined || files.some((file) => inputs.has(file)));
   const errors = new Set((await Promise.all(stale.map(build))).flat().map(errorLine));
-  if (files.some((file) => file.startsWith('lessons/'))) await copyLessons();
+  if (files.some((file) => file.startsWith('lessons/')))
+    await copyLessons().catch((error: unknown) => console.log(String(error)));
   for (const error of errors) console.log(error);
   console.log(`built in ${Math.round(performance.now() - startedMs)} ms, ${errors.size} errors`);
 }

@@ -66,7 +66,7 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
                       and a controller manager (default: as the last time, at first 1)
   --data-dir DIR      where the cluster's state lives (default ~/.drydock/lab)
   --memory            keep no state
-  --port PORT         the API server's port on 127.0.0.1 (default 0, a free one)
+  --port PORT         the API server's port on 127.0.0.1 (default 0: that of the last start, or a free one)
   --kubeconfig FILE   where to write the kubeconfig (default: in the data folder)
   --wait              start as soon as no other process has the data folder
   --salvage           if the cluster's data is damaged, start with everything

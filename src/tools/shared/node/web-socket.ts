@@ -59,7 +59,7 @@ export async function openWebSocket(
     request.on('response', (answer) => {
       let text = '';
       answer.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
-      answer.on('end', () => reject(new UpgradeRefused(answer.statusCode ?? 0, text)));
+      answer.on('close', () => reject(new UpgradeRefused(answer.statusCode ?? 0, text)));
     });
     request.on('error', reject);
     request.end();
