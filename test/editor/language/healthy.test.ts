@@ -49,8 +49,8 @@ describe('a manifest without mistakes', () => {
       'ingress/files/api.yaml: The Service "api" has no port "5678". Did you mean "80"?',
       'manifest/files/notes.yaml: YAML does not allow tabs at the start of a line. Use spaces.',
       'manifest/files/typo.yaml: DeploymentSpec has no field "replica". Did you mean "replicas"?',
-      'manifest/files/web.yaml: apiVersion needs a value such as v1',
-      'manifest/files/web.yaml: kind needs a value such as Pod',
+      'manifest/files/web.yaml: apiVersion needs a value',
+      'manifest/files/web.yaml: kind needs a value',
       'quiet-shop/start/shop.yaml: This Service leads nowhere: no pod has the label app: shopp. Did you mean app: shop?',
     ]));
 });

@@ -52,7 +52,10 @@ describe('Fix all keeps what a manifest means', () => {
     ['a Korean name', object('ConfigMap', '').replace('web', '설정1')],
     [
       'another version in a label',
-      object('ReplicationController', 'spec:\n  selector: {app: web-v1}\n  template:\n    metadata:\n      labels:\n        app: web-v2\n    spec: {containers: [{name: a, image: nginx}]}\n'),
+      object(
+        'ReplicationController',
+        'spec:\n  selector: {app: web-v1}\n  template:\n    metadata:\n      labels:\n        app: web-v2\n    spec: {containers: [{name: a, image: nginx}]}\n',
+      ),
     ],
     [
       'an old backend without a port',
@@ -63,12 +66,32 @@ describe('Fix all keeps what a manifest means', () => {
     expect(inEditor(text).fixAll()).toBe(text);
   });
 
+  describe.each([
+    ['apiVersion:', 'apiversion:'],
+    ['apiVersion:', 'apiVerison:'],
+    ['kind:', 'Kind:'],
+    ['kind: ', 'kind:'],
+    ['metadata:', 'metdata:'],
+  ])('with a forgotten --- and %j written as %j', (right, wrong) => {
+    const [first, second] = [object('ConfigMap', ''), object('Secret', '')];
+    it.each([
+      ['first', first.replace(right, wrong) + second],
+      ['second', first + second.replace(right, wrong)],
+    ])('in the %s object', (_, text) => expect(inEditor(text).fixAll()).toBe(`${first}---\n${second}`));
+  });
+
+  it('hides no field below one that the kind does not have', () => {
+    const text = object('Pod', 'spec:\n  replicas:\n  selector:\n    matchLabels: {a: b}\n  template:\n    spec: {}\n');
+    expect(inEditor(text).fixAll()).toBe(text);
+  });
+
   it('removes the exact copy of a list', () => {
     expect(containerAfterFixAll(pod('args:\n    - a\n    args:\n    - a')).args).toEqual(['a']);
   });
 
   it('gives two long names of ports two short ones', () => {
-    const ports = 'ports:\n    - {name: first-long-http-port, containerPort: 1}\n    - {name: second-long-http-port, containerPort: 2}';
+    const ports =
+      'ports:\n    - {name: first-long-http-port, containerPort: 1}\n    - {name: second-long-http-port, containerPort: 2}';
     expect(containerAfterFixAll(pod(ports)).ports.map(({ name }: any) => name)).toEqual(['http', 'second-long']);
   });
 

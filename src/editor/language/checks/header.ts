@@ -27,7 +27,7 @@ export function findHeaderProblems(
       if (stringAt(map, field) !== undefined) return [];
       const pair = mergedPairs(map).findLast((other) => keyText(other) === field);
       if (pair === undefined) return [absentField(map, field)];
-      const message = translate('{0} needs a value such as {1}', field, field === 'kind' ? 'Pod' : 'v1');
+      const message = translate('{0} needs a value', field);
       return stringAt(resolved(pair.value)) === undefined ? [errorAt(pair.key as Node, 'missing-field', message)] : [];
     });
   const absentField = (map: YAMLMap, field: HeaderField): Problem => {

@@ -34,7 +34,10 @@ export function explainMisplaced(
         ? moveField(text, problem, schema, translate)
         : indentationRepairs(text, line, translate);
     const isFirstInLine = /^[ -]*$/.test(text.slice(line, range.start));
-    const others = isFirstInLine ? [...signRepairs(text, line, translate), ...dashRepairs(text, line, translate)] : [];
+    const dashes = dashRepairs(text, line, translate).filter(
+      (one) => code === 'wrong-type' || makesKnown(text, line, one, schema),
+    );
+    const others = isFirstInLine ? [...signRepairs(text, line, translate), ...dashes] : [];
     const repairs = code === 'unknown-field' ? [...moves, ...others] : [...others, ...(isFirstInLine ? moves : [])];
     // The line above may be the one that has moved. That is believed only if it explains everything.
     const above =
@@ -81,6 +84,12 @@ function moveField(
       return [{ ...repair, message, fix }];
     })
     .sort((a, b) => Number(a.fix.isManual ?? false) - Number(b.fix.isManual ?? false));
+}
+
+/** True if the schema knows the key of a line after a repair. Below an unknown field, its problem would only be hidden. */
+function makesKnown(text: string, line: number, { fix }: Repair, schema: SchemaSource): boolean {
+  const mended = applyEdits(text, fix.edits);
+  return roleOfKey(mended, line + mended.slice(line).search(/[^ -]/), schema) !== undefined;
 }
 
 /** True if the key at an offset would be right below another key, beside the one that it is below now. */

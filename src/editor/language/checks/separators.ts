@@ -1,3 +1,4 @@
+import { closest } from '../../../base/index.ts';
 import type { ManifestDocument } from '../documents/document.ts';
 import { type Line, linesOf } from '../documents/lines.ts';
 import { isInString, type Outline, outlineOf } from '../documents/spans.ts';
@@ -63,8 +64,9 @@ function laterObjects(lines: readonly Line[]): readonly ObjectStart[] {
   let comments: number | undefined;
   for (const line of lines) {
     const column = line.start - line.lineStart;
-    const key = /^["']?(\w+)["']?:(?: |$)/.exec(line.content)?.[1];
-    if (key !== undefined && column <= (rootColumn ??= column)) {
+    const written = /^["']?(\w+)["']? *:/.exec(line.content)?.[1];
+    if (written !== undefined && column <= (rootColumn ??= column)) {
+      const key = closest(written, headerKeys) ?? written; // the header may have a slip too
       const keys = objects.at(-1)?.keys;
       if (keys !== undefined && !(keys.has(key) && hasHeader(keys))) keys.add(key);
       else objects.push({ start: { line, above: comments ?? line.lineStart }, keys: new Set([key]) });
@@ -74,5 +76,6 @@ function laterObjects(lines: readonly Line[]): readonly ObjectStart[] {
   return objects.slice(1).flatMap(({ start, keys }) => (hasHeader(keys) ? [start] : []));
 }
 
+const headerKeys = ['apiVersion', 'kind', 'metadata'];
 const hasHeader = (keys: ReadonlySet<string>): boolean =>
-  keys.size > 2 && ['apiVersion', 'kind', 'metadata'].filter((key) => keys.has(key)).length >= 2;
+  keys.size > 2 && headerKeys.filter((key) => keys.has(key)).length >= 2;
