@@ -64,7 +64,8 @@ describe('the course, typed into our kubectl', () => {
     expect(await run('kubectl create -f kubia-rc.yaml')).toBe('replicationcontroller/kubia created\n');
     const [first = ''] = await whenReady(1);
     expect(first).toMatch(/^kubia-[a-z0-9]{5}$/);
-    expect(await run('kubectl logs rc/kubia')).toBe('Kubia server starting...\n');
+    // Without a readiness probe, a pod is ready before its program has printed anything.
+    await expect.poll(() => run('kubectl logs rc/kubia'), { interval: 100 }).toBe('Kubia server starting...\n');
 
     // A pod that goes is replaced by another one.
     expect(await run(`kubectl delete pod ${first}`)).toBe(`pod "${first}" deleted from default namespace\n`);
