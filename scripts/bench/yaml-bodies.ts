@@ -14,6 +14,8 @@ const rounds = 7;
 const numbered = (count: number, line: (at: number) => string): string =>
   `metadata: {name: large}\ndata:\n${Array.from({ length: count }, (_, at) => `  ${line(at)}\n`).join('')}`;
 
+const asJson = (yaml: Buffer): Buffer => Buffer.from(JSON.stringify(readYaml(yaml.toString())));
+
 /** Each takes the size in MB. */
 const bodies: Readonly<Record<string, (size: number) => string>> = {
   'many keys': (size) => numbered(size * 60_000, (at) => `key${at}: v${at % 1000}`),
@@ -34,7 +36,8 @@ export async function measureYamlBodies(): Promise<Row[]> {
   const rows: Row[] = [];
   for (const [name, body] of Object.entries(bodies)) {
     const [yaml, small, large] = [1, 0.3, 3].map((size) => Buffer.from(body(size))) as [Buffer, Buffer, Buffer];
-    const json = Buffer.from(JSON.stringify(readYaml(yaml.toString())));
+    const json = asJson(yaml);
+    const readJson = (bytes: Buffer) => () => decodeObject(bytes, 'application/json', 'ConfigMap');
     const read = (bytes: Buffer) => () => decodeObject(bytes, 'application/yaml', 'ConfigMap');
     rows.push(
       await compare(
@@ -44,6 +47,7 @@ export async function measureYamlBodies(): Promise<Row[]> {
         2,
       ),
       await compare(`reading 3 MB of YAML, ${name}; peer: a tenth of it`, read(large), read(small), 15),
+      await compare(`its floor: the same as JSON`, readJson(asJson(large)), readJson(asJson(small)), 15),
     );
   }
   server.stop();

@@ -48,8 +48,8 @@ interface Anchored {
 const endsOf = {
   document: ['%', '---', '...', 'end'],
   item: ['-', 'close'],
-  itemAtKey: ['-', '?', ':', 'close'],
-  map: ['?', ':', 'close'],
+  itemAtKey: ['-', 'key', '?', ':', 'close'],
+  map: ['key', '?', ':', 'close'],
   '{': [':', ',', '}'],
   '[': [':', ',', ']'],
 } as const satisfies Record<string, readonly TokenKind[]>;
@@ -222,17 +222,22 @@ export class Parser {
     /** The keys whose values come from a merge. */
     let merged: Set<string> | undefined;
     for (let isFirst = true; this.hasPair(style, isFirst); isFirst = false) {
-      const hasMark = tokens.take('?') !== undefined;
-      const start = tokens.peek();
+      const simple = tokens.take('key');
+      const hasMark = simple === undefined && tokens.take('?') !== undefined;
+      const start = simple ?? tokens.peek();
       const { misfit } = this;
-      const key = hasMark ? this.readUnless(ends, isBlock) : this.readValue(false);
+      const key = simple
+        ? this.readScalar(simple.text, true, undefined, simple)
+        : hasMark
+          ? this.readUnless(ends, isBlock)
+          : this.readValue(false);
       if (typeof key === 'number') this.misfit = misfit; // as a key, .inf is a string
       const isMerge =
         key === '<<' &&
         start.kind !== '*' &&
         (this.tag ? this.tag === '!!merge' || this.tag === '!' : start.kind !== 'quoted');
       const name = typeof key === 'object' ? undefined : this.keyText(key);
-      const value = hasMark && tokens.take(':') ? this.readUnless(ends, isBlock) : null;
+      const value = simple || (hasMark && tokens.take(':')) ? this.readUnless(ends, isBlock) : null;
       if (isMerge) this.merge(map, value, (merged ??= new Set()), start);
       else if (name === undefined) this.refuseKey(key, value, start);
       else {
@@ -245,7 +250,8 @@ export class Parser {
 
   private hasPair(style: 'map' | '{' | '[', isFirst: boolean): boolean {
     if (style !== 'map') return style === '{' ? this.hasItem('}', isFirst) : isFirst;
-    if (this.tokens.peek().kind === '?') return true;
+    const { kind } = this.tokens.peek();
+    if (kind === 'key' || kind === '?') return true;
     return this.tokens.take('close') ? false : this.fail('did not find expected key');
   }
 

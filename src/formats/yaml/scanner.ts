@@ -4,9 +4,12 @@ import { scanDirective, scanTag } from './tags.ts';
 import { scanBlock, scanPlain, scanQuoted, skipComment } from './scan-text.ts';
 import type { Mark } from './yaml-error.ts';
 
-/** `list` and `map` start an indented block, and `close` ends it. `?` stands before every key. */
+/**
+ * `list` and `map` start an indented block, and `close` ends it. `?` stands before every key, except for a
+ * `key`: that is a simple word with its colon, as one token.
+ */
 export type TokenKind =
-  | ('list' | 'map' | 'close' | 'plain' | 'quoted' | 'end')
+  | ('list' | 'map' | 'close' | 'key' | 'plain' | 'quoted' | 'end')
   | ('---' | '...' | '%' | '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':' | '*' | '&' | '!');
 
 export interface Token extends Mark {
@@ -31,6 +34,8 @@ interface Candidate {
   /** True if nothing but a key can stand there. */
   readonly isRequired: boolean;
 }
+
+const simpleKey = /\w[\w./-]{0,500}(?=:[ \n])/y;
 
 /** Splits YAML into tokens. It looks ahead exactly as far as Go does, so that it meets the same error first. */
 export class Scanner {
@@ -77,6 +82,7 @@ export class Scanner {
       if (this.level === 0) this.mayStartKey = true;
     }
     this.closeBlocks(cursor.column);
+    if (this.scanSimpleKey()) return;
     const { next } = cursor;
     const isAlone = cursor.isBlank(1);
     if (next === '' || cursor.isAtDocumentMark || (next === '%' && cursor.column === 0)) this.scanBorder();
@@ -91,6 +97,22 @@ export class Scanner {
       this.tokens.push(tokenAt('quoted', cursor.mark, scanBlock(cursor, this.indent)));
     } else if ('\t|>%@`'.includes(next)) cursor.fail('found character that cannot start any token');
     else this.scanValue(next);
+  }
+
+  /** Most lines start with such a key. Taking it at once is much faster than finding out later that it is one. */
+  private scanSimpleKey(): boolean {
+    const { cursor } = this;
+    if (!this.mayStartKey || this.level > 0) return false;
+    const { line, column } = cursor;
+    const text = cursor.take(simpleKey);
+    if (text === '') return false;
+    const token: Token = { kind: 'key', text, line, column, keyLevel: -1 };
+    this.dropCandidate();
+    this.openBlock('map', token, this.tokens.length);
+    this.tokens.push(token);
+    this.mayStartKey = false;
+    cursor.at++;
+    return true;
   }
 
   /** The end of the text, the mark of a document, or a directive. */
