@@ -28,10 +28,12 @@ const playedAtLength = new Map([
     [...playedByReal, 'apply', 'auth', 'cluster', 'crd', 'describe', 'get', 'kinds', 'programs', 'set-rollouts'],
   ],
 ]);
+/** Ours plays these only in npm run test:long. They are slow, and invocations.test.ts has most of their commands. */
+const slow = /^(apply|change|crd|create|delete|describe|disruption|errors|generators|get|nodes|programs|rollout|sets)$/;
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {
   if (wanted !== undefined) return wanted.includes(version);
-  if (version === 'ours') return true;
+  if (version === 'ours') return isUpdate || process.env['LONG'] === '1' || !slow.test(name);
   if (isUpdate || process.env['LONG'] === '1') return playedAtLength.get(version)?.includes(name) === true;
   return version === newest && playedByReal.includes(name);
 };
