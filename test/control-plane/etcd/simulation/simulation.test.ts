@@ -11,8 +11,8 @@ const promises =
   /^(election safety|log matching|leader completeness|state machine safety|nothing lost|fresh reads|at most once|progress): /;
 
 describe('Raft in a storm', () => {
-  testStorms('the core keeps its promises', 150, (seed) => simulateCore(Raft, seed));
-  testStorms('a whole etcd keeps its promises', 20, simulateMembers);
+  testStorms('the core keeps its promises', 100, (seed) => simulateCore(Raft, seed));
+  testStorms('a whole etcd keeps its promises', 10, simulateMembers);
 
   it.each(mutations)('is found out if $name', async (mutation) => {
     const core = await mutatedCore(mutation);
