@@ -71,7 +71,7 @@ export function argumentsHint(args: readonly string[]): string | undefined {
       const isProse = kind === 'long dash' ? arg.includes(' ') && offset > 1 : kind === 'curly quote' && !isAtEdge;
       if (!isProse) return pastedHint(found, `the argument "${showInvisible(arg.slice(0, 60))}"`);
     }
-  return args.some((arg) => /^(?:-[\w-]+=?)?(?:\w+=)?'?\[? *\{ *[\w$][\w./-]* *:[^"]*$/.test(arg))
+  return args.some((arg) => /^(?:-[\w-]{1,40}=?)?(?:\w{1,200}=)?'?\[? *\{ *[\w$][\w./-]* *:[^"]*$/.test(arg))
     ? lostQuotesHint
     : undefined;
 }

@@ -22,6 +22,10 @@ it.each(['{spec:{replicas:3}}', '--patch={spec: {replicas: 3}}', '-p=[{op:remove
   (arg) => expect(argumentsHint([arg])).toMatch(/^hint: the JSON in an argument has no double quotes/),
 );
 
+it('has no hint for a very long flag, and does not hang on it', () => {
+  expect(argumentsHint([`-${'a'.repeat(1_000_000)}`])).toBeUndefined();
+});
+
 it.each(['note=it’s late – go home', '{"spec":{}}', 'jsonpath={.items[0:1]}', '{range .items[*]}', '가게'])(
   'has no hint for the argument %j',
   (arg) => expect(argumentsHint([arg])).toBeUndefined(),
