@@ -1,4 +1,5 @@
 export * from './cluster-host.ts';
+export * from './lab-terminal.ts';
 export * from './parse.ts';
 export * from './workflow-agent.ts';
 export * from './workflow.ts';

@@ -1,4 +1,11 @@
-import { type ByteReader, type ByteWriter, concatBytes, createDeferred, type Deferred } from '../../../base/index.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  concatBytes,
+  createDeferred,
+  type Deferred,
+  type Disposable,
+} from '../../../base/index.ts';
 import { type FileNode, FileError, fileBytes } from '../files/inodes.ts';
 import type { Volume } from '../files/volume.ts';
 
@@ -23,6 +30,10 @@ export interface TerminalControl {
   foregroundGroup: number | undefined;
   /** Opens a file that writes to the terminal. */
   openOutput(): OpenFile;
+  /** Adds input as if the user had typed it. */
+  type(bytes: Uint8Array): void;
+  /** Fires when columns or rows have changed. */
+  onResize(listener: () => void): Disposable;
 }
 
 /** An open file (Linux: an open file description). Several processes may share it, so it counts references. */

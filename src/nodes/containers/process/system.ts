@@ -87,6 +87,8 @@ export interface SystemSpec {
   readonly imageRoot: FolderNode;
   /** The paths of the container's mounts. */
   readonly mountPaths: readonly string[];
+  /** True if this is no container, but the lab's terminal on the learner's computer. */
+  readonly isLabTerminal?: boolean;
 }
 
 /** An executable that was found and can be run. */

@@ -1,4 +1,12 @@
-import { type ByteReader, type ByteWriter, createBytePipe, decodeText, encodeText } from '../../../base/index.ts';
+import {
+  type ByteReader,
+  type ByteWriter,
+  createBytePipe,
+  decodeText,
+  type Disposable,
+  Emitter,
+  encodeText,
+} from '../../../base/index.ts';
 import { OpenFile, type PendingRead, readAtOnce, StreamInput, type TerminalControl } from './open-file.ts';
 import type { SignalName } from './signals.ts';
 import type { System } from './system.ts';
@@ -18,6 +26,7 @@ export class Terminal implements TerminalControl {
   private readonly system: Pick<System, 'signalGroup'>;
   private readonly output: Pick<ByteWriter, 'write'> | undefined;
   private line: number[] = [];
+  private readonly resized = new Emitter<void>();
   readonly inputFile = new TerminalInput(this, this.input.reader);
 
   constructor(system: Terminal['system'], output: Terminal['output']) {
@@ -37,6 +46,15 @@ export class Terminal implements TerminalControl {
   resize({ columns, rows }: Pick<TerminalControl, 'columns' | 'rows'>): void {
     this.columns = columns;
     this.rows = rows;
+    this.resized.fire();
+  }
+
+  onResize(listener: () => void): Disposable {
+    return this.resized.event(listener);
+  }
+
+  type(bytes: Uint8Array): void {
+    void this.feed(bytes);
   }
 
   /** Reads the user's input until it ends. Never rejects. */

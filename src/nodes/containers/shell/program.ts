@@ -1,19 +1,14 @@
-import { concatBytes, decodeText, encodeText, ownValue } from '../../../base/index.ts';
+import { concatBytes, decodeText, ownValue } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
 import type { Process, Program } from '../process/process.ts';
-import type { TerminalControl } from '../process/open-file.ts';
 import type { List } from './ast.ts';
 import { builtins } from './builtins/builtins.ts';
-import { ShellExit, type ShellFlavor, ShellInterrupt, ShellJump } from './errors.ts';
+import type { ShellFlavor } from './errors.ts';
 import { runScriptFile } from './external-commands.ts';
-import { kindAt } from './file-names.ts';
+import { commandLengthMax, endsWithContinuation, InteractiveShell } from './interactive-shell.ts';
 import { ShellSyntaxError } from './lexer.ts';
-import { LineEditor, lastWord } from './line-editor.ts';
 import { parseScript } from './parser.ts';
 import { Shell } from './shell.ts';
-
-/** The maximum length of one command that is read line by line, in characters. */
-const commandLengthMax = 1024 * 1024;
 
 /** The program of a shell: sh, ash, dash or bash. */
 export function shellProgram(flavor: ShellFlavor): Program {
@@ -64,7 +59,7 @@ export function shellProgram(flavor: ShellFlavor): Program {
       return shell.runToEnd(() => runScriptFile(shell, path, args.slice(index + 1)));
     }
     const terminal = process.file(0)?.terminal;
-    if (terminal !== undefined) return runInteractive(shell, terminal);
+    if (terminal !== undefined) return new InteractiveShell(shell, terminal).run();
     return shell.runToEnd(() => runInput(shell));
   };
 }
@@ -107,108 +102,4 @@ async function readInputLine(process: Process): Promise<string | undefined> {
   }
   if (size === 0) return undefined;
   return decodeText(concatBytes(chunks));
-}
-
-function endsWithContinuation(text: string): boolean {
-  return /(?:^|[^\\])(?:\\\\)*\\\n$/.test(text);
-}
-
-/**
- * Shows the prompt, reads a line and runs it, again and again. Ends with exit, with Ctrl-D, or when the terminal
- * closes.
- */
-async function runInteractive(shell: Shell, terminal: TerminalControl): Promise<number> {
-  const { process } = shell;
-  shell.becomeInteractive();
-  const defaultPrompt = shell.flavor === 'bash' ? '\\u@\\h:\\w\\$ ' : shell.flavor === 'dash' ? '\\$ ' : '\\w \\$ ';
-  if (shell.get('PS1') === undefined) shell.set('PS1', defaultPrompt);
-  if (shell.get('PS2') === undefined) shell.set('PS2', '> ');
-  const editor = new LineEditor(process, (line) => completions(shell, line));
-  return shell.runToEnd(async () => {
-    let text = '';
-    while (true) {
-      terminal.mode = 'raw';
-      const line = await editor.readLine(promptText(shell, shell.get(text === '' ? 'PS1' : 'PS2') ?? ''));
-      terminal.mode = 'canonical';
-      shell.clearInterrupt();
-      if (line === 'interrupted') {
-        text = '';
-        shell.status = 130;
-        continue;
-      }
-      if (line === undefined) {
-        await process.write(2, shell.flavor === 'bash' ? 'exit\n' : '\n');
-        throw new ShellExit(shell.status);
-      }
-      text += `${line}\n`;
-      if (endsWithContinuation(text) && text.length < commandLengthMax) continue;
-      try {
-        const list = parseScript(text);
-        text = '';
-        const typedAhead = editor.takePending();
-        if (typedAhead !== '') process.file(0)?.unread(encodeText(typedAhead));
-        await shell.runList(list);
-      } catch (error) {
-        if (error instanceof ShellSyntaxError && error.incomplete && text !== '' && text.length < commandLengthMax)
-          continue;
-        text = '';
-        if (error instanceof ShellInterrupt)
-          await process.write(2, '\n').catch(() => undefined); // starts a new line after ^C
-        else if (!(error instanceof ShellJump)) await shell.report(error);
-      }
-      await reportFinishedJobs(shell);
-    }
-  });
-}
-
-async function reportFinishedJobs(shell: Shell): Promise<void> {
-  for (const job of shell.jobs)
-    if (job.process.exitCode !== undefined)
-      await shell.process.write(2, `[${job.number}]+  Done                    ${job.process.args.join(' ')}\n`);
-  shell.jobs = shell.jobs.filter((job) => job.process.exitCode === undefined);
-}
-
-function promptText(shell: Shell, format: string): string {
-  const home = shell.get('HOME') ?? '';
-  const folder = shell.process.workingFolder;
-  const inHome =
-    home.length > 1 && (folder === home || folder.startsWith(`${home}/`)) ? `~${folder.slice(home.length)}` : folder;
-  const { hostname, spec } = shell.process.system;
-  const isRoot = spec.user.uid === 0;
-  const escapes: Readonly<Record<string, string>> = {
-    u: isRoot ? 'root' : 'user',
-    h: hostname.split('.')[0] ?? '',
-    H: hostname,
-    w: inHome,
-    W: inHome.split('/').pop() || '/',
-    $: isRoot ? '#' : '$',
-    s: shell.name,
-    n: '\n',
-    '\\': '\\',
-  };
-  return format.replace(/\\([a-zA-Z$\\])|\$(\w+)/g, (whole, letter: string, variable: string | undefined) =>
-    variable === undefined ? (escapes[letter] ?? whole) : (shell.parameter(variable) ?? ''),
-  );
-}
-
-function completions(shell: Shell, line: string): readonly string[] {
-  const word = lastWord(line);
-  const { files } = shell.process.system;
-  const listed = (folder: string): readonly string[] => {
-    try {
-      return files.list(shell.process.path(folder));
-    } catch {
-      return [];
-    }
-  };
-  if (word === line.trimStart() && !word.includes('/')) {
-    const commands = (shell.get('PATH') ?? '').split(':').flatMap(listed);
-    return [...new Set([...builtins.keys(), ...shell.functions.keys(), ...commands])].sort();
-  }
-  const slash = word.lastIndexOf('/');
-  const folder = word.slice(0, slash + 1);
-  return listed(folder === '' ? '.' : folder).map((name) => {
-    const path = folder + name;
-    return kindAt(shell.process, path) === 'folder' ? `${path}/` : path;
-  });
 }

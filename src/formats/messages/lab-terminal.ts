@@ -1,0 +1,64 @@
+/*
+ * The messages between a window and the process of one lab terminal. The window forks `dist/cli.js shell` with an IPC
+ * channel and the flag `--window`, and first sends `start`. The process ends with the shell's exit code, or when the
+ * channel closes. All paths here are the computer's own.
+ */
+
+/** Which folders a terminal shows, and which cluster its tools use. */
+export interface ShellPlace {
+  /** Each is shown as /workspaces/NAME. */
+  readonly workspaceFolders: readonly string[];
+  /** It is shown as /lessons/ID. */
+  readonly lesson?: { readonly id: string; readonly folder: string };
+  /** In one of these folders. Default: the first workspace folder, or else the terminal's home. */
+  readonly workingFolder?: string;
+  /** A file, or a list of files as in KUBECONFIG. They need not exist yet. */
+  readonly kubeconfig: string;
+}
+
+/** What does not change while a terminal is open. */
+export interface ShellSettings {
+  /** The lab's data folder. */
+  readonly labFolder: string;
+  /** Keeps the terminal's home folder and /tmp. Terminals with the same folder share these, and their history. */
+  readonly ownFolder: string;
+  readonly language: 'en' | 'ko';
+}
+
+/** The size of a terminal, in character cells. */
+export interface ShellSize {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** What a window sends. */
+export type ShellRequest =
+  | {
+      readonly type: 'start';
+      readonly settings: ShellSettings;
+      readonly place: ShellPlace;
+      readonly size: ShellSize;
+      readonly isTrusted: boolean;
+    }
+  | { readonly type: 'keys'; readonly text: string }
+  | { readonly type: 'resize'; readonly size: ShellSize }
+  /** Moves the shell. It takes effect at the prompt. The background jobs of another lesson are ended. */
+  | { readonly type: 'enter'; readonly place: ShellPlace }
+  /** Puts text at the prompt in place of what stands there. It never reaches a program: it waits for the next prompt. */
+  | { readonly type: 'command'; readonly text: string; readonly runs: boolean }
+  | { readonly type: 'trust'; readonly isTrusted: boolean }
+  /** The answer to `edit`: the user has closed the file. */
+  | { readonly type: 'edited'; readonly id: number };
+
+/** What a terminal's process sends. */
+export type ShellEvent =
+  | { readonly type: 'output'; readonly text: string }
+  /** The shell waits for a new command. */
+  | { readonly type: 'prompt' }
+  /** `command` is the text as it was typed, without its last line break. */
+  | { readonly type: 'started'; readonly command: string }
+  | { readonly type: 'ended'; readonly command: string; readonly exitCode: number }
+  /** Open a file in the editor. With an id, answer `edited` when it is closed. */
+  | { readonly type: 'edit'; readonly file: string; readonly id?: number }
+  /** A program needs a console: show the system's terminal in this folder, with these words typed. Only if trusted. */
+  | { readonly type: 'console'; readonly args: readonly string[]; readonly folder: string };
