@@ -36,6 +36,7 @@ export { RegexError } from './regexp/syntax-tree.ts';
 export * from './semver.ts';
 export * from './sharing.ts';
 export * from './sorted-map.ts';
+export * from './ssl-reason.ts';
 export * from './text.ts';
 export * from './turns.ts';
 export * from './unified-diff.ts';

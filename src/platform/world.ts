@@ -134,6 +134,11 @@ export class SocketError extends Error {
 
 /** Child processes that run a Node.js program. They all end when this process ends, for any reason. */
 export interface Processes {
+  /**
+   * The strictest confinement that works with the Node.js of this process. Pass it to `fork`. In Electron, the first
+   * call tries it out, and rejects if no child process starts.
+   */
+  confinement(): Promise<Confinement>;
   /** Makes a private folder for one program, inside a folder of the machine. */
   makeFolder(parent: string): Promise<ProgramFolder>;
   /**
@@ -144,6 +149,12 @@ export interface Processes {
   /** How many bytes this process itself uses for objects and buffers, and when Node.js would end it. */
   ownMemory(): { readonly usedBytes: number; readonly bytesMax: number };
 }
+
+/**
+ * How much of Node.js' permission model a program runs under. `allow-addons`: it is kept away from the user's files and
+ * programs, but Node.js would let it load native code. `none`: it has all the user's rights.
+ */
+export type Confinement = 'full' | 'allow-addons' | 'none';
 
 /** A folder that a program can see. */
 export interface ProgramFolder {
@@ -167,6 +178,8 @@ export type ProgramFile =
 export interface ForkSpec {
   /** Default: the Node.js of this process. */
   readonly node?: NodeBinary | undefined;
+  /** Default: `full`, under which Electron may crash. */
+  readonly confinement?: Confinement;
   /** A CommonJS file. */
   readonly entryPath: string;
   readonly folder: ProgramFolder;

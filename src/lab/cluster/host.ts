@@ -125,7 +125,8 @@ export async function connectOuterEtcd({
 function runtimeOptions(options: HostOptions): Foundation['runtime'] {
   const { unknownImages, preloadPath, programsFolder: rootFolder, packages, log } = options;
   const onUnconfined = sayOnce(log, unconfinedText);
-  return { unknownImages, processFiles: { preloadPath, rootFolder, packages, onVersionNote: log, onUnconfined } };
+  const notes = { onVersionNote: log, onUnconfined, onAddonsAllowed: sayOnce(log, addonsAllowedText) };
+  return { unknownImages, processFiles: { preloadPath, rootFolder, packages, ...notes } };
 }
 
 async function startDocker(
@@ -248,6 +249,9 @@ export function openAudit({ audit, world, log }: HostOptions, onOpen: OnOpen) {
 
 const unconfinedText =
   "A program in a container can reach this user's files, because its Node.js has no permission model. Run only programs that you trust.";
+
+const addonsAllowedText =
+  "Programs in containers are confined less than usual: this VS Code starts them only with --allow-addons. Node.js still keeps them away from this user's files, but would let them load native code. Run only programs that you trust.";
 
 function sayOnce(log: (line: string) => void, line: string): () => void {
   let isSaid = false;

@@ -157,14 +157,12 @@ export class Container {
   private mainTrust(): ProcessTrust | undefined {
     const { trust } = this.config;
     if (trust === undefined) return undefined;
-    if (this.runsImageAsIs) return { isGiven: () => true, isOnlyForImage: () => !trust.isGiven() };
-    return {
-      isGiven: trust.isGiven,
-      onRefused: () => {
-        this.isHeldBack = true;
-        this.signal('KILL');
-      },
+    const onRefused = () => {
+      this.isHeldBack = true;
+      this.signal('KILL');
     };
+    if (this.runsImageAsIs) return { isGiven: () => true, isOnlyForImage: () => !trust.isGiven(), onRefused };
+    return { isGiven: trust.isGiven, onRefused };
   }
 
   private openStreams(): OpenFile[] {

@@ -2,8 +2,9 @@ import { type ChildProcess as NodeChild, spawn } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import type { Duplex, Readable, Writable } from 'node:stream';
 import { getHeapStatistics } from 'node:v8';
-import type { ChildProcess, ForkSpec, ProcessExit, Processes } from '../world.ts';
+import type { ChildProcess, Confinement, ForkSpec, ProcessExit, Processes } from '../world.ts';
 import { readMessages } from './messages.ts';
+import { probeConfinement } from './probe-confinement.ts';
 import { confiningFlags } from './program-flags.ts';
 import { makeProgramFolder } from './program-folder.ts';
 import { toByteReader, toByteWriter } from './streams.ts';
@@ -20,8 +21,14 @@ interface Running {
   isOutOfMemory: boolean;
 }
 
-/** Node.js programs as child processes of this one. */
-export function createProcesses(system: System): Processes {
+/** The path of this process's executable if it is Electron, as in desktop VS Code. */
+const ownElectron = process.versions['electron'] === undefined ? undefined : process.execPath;
+
+/** Node.js programs as child processes of this one. They run on the executable `electron`, if there is one. */
+export function createProcesses(system: System, electron: string | undefined = ownElectron): Processes {
+  // A plain Node.js obeys the flags that it knows, so it needs no probe.
+  let probed: Promise<Confinement> | undefined = electron === undefined ? Promise.resolve('full') : undefined;
+  const executable = electron ?? process.execPath;
   const running = new Map<number, Running>();
   let watch: NodeJS.Timeout | undefined;
 
@@ -44,12 +51,13 @@ export function createProcesses(system: System): Processes {
   const fork = (spec: ForkSpec): ChildProcess => {
     const entryPath = realpathSync(spec.entryPath); // Node.js checks permissions against real paths
     const knownFlags = spec.node === undefined ? process.allowedNodeEnvironmentFlags : new Set(spec.node.flags);
+    const codeFolder = spec.codeFolder && realpathSync(spec.codeFolder);
     const args = [
       `--max-old-space-size=${spec.heapMiBMax}`,
-      ...confiningFlags(knownFlags, entryPath, spec.folder.path, spec.codeFolder && realpathSync(spec.codeFolder)),
+      ...confiningFlags(knownFlags, entryPath, spec.folder.path, codeFolder, spec.confinement),
       entryPath,
     ];
-    const child = spawn(spec.node?.path ?? process.execPath, args, {
+    const child = spawn(spec.node?.path ?? executable, args, {
       cwd: spec.folder.path,
       env: { ELECTRON_RUN_AS_NODE: '1' }, // with this variable, Electron's binary runs as Node.js; a normal Node.js ignores it
       stdio: ['pipe', 'pipe', 'pipe', 'pipe', 'pipe', 'pipe'],
@@ -93,6 +101,11 @@ export function createProcesses(system: System): Processes {
   };
 
   return {
+    confinement: () =>
+      (probed ??= probeConfinement(executable).catch((error: unknown) => {
+        probed = undefined; // the next program tries again
+        throw error;
+      })),
     makeFolder: (parent) => makeProgramFolder(system, parent),
     fork,
     ownMemory() {

@@ -1,3 +1,5 @@
+import type { Confinement } from '../world.ts';
+
 /**
  * The Node.js flags that keep a program inside its folder: no other files, programs, threads, native addons or
  * debugger, and no databases (node:sqlite does not check permissions). Only flags that this version of Node.js knows
@@ -9,7 +11,9 @@ export function confiningFlags(
   entryPath: string,
   folder: string,
   codeFolder?: string,
+  confinement: Confinement = 'full',
 ): readonly string[] {
+  if (confinement === 'none') return [];
   const isStable = knows.has('--permission');
   if (!isStable && !knows.has('--experimental-permission')) return [];
   // pods use the machine's loopback as their network
@@ -22,6 +26,7 @@ export function confiningFlags(
     `--allow-fs-write=${folder}`,
     ...(codeFolder === undefined ? [] : [`--allow-fs-read=${codeFolder}`]),
     ...known,
+    ...(confinement === 'allow-addons' ? ['--allow-addons', '--disable-warning=SecurityWarning'] : []),
     ...(warns ? [knows.has('--disable-warning') ? '--disable-warning=ExperimentalWarning' : '--no-warnings'] : []),
   ];
 }

@@ -32,6 +32,7 @@ export function createSimulatedWorld(seed: number): SimulatedWorld {
     disk: createSimulatedDisk(createSeededRandom(seed ^ 0x5eed)),
     sockets: createSimulatedSockets(),
     processes: {
+      confinement: () => Promise.resolve('full'),
       makeFolder: () => Promise.reject(new Error('a simulated world cannot run processes')),
       fork: () => {
         throw new Error('a simulated world cannot run processes');

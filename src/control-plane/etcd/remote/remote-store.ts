@@ -1,4 +1,4 @@
-import { createTurns } from '../../../base/index.ts';
+import { createTurns, sslReason } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { type KeyValue, type Store, storeErrorOf } from '../store.ts';
@@ -133,9 +133,8 @@ const hints: readonly (readonly [RegExp, string])[] = [
 ];
 
 function explain({ url, failure = '' }: Endpoint): string {
-  const hint = hints.find(([pattern]) => pattern.test(failure))?.[1];
-  // OpenSSL's messages have a code in front, and a place in its source behind.
-  const text = (/SSL routines:[^:]*:([^:]+)/.exec(failure)?.[1] ?? failure).trim();
+  const text = sslReason(failure) ?? failure.trim();
+  const hint = hints.find(([pattern]) => pattern.test(text))?.[1];
   return `${url}: ${text}${hint === undefined ? '' : ` (${hint})`}`;
 }
 

@@ -1,6 +1,13 @@
 import { pathToFileURL } from 'node:url';
 import { type ByteReader, decodeText, encodeHex, encodeText, messageOf } from '../../../base/index.ts';
-import type { ChildProcess, Packages, ProcessExit, ProgramFolder, World } from '../../../platform/index.ts';
+import type {
+  ChildProcess,
+  Confinement,
+  Packages,
+  ProcessExit,
+  ProgramFolder,
+  World,
+} from '../../../platform/index.ts';
 import { refuseUntrusted } from '../process/trust.ts';
 import { doWork } from '../programs/cpu-and-memory.ts';
 import { type CodeFolder, CodeFolders, findCode } from './code-folders.ts';
@@ -43,6 +50,8 @@ export interface ProcessFiles {
   readonly onVersionNote?: (text: string) => void;
   /** Called for each program that Node.js does not keep inside its folder. */
   readonly onUnconfined?: () => void;
+  /** Called for each program that runs with `--allow-addons`, because Electron does not start without it. */
+  readonly onAddonsAllowed?: () => void;
 }
 
 /**
@@ -71,6 +80,14 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
     nodeProcesses.set(process, undefined);
     return new NodeRun(world, files, process).run();
   };
+}
+
+/** The confinement for a child process on the lab's own Node.js. Tells the lab if it is not the full one. */
+export async function chooseConfinement(world: World, files: ProcessFiles, process: Process): Promise<Confinement> {
+  const confinement = await process.block(world.processes.confinement());
+  if (confinement === 'allow-addons') files.onAddonsAllowed?.();
+  if (confinement === 'none') files.onUnconfined?.();
+  return confinement;
 }
 
 /** All runtimes of a lab share the copies of code. */
@@ -131,8 +148,13 @@ class NodeRun {
     const { process } = this;
     const { system } = process;
     const memoryBytesMax = system.spec.memoryLimitBytes ?? memoryBytesDefault;
+    const node = await chooseNode(this.files.packages, process);
+    const confinement = node === undefined ? await chooseConfinement(this.world, this.files, process) : 'full';
+    // Without any confinement, even an unchanged image of the lab waits for trust.
+    if (confinement === 'none' && process.trust?.isOnlyForImage?.() === true) return refuseUntrusted(process, 'node');
     const child = this.world.processes.fork({
-      node: await chooseNode(this.files.packages, process),
+      node,
+      confinement,
       entryPath: this.files.preloadPath,
       folder,
       codeFolder,

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import type { ChildProcess, World } from '../../../platform/index.ts';
-import type { ProcessFiles } from '../nodejs/node-program.ts';
+import { chooseConfinement, type ProcessFiles } from '../nodejs/node-program.ts';
 import type { Process } from '../process/process.ts';
 
 /**
@@ -13,10 +13,11 @@ export async function startChild(
   process: Process,
   { file, memoryBytesMax }: { readonly file: string; readonly memoryBytesMax: number },
 ): Promise<ChildProcess> {
+  const confinement = await chooseConfinement(world, processFiles, process);
   const folder = await world.processes.makeFolder(processFiles.rootFolder);
   const codeFolder = join(dirname(processFiles.preloadPath), 'postgres');
   const entryPath = join(codeFolder, file);
-  const child = world.processes.fork({ entryPath, folder, codeFolder, heapMiBMax: 512, memoryBytesMax });
+  const child = world.processes.fork({ confinement, entryPath, folder, codeFolder, heapMiBMax: 512, memoryBytesMax });
   void child.exited.then(() => folder.remove());
   process.onExit(() => {
     child.kill('SIGKILL');

@@ -1,5 +1,5 @@
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
-import { dialFailure } from '../../../base/index.ts';
+import { dialFailure, sslReason } from '../../../base/index.ts';
 import { ConnectionError, type HttpAnswer, type HttpClient, type ServerAddress, UpgradeRefused } from '../machine.ts';
 import { findProxy, throughProxy } from './http-proxy.ts';
 import { openWebSocket } from './web-socket.ts';
@@ -121,7 +121,7 @@ function connectionError(error: NodeJS.ErrnoException, address: URL, signal?: Ab
     case 'UNABLE_TO_GET_ISSUER_CERT_LOCALLY':
       return new ConnectionError('tls: failed to verify certificate: x509: certificate signed by unknown authority');
     case 'EPROTO':
-      if (first.message.includes('wrong version number'))
+      if (sslReason(first.message) === 'wrong version number')
         return new ConnectionError('http: server gave HTTP response to HTTPS client');
       return new ConnectionError(first.message);
     default:

@@ -12,6 +12,7 @@ import { patchDatagrams } from './datagrams.ts';
 import { patchFiles } from './files.ts';
 import { findModulesInContainer } from './find-modules.ts';
 import { joinParent } from './forked.ts';
+import { hideElectron } from './hide-electron.ts';
 import { limitMemory } from './limit-memory.ts';
 import { patchNames } from './name-lookup.ts';
 import { patchNetwork } from './network.ts';
@@ -33,6 +34,7 @@ function start(message: StartMessage): void {
   tell({ type: 'ready', isConfined: process.permission?.has('fs.read', '/') === false });
   place.codeFolder = message.codeFolder;
   place.workingFolder = message.workingFolder;
+  hideElectron();
   patchProcess(message);
   patchSystem(message);
   patchChildren();

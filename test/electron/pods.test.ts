@@ -1,0 +1,85 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { createRealWorld } from '../../src/platform/real/index.ts';
+import { createProcesses } from '../../src/platform/real/processes.ts';
+import { system } from '../../src/platform/real/systems/index.ts';
+import { createLab, filesMount, logHas } from '../nodes/containers/lab.ts';
+import { buildPreload } from '../nodes/containers/node-lab.ts';
+import { type StandInOptions, writeStandIn } from './stand-in.ts';
+
+describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in for Electron', () => {
+  let preload: Awaited<ReturnType<typeof buildPreload>>;
+  let folder: string;
+  beforeAll(async () => {
+    preload = await buildPreload();
+    folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
+  });
+  afterAll(async () => {
+    await preload.dispose();
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  const labOn = async (options: StandInOptions = {}) => {
+    const electron = await writeStandIn(path.join(folder, options.permissionModel ?? 'code'), options);
+    const world = { ...createRealWorld('/nonexistent'), processes: createProcesses(system, electron) };
+    const notes = new Set<string>();
+    const processFiles = {
+      ...preload,
+      onUnconfined: () => notes.add('unconfined'),
+      onAddonsAllowed: () => notes.add('addons allowed'),
+    };
+    return { lab: createLab({ world, processFiles }), notes };
+  };
+  const untrusted = (runsImageAsIs: boolean) => ({ isGiven: () => false, runsImageAsIs, commands: [] });
+
+  it('start with --allow-addons, stay confined, and see nothing of Electron', async () => {
+    const { lab, notes } = await labOn();
+    const script = `
+      if (process.send) process.send('forked', () => process.disconnect());
+      else {
+        console.log(process.versions.electron, process.versions.chrome, process.resourcesPath);
+        console.log(process.permission.has('fs.read', '/'), process.permission.has('child'));
+        try { process.dlopen({}, 'a.node'); } catch (error) { console.log(error.code); }
+        require('child_process').fork(__filename).on('message', (message) => console.log(message));
+      }`;
+    const mounts = [filesMount('/app', { 'app.js': script })];
+    const run = await lab.run({ image: 'node:24', command: ['node', '/app/app.js'], mounts });
+    const code = await lab.exit(run.id);
+    expect(await lab.log(run.id)).toBe('undefined undefined undefined\nfalse false\nERR_DLOPEN_FAILED\nforked\n');
+    expect([code, ...notes]).toEqual([0, 'addons allowed']);
+  });
+
+  it("run an unchanged image for a folder that is not trusted, but never the folder's code", async () => {
+    const { lab } = await labOn();
+    const kubia = await lab.run({ image: 'luksa/kubia', trust: untrusted(true) });
+    await logHas(lab, kubia.id, 'starting');
+    await lab.runtime.stopContainer(kubia.id, 0);
+    const command = ['node', '-p', '1'];
+    await expect(lab.run({ image: 'node:24', command, trust: untrusted(false) })).rejects.toMatchObject({
+      code: 'Untrusted',
+    });
+  });
+
+  it.each(['crashes', 'ignored'] as const)(
+    'run unconfined where the permission model %s, and then only for trusted folders',
+    async (permissionModel) => {
+      const { lab, notes } = await labOn({ permissionModel });
+      const run = await lab.run({ image: 'node:24', command: ['node', '-p', '6 * 7'] });
+      expect([await lab.exit(run.id), await lab.log(run.id), ...notes]).toEqual([0, '42\n', 'unconfined']);
+      const kubia = await lab.run({ image: 'luksa/kubia', trust: untrusted(true) });
+      await lab.exit(kubia.id);
+      expect(await lab.log(kubia.id)).toBe('node: Your own programs run once you trust this folder\n');
+    },
+  );
+
+  it('do not lose their confinement because a probe was killed, and the next one tries again', async () => {
+    const electron = await writeStandIn(path.join(folder, 'killed'));
+    await writeFile(electron, '#!/bin/sh\nkill -KILL $$\n');
+    const processes = createProcesses(system, electron);
+    await expect(processes.confinement()).rejects.toThrow('Node.js did not start in time');
+    await writeStandIn(path.dirname(electron));
+    expect(await processes.confinement()).toBe('allow-addons');
+  });
+});
