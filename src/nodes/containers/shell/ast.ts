@@ -12,6 +12,8 @@ export type WordPart =
       readonly operation?: ParameterOperation;
     }
   | { readonly kind: 'command'; readonly body: List; readonly quoted: boolean }
+  /** `<(…)`, or `>(…)` if it is written to. */
+  | { readonly kind: 'process'; readonly body: List; readonly isWritten: boolean; readonly quoted: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word; readonly quoted: boolean };
 
 /** What ${name…} does, besides returning the value. */

@@ -7,6 +7,7 @@ import { expandBraces, wordsMax } from './brace-expansion.ts';
 import { ShellError } from './errors.ts';
 import { expandFileNames } from './file-names.ts';
 import { escapePattern, matchAtEdge, toExpressionSource } from './glob-pattern.ts';
+import { substituteProcess } from './process-substitution.ts';
 import type { Shell } from './shell.ts';
 
 /** The maximum length of one expanded value, in characters. */
@@ -167,6 +168,8 @@ async function substitute(shell: Shell, word: Word, isSingle: boolean): Promise<
         );
     } else if (part.kind === 'command') {
       segments.push({ text: await shell.captureOutput(part.body), quoted: part.quoted, splits: true });
+    } else if (part.kind === 'process') {
+      segments.push({ text: substituteProcess(shell, part), quoted: true, splits: false });
     } else if (part.kind === 'arithmetic') {
       const value = shell.evaluate(await expandText(shell, part.expression));
       segments.push({ text: value.toString(), quoted: part.quoted, splits: true });

@@ -83,7 +83,7 @@ export class InteractiveShell {
       const command = text.slice(0, -1);
       let hasStarted = false;
       try {
-        const list = parseScript(text);
+        const list = parseScript(text, shell.findAlias);
         text = '';
         const typedAhead = editor.takePending();
         if (typedAhead !== '') process.file(0)?.unread(encodeText(typedAhead));

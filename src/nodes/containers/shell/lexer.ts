@@ -1,3 +1,4 @@
+import { AliasExpansion } from './alias-expansion.ts';
 import type { List, ParameterOperation, Word, WordPart } from './ast.ts';
 import { decodeShortText } from './escapes.ts';
 
@@ -48,16 +49,28 @@ const plainInQuotes = /[^"\\$`\n]+/y;
 
 /** Splits a script into tokens. Words contain their quotes and substitutions as parts. */
 export class Lexer {
-  readonly source: string;
+  /** The script, or the value of the alias that is being read. */
+  source: string;
+  /** True if the last token came after an alias that ends with a blank, so that it may be an alias too. */
+  followsAlias = false;
   position = 0;
   line = 1;
   depth: number;
   private readonly parseNested: (lexer: Lexer, closer: ')' | undefined) => List;
   private readonly hereDocuments: PendingHereDocument[] = [];
   private tokens = 0;
+  private readonly aliases: AliasExpansion;
+  /** Where reading goes on after each alias that is being read. */
+  private readonly suspended: { readonly alias: string; readonly source: string; readonly position: number }[] = [];
 
   /** parseNested reads the commands of a substitution, up to its closing parenthesis or to the end of the source. */
-  constructor(source: string, parseNested: (lexer: Lexer, closer: ')' | undefined) => List, depth = 0) {
+  constructor(
+    source: string,
+    parseNested: (lexer: Lexer, closer: ')' | undefined) => List,
+    depth = 0,
+    aliases = new AliasExpansion(),
+  ) {
+    this.aliases = aliases;
     this.source = source;
     this.parseNested = parseNested;
     this.depth = depth;
@@ -66,11 +79,24 @@ export class Lexer {
   /** Call this when a new command starts. The limits start again from zero. */
   startCommand(): void {
     this.tokens = 0;
+    this.aliases.resetLimit();
+  }
+
+  /** If the word that was just read names an alias, the next tokens come from its value. */
+  expandAlias(name: string): boolean {
+    const value = this.aliases.enter(name);
+    if (value === undefined) return false;
+    if (this.aliases.isTooLong) throw this.fail('command too long');
+    this.suspended.push({ alias: name, source: this.source, position: this.position });
+    this.source = value;
+    this.position = 0;
+    return true;
   }
 
   next(): Token {
     if (++this.tokens > tokensMax) throw this.fail('command too long');
     this.skipBlanks();
+    this.leaveEndedAliases();
     const letter = this.source[this.position];
     const { line } = this;
     if (letter === undefined) {
@@ -83,17 +109,17 @@ export class Lexer {
       this.readHereDocuments();
       return { kind: 'newline', line };
     }
-    if (operatorStarts.has(letter)) {
+    if (operatorStarts.has(letter) && !this.isAtProcessSubstitution()) {
       const text = operators.find((operator) => this.source.startsWith(operator, this.position)) as string;
       this.position += text.length;
       return { kind: 'operator', text, line };
     }
-    const number = /^\d{1,3}(?=[<>])/.exec(this.source.slice(this.position, this.position + 4));
+    const number = /^\d{1,3}(?=[<>](?!\())/.exec(this.source.slice(this.position, this.position + 5));
     if (number !== null) {
       this.position += number[0].length;
       return { kind: 'descriptor', number: Number(number[0]), line };
     }
-    const word = this.readWord((at) => /[ \t\r\n|&;<>()]/.test(at));
+    const word = this.readWord((at) => /[ \t\r\n|&;<>()]/.test(at), true);
     const only = word.parts.length === 1 ? word.parts[0] : undefined;
     return { kind: 'word', word, text: only?.kind === 'text' && !only.quoted ? only.text : undefined, line };
   }
@@ -125,7 +151,7 @@ export class Lexer {
 
   /** Reads a text that is expanded as if it were between double quotes: a here-document or arithmetic. */
   quotedWord(text: string): Word {
-    const inner = new Lexer(text, this.parseNested, this.depth + 1);
+    const inner = new Lexer(text, this.parseNested, this.depth + 1, this.aliases);
     inner.line = this.line;
     const parts: WordPart[] = [];
     inner.readQuoted(parts, undefined);
@@ -134,6 +160,24 @@ export class Lexer {
 
   fail(message: string): ShellSyntaxError {
     return new ShellSyntaxError(message, this.line);
+  }
+
+  private leaveEndedAliases(): void {
+    this.followsAlias = false;
+    while (this.position >= this.source.length) {
+      const outer = this.suspended.pop();
+      if (outer === undefined) return;
+      this.followsAlias ||= /[ \t]/.test(this.source.slice(-1));
+      this.aliases.leave(outer.alias);
+      this.source = outer.source;
+      this.position = outer.position;
+      this.skipBlanks();
+    }
+  }
+
+  private isAtProcessSubstitution(): boolean {
+    const letter = this.source[this.position];
+    return (letter === '<' || letter === '>') && this.source[this.position + 1] === '(';
   }
 
   private skipBlanks(): void {
@@ -150,7 +194,7 @@ export class Lexer {
   }
 
   /** Reads parts of a word until an unquoted character that ends it. */
-  private readWord(endsAt: (letter: string) => boolean): Word {
+  private readWord(endsAt: (letter: string) => boolean, substitutesProcesses = false): Word {
     if (this.depth > nestingMax) throw this.fail('nested too deeply');
     const parts: WordPart[] = [];
     let text = '';
@@ -160,8 +204,12 @@ export class Lexer {
     };
     while (this.position < this.source.length) {
       const letter = this.source[this.position] as string;
-      if (endsAt(letter)) break;
-      if (letter === '\\') {
+      if (substitutesProcesses && this.isAtProcessSubstitution()) {
+        flush();
+        this.position += 2;
+        parts.push({ kind: 'process', isWritten: letter === '>', body: this.nested(), quoted: true });
+      } else if (endsAt(letter)) break;
+      else if (letter === '\\') {
         const escaped = this.source[this.position + 1];
         this.position += 2;
         if (escaped === '\n') this.line++;
@@ -307,7 +355,7 @@ export class Lexer {
       text += this.source[this.position];
     }
     this.position++;
-    const inner = new Lexer(text, this.parseNested, this.depth + 1);
+    const inner = new Lexer(text, this.parseNested, this.depth + 1, this.aliases);
     inner.line = this.line;
     return { kind: 'command', body: this.parseNested(inner, undefined), quoted };
   }

@@ -1,18 +1,19 @@
+import { AliasExpansion, type AliasLookup } from './alias-expansion.ts';
 import type { Assignment, CaseItem, Command, List, Redirection, Word } from './ast.ts';
 import { Lexer, ShellSyntaxError, type Token, nestingMax } from './lexer.ts';
 import { trimSpace } from '../white-space.ts';
 
 /** Parses a whole script. Throws ShellSyntaxError. POSIX: Shell Command Language, 2.10. */
-export function parseScript(source: string): List {
-  return parseNested(new Lexer(source, parseNested), undefined);
+export function parseScript(source: string, aliases?: AliasLookup): List {
+  return parseNested(new Lexer(source, parseNested, 0, new AliasExpansion(aliases)), undefined);
 }
 
 /**
  * Parses a script line by line. A command over several lines counts as one line. As in every shell, an error is
  * reported only when its line is reached.
  */
-export function* parseLines(source: string): Generator<List> {
-  const parser = new Parser(new Lexer(source, parseNested));
+export function* parseLines(source: string, aliases?: AliasLookup): Generator<List> {
+  const parser = new Parser(new Lexer(source, parseNested, 0, new AliasExpansion(aliases)));
   while (!parser.isAtEnd()) yield parser.line();
 }
 
@@ -25,6 +26,11 @@ function parseNested(lexer: Lexer, closer: ')' | undefined): List {
 }
 
 const closers = new Set(['then', 'else', 'elif', 'fi', 'do', 'done', 'esac', '}']);
+/** The words that are part of the shell's grammar where a command may start. */
+export const reservedWords: ReadonlySet<string> = new Set([
+  ...closers,
+  ...'if while until for case in function time { [[ ]] !'.split(' '),
+]);
 const emptyParentheses = /[ \t]*\([ \t]*\)/y;
 const assignmentPattern = /^([A-Za-z_]\w*)(\+?)=/;
 const redirectionKinds: Readonly<Record<string, Redirection['kind']>> = {
@@ -107,6 +113,7 @@ class Parser {
   }
 
   private timed(): Command {
+    if (this.expandAliases() && !this.startsCommand()) return this.emptyCommand();
     if (this.peekReserved() !== 'time') return this.pipeline();
     // Outside bash, a function may have this name.
     emptyParentheses.lastIndex = this.lexer.position;
@@ -114,8 +121,22 @@ class Parser {
     this.take();
     const isPosix = this.peekReserved() === '-p';
     if (isPosix) this.take();
-    const nothing: Command = { kind: 'simple', line: this.lexer.line, assignments: [], words: [], redirections: [] };
-    return { kind: 'timed', isPosix, body: this.startsCommand() ? this.pipeline() : nothing };
+    return { kind: 'timed', isPosix, body: this.startsCommand() ? this.pipeline() : this.emptyCommand() };
+  }
+
+  private emptyCommand(): Command {
+    return { kind: 'simple', line: this.lexer.line, assignments: [], words: [], redirections: [] };
+  }
+
+  /** Replaces the next word by the value of its alias, as often as that applies. Returns true if it did. */
+  private expandAliases(): boolean {
+    let hasExpanded = false;
+    for (let name = this.peekReserved(); name !== undefined; name = this.peekReserved()) {
+      if (reservedWords.has(name) || !this.lexer.expandAlias(name)) break;
+      this.take();
+      hasExpanded = true;
+    }
+    return hasExpanded;
   }
 
   private pipeline(): Command {
@@ -135,6 +156,7 @@ class Parser {
   }
 
   private command(): Command {
+    this.expandAliases();
     if (this.isOperator('(')) return this.parenthesis();
     switch (this.peekReserved()) {
       case 'if':
@@ -310,6 +332,7 @@ class Parser {
         redirections.push(redirection);
         continue;
       }
+      if ((words.length === 0 || this.lexer.followsAlias) && this.expandAliases()) continue;
       const token = this.peek();
       if (token.kind !== 'word') break;
       this.take();

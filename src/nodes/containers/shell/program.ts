@@ -73,7 +73,7 @@ async function runInput(shell: Shell): Promise<void> {
     if (text.length > commandLengthMax) throw new ShellSyntaxError('command too long', 1);
     let list: List;
     try {
-      list = parseScript(text);
+      list = parseScript(text, shell.findAlias);
     } catch (error) {
       if (error instanceof ShellSyntaxError && error.incomplete && line !== undefined) continue;
       throw error;

@@ -1,4 +1,5 @@
 import { MemoryLimitError, type Process } from '../process/process.ts';
+import type { AliasLookup } from './alias-expansion.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import type { Command } from './ast.ts';
 import { ShellError, type ShellFlavor } from './errors.ts';
@@ -29,6 +30,11 @@ export class ShellState {
   positional: readonly string[] = [];
   readonly options = new Set<string>();
   readonly functions = new Map<string, Command>();
+  readonly aliases = new Map<string, string>();
+  /** The options of bash's `shopt` that are on. */
+  readonly shellOptions = new Set<string>();
+  /** The descriptors of the process substitutions that running commands use. */
+  readonly substitutedDescriptors: number[] = [];
   readonly traps = new Map<string, string>();
   /** bash's arrays, also its own: BASH_REMATCH and PIPESTATUS. */
   readonly arrays = new Map<string, readonly string[]>();
@@ -67,6 +73,12 @@ export class ShellState {
     this.variables.set('IFS', { value: ' \t\n', isExported: false, isReadOnly: false });
     this.variables.set('OPTIND', { value: '1', isExported: false, isReadOnly: false });
   }
+
+  /** The aliases for the parser. bash expands them only at a prompt, or after `shopt -s expand_aliases`. */
+  readonly findAlias: AliasLookup = (name) =>
+    this.flavor !== 'bash' || this.isInteractive || this.shellOptions.has('expand_aliases')
+      ? this.aliases.get(name)
+      : undefined;
 
   get(name: string): string | undefined {
     return this.variables.get(name)?.value;

@@ -12,6 +12,7 @@ import { guardLimit } from './external-commands.ts';
 import { ShellSyntaxError } from './lexer.ts';
 import { parseLines } from './parser.ts';
 import { runInBackground, runPipeline, runTimed } from './pipelines.ts';
+import { closeSubstitutions } from './process-substitution.ts';
 import { withRedirections } from './redirections.ts';
 import { ShellState } from './shell-state.ts';
 import { runSimple } from './simple-commands.ts';
@@ -52,7 +53,8 @@ export class Shell extends ShellState {
 
   /** Parses and runs a script in this shell. Throws ShellSyntaxError. */
   async runText(text: string): Promise<void> {
-    for (const list of parseLines(text)) if (!this.options.has('n') || this.isInteractive) await this.runList(list);
+    for (const list of parseLines(text, this.findAlias))
+      if (!this.options.has('n') || this.isInteractive) await this.runList(list);
   }
 
   async runList(list: List): Promise<void> {
@@ -71,6 +73,15 @@ export class Shell extends ShellState {
       this.status = 130;
       throw new ShellInterrupt();
     }
+    const substitutions = this.substitutedDescriptors.length;
+    try {
+      await this.dispatch(command);
+    } finally {
+      closeSubstitutions(this, substitutions);
+    }
+  }
+
+  private dispatch(command: Command): Promise<void> | undefined {
     switch (command.kind) {
       case 'simple':
         return runSimple(this, command);
@@ -258,6 +269,8 @@ export class Shell extends ShellState {
     for (const [name, variable] of this.variables) copy.variables.set(name, { ...variable });
     for (const [name, body] of this.functions) copy.functions.set(name, body);
     for (const [name, action] of this.traps) if (action === '') copy.setTrap(name, '');
+    for (const [name, value] of this.aliases) copy.aliases.set(name, value);
+    for (const option of this.shellOptions) copy.shellOptions.add(option);
     for (const option of this.options) copy.options.add(option);
     for (const [name, values] of this.arrays) copy.arrays.set(name, values);
     copy.positional = this.positional;

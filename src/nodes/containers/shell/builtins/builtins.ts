@@ -8,6 +8,7 @@ import { doWork } from '../../programs/cpu-and-memory.ts';
 import { ShellError } from '../errors.ts';
 import { replaceProcess, runExternal } from '../external-commands.ts';
 import type { Builtin } from '../shell.ts';
+import { alias, unalias } from './alias.ts';
 import { exit, jump, returnFrom, runWords, source } from './control-flow.ts';
 import { getopts } from './getopts.ts';
 import { jobs, kill, trap, wait } from './jobs-and-traps.ts';
@@ -126,4 +127,6 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['command', command],
   ['getopts', getopts],
   ['hash', hash],
+  ['alias', alias],
+  ['unalias', unalias],
 ]);
