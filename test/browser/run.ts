@@ -24,6 +24,7 @@ import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { monitoringWalk } from './monitoring.ts';
+import { openInBrowserWalk } from './open-in-browser.ts';
 import { pastedWalk } from './pasted.ts';
 import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
@@ -65,6 +66,7 @@ const walks = {
   chart: chartWalk,
   gitops: gitopsWalk,
   pasted: pastedWalk,
+  'open-in-browser': openInBrowserWalk,
   'why-files': whyFilesWalk,
 };
 try {

@@ -46,6 +46,8 @@ export interface Output {
 
 export interface Input {
   readonly isTerminal: boolean;
+  /** Set if the user sits at a terminal whose keys don't arrive here. Show it where a command needs them. */
+  readonly keyboardAdvice?: string | undefined;
   readAll(): Promise<Uint8Array>;
   chunks(): AsyncIterable<Uint8Array>;
   /** Until disposed, passes on each key at once, even Ctrl-C. */

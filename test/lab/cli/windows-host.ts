@@ -19,18 +19,10 @@ export function findWindowsNode(): string | undefined {
   return node === undefined || spawnSync('which', ['wine']).status !== 0 ? undefined : node;
 }
 
-/** Starts `drydock up` as a Windows process. Its data folder is a new one with spaces and Korean letters, unless args name another. */
-export async function startOnWindows(
-  node: string,
-  program: Program,
-  folder: string,
-  args: readonly string[] = ['--memory'],
-): Promise<RunningCluster> {
-  const kubeconfig = path.join(folder, 'kubeconfig');
+/** Prepares Wine, and returns the variables to run it with. */
+export async function wineEnvironment(folder: string): Promise<NodeJS.ProcessEnv> {
   const prefix = process.env['WINEPREFIX'] ?? path.join(root, '.vscode-test', 'wine');
   await mkdir(prefix, { recursive: true });
-  // Wine gives Node.js no pipes
-  const files = ['out', 'err'].map((name) => path.join(folder, `${name}-${performance.now()}`)) as [string, string];
   const env = {
     PATH: process.env['PATH'],
     HOME: folder,
@@ -41,6 +33,20 @@ export async function startOnWindows(
     WINEDLLOVERRIDES: 'mscoree,mshtml=',
   };
   spawnSync('wine', ['winecfg', '-v', 'win10'], { env, stdio: 'ignore' }); // Node.js refuses a new Wine's Windows 7
+  return env;
+}
+
+/** Starts `drydock up` as a Windows process. Its data folder is a new one with spaces and Korean letters, unless args name another. */
+export async function startOnWindows(
+  node: string,
+  program: Program,
+  folder: string,
+  args: readonly string[] = ['--memory'],
+): Promise<RunningCluster> {
+  const kubeconfig = path.join(folder, 'kubeconfig');
+  // Wine gives Node.js no pipes
+  const files = ['out', 'err'].map((name) => path.join(folder, `${name}-${performance.now()}`)) as [string, string];
+  const env = await wineEnvironment(folder);
   const child = spawn('wine', [node, program.cliPath, 'up', '--kubeconfig', kubeconfig, ...args], {
     cwd: folder,
     env,

@@ -17,7 +17,7 @@ import { followObject } from './follow-object.ts';
 import { pickContainer } from './pick-pod.ts';
 import { openLogs } from './pod-logs.ts';
 import { openShell } from './pod-shell.ts';
-import { type Forwards, openInBrowser } from './port-forward-menu.ts';
+import type { Forwards } from './port-forward-menu.ts';
 import { switchLoad } from './service-load.ts';
 
 /** The actions for one object, from the tree, the graph or a command. */
@@ -94,7 +94,7 @@ export function createObjectActions(
       if (addresses.length === 0)
         return tell(t('{0} has no address on this computer. Use Port-forward, or the type LoadBalancer.', ref.name));
       const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
-      if (address !== undefined) await openInBrowser(address);
+      if (address !== undefined) await forwards.openInBrowser(address);
     },
     async scale(session, ref) {
       const resource = await session.resourceOf(ref);

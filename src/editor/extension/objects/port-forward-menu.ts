@@ -1,10 +1,13 @@
+import { release } from 'node:os';
 import * as vscode from 'vscode';
 import type { ObjectRef, Pod, Service } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
+import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { askText } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
+import { createBrowserUrls } from './browser-url.ts';
 import { pickPod, podsBehind } from './pick-pod.ts';
 import { type PortForward, startPortForward } from './port-forward.ts';
 
@@ -14,6 +17,8 @@ export interface Forwards extends Disposable {
   start(session: ClusterSession, ref: ObjectRef): Promise<void>;
   /** Lists the port-forwards. The user opens one in a browser, or stops it. */
   stop(): Promise<void>;
+  /** Opens a host and port of the computer on which the cluster runs, also from a remote window. */
+  openInBrowser(address: string): Promise<void>;
   /** Stops all port-forwards. Call it when the cluster has stopped. */
   stopAll(): void;
 }
@@ -26,6 +31,7 @@ interface Running {
 /** Creates the manager of port-forwards. Errors of connections go to the log. */
 export function createForwards(log: vscode.LogOutputChannel): Forwards {
   const running = new Set<Running>();
+  const urls = createBrowserUrls({ isRemote: vscode.env.remoteName !== undefined, platform, release: release() });
   let status: vscode.StatusBarItem | undefined;
   /** Shows in the status bar what is forwarded. A click there lists the port-forwards. */
   const show = () => {
@@ -49,8 +55,13 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
   };
   const stopAll = () => {
     for (const one of [...running]) end(one);
+    urls.dispose();
+  };
+  const openInBrowser = async (address: string) => {
+    await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(await urls.urlOf(address))));
   };
   return {
+    openInBrowser,
     async start(session, ref) {
       const first = await pickPod(session, ref);
       if (first === undefined) return;
@@ -100,12 +111,6 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
     stopAll,
     dispose: stopAll,
   };
-}
-
-/** Opens a host and port of the computer on which the cluster runs, also from a remote window. */
-export async function openInBrowser(address: string): Promise<void> {
-  const uri = vscode.Uri.parse(address.startsWith('https://') ? address : `http://${address}`);
-  await vscode.env.openExternal(await vscode.env.asExternalUri(uri.with({ path: uri.path || '/' })));
 }
 
 /** Finds the port in the pod. If there are several, the user picks or types one. */

@@ -39,6 +39,8 @@ export interface TerminalShellOptions {
   readonly editorSocket: string;
   /** The shell creates this file when `kubectl` is certainly ours. */
   readonly readyFile: string;
+  /** The folder of VS Code's installation. Undefined: PowerShell does not load VS Code's shell integration. */
+  readonly appRoot?: string | undefined;
 }
 
 /** Shells in which our kubectl can stay first, even if the user's profile changes the PATH. */
@@ -53,6 +55,9 @@ const powershellStart = [
   "if ($env:NO_PROXY -notlike '*localhost*') { $env:NO_PROXY += ',localhost,127.0.0.1' }",
   // the default prompt shows the whole path, which is very long for a lesson's folder
   "if ($function:prompt -like '*SessionState.Path*') { function global:prompt { 'PS ' + (Split-Path -Leaf $PWD) + '> ' } }",
+  // VS Code does not inject its shell integration beside -Command. The script wraps the prompt, so it comes after ours.
+  // As in VS Code, an execution policy may refuse it.
+  'if ($env:DRYDOCK_SHELL_INTEGRATION) { try { . $env:DRYDOCK_SHELL_INTEGRATION } catch {} }',
   '$null > $env:DRYDOCK_READY',
 ].join('; ');
 
@@ -86,7 +91,8 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     PROMPT_COMMAND: '. "$DRYDOCK_BIN/before-prompt.sh"', // bash
     PROMPT_DIRTRIM: '2', // the full path of a lesson's folder is too long for a prompt
   };
-  if (windows) return { ...windowsShell(options), env: { ...env, ...(usesPowershell(options) ? powershellEnv : {}) } };
+  if (windows)
+    return { ...windowsShell(options), env: { ...env, ...(usesPowershell(options) ? powershellEnv(options) : {}) } };
   env['ENV'] = `${bin}/before-prompt.sh`; // sh and similar shells
   env['ZDOTDIR'] = `${bin}/zsh`;
   if (inherited['ZDOTDIR'] !== undefined) env['DRYDOCK_ZDOTDIR'] = inherited['ZDOTDIR'];
@@ -115,8 +121,14 @@ function proxyExceptions(
   return names.map((name) => [name, [inherited[name], 'localhost', '127.0.0.1'].filter(Boolean).join(',')]);
 }
 
-/** Tells kubectl.cmd that PowerShell calls it. */
-const powershellEnv = { DRYDOCK_SHELL: 'powershell' };
+/** Tells kubectl.cmd that PowerShell calls it, and PowerShell where VS Code's shell integration is. */
+function powershellEnv({ appRoot }: TerminalShellOptions): Readonly<Record<string, string>> {
+  const script = 'out/vs/workbench/contrib/terminal/common/scripts/shellIntegration.ps1';
+  return {
+    DRYDOCK_SHELL: 'powershell',
+    ...(appRoot === undefined ? {} : { DRYDOCK_SHELL_INTEGRATION: path.join(appRoot, script) }),
+  };
+}
 
 function usesPowershell({ defaultShell, plain }: TerminalShellOptions): boolean {
   return plain || (!isCmd(defaultShell) && !isGitBash(defaultShell));

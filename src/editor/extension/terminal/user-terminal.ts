@@ -94,6 +94,9 @@ export function createUserTerminal(
       },
       editorSocket: edits.socket,
       readyFile,
+      appRoot: vscode.workspace.getConfiguration('terminal.integrated').get('shellIntegration.enabled')
+        ? vscode.env.appRoot
+        : undefined,
     });
     const options: vscode.TerminalOptions = {
       name: place.name,

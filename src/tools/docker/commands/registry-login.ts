@@ -2,7 +2,7 @@ import { encodeBase64, encodeText, ownValue } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
-import { createAsker } from '../output/ask-user.ts';
+import { createAsker, noTerminalError } from '../output/ask-user.ts';
 import { changeClientSettings, type Login, loginKey, savedLogins } from '../saved-logins.ts';
 
 export const loginCommand = dockerCommand({
@@ -66,7 +66,7 @@ export const logoutCommand = dockerCommand({
 async function askForRest(docker: Docker, login: Login): Promise<Login> {
   if (login.username !== '' && login.password !== '') return login;
   if (!docker.machine.input.isTerminal)
-    throw new Error('Error: Cannot perform an interactive login from a non TTY device');
+    throw noTerminalError(docker.machine.input, 'Error: Cannot perform an interactive login from a non TTY device');
   await docker.print("This is the lab's own registry. Make up a password; do not type a real one.");
   const ask = createAsker(docker);
   const username = login.username || (await ask('Username: '));

@@ -22,3 +22,8 @@ export function createAsker({ machine: { input, output } }: Docker) {
       .trim();
   };
 }
+
+/** Docker's error for a command that needs a terminal, with advice if the user sits at one whose keys don't arrive. */
+export function noTerminalError({ keyboardAdvice }: Docker['machine']['input'], message: string): Error {
+  return new Error(keyboardAdvice === undefined ? message : `${message}\n${keyboardAdvice}`);
+}

@@ -1,6 +1,7 @@
 import { concatBytes, createDeferred, DisposableStore } from '../../../base/index.ts';
 import type { ByteStream } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
+import { noTerminalError } from './ask-user.ts';
 
 /** How a process is connected to this terminal. */
 export interface StreamMode {
@@ -39,7 +40,8 @@ export async function copyOutput({ machine }: Docker, chunks: AsyncIterable<Uint
 
 /** Throws if a process needs keys from a terminal, but the input is a file or a pipe. */
 export function requireTerminal({ machine }: Docker, { tty, interactive }: StreamMode): void {
-  if (tty && interactive && !machine.input.isTerminal) throw new Error('the input device is not a TTY');
+  if (tty && interactive && !machine.input.isTerminal)
+    throw noTerminalError(machine.input, 'the input device is not a TTY');
 }
 
 /** Connects a running process to this terminal. `path` is its container or exec in the API. */

@@ -25,8 +25,10 @@ export async function chooseStreams(
 ): Promise<ProcessStreams> {
   const { input, output, errors } = machine;
   const terminal = stdin && tty && input.isTerminal;
-  if (stdin && tty && !terminal && !quiet)
+  if (stdin && tty && !terminal && !quiet) {
     await tell('Unable to use a TTY - input is not a terminal or the right kind of file');
+    if (input.keyboardAdvice !== undefined) await tell(input.keyboardAdvice);
+  }
   return { stdout: output, terminal, ...(stdin ? { stdin: input } : {}), ...(terminal ? {} : { stderr: errors }) };
 }
 

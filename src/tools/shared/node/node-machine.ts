@@ -8,6 +8,7 @@ import { createNodeFiles } from './files.ts';
 import { createHttpClient } from './http-client.ts';
 import { listenProblem, serveHttp } from './http-server.ts';
 import { keyPairProblem } from './key-pair.ts';
+import { inheritedInput, standardInput } from './standard-input.ts';
 import { toInput, toOutput } from './terminal.ts';
 import { writeAndDrain } from './write-and-drain.ts';
 
@@ -22,7 +23,10 @@ export function createNodeMachine(): Machine {
     processId: process.pid,
     homeFolder: process.env['HOME'] || homedir(),
     workingFolder: process.cwd(),
-    input: toInput(() => process.stdin),
+    input: toInput(
+      () => standardInput().stream,
+      () => standardInput().keyboardAdvice,
+    ),
     output: toOutput(process.stdout),
     errors: toOutput(process.stderr),
     files: createNodeFiles(process.cwd()),
@@ -33,7 +37,7 @@ export function createNodeMachine(): Machine {
         const out = capture ? 'pipe' : 'inherit';
         const call = callOf(command, args);
         const child = spawn(call.command, call.args, {
-          stdio: [input === undefined ? 'inherit' : 'pipe', out, out],
+          stdio: [input === undefined ? inheritedInput() : 'pipe', out, out],
           env: { ...process.env, ...environment },
           shell: call.shell,
         });

@@ -30,8 +30,11 @@ export function toOutput(stream: WriteStream): Output {
 }
 
 /** Standard input. It is opened when a command first reads from it. */
-export function toInput(getStream: () => ReadStream): Input {
+export function toInput(getStream: () => ReadStream, getKeyboardAdvice?: () => string | undefined): Input {
   return {
+    get keyboardAdvice() {
+      return getKeyboardAdvice?.();
+    },
     get isTerminal() {
       return getStream().isTTY === true;
     },
