@@ -9,7 +9,12 @@ export function openPath(process: Process, path: string, mode: 'read' | 'write' 
   const descriptor = /^\/(?:dev\/fd|proc\/self\/fd)\/(\d+)$/.exec(absolute);
   if (descriptor !== null) return openDescriptor(process, Number(descriptor[1]));
   const writes = mode !== 'read';
-  const { node, volume } = system.files.open(absolute, { write: writes, create: writes, truncate: mode === 'write' });
+  const { node, volume } = system.files.open(absolute, {
+    write: writes,
+    create: writes,
+    truncate: mode === 'write',
+    mode: 0o666 & ~process.umask,
+  });
   if (node.kind === 'device') return openDevice(process, node.device);
   if (node.kind !== 'file') throw new FileError('EISDIR');
   const options = { appends: mode === 'append', nowMs: () => system.nowMs() };

@@ -75,6 +75,8 @@ export class Process {
   /** What the program has put before its arguments, for `ps`. Linux: setproctitle. */
   title: string | undefined;
   workingFolder: string;
+  /** The permission bits that new files and folders don't get. */
+  umask: number;
   /** Set when the process has ended: 0 to 255, or 128 + n after signal n. */
   exitCode: number | undefined;
   /** True if the process was ended because it used too much memory. */
@@ -98,6 +100,7 @@ export class Process {
     this.args = spec.args;
     this.variables = spec.environment;
     this.workingFolder = spec.workingFolder;
+    this.umask = spec.parent?.umask ?? 0o022;
     this.files = [...spec.files];
     this.startedAtMs = system.nowMs();
   }

@@ -37,7 +37,7 @@ function evaluate(text: string, scope: ArithmeticScope, depth: number, used: { t
   if (text.length > tokensMax * 10) throw new ArithmeticError('expression too long');
   const tokens =
     text.match(
-      /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|[^ \t-\r]/g,
+      /0[xX][0-9a-fA-F]+|\d+#[0-9a-zA-Z]+|\d+|[A-Za-z_]\w*(?:\[[^[\]]*\])?|<<=|>>=|\*\*|\+\+|--|&&|\|\||[=!<>+\-*/%&|^]=|<<|>>|[-+*/%<>=!~&|^?:(),]|[^ \t-\r]/g,
     ) ?? [];
   used.tokens += tokens.length;
   if (used.tokens > tokensMax) throw new ArithmeticError('expression too long');
@@ -216,7 +216,7 @@ class Evaluator {
   }
 
   private assign(name: string, value: bigint): void {
-    if (!/^[A-Za-z_]\w*$/.test(name)) throw new ArithmeticError('arithmetic syntax error');
+    if (!/^[A-Za-z_]/.test(name)) throw new ArithmeticError('arithmetic syntax error');
     if (this.skipping === 0) this.scope.set(name, value.toString());
   }
 

@@ -8,10 +8,14 @@ export type WordPart =
   | {
       readonly kind: 'parameter';
       readonly name: string;
+      /** bash: what stands between the brackets of `${name[…]}`. */
+      readonly subscript?: Word;
       readonly quoted: boolean;
       readonly operation?: ParameterOperation;
     }
   | { readonly kind: 'command'; readonly body: List; readonly quoted: boolean }
+  /** A `${…}` that makes no sense. It is an error only when it is expanded. */
+  | { readonly kind: 'invalid'; readonly source: string; readonly quoted: boolean }
   /** `<(…)`, or `>(…)` if it is written to. */
   | { readonly kind: 'process'; readonly body: List; readonly isWritten: boolean; readonly quoted: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word; readonly quoted: boolean };
@@ -35,6 +39,7 @@ export interface Redirection {
   readonly kind:
     | 'read'
     | 'write'
+    | 'overwrite'
     | 'append'
     | 'read-write'
     | 'duplicate-in'
@@ -50,6 +55,8 @@ export interface Assignment {
   readonly name: string;
   readonly append: boolean;
   readonly value: Word;
+  /** bash: name[subscript]=value. */
+  readonly subscript?: Word;
   /** bash: name=(items). The value is empty then. */
   readonly items?: readonly Word[];
 }
@@ -71,6 +78,8 @@ interface SimpleCommand {
   readonly line: number;
   readonly assignments: readonly Assignment[];
   readonly words: readonly Word[];
+  /** bash: the arrays in `declare name=(items)`. `words` has only their names. */
+  readonly declaredArrays?: readonly Assignment[];
 }
 
 export type CompoundCommand =

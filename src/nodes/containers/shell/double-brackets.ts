@@ -84,7 +84,7 @@ export async function evaluateTest(shell: Shell, words: readonly Word[]): Promis
       const groups = Array.from({ length: (match?.length ?? 0) / 2 }, (_, group) =>
         left.slice(match?.[2 * group], match?.[2 * group + 1]),
       );
-      shell.arrays.set('BASH_REMATCH', groups);
+      shell.setResults('BASH_REMATCH', groups);
       return match !== undefined;
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;

@@ -1,8 +1,10 @@
+import { pathLengthMax } from '../files/walk-path.ts';
 import { MemoryLimitError } from '../process/process.ts';
 import { countLetters } from '../programs/long-text.ts';
 import { compileExpression, replaceMatches } from '../programs/regex/expression.ts';
 import { type Work, doWork, giveWay } from '../programs/cpu-and-memory.ts';
 import type { ParameterOperation, Word, WordPart } from './ast.ts';
+import { declarationCommands, toAssignment } from './assignment-words.ts';
 import { expandBraces, wordsMax } from './brace-expansion.ts';
 import { ShellError } from './errors.ts';
 import { expandFileNames } from './file-names.ts';
@@ -31,7 +33,7 @@ export async function expandWords(shell: Shell, words: readonly Word[]): Promise
   for (const word of words) {
     const plain = plainText(word);
     if (plain !== undefined) fields.push(plain);
-    else if (isDeclaration(words[0] as Word, word)) fields.push(await expandText(shell, word));
+    else if (isDeclaration(words[0] as Word, word)) fields.push(await expandDeclaration(shell, word));
     else
       for (const braced of shell.flavor === 'bash' ? await doWork(shell.process, expandBraces(word)) : [word])
         await addFields(shell, braced, fields);
@@ -43,8 +45,23 @@ export async function expandWords(shell: Shell, words: readonly Word[]): Promise
 
 /** The value in `export a=$b` is not split, as in an assignment. */
 function isDeclaration(command: Word, { parts: [first] }: Word): boolean {
-  const declares = /^(?:export|local|readonly|declare|typeset)$/.test(plainText(command) ?? '');
+  const declares = declarationCommands.has(plainText(command) ?? '');
   return declares && first?.kind === 'text' && !first.quoted && /^\w+=/.test(first.text);
+}
+
+async function expandDeclaration(shell: Shell, word: Word): Promise<string> {
+  const { name, value } = toAssignment(word) ?? {};
+  return value === undefined ? expandText(shell, word) : `${name}=${await expandValue(shell, value)}`;
+}
+
+/** Expands the value of an assignment. A tilde after a colon is the home folder too, as in PATH=$PATH:~/bin. */
+export function expandValue(shell: Shell, word: Word): Promise<string> {
+  const home = shell.get('HOME');
+  const withHome = (part: WordPart): WordPart =>
+    home !== undefined && part.kind === 'text' && !part.quoted && part.text.includes(':~')
+      ? { ...part, text: part.text.replace(/:~(?=[/:]|$)/g, () => `:${home.slice(0, pathLengthMax)}`) }
+      : part;
+  return expandText(shell, { parts: word.parts.map(withHome) });
 }
 
 /** Expands a word into one text, without splitting and file names. For assignments, redirections and case. */
@@ -87,8 +104,14 @@ async function addFields(shell: Shell, word: Word, fields: string[]): Promise<vo
   const segments = await substitute(shell, word, false);
   for (const pieces of await doWork(shell.process, splitFields(segments, shell.get('IFS') ?? ' \t\n'))) {
     const isPattern = !shell.options.has('f') && mayBePattern(pieces);
-    const names = isPattern ? await expandFileNames(shell.process, pieces.map(asPattern).join('')) : [];
-    if (names.length === 0) fields.push(pieces.map(({ text }) => text).join(''));
+    const names = isPattern
+      ? await expandFileNames(shell.process, pieces.map(asPattern).join(''), shell.shellOptions.has('dotglob'))
+      : [];
+    if (names.length === 0) {
+      const field = pieces.map(({ text }) => text).join('');
+      if (isPattern && shell.shellOptions.has('failglob')) throw new ShellError(`no match: ${field}`, 1);
+      if (!isPattern || !shell.shellOptions.has('nullglob')) fields.push(field);
+    }
     for (const name of names) fields.push(name);
     const pause = giveWay(shell.process);
     if (pause !== undefined) await pause;
@@ -168,6 +191,10 @@ async function substitute(shell: Shell, word: Word, isSingle: boolean): Promise<
         );
     } else if (part.kind === 'command') {
       segments.push({ text: await shell.captureOutput(part.body), quoted: part.quoted, splits: true });
+    } else if (part.kind === 'invalid') {
+      throw shell.flavor === 'bash'
+        ? new ShellError(`${part.source}: bad substitution`, 1)
+        : new ShellError('bad substitution');
     } else if (part.kind === 'process') {
       segments.push({ text: substituteProcess(shell, part), quoted: true, splits: false });
     } else if (part.kind === 'arithmetic') {
@@ -184,16 +211,14 @@ async function expandParameter(
   isSingle: boolean,
 ): Promise<readonly Segment[]> {
   const { quoted, operation } = part;
-  const name = /^!./.test(part.name) ? (shell.get(part.name.slice(1)) ?? '') : part.name; // bash: ${!name}
-  const [, array, all] = /^(?:(\w+)\[)?([@*])\]?$/.exec(name) ?? [];
-  const list = array === undefined ? shell.positional : (shell.arrays.get(array) ?? []);
+  const { name, all, list, value } = await lookUp(shell, part);
   if (all !== undefined && operation?.kind !== 'length') {
     const isAbsent = list.length === 0;
     const fallback = isAbsent && (operation?.kind === 'default' || operation?.kind === 'assign');
     if (!fallback && operation?.kind !== 'alternative') {
       let values = list;
       if (operation?.kind === 'slice')
-        values = await sliceList(shell, array === undefined ? [shell.name, ...list] : list, operation);
+        values = await sliceList(shell, name === all ? [shell.name, ...list] : list, operation);
       else if (operation !== undefined)
         values = await Promise.all(values.map((value) => applyOperation(shell, value, operation)));
       if (all === '*' && quoted)
@@ -202,7 +227,6 @@ async function expandParameter(
       return values.map((text, index) => ({ text, quoted, splits: !quoted, ...(index === 0 ? {} : { breaks: true }) }));
     }
   }
-  const value = all === undefined ? shell.parameter(name) : list.join(' ');
   const one = (text: string) => [{ text, quoted, splits: true }];
   switch (operation?.kind) {
     case 'length':
@@ -220,14 +244,46 @@ async function expandParameter(
       if (operation.kind === 'error')
         throw new ShellError(
           `${name}: ${text === '' ? (operation.onEmpty ? 'parameter null or not set' : 'parameter not set') : text}`,
+          unsetStatus(shell),
         );
       shell.set(name, text);
       return one(text);
     }
     default:
-      if (value === undefined && shell.options.has('u')) throw new ShellError(`${name}: parameter not set`);
+      if (value === undefined && shell.options.has('u'))
+        throw new ShellError(
+          `${name}: ${shell.flavor === 'bash' ? 'unbound variable' : 'parameter not set'}`,
+          unsetStatus(shell),
+        );
       return one(operation === undefined ? (value ?? '') : await applyOperation(shell, value ?? '', operation));
   }
+}
+
+/** What a parameter stands for. `all` is @ or * if it means a whole list. */
+async function lookUp(
+  shell: Shell,
+  { name: written, subscript }: Extract<WordPart, { kind: 'parameter' }>,
+): Promise<{ name: string; all: string | undefined; list: readonly string[]; value: string | undefined }> {
+  const isIndirect = /^!./.test(written);
+  const own = isIndirect ? written.slice(1) : written;
+  const whole = (name: string, all: string, list: readonly string[]) => ({ name, all, list, value: list.join(' ') });
+  if (subscript !== undefined) {
+    const [key, array] = [await expandText(shell, subscript), shell.array(own)];
+    const name = `${own}[${key}]`;
+    if (key === '@' || key === '*')
+      return whole(name, key, [...(isIndirect ? array.items.keys() : array.items.values())]);
+    return { name, all: undefined, list: [], value: array.items.get(shell.keyOf(array, key)) };
+  }
+  const name = isIndirect ? (shell.get(own) ?? '') : own;
+  const [, arrayName, all] = /^(?:(\w+)\[)?([@*])\]?$/.exec(name) ?? [];
+  if (all === undefined) return { name, all, list: [], value: shell.parameter(name) };
+  return whole(name, all, arrayName === undefined ? shell.positional : [...shell.array(arrayName).items.values()]);
+}
+
+/** The status after a parameter that must be set was not. */
+function unsetStatus(shell: Shell): number {
+  if (shell.flavor !== 'bash') return 2;
+  return shell.isInteractive || shell.scriptPath !== undefined ? 1 : 127;
 }
 
 function markSplitting(segments: readonly Segment[], quoted: boolean): readonly Segment[] {

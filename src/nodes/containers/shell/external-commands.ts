@@ -1,7 +1,8 @@
-import { decodeText } from '../../../base/index.ts';
 import { type SignalName, signalNumbers } from '../process/signals.ts';
 import { type Executable, ProcessLimitError } from '../process/system.ts';
 import { ShellError, ShellExit } from './errors.ts';
+import { exportFunctions } from './exported-functions.ts';
+import { readScript } from './read-script.ts';
 import type { Shell } from './shell.ts';
 
 /**
@@ -53,6 +54,7 @@ export async function replaceProcess(shell: Shell, args: readonly string[]): Pro
 /** Finds a program, or the path of a script without `#!`. If it can't be run, says why and resolves with the status. */
 async function findProgram(shell: Shell, args: readonly string[]): Promise<Executable | string | number> {
   const [name = ''] = args;
+  exportFunctions(shell);
   const found = shell.process.system.findExecutable(args, shell.get('PATH'), shell.process.workingFolder);
   if (!('error' in found)) return isTooLong(args) ? shell.complain(`${name}: Argument list too long`, 126) : found;
   if (found.error === 'exec format error') return name.includes('/') ? name : (shell.findInPath(name) ?? name);
@@ -74,9 +76,15 @@ function isTooLong(args: readonly string[]): boolean {
 }
 
 /** Runs a file without `#!` as a script in this shell. */
-export async function runScriptFile(shell: Shell, path: string, args: readonly string[]): Promise<void> {
-  const text = decodeText(shell.process.system.files.readFile(shell.process.path(path)));
+async function runScriptFile(shell: Shell, path: string, args: readonly string[]): Promise<void> {
+  return runScript(shell, path, await readScript(shell.process, path), args);
+}
+
+/** Runs the text of a script in this shell. `path` becomes its `$0`. */
+export async function runScript(shell: Shell, path: string, text: string, args: readonly string[]): Promise<void> {
+  shell.aliases.clear();
   shell.name = path;
+  shell.scriptPath = path;
   shell.positional = args;
   await shell.runText(text);
 }

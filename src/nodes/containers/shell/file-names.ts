@@ -5,7 +5,11 @@ import { doWork, giveWay } from '../programs/cpu-and-memory.ts';
 import { hasPattern, matchesPattern, unescapePattern } from './glob-pattern.ts';
 
 /** The sorted paths of the files that match a pattern. The pattern may contain slashes. */
-export async function expandFileNames(process: Process, pattern: string): Promise<readonly string[]> {
+export async function expandFileNames(
+  process: Process,
+  pattern: string,
+  findsHidden = false,
+): Promise<readonly string[]> {
   const { files } = process.system;
   let found = [pattern.startsWith('/') ? '/' : ''];
   for (const part of pattern.split('/')) {
@@ -25,7 +29,7 @@ export async function expandFileNames(process: Process, pattern: string): Promis
         continue;
       }
       for (const name of names) {
-        if (name.startsWith('.') && !part.startsWith('.')) continue;
+        if (!findsHidden && name.startsWith('.') && !part.startsWith('.')) continue;
         if (await doWork(process, matchesPattern(part, name))) next.push(folder === '' ? name : joinPath(folder, name));
         const pause = giveWay(process);
         if (pause !== undefined) await pause;

@@ -6,8 +6,11 @@ import { decodeShortText } from './escapes.ts';
 export class ShellSyntaxError extends Error {
   readonly line: number;
   readonly incomplete: boolean;
-  constructor(message: string, line: number, incomplete = false) {
+  /** The same in the words of bash. */
+  readonly bashMessage: string;
+  constructor(message: string, line: number, incomplete = false, bashMessage = message) {
     super(message);
+    this.bashMessage = bashMessage;
     this.name = 'ShellSyntaxError';
     this.line = line;
     this.incomplete = incomplete;
@@ -361,28 +364,36 @@ export class Lexer {
   }
 
   private readBraces(quoted: boolean): WordPart {
+    const start = this.position;
     this.position += 2;
-    const isLength = this.source[this.position] === '#' && this.source[this.position + 1] !== '}';
-    if (isLength) this.position++;
-    const name = /^(?:[A-Za-z_]\w*\[(?:\$?\w+|[@*])\]|!?[A-Za-z_]\w*|\d+|[@*#?$!-])/.exec(
-      this.source.slice(this.position, this.position + 200),
-    )?.[0];
-    if (name === undefined) throw this.fail('bad substitution');
-    this.position += name.length;
-    if (isLength) {
-      this.expectBrace();
-      return { kind: 'parameter', name, quoted, operation: { kind: 'length' } };
-    }
-    if (this.source[this.position] === '}') {
-      this.position++;
-      return { kind: 'parameter', name, quoted };
-    }
-    const operation = this.readOperation(quoted);
-    this.expectBrace();
-    return { kind: 'parameter', name, quoted, operation };
+    const part = this.readParameter(quoted);
+    const isValid = part !== undefined && this.source[this.position] === '}';
+    if (!isValid) this.readBraceWord(quoted, '');
+    this.position++;
+    return isValid ? part : { kind: 'invalid', source: this.source.slice(start, this.position), quoted };
   }
 
-  private readOperation(quoted: boolean): ParameterOperation {
+  /** Reads what stands between `${` and `}`. Returns undefined if it makes no sense. */
+  private readParameter(quoted: boolean): WordPart | undefined {
+    const isLength = this.source[this.position] === '#' && this.source[this.position + 1] !== '}';
+    if (isLength) this.position++;
+    const name = /^(?:!?[A-Za-z_]\w*|\d+|[@*#?$!-])/.exec(this.source.slice(this.position, this.position + 200))?.[0];
+    if (name === undefined) return undefined;
+    this.position += name.length;
+    let part: WordPart = { kind: 'parameter', name, quoted };
+    if (this.source[this.position] === '[') {
+      this.position++;
+      part = { ...part, subscript: this.readBraceWord(false, ']') };
+      if (this.source[this.position] !== ']') return undefined;
+      this.position++;
+    }
+    if (isLength) return { ...part, operation: { kind: 'length' } };
+    if (this.source[this.position] === '}') return part;
+    const operation = this.readOperation(quoted);
+    return operation === undefined ? undefined : { ...part, operation };
+  }
+
+  private readOperation(quoted: boolean): ParameterOperation | undefined {
     const rest = this.source.slice(this.position, this.position + 2);
     const word = (stops = '') => this.readBraceWord(quoted, stops);
     const defaults = { '-': 'default', '=': 'assign', '?': 'error', '+': 'alternative' } as const;
@@ -399,6 +410,7 @@ export class Lexer {
       this.position++;
       return { kind: 'slice', offset, length: word() };
     }
+    if (!/^[%#^,/]/.test(rest)) return undefined;
     const isDouble = rest[0] === rest[1];
     this.position += isDouble ? 2 : 1;
     switch (rest[0]) {
@@ -420,7 +432,7 @@ export class Lexer {
         return { kind: 'replace', where, pattern, replacement: word() };
       }
       default:
-        throw this.fail('bad substitution');
+        return undefined;
     }
   }
 
@@ -432,14 +444,6 @@ export class Lexer {
     if (this.position >= this.source.length) throw this.unterminated('}');
     if (!quoted) return word;
     return { parts: word.parts.map((part) => (part.kind === 'text' ? part : { ...part, quoted: true })) };
-  }
-
-  private expectBrace(): void {
-    if (this.source[this.position] !== '}') {
-      if (this.position >= this.source.length) throw this.unterminated('}');
-      throw this.fail('bad substitution');
-    }
-    this.position++;
   }
 
   private readHereDocuments(): void {
@@ -475,6 +479,7 @@ export class Lexer {
         : `unexpected end of file (expecting "${what}")`,
       this.line,
       true,
+      `unexpected EOF while looking for matching \`${what}'`,
     );
   }
 }

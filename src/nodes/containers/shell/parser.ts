@@ -1,4 +1,5 @@
 import { AliasExpansion, type AliasLookup } from './alias-expansion.ts';
+import { declarationCommands, toAssignment } from './assignment-words.ts';
 import type { Assignment, CaseItem, Command, List, Redirection, Word } from './ast.ts';
 import { Lexer, ShellSyntaxError, type Token, nestingMax } from './lexer.ts';
 import { trimSpace } from '../white-space.ts';
@@ -32,11 +33,10 @@ export const reservedWords: ReadonlySet<string> = new Set([
   ...'if while until for case in function time { [[ ]] !'.split(' '),
 ]);
 const emptyParentheses = /[ \t]*\([ \t]*\)/y;
-const assignmentPattern = /^([A-Za-z_]\w*)(\+?)=/;
 const redirectionKinds: Readonly<Record<string, Redirection['kind']>> = {
   '<': 'read',
   '>': 'write',
-  '>|': 'write',
+  '>|': 'overwrite',
   '>>': 'append',
   '<>': 'read-write',
   '<&': 'duplicate-in',
@@ -325,6 +325,8 @@ class Parser {
     const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
+    const declaredArrays: Assignment[] = [];
+    let isDeclaration = false;
     const { line } = this.peek();
     while (true) {
       const redirection = this.redirection();
@@ -336,9 +338,14 @@ class Parser {
       const token = this.peek();
       if (token.kind !== 'word') break;
       this.take();
-      const assignment = words.length === 0 ? toAssignment(token.word) : undefined;
-      if (assignment === undefined) words.push(token.word);
-      else assignments.push(this.withItems(assignment));
+      if (words.length === 0) isDeclaration = declarationCommands.has(token.text ?? '');
+      const assignment = this.withItems(words.length === 0 || isDeclaration ? toAssignment(token.word) : undefined);
+      if (assignment !== undefined && words.length === 0) assignments.push(assignment);
+      else if (assignment?.items === undefined) words.push(token.word);
+      else {
+        words.push(textWord(assignment.name));
+        declaredArrays.push(assignment);
+      }
       const isAlone = words.length === 1 && assignments.length === 0 && redirections.length === 0;
       if (this.isOperator('(') && isAlone && token.text !== undefined) {
         if (!/^[A-Za-z_][\w.-]*$/.test(token.text)) throw this.unexpected(this.peek());
@@ -349,12 +356,12 @@ class Parser {
       }
     }
     if (words.length === 0 && assignments.length === 0 && redirections.length === 0) throw this.unexpected(this.peek());
-    return { kind: 'simple', line, assignments, words, redirections };
+    return { kind: 'simple', line, assignments, words, redirections, declaredArrays };
   }
 
   /** Reads the items of an array, if they follow. */
-  private withItems(assignment: Assignment): Assignment {
-    if (assignment.value.parts.length > 0 || !this.takeOperatorIf('(')) return assignment;
+  private withItems(assignment: Assignment | undefined): Assignment | undefined {
+    if (assignment?.value.parts.length !== 0 || !this.takeOperatorIf('(')) return assignment;
     const items: Word[] = [];
     for (this.skipNewlines(); this.peek().kind === 'word'; this.skipNewlines()) items.push(this.takeWord());
     this.expectOperator(')');
@@ -382,6 +389,7 @@ class Parser {
       return undefined;
     }
     this.take();
+    if (this.peek().kind === 'end') throw this.unexpected({ kind: 'newline', line: token.line });
     const target = this.takeWord();
     const defaultDescriptor = token.text.startsWith('<') ? 0 : 1;
     const redirection = { descriptor: descriptor ?? defaultDescriptor, kind, target };
@@ -486,24 +494,22 @@ class Parser {
   private unexpected(token: Token, expected?: string): ShellSyntaxError {
     const hint = expected === undefined ? '' : ` (expecting "${expected}")`;
     if (token.kind === 'end')
-      return new ShellSyntaxError(`syntax error: unexpected end of file${hint}`, token.line, true);
+      return new ShellSyntaxError(
+        `syntax error: unexpected end of file${hint}`,
+        token.line,
+        true,
+        'syntax error: unexpected end of file',
+      );
     let text: string = token.kind === 'descriptor' ? 'redirection' : token.kind;
     if (token.kind === 'operator' || (token.kind === 'word' && closers.has(token.text ?? ''))) text = `"${token.text}"`;
-    return new ShellSyntaxError(`syntax error: unexpected ${text}${hint}`, token.line);
+    const near = ('text' in token ? token.text : undefined) ?? text;
+    return new ShellSyntaxError(
+      `syntax error: unexpected ${text}${hint}`,
+      token.line,
+      false,
+      `syntax error near unexpected token \`${near}'`,
+    );
   }
-}
-
-function toAssignment(word: Word): Assignment | undefined {
-  const [first, ...rest] = word.parts;
-  if (first?.kind !== 'text' || first.quoted) return undefined;
-  const match = assignmentPattern.exec(first.text);
-  if (match === null) return undefined;
-  const text = first.text.slice(match[0].length);
-  return {
-    name: match[1] as string,
-    append: match[2] === '+',
-    value: { parts: text === '' ? rest : [{ kind: 'text', text, quoted: false }, ...rest] },
-  };
 }
 
 function textWord(text: string): Word {

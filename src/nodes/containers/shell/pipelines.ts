@@ -76,7 +76,7 @@ async function runStages(shell: Shell, commands: readonly Command[]): Promise<vo
   }
   const codes = await shell.waitForeground(children);
   shell.status = codes.at(-1) ?? 0;
-  if (shell.flavor === 'bash') shell.arrays.set('PIPESTATUS', codes.map(String));
+  if (shell.flavor === 'bash') shell.setResults('PIPESTATUS', codes.map(String));
   if (shell.options.has('pipefail')) shell.status = codes.findLast((code) => code !== 0) ?? 0;
 }
 
@@ -84,7 +84,8 @@ async function runStages(shell: Shell, commands: readonly Command[]): Promise<vo
 async function runLast(shell: Shell, command: Command): Promise<void> {
   if (command.kind !== 'simple' || shell.options.has('x')) return shell.run(command);
   const first = command.words[0];
-  if (first === undefined || command.assignments.length > 0) return shell.run(command);
+  if (first === undefined || command.assignments.length > 0 || command.declaredArrays?.length)
+    return shell.run(command);
   shell.line = command.line;
   const args = await expandWords(shell, command.words);
   if (args.length === 0 || shell.functions.has(args[0] as string) || shell.builtins.has(args[0] as string)) {

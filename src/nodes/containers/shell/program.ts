@@ -1,13 +1,16 @@
 import { concatBytes, decodeText, ownValue } from '../../../base/index.ts';
+import { cleanText } from '../../../formats/index.ts';
 import { FileError } from '../files/inodes.ts';
 import type { Process, Program } from '../process/process.ts';
 import type { List } from './ast.ts';
 import { builtins } from './builtins/builtins.ts';
 import type { ShellFlavor } from './errors.ts';
-import { runScriptFile } from './external-commands.ts';
+import { importFunctions } from './exported-functions.ts';
+import { runScript } from './external-commands.ts';
 import { commandLengthMax, endsWithContinuation, InteractiveShell } from './interactive-shell.ts';
 import { ShellSyntaxError } from './lexer.ts';
 import { parseScript } from './parser.ts';
+import { readScript } from './read-script.ts';
 import { Shell } from './shell.ts';
 
 /** The program of a shell: sh, ash, dash or bash. */
@@ -15,6 +18,7 @@ export function shellProgram(flavor: ShellFlavor): Program {
   return async (process) => {
     const { args } = process;
     const shell = new Shell(process, flavor, args[0] ?? 'sh', builtins);
+    importFunctions(shell);
     let readsCommand = false;
     let index = 1;
     for (; index < args.length; index++) {
@@ -48,20 +52,24 @@ export function shellProgram(flavor: ShellFlavor): Program {
     }
     shell.positional = args.slice(index);
     const path = shell.options.has('s') ? undefined : args[index];
-    if (path !== undefined) {
-      try {
-        process.system.files.readFile(process.path(path));
-      } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        if (flavor === 'bash') return process.complain(`${shell.name}: ${path}: ${error.message}`, 127);
-        return process.complain(`${shell.name}: can't open '${path}': ${error.message}`, 2);
-      }
-      return shell.runToEnd(() => runScriptFile(shell, path, args.slice(index + 1)));
-    }
+    if (path !== undefined) return shell.runToEnd(() => runFile(shell, path, args.slice(index + 1)));
     const terminal = process.file(0)?.terminal;
     if (terminal !== undefined) return new InteractiveShell(shell, terminal).run();
     return shell.runToEnd(() => runInput(shell));
   };
+}
+
+async function runFile(shell: Shell, path: string, args: readonly string[]): Promise<void> {
+  let text: string;
+  try {
+    text = await readScript(shell.process, path);
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    const [what, status] = shell.flavor === 'bash' ? [path, 127] : [`can't open '${path}'`, 2];
+    shell.status = await shell.process.complain(`${shell.name}: ${what}: ${error.message}`, status);
+    return;
+  }
+  await runScript(shell, path, text, args);
 }
 
 /** Runs a script from standard input. Reads it line by line, because its commands may read from standard input too. */
@@ -69,7 +77,7 @@ async function runInput(shell: Shell): Promise<void> {
   let text = '';
   while (true) {
     const line = await readInputLine(shell.process);
-    if (line !== undefined) text += line;
+    if (line !== undefined) text += shell.process.system.spec.isLabTerminal === true ? cleanText(line) : line;
     if (text.length > commandLengthMax) throw new ShellSyntaxError('command too long', 1);
     let list: List;
     try {

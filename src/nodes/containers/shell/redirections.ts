@@ -5,6 +5,7 @@ import { openPath } from '../process/open-path.ts';
 import type { Redirection } from './ast.ts';
 import { ShellError } from './errors.ts';
 import { expandText } from './expand.ts';
+import { kindAt } from './file-names.ts';
 import type { Shell } from './shell.ts';
 
 /** Runs something with these redirections, and takes them back afterwards. */
@@ -55,6 +56,9 @@ export async function redirect(shell: Shell, redirection: Redirection): Promise<
   const { process } = shell;
   const { descriptor, kind } = redirection;
   const target = await expandText(shell, redirection.target);
+  const isProtected = shell.options.has('C') && (kind === 'write' || kind === 'write-both');
+  if (isProtected && kindAt(process, target) === 'file')
+    throw new ShellError(`${target}: cannot overwrite existing file`, 1);
   switch (kind) {
     case 'here-document':
     case 'here-string': {
@@ -85,6 +89,6 @@ export async function redirect(shell: Shell, redirection: Redirection): Promise<
       process.setFile(2, process.file(1)?.retain());
       return;
     default:
-      process.setFile(descriptor, openPath(process, target, kind));
+      process.setFile(descriptor, openPath(process, target, kind === 'overwrite' ? 'write' : kind));
   }
 }

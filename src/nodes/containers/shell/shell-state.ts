@@ -1,6 +1,7 @@
 import { MemoryLimitError, type Process } from '../process/process.ts';
 import type { AliasLookup } from './alias-expansion.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
+import { createArray, indexedArray, nextIndex, type ShellArray } from './arrays.ts';
 import type { Command } from './ast.ts';
 import { ShellError, type ShellFlavor } from './errors.ts';
 import { valueLengthMax } from './expand.ts';
@@ -9,9 +10,25 @@ import type { Builtin } from './shell.ts';
 /** How many variables one shell may have, and how many items in all its arrays. */
 const variablesMax = 10_000;
 
+/** How many subscripts one arithmetic expression may evaluate, and how deeply they may refer to each other. */
+const subscriptsMax = 16;
+const subscriptDepthMax = 4;
+
+/** `name[subscript]`. */
+const itemPattern = /^([A-Za-z_]\w*)\[([^[\]]*)\]$/;
+
+/** Scripts ask these to find out where they run. */
+const bashConstants: ReadonlyMap<string, string> = new Map([
+  ['BASH', '/bin/bash'],
+  ['BASH_VERSION', '5.2.15(1)-release'],
+  ['OSTYPE', 'linux-gnu'],
+]);
+
 /** A variable of a shell. One without a value has only been marked. */
 export interface Variable {
   value: string | undefined;
+  /** Set if the variable is an array. It has no value then. */
+  readonly array?: ShellArray;
   isExported: boolean;
   isReadOnly: boolean;
 }
@@ -36,12 +53,22 @@ export class ShellState {
   /** The descriptors of the process substitutions that running commands use. */
   readonly substitutedDescriptors: number[] = [];
   readonly traps = new Map<string, string>();
-  /** bash's arrays, also its own: BASH_REMATCH and PIPESTATUS. */
-  readonly arrays = new Map<string, readonly string[]>();
+  /** The names after `export -f`. */
+  readonly exportedFunctions = new Set<string>();
+  /** The folders that `pushd` has left, the latest first. */
+  folderStack: readonly string[] = [];
+  /** For each command, the arguments that `complete` got for it. */
+  readonly completions = new Map<string, string>();
+  /** The path of the script that runs or is sourced: bash's BASH_SOURCE. */
+  scriptPath: string | undefined;
   status = 0;
   isInteractive = false;
   lastBackgroundPid: number | undefined;
   jobs: Job[] = [];
+  /** The jobs of the shell that this one is a copy of, for `kill $(jobs -p)`. */
+  parentJobs: readonly Job[] = [];
+  /** The last argument of the previous command: bash's `$_`. */
+  lastArgument: string | undefined;
   loopDepth = 0;
   /** The variables that `local` hides, one map for each function call. */
   readonly localScopes: Map<string, Variable | undefined>[] = [];
@@ -50,6 +77,8 @@ export class ShellState {
   line = 1;
   /** The status of the last $(…). It becomes the status of a command that only assigns. */
   substitutionStatus = 0;
+  private evaluationDepth = 0;
+  private subscriptsLeft = 0;
   private readonly startedAtMs: number;
   /** The value of `$$`. A subshell has its parent's value. */
   protected shellPid: number;
@@ -74,9 +103,12 @@ export class ShellState {
     this.variables.set('OPTIND', { value: '1', isExported: false, isReadOnly: false });
   }
 
-  /** The aliases for the parser. bash expands them only at a prompt, or after `shopt -s expand_aliases`. */
+  /** The aliases for the parser. bash expands them only at a prompt or after `shopt -s expand_aliases`; the lab's terminal always. */
   readonly findAlias: AliasLookup = (name) =>
-    this.flavor !== 'bash' || this.isInteractive || this.shellOptions.has('expand_aliases')
+    this.flavor !== 'bash' ||
+    this.isInteractive ||
+    this.shellOptions.has('expand_aliases') ||
+    this.process.system.spec.isLabTerminal === true
       ? this.aliases.get(name)
       : undefined;
 
@@ -87,7 +119,7 @@ export class ShellState {
   /** Returns a parameter by its name, number or special character. */
   parameter(name: string): string | undefined {
     const variable = this.variables.get(name);
-    if (variable !== undefined) return variable.value;
+    if (variable !== undefined) return variable.value ?? variable.array?.items.get('0');
     if (/^\d+$/.test(name)) return name === '0' ? this.name : this.positional[Number(name) - 1];
     switch (name) {
       case '#':
@@ -114,37 +146,90 @@ export class ShellState {
       case 'EUID':
         return this.flavor === 'bash' ? String(this.process.system.spec.user.uid) : undefined;
       default: {
-        const [array = '', index = '0'] = name.split(/[[\]]/);
-        return this.arrays.get(array)?.[Number(this.get(index.replace('$', '')) ?? index)];
+        const [, arrayName, subscript = ''] = itemPattern.exec(name) ?? [];
+        if (arrayName === undefined) return this.flavor === 'bash' ? this.bashParameter(name) : undefined;
+        const array = this.array(arrayName);
+        return array.items.get(this.keyOf(array, subscript));
       }
     }
+  }
+
+  private bashParameter(name: string): string | undefined {
+    if (name === '_') return this.lastArgument;
+    if (name === 'BASH_SOURCE') return this.scriptPath;
+    return name === 'HOSTNAME' ? this.process.system.hostname : bashConstants.get(name);
   }
 
   set(name: string, value: string): void {
     if (value.length > valueLengthMax) throw new MemoryLimitError(valueLengthMax);
     const variable = this.variables.get(name);
+    if (variable?.array !== undefined) return this.setItem(name, '0', value);
     if (variable === undefined) {
+      const [, arrayName, subscript = ''] = itemPattern.exec(name) ?? [];
+      if (arrayName !== undefined) return this.setItem(arrayName, subscript, value);
       if (this.variables.size >= variablesMax) throw new ShellError('out of memory: too many variables');
       this.variables.set(name, { value, isExported: this.options.has('a'), isReadOnly: false });
       return;
     }
-    if (variable.isReadOnly) throw new ShellError(`${name}: is read only`, this.flavor === 'bash' ? 1 : 2);
+    if (variable.isReadOnly) throw this.readOnlyError(name);
     variable.value = value;
     variable.isExported ||= this.options.has('a');
   }
 
-  setArray(name: string, items: readonly string[]): void {
-    this.unset(name);
-    const all = [...this.arrays, [name, items]].flat(2);
-    if (all.length > variablesMax || all.reduce((sum, { length }) => sum + length, 0) > valueLengthMax)
+  /** A variable as an array. A plain value is its item 0. */
+  array(name: string): ShellArray {
+    const { array, value = this.flavor === 'bash' ? this.bashParameter(name) : undefined } =
+      this.variables.get(name) ?? {};
+    return array ?? indexedArray(value === undefined ? [] : [value]);
+  }
+
+  setArray(name: string, array: ShellArray): void {
+    const variable = this.variables.get(name);
+    if (variable?.isReadOnly === true) throw this.readOnlyError(name);
+    let [count, length] = [this.variables.size + array.items.size, array.length];
+    for (const other of this.variables.values()) {
+      if (other === variable || other.array === undefined) continue;
+      count += other.array.items.size;
+      length += other.array.length;
+    }
+    if (count > variablesMax || length > valueLengthMax)
       throw new ShellError('out of memory: the arrays are too large');
-    this.arrays.set(name, items);
+    this.variables.set(name, { value: undefined, array, isExported: false, isReadOnly: false });
+  }
+
+  /** Sets one of bash's own arrays: BASH_REMATCH or PIPESTATUS. */
+  setResults(name: string, values: readonly string[]): void {
+    this.variables.set(name, { value: undefined, array: indexedArray(values), isExported: false, isReadOnly: false });
+  }
+
+  /** The key that a subscript means in an array. In an indexed one, it is arithmetic, and counts from the end if negative. */
+  keyOf(array: ShellArray, subscript: string): string {
+    if (array.isAssociative) return subscript;
+    const index = Number(/^(?:0|[1-9]\d{0,9})$/.test(subscript) ? subscript : this.evaluate(subscript));
+    return String(index < 0 ? nextIndex(array) + index : index);
+  }
+
+  /** Sets an item of an array, or removes it if the value is undefined. */
+  setItem(name: string, subscript: string, value: string | undefined): void {
+    const array = this.array(name);
+    const items = new Map(array.items);
+    const key = this.keyOf(array, subscript);
+    if (value === undefined) items.delete(key);
+    else items.set(key, value);
+    this.setArray(name, createArray(array.isAssociative, items));
+  }
+
+  private readOnlyError(name: string): ShellError {
+    return this.flavor === 'bash'
+      ? new ShellError(`${name}: readonly variable`, 1)
+      : new ShellError(`${name}: is read only`);
   }
 
   unset(name: string): void {
-    if (this.variables.get(name)?.isReadOnly === true) throw new ShellError(`${name}: is read only`);
-    this.variables.delete(name);
-    this.arrays.delete(name);
+    if (this.variables.get(name)?.isReadOnly === true) throw this.readOnlyError(name);
+    const [, arrayName, subscript = ''] = itemPattern.exec(name) ?? [];
+    if (arrayName === undefined) this.variables.delete(name);
+    else this.setItem(arrayName, subscript, undefined);
   }
 
   mark(name: string, mark: 'exported' | 'read-only' | 'not exported'): void {
@@ -196,6 +281,11 @@ export class ShellState {
   }
 
   evaluate(expression: string): bigint {
+    // A subscript is evaluated too, and may name a variable that has this subscript in it.
+    if (this.evaluationDepth === 0) this.subscriptsLeft = subscriptsMax;
+    else if (this.evaluationDepth > subscriptDepthMax || this.subscriptsLeft-- === 0)
+      throw new ShellError('expression recursion level exceeded', 1);
+    this.evaluationDepth++;
     try {
       return evaluateArithmetic(expression, {
         get: (name) => this.parameter(name),
@@ -204,6 +294,8 @@ export class ShellState {
     } catch (error) {
       if (error instanceof ArithmeticError) throw new ShellError(error.message, this.flavor === 'bash' ? 1 : 2);
       throw error;
+    } finally {
+      this.evaluationDepth--;
     }
   }
 }

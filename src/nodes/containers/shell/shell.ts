@@ -227,7 +227,10 @@ export class Shell extends ShellState {
     else if (error instanceof FileError) this.status = await this.complain(error.message);
     else if (error instanceof ShellSyntaxError) {
       const where = { ash: '', dash: `${error.line}: `, bash: this.isInteractive ? '' : `line ${error.line}: ` };
-      this.status = await this.process.complain(`${this.name}: ${where[this.flavor]}${error.message}`, 2);
+      this.status = await this.process.complain(
+        `${this.name}: ${where[this.flavor]}${this.flavor === 'bash' ? error.bashMessage : error.message}`,
+        2,
+      );
     } else throw error;
   }
 
@@ -272,7 +275,11 @@ export class Shell extends ShellState {
     for (const [name, value] of this.aliases) copy.aliases.set(name, value);
     for (const option of this.shellOptions) copy.shellOptions.add(option);
     for (const option of this.options) copy.options.add(option);
-    for (const [name, values] of this.arrays) copy.arrays.set(name, values);
+    for (const name of this.exportedFunctions) copy.exportedFunctions.add(name);
+    for (const [name, spec] of this.completions) copy.completions.set(name, spec);
+    copy.folderStack = this.folderStack;
+    copy.scriptPath = this.scriptPath;
+    copy.parentJobs = this.jobs;
     copy.positional = this.positional;
     copy.status = this.status;
     copy.line = this.line;

@@ -1,7 +1,8 @@
-import type { Assignment, Command } from './ast.ts';
+import { assign, assignDeclaredArray } from './assignments.ts';
+import type { Command } from './ast.ts';
 import { ShellError, ShellJump } from './errors.ts';
 import { quoteIfNeeded } from './escapes.ts';
-import { expandText, expandWords } from './expand.ts';
+import { expandWords } from './expand.ts';
 import { runExternal } from './external-commands.ts';
 import { redirect, withRedirections } from './redirections.ts';
 import type { Shell } from './shell.ts';
@@ -42,6 +43,7 @@ export async function runSimple(shell: Shell, command: Extract<Command, { kind: 
   const run = async () => {
     if (body !== undefined) await callFunction(shell, body, args);
     else shell.status = await (builtin ?? runExternal)(shell, args);
+    if (shell.status === 0) for (const array of command.declaredArrays ?? []) await assignDeclaredArray(shell, array);
   };
   try {
     if (keepsRedirections) {
@@ -51,6 +53,7 @@ export async function runSimple(shell: Shell, command: Extract<Command, { kind: 
   } finally {
     shell.restore(saved);
   }
+  shell.lastArgument = args.at(-1);
   return shell.checkError();
 }
 
@@ -75,15 +78,6 @@ async function callFunction(shell: Shell, body: Command, args: readonly string[]
     shell.positional = positional;
     shell.loopDepth = loopDepth;
   }
-}
-
-async function assign(shell: Shell, { name, append, value, items }: Assignment): Promise<void> {
-  if (items !== undefined) {
-    const before = append ? (shell.arrays.get(name) ?? []) : [];
-    return shell.setArray(name, before.concat(await expandWords(shell, items)));
-  }
-  const text = await expandText(shell, value);
-  shell.set(name, append ? (shell.get(name) ?? '') + text : text);
 }
 
 function trace(shell: Shell, words: readonly string[]): Promise<void> {

@@ -9,7 +9,7 @@ export const touch: Program = (process) => {
   return forEachOperand(process, options.operands, (path) => {
     const absolute = process.path(path);
     if (process.system.files.find(absolute) === undefined) {
-      if (!options.has('c')) process.system.files.writeFile(absolute, new Uint8Array(0));
+      if (!options.has('c')) process.system.files.writeFile(absolute, new Uint8Array(0), 0o666 & ~process.umask);
     } else process.system.files.setModified(absolute, process.system.nowMs());
   });
 };

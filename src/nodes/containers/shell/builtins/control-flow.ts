@@ -1,6 +1,6 @@
-import { decodeText } from '../../../../base/index.ts';
 import { FileError } from '../../files/inodes.ts';
 import { ShellError, ShellExit, ShellJump } from '../errors.ts';
+import { readScript } from '../read-script.ts';
 import type { Builtin } from '../shell.ts';
 import { trimSpace } from '../../white-space.ts';
 
@@ -9,13 +9,14 @@ export const source: Builtin = async (shell, args) => {
   if (path === undefined) throw new ShellError(`${args[0]}: filename argument required`);
   let text: string;
   try {
-    text = decodeText(shell.process.system.files.readFile(shell.process.path(path)));
+    text = await readScript(shell.process, path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     if (shell.flavor !== 'bash') throw new ShellError(`can't open '${path}': ${error.message}`);
     return shell.complain(`${path}: ${error.message}`);
   }
-  const { positional } = shell;
+  const { positional, scriptPath } = shell;
+  shell.scriptPath = path;
   if (args.length > 2) shell.positional = args.slice(2);
   shell.status = 0;
   try {
@@ -24,6 +25,7 @@ export const source: Builtin = async (shell, args) => {
     if (!(error instanceof ShellJump) || error.kind !== 'return') throw error;
     shell.status = error.levels;
   } finally {
+    shell.scriptPath = scriptPath;
     if (args.length > 2) shell.positional = positional;
   }
   return shell.status;

@@ -1,7 +1,8 @@
 import { parseSignal } from '../../process/signals.ts';
 import { runKill } from '../../programs/commands/kill.ts';
-import { printText } from '../../programs/output.ts';
+import { printResult, printText } from '../../programs/output.ts';
 import { singleQuoted } from '../escapes.ts';
+import { findJob, processesOf } from '../job-specs.ts';
 import type { Builtin } from '../shell.ts';
 
 export const trap: Builtin = async (shell, args) => {
@@ -28,10 +29,11 @@ export const trap: Builtin = async (shell, args) => {
 
 export const wait: Builtin = async (shell, args) => {
   const wanted = args.slice(1).filter((arg) => arg !== '-n');
+  const named = new Set(wanted.filter((arg) => arg.startsWith('%')).map((spec) => findJob(shell, spec)));
   const jobs =
     wanted.length === 0
       ? shell.jobs
-      : shell.jobs.filter((job) => wanted.includes(String(job.process.pid)) || wanted.includes(`%${job.number}`));
+      : shell.jobs.filter((job) => wanted.includes(String(job.process.pid)) || named.has(job));
   let status = wanted.length > 0 && jobs.length === 0 ? 127 : 0;
   for (const job of jobs) {
     const woken = new Promise<'woken'>((resolve) => {
@@ -49,16 +51,42 @@ export const wait: Builtin = async (shell, args) => {
 };
 
 export const kill: Builtin = async (shell, args) => {
-  const targets = args.slice(1).map((arg) => {
-    const job = /^%(\d+)$/.exec(arg);
-    return job === null
-      ? arg
-      : String(shell.jobs.find((candidate) => candidate.number === Number(job[1]))?.process.pid ?? arg);
-  });
-  return runKill(shell.process, targets, (message) => shell.complain(`kill: ${message}`));
+  const targets: string[] = [];
+  let status = 0;
+  for (const arg of args.slice(1)) {
+    if (!arg.startsWith('%')) targets.push(arg);
+    else {
+      const job = findJob(shell, arg);
+      const pids = job === undefined ? [] : processesOf(job).map(({ pid }) => String(pid));
+      if (pids.length === 0) status = await shell.complain(`kill: ${arg}: no such job`);
+      targets.push(...pids);
+    }
+  }
+  if (status !== 0 && !/^\d+$/.test(targets.at(-1) ?? '')) return status;
+  return (await runKill(shell.process, targets, (message) => shell.complain(`kill: ${message}`))) || status;
 };
 
-export const jobs: Builtin = async (shell) => {
+/** disown [-a] [JOB…]: forgets jobs, which run on. */
+export const disown: Builtin = async (shell, args) => {
+  const specs = args.slice(1).filter((arg) => !arg.startsWith('-'));
+  if (args.includes('-a')) shell.jobs = [];
+  else
+    for (const spec of specs.length > 0 ? specs : ['%%']) {
+      const job = spec.startsWith('%')
+        ? findJob(shell, spec)
+        : shell.jobs.find(({ process }) => String(process.pid) === spec);
+      if (job === undefined) return shell.complain(`disown: ${specs.length > 0 ? spec : 'current'}: no such job`);
+      shell.jobs = shell.jobs.filter((other) => other !== job);
+    }
+  return 0;
+};
+
+export const jobs: Builtin = async (shell, args) => {
+  if (args.includes('-p'))
+    return printResult(
+      shell.process,
+      [...shell.parentJobs, ...shell.jobs].map(({ process }) => String(process.pid)),
+    );
   for (const job of shell.jobs) {
     const state = job.process.exitCode === undefined ? 'Running' : 'Done';
     await printText(

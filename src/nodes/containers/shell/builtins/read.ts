@@ -1,6 +1,8 @@
 import { decodeText } from '../../../../base/index.ts';
 import type { Process } from '../../process/process.ts';
 import { withTimeout } from '../../programs/with-timeout.ts';
+import { indexedArray } from '../arrays.ts';
+import { wordsMax } from '../brace-expansion.ts';
 import { ShellError } from '../errors.ts';
 import type { Builtin } from '../shell.ts';
 
@@ -16,15 +18,17 @@ interface Reading {
 export const read: Builtin = async (shell, args) => {
   const how: Reading = { isRaw: false, delimiter: 10, descriptor: 0 };
   let index = 1;
+  let arrayName: string | undefined;
   for (; index < args.length && /^-./.test(args[index] as string); index++) {
     const arg = args[index] as string;
     for (let at = 1; at < arg.length; at++) {
       const letter = arg[at];
       if (letter === 'r') how.isRaw = true;
-      else if (letter === 's') continue;
-      else if (letter !== undefined && 'ptnduN'.includes(letter)) {
+      else if (letter === 's' || letter === 'e') continue;
+      else if (letter !== undefined && 'aptnduN'.includes(letter)) {
         const value = arg.slice(at + 1) || (args[++index] ?? '');
-        if (letter === 'u') how.descriptor = Number(value);
+        if (letter === 'a') arrayName = value;
+        else if (letter === 'u') how.descriptor = Number(value);
         else if (letter === 'p' && shell.process.file(0)?.terminal !== undefined) await shell.process.write(2, value);
         else if (letter === 't') how.timeoutMs = Number(value) * 1000;
         else if (letter === 'n' || letter === 'N') how.lettersMax = Number(value);
@@ -36,8 +40,10 @@ export const read: Builtin = async (shell, args) => {
   const names = args.slice(index).length === 0 ? ['REPLY'] : args.slice(index);
   const line = await readLine(shell.process, how);
   const separators = shell.get('IFS') ?? ' \t\n';
-  const fields = splitRead(line.text, separators, names.length);
-  for (const [position, name] of names.entries()) shell.set(name, fields[position] ?? '');
+  const fields = splitRead(line.text, separators, arrayName === undefined ? names.length : wordsMax);
+  if (arrayName !== undefined)
+    shell.setArray(arrayName, indexedArray(fields.at(-1) === '' ? fields.slice(0, -1) : fields));
+  else for (const [position, name] of names.entries()) shell.set(name, fields[position] ?? '');
   return { whole: 0, ended: 1, late: 142 }[line.outcome];
 };
 

@@ -2,44 +2,38 @@ import { printText } from '../../programs/output.ts';
 import { ShellError } from '../errors.ts';
 import { singleQuoted } from '../escapes.ts';
 import type { Builtin } from '../shell.ts';
+import { declarationOf, declare } from './declare.ts';
 
 export const exportVariables: Builtin = async (shell, args) => {
   const isReadOnly = args[0] === 'readonly';
+  if (/^-[aAf]$/.test(args[1] ?? '')) return declare(shell, ['declare', isReadOnly ? '-gr' : '-gx', ...args.slice(1)]);
   const names = args.slice(1).filter((arg) => arg !== '-p');
   if (names.length === 0) {
     for (const variable of shell.list()) {
       if (isReadOnly ? variable.isReadOnly : variable.isExported)
         await printText(
           shell.process,
-          `${isReadOnly ? 'readonly' : 'export'} ${variable.name}=${singleQuoted(variable.value)}\n`,
+          shell.flavor === 'bash'
+            ? `${declarationOf(shell, variable.name)}\n`
+            : `${isReadOnly ? 'readonly' : 'export'} ${variable.name}=${singleQuoted(variable.value)}\n`,
         );
     }
     return 0;
   }
+  let status = 0;
   const removes = args[1] === '-n';
   for (const arg of removes ? names.slice(1) : names) {
     const equals = arg.indexOf('=');
     const name = equals < 0 ? arg : arg.slice(0, equals);
-    if (!/^[A-Za-z_]\w*$/.test(name)) throw new ShellError(`${args[0]}: ${arg}: bad variable name`);
+    if (!/^[A-Za-z_]\w*$/.test(name)) {
+      if (shell.flavor !== 'bash') throw new ShellError(`${args[0]}: ${arg}: bad variable name`);
+      status = await shell.complain(`${args[0]}: \`${arg}': not a valid identifier`);
+      continue;
+    }
     if (equals >= 0) shell.set(name, arg.slice(equals + 1));
     shell.mark(name, removes ? 'not exported' : isReadOnly ? 'read-only' : 'exported');
   }
-  return 0;
-};
-
-export const local: Builtin = async (shell, args) => {
-  const isDeclare = args[0] !== 'local';
-  for (const arg of args.slice(1)) {
-    if (arg.startsWith('-')) continue;
-    const equals = arg.indexOf('=');
-    const name = equals < 0 ? arg : arg.slice(0, equals);
-    if (!isDeclare || shell.localScopes.length > 0) shell.makeLocal(name);
-    if (equals >= 0) shell.set(name, arg.slice(equals + 1));
-    else if (!isDeclare && shell.flavor !== 'dash') shell.unset(name);
-    if (args.includes('-x')) shell.mark(name, 'exported');
-    if (args.includes('-r')) shell.mark(name, 'read-only');
-  }
-  return 0;
+  return status;
 };
 
 export const unset: Builtin = async (shell, args) => {
@@ -67,6 +61,7 @@ export const setOptions: Builtin = async (shell, args) => {
     verbose: 'v',
     noexec: 'n',
     monitor: 'm',
+    noclobber: 'C',
   };
   for (let index = 1; index < args.length; index++) {
     const arg = args[index] as string;

@@ -1,0 +1,22 @@
+import { decodeText } from '../../../../base/index.ts';
+import { parseCount } from '../../programs/units.ts';
+import { indexedArray } from '../arrays.ts';
+import { wordsMax } from '../brace-expansion.ts';
+import { valueLengthMax } from '../expand.ts';
+import { withBuiltinOptions } from './builtin-options.ts';
+
+/** mapfile [-t] [-d DELIMITER] [-n COUNT] [-s SKIPPED] [-u DESCRIPTOR] [NAME]: reads lines into an array. */
+export const mapfile = withBuiltinOptions('+td:n:s:u:', async (shell, options) => {
+  const number = (letter: string) => parseCount(options.value(letter) ?? '0', 0);
+  const delimiter = (options.value('d') ?? '\n')[0] ?? '\0';
+  const text = decodeText(await shell.process.readAll(number('u'), valueLengthMax));
+  const lines = text.split(delimiter, wordsMax);
+  const last = lines.pop();
+  const items = options.has('t') || delimiter === '\0' ? lines : lines.map((line) => line + delimiter);
+  if (last) items.push(last);
+  shell.setArray(
+    options.operands[0] ?? 'MAPFILE',
+    indexedArray(items.slice(number('s')).slice(0, number('n') || undefined)),
+  );
+  return 0;
+});

@@ -1,0 +1,22 @@
+import { decodeText } from '../../../base/index.ts';
+import { decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
+import type { Process } from '../process/process.ts';
+import { readBytes } from '../programs/input.ts';
+import { ShellError } from './errors.ts';
+
+/**
+ * Reads a script from a file or a pipe such as /dev/fd/63. The lab's terminal reads it as the tools read a manifest:
+ * with any line ends and byte order mark, also in UTF-16. Throws FileError or ShellError.
+ */
+export async function readScript(process: Process, path: string): Promise<string> {
+  const absolute = process.path(path);
+  const isPipe = /^\/(?:dev|proc\/self)\/(?:fd\/\d+|stdin)$/.test(absolute);
+  const bytes = isPipe ? await readBytes(process, absolute) : process.system.files.readFile(absolute);
+  if (process.system.spec.isLabTerminal !== true) return decodeText(bytes);
+  try {
+    return decodeTextFile(bytes, path);
+  } catch (error) {
+    if (error instanceof TextEncodingError) throw new ShellError(error.message, 126);
+    throw error;
+  }
+}
