@@ -22,6 +22,16 @@ export interface TarEntry {
   readonly target?: string;
 }
 
+/** An entry of any type, with its long names. Its data is in parts, so that the caller can pause while it joins them. */
+export interface TarMember extends TarHeader {
+  readonly parts: readonly Uint8Array[];
+}
+
+/** The data is no archive, or it is cut off. The message is Go's. */
+export class TarError extends Error {
+  declare readonly message: 'archive/tar: invalid tar header' | 'unexpected EOF';
+}
+
 const flags = { file: '0', link: '2', folder: '5' } as const;
 const types: Readonly<Record<string, TarEntry['type']>> = { '0': 'file', '2': 'link', '5': 'folder' };
 
@@ -34,61 +44,91 @@ export function writeEntry({ name, type, mode, modifiedMs, data, target = '' }: 
   return concatBytes([writeTarHeader(header, 'pax'), data, tarPadding(data.length)]);
 }
 
-/** Reads an archive that arrives in pieces. Calls onEntry for each entry in turn. Rejects if the data is no archive. */
+/**
+ * Reads an archive that arrives in pieces. Calls onEntry for each entry in turn. The caller must call `end` after the
+ * last piece. Both methods fail with TarError.
+ */
 export function createTarReader(onEntry: (entry: TarEntry) => Promise<void>) {
-  const parse = createTarParser();
+  const parser = createTarParser();
   return {
     async write(chunk: Uint8Array): Promise<void> {
-      for (const entry of parse(chunk)) await onEntry(entry);
+      for (const entry of entriesOf(parser.write(chunk))) await onEntry(entry);
+    },
+    end: parser.end,
+  };
+}
+
+/** The entries of a whole archive. Throws TarError. */
+export function readTarEntries(archive: Uint8Array): readonly TarEntry[] {
+  const parser = createTarParser();
+  const entries = [...entriesOf(parser.write(archive))];
+  parser.end();
+  return entries;
+}
+
+/** Splits an archive that arrives in pieces into its members. Both methods throw TarError. */
+export function createTarParser() {
+  let parts: Uint8Array[] = [];
+  let missingBytes = tarBlockBytes;
+  let header: TarHeader | undefined;
+  let longNames: TarLongNames | undefined;
+  let isOver = false;
+
+  /** Takes the parts of a whole header, or of the whole data after a header. */
+  function* complete(taken: readonly Uint8Array[]): Iterable<TarMember> {
+    if (header === undefined) {
+      const block = concatBytes(taken);
+      isOver = block.every((byte) => byte === 0);
+      if (isOver) return;
+      header = readTarHeader(block);
+      if (header === undefined) throw new TarError('archive/tar: invalid tar header');
+      missingBytes = Math.ceil(header.sizeBytes / tarBlockBytes) * tarBlockBytes;
+      if (missingBytes > 0) return;
+    }
+    const member = { ...header, ...longNames, parts: firstBytes(taken, header.sizeBytes) };
+    header = undefined;
+    missingBytes = tarBlockBytes;
+    if (isTarExtension(member)) longNames = { ...longNames, ...readTarLongNames(member, concatBytes(member.parts)) };
+    else {
+      longNames = undefined;
+      yield member;
+    }
+  }
+
+  return {
+    /** Takes the next piece, and yields the members that it completes. They share its bytes. */
+    *write(chunk: Uint8Array): Iterable<TarMember> {
+      for (let offset = 0; !isOver && offset < chunk.length; ) {
+        const part = chunk.subarray(offset, offset + missingBytes);
+        parts.push(part);
+        offset += part.length;
+        missingBytes -= part.length;
+        if (missingBytes > 0) return;
+        const taken = parts;
+        parts = [];
+        yield* complete(taken);
+      }
+    },
+    /** Throws if the archive ends inside a member. As in Go and GNU tar, the zeros at the end may be missing. */
+    end(): void {
+      if (!isOver && (parts.length > 0 || header !== undefined || longNames !== undefined))
+        throw new TarError('unexpected EOF');
     },
   };
 }
 
-/** Returns a function that takes the next piece of an archive and yields the entries that it completes. */
-export function createTarParser(): (chunk: Uint8Array) => Iterable<TarEntry> {
-  let parts: Uint8Array[] = [];
-  let length = 0;
-  let needed = tarBlockBytes;
-  let header: TarHeader | undefined;
-  let longNames: TarLongNames = {};
-  let isOver = false;
-  const take = (count: number): Uint8Array => {
-    const all = concatBytes(parts);
-    parts = [all.subarray(count)];
-    length -= count;
-    return all.subarray(0, count);
-  };
-
-  function* finish(head: TarHeader, data: Uint8Array): Iterable<TarEntry> {
-    if (isTarExtension(head)) {
-      longNames = { ...longNames, ...readTarLongNames(head, data) };
-      return;
-    }
-    const { name, flag, mode, modifiedMs, target } = { ...head, ...longNames };
-    longNames = {};
+function* entriesOf(members: Iterable<TarMember>): Iterable<TarEntry> {
+  for (const { name, flag, mode, modifiedMs, target, parts } of members) {
     const type = types[flag];
-    if (type !== undefined) yield { name, type, mode, modifiedMs, data, target };
+    if (type !== undefined) yield { name, type, mode, modifiedMs, data: concatBytes(parts), target };
   }
+}
 
-  return function* (chunk) {
-    parts.push(chunk);
-    length += chunk.length;
-    while (!isOver && length >= needed) {
-      const bytes = take(needed);
-      if (header === undefined) {
-        if (bytes.every((byte) => byte === 0)) {
-          isOver = true;
-          return;
-        }
-        header = readTarHeader(bytes);
-        if (header === undefined) throw new Error('archive/tar: invalid tar header');
-        needed = Math.ceil(header.sizeBytes / tarBlockBytes) * tarBlockBytes;
-        if (needed > 0) continue;
-      }
-      const head = header;
-      header = undefined;
-      needed = tarBlockBytes;
-      yield* finish(head, head.sizeBytes === 0 ? new Uint8Array() : bytes.subarray(0, head.sizeBytes));
-    }
-  };
+function firstBytes(parts: readonly Uint8Array[], count: number): readonly Uint8Array[] {
+  let left = count;
+  return parts.map((part) => {
+    const kept = part.subarray(0, left);
+    left -= kept.length;
+    return kept;
+  });
 }

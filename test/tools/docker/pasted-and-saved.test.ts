@@ -4,7 +4,7 @@ import { type DockerMachine, runDocker } from '../../../src/tools/docker/index.t
 import { readVariables } from '../../../src/tools/docker/input/container-flags.ts';
 import { packContext } from '../../../src/tools/docker/input/pack-context.ts';
 import { pairWordsOf, parseDockerfile, wordsOf } from '../../../src/lab/docker-engine/build/parse-dockerfile.ts';
-import { createTarParser } from '../../../src/formats/index.ts';
+import { readTarEntries } from '../../../src/formats/index.ts';
 import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
@@ -62,7 +62,7 @@ describe('the files of docker', () => {
     };
     expect(await readVariables(dockerWith(files), [], ['a.env'])).toEqual(['A=가게', 'B=2']);
     const { archive } = await packContext(dockerWith(files), '.', '');
-    expect([...createTarParser()(archive)].map(({ name }) => name)).toEqual(['.dockerignore', 'Dockerfile']);
+    expect(readTarEntries(archive).map(({ name }) => name)).toEqual(['.dockerignore', 'Dockerfile']);
   });
 
   it('are refused in CP949', async () => {

@@ -3,6 +3,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract, pack } from 'tar-stream';
 import { concatBytes, messageOf } from '../../../base/index.ts';
+import { tarPadding } from '../../../formats/index.ts';
 import {
   baseName,
   createFileNode,
@@ -77,6 +78,12 @@ interface Unpacking {
   readonly copied?: Set<FileSystemNode> | undefined;
 }
 
+/** What has arrived of an archive, after decompression. Zeros are counted only as far as one block needs. */
+interface ReadSoFar {
+  lengthBytes: number;
+  zerosAtEnd: number;
+}
+
 /** Unpacks a tar archive, also a compressed one, into a folder. Throws DockerError. */
 export async function readTar(
   chunks: Chunks,
@@ -94,13 +101,16 @@ export async function readTar(
     if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
   };
   const archive = extract();
+  const read: ReadSoFar = { lengthBytes: 0, zerosAtEnd: 0 };
+  let entriesEnd = 0;
   // An error of the pipeline also ends the loop below, which reports it.
-  pipeline(unzipped(chunks, !needsFullBlocks, pause), archive as unknown as NodeJS.WritableStream).catch(
+  pipeline(unzipped(chunks, !needsFullBlocks, pause, read), archive as unknown as NodeJS.WritableStream).catch(
     () => undefined,
   );
   try {
     for await (const entry of archive) {
       const { name, type, size = 0, mode = 0o644, uid = 0, gid = 0, mtime, linkname } = entry.header;
+      entriesEnd = entry.offset + blockBytes + (type === 'directory' ? 0 : size);
       const inside = (relative: string) => resolvePath(folder, `.${resolvePath('/', relative)}`);
       const path = inside(name);
       const [parent, base] = [folderName(path), baseName(path)];
@@ -117,6 +127,7 @@ export async function readTar(
       else if (type === 'link') await put(path, files.get(inside(linkname ?? ''), false).node);
       entry.resume();
     }
+    if (isCutOff(read, entriesEnd)) throw new Error('unexpected EOF');
   } catch (error) {
     if (error instanceof FileError && error.code === 'ENOSPC') tooLarge();
     throw error instanceof DockerError ? error : new DockerError(400, `can't unpack the archive: ${messageOf(error)}`);
@@ -137,6 +148,12 @@ export async function readWholeTar(chunks: Chunks, files: FileSystem, pause: Pau
   await readTar(kept, files, pause, how);
 }
 
+/** tar-stream does not notice if an archive ends in a block that we have filled, or after a long name. */
+function isCutOff({ lengthBytes, zerosAtEnd }: ReadSoFar, entriesEnd: number): boolean {
+  const hasMoreBlocks = lengthBytes > Math.ceil(entriesEnd / blockBytes) * blockBytes;
+  return lengthBytes < entriesEnd || (hasMoreBlocks && zerosAtEnd < blockBytes);
+}
+
 const kindText = ({ kind }: FileSystemNode) => (kind === 'folder' ? 'directory' : 'non-directory');
 
 const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -147,7 +164,12 @@ const tooLarge = () =>
     `the lab takes at most ${treeBytesMax / 2 ** 20} MiB and 50,000 files at once. For a build, list large folders such as node_modules and .git in .dockerignore`,
   );
 
-async function* unzipped(chunks: Chunks, fillsLastBlock: boolean, pause: Pause): AsyncGenerator<Uint8Array> {
+async function* unzipped(
+  chunks: Chunks,
+  fillsLastBlock: boolean,
+  pause: Pause,
+  read: ReadSoFar,
+): AsyncGenerator<Uint8Array> {
   const rest = Readable.from(chunks)[Symbol.asyncIterator]();
   const first = await rest.next();
   if (first.done === true) return;
@@ -157,13 +179,16 @@ async function* unzipped(chunks: Chunks, fillsLastBlock: boolean, pause: Pause):
   };
   const gunzip = isGzip(first.value) ? createGunzip() : undefined;
   if (gunzip !== undefined) pipeline(all, gunzip).catch(() => undefined); // the loop gets the error
-  let length = 0;
   for await (const chunk of gunzip ?? all()) {
-    length += chunk.length;
-    if (length > 1.25 * treeBytesMax) tooLarge(); // with room for the headers
+    const tail: Uint8Array = chunk.subarray(-blockBytes);
+    const last = tail.findLastIndex((byte) => byte !== 0);
+    read.zerosAtEnd = last < 0 ? read.zerosAtEnd + tail.length : tail.length - 1 - last;
+    read.lengthBytes += chunk.length;
+    if (read.lengthBytes > 1.25 * treeBytesMax) tooLarge(); // with room for the headers
     yield chunk;
     await pause();
   }
   // docker does not fill the last block when it adds a Dockerfile from outside the context.
-  if (fillsLastBlock && length % blockBytes > 0) yield new Uint8Array(blockBytes - (length % blockBytes));
+  const padding = tarPadding(read.lengthBytes);
+  if (fillsLastBlock && padding.length > 0) yield padding;
 }

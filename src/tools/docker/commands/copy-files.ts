@@ -76,6 +76,7 @@ async function copyOut(docker: Docker, { container, path }: Place, target: strin
     bytes += chunk.length;
     await (target === '-' ? output : reader).write(chunk);
   }
+  reader.end();
   return bytes;
 }
 

@@ -1,5 +1,5 @@
 import { cleanPath } from '../../../base/index.ts';
-import { createTarParser } from '../../../formats/index.ts';
+import { readTarEntries } from '../../../formats/index.ts';
 import type { ChartFiles } from './chart.ts';
 import { ChartError, explained } from './chart-error.ts';
 import type { ChartHost } from './host.ts';
@@ -21,7 +21,7 @@ export function readArchive(archive: Uint8Array, host: ChartHost, bytesMax = cha
     throw new ChartError(error instanceof RangeError ? tooLarge : 'unexpected EOF');
   }
   const files = new Map<string, Uint8Array>();
-  for (const { name, type, data } of explained('', () => [...createTarParser()(tar)])) {
+  for (const { name, type, data } of explained('', () => readTarEntries(tar))) {
     if (type === 'folder') continue;
     if (data.length > chartLimits.fileBytes)
       throw new ChartError(

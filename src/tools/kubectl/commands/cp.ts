@@ -161,10 +161,12 @@ async function copyFromPod(call: CopyCall, from: PodPlace, to: string): Promise<
         ? ['tar', 'cf', '-', from.file]
         : ['sh', '-c', `tar cf - '${from.file.replaceAll("'", "'\\''")}' | tail -c+${bytes + 1}`];
     try {
-      return await run(line, { stdout, stderr: output });
+      await run(line, { stdout, stderr: output });
+      break;
     } catch (error) {
       if (error instanceof CommandError || (flags.retries >= 0 && tries > flags.retries)) throw error;
       await kubectl.print(`Resuming copy at ${bytes} bytes, retry ${tries}/${flags.retries}`);
     }
   }
+  reader.end();
 }

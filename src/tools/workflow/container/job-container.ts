@@ -92,6 +92,7 @@ export class JobContainer {
     });
     const answer = await ifFound(this.engine.open('GET', `${this.path}/archive`, { query: { path } }));
     for await (const chunk of answer?.body ?? []) await reader.write(chunk);
+    reader.end();
     return entries;
   }
 

@@ -1,10 +1,8 @@
 import {
-  isTarExtension,
-  readTarHeader,
-  readTarLongNames,
-  tarBlockBytes,
+  createTarParser,
   tarEnd,
-  type TarLongNames,
+  TarError,
+  type TarMember,
   tarPadding,
   writeTarHeader,
 } from '../../../../formats/index.ts';
@@ -22,6 +20,11 @@ import { GzipError, compressor, recoded } from '../zlib.ts';
 
 const withoutEffect = /^--(?:no-same-owner|no-same-permissions|warning=no-unknown-keyword|numeric-owner|overwrite)$/;
 
+const complaints: Readonly<Record<TarError['message'], string>> = {
+  'archive/tar: invalid tar header': 'This does not look like a tar archive',
+  'unexpected EOF': 'Unexpected EOF in archive',
+};
+
 /** tar with c, x and t, for ustar, GNU long names and pax paths. This is what kubectl cp and most people need. */
 export const tar: Program = async (process) => {
   const parsed = parseArguments(process.args.slice(1));
@@ -32,6 +35,7 @@ export const tar: Program = async (process) => {
     return await (parsed.letters.includes('c') ? create : extract)(process, parsed);
   } catch (error) {
     if (error instanceof GzipError) return process.complain('tar: invalid magic');
+    if (error instanceof TarError) return process.complain(`tar: ${complaints[error.message]}`, 2);
     if (!(error instanceof FileError)) throw error;
     return process.complain(`tar: ${error.message}`);
   }
@@ -156,21 +160,8 @@ async function extract(process: Process, options: TarArguments): Promise<number>
   if (files.get(base).node.kind !== 'folder') throw new FileError('ENOTDIR');
   const archive = chunksOf(process, options.archive);
   const source = has('z') ? recoded(process, archive, 'decompress') : archive;
-  const reader = new BlockReader(process, source);
-  let longNames: TarLongNames = {};
-  while (true) {
-    const block = await reader.take(tarBlockBytes);
-    if (block === undefined || block.every((byte) => byte === 0)) break;
-    const header = readTarHeader(block);
-    if (header === undefined) return process.complain('tar: This does not look like a tar archive', 2);
-    const content = await reader.take(header.sizeBytes, true);
-    if (isTarExtension(header)) {
-      longNames = { ...longNames, ...readTarLongNames(header, content ?? new Uint8Array(0)) };
-      continue;
-    }
-    const { name, flag, target } = { ...header, ...longNames };
-    longNames = {};
-    if (content === undefined) return process.complain('tar: Unexpected EOF in archive', 2);
+  for await (const { name, flag, target, parts, ...header } of membersOf(source)) {
+    const content = await doWork(process, joinChunks(parts));
     const relative = name
       .split('/')
       .filter((part) => part !== '' && part !== '.')
@@ -209,33 +200,12 @@ async function extract(process: Process, options: TarArguments): Promise<number>
     }
     if (!has('m')) files.setModified(path, header.modifiedMs);
   }
-  for await (const _ of source); // reads to the end, because the sender would fail otherwise
   return 0;
 }
 
-class BlockReader {
-  private readonly process: Process;
-  private readonly source: AsyncGenerator<Uint8Array>;
-  private buffer: Uint8Array = new Uint8Array(0);
-
-  constructor(process: Process, source: AsyncGenerator<Uint8Array>) {
-    this.process = process;
-    this.source = source;
-  }
-
-  /** Reads the next bytes. Returns undefined if there are fewer. isPadded: then continues at the next block. */
-  async take(size: number, isPadded = false): Promise<Uint8Array | undefined> {
-    const whole = isPadded ? Math.ceil(size / tarBlockBytes) * tarBlockBytes : size;
-    const chunks: Uint8Array[] = [this.buffer];
-    let length = this.buffer.length;
-    while (length < whole) {
-      const { value, done } = await this.source.next();
-      if (done === true) break;
-      chunks.push(value);
-      length += value.length;
-    }
-    const all = await doWork(this.process, joinChunks(chunks));
-    this.buffer = all.subarray(Math.min(whole, length));
-    return length < size ? undefined : all.subarray(0, size);
-  }
+/** Reads to the end of the source, because the sender would fail otherwise. Throws TarError. */
+async function* membersOf(source: AsyncIterable<Uint8Array>): AsyncGenerator<TarMember> {
+  const parser = createTarParser();
+  for await (const chunk of source) yield* parser.write(chunk);
+  parser.end();
 }
