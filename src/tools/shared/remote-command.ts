@@ -9,9 +9,9 @@ export const remoteCommandProtocols = { v5: 'v5.channel.k8s.io', v4: 'v4.channel
 
 /** How a process in a container has ended. */
 export interface RemoteExit {
-  /** The server's message. undefined if the process succeeded. */
+  /** What has failed, mostly in the server's words. undefined if the process succeeded. */
   readonly message: string | undefined;
-  /** undefined if the server reports another failure, for example that the process could not start. */
+  /** undefined after another failure, for example if the process could not start or the connection broke. */
   readonly exitCode: number | undefined;
 }
 
@@ -46,12 +46,12 @@ export function sendTerminalSize(socket: MessageSocket, columns: number, rows: n
   return send(socket, streams.resize, encodeText(JSON.stringify({ Width: columns, Height: rows })));
 }
 
-/** Passes on the output until the socket closes. Resolves with undefined if the server did not say how it ended. */
+/** Passes on the output until the socket closes. If the server did not say how the process ended, that is a failure. */
 export async function receiveOutput(
   socket: MessageSocket,
   onOutput: (stream: 'stdout' | 'stderr', bytes: Uint8Array) => Promise<void> | void,
-): Promise<RemoteExit | undefined> {
-  let exit: RemoteExit | undefined;
+): Promise<RemoteExit> {
+  let exit: RemoteExit = { message: 'the connection to the container broke off', exitCode: undefined };
   for await (const message of socket.messages()) {
     const bytes = message.subarray(1);
     if (bytes.length === 0) continue; // a server starts with an empty message

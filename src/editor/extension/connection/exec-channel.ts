@@ -5,7 +5,7 @@ import type { HttpsTransport } from './https-transport.ts';
 /** Receives the output of a process in a container. */
 export interface ExecSink {
   onOutput(bytes: Uint8Array): void;
-  /** Called once, at the end. `message` is the server's text, or undefined if the process succeeded. */
+  /** Called once, at the end. `message` says what has failed. It is undefined if the process succeeded. */
   onClose(message: string | undefined, exitCode: number | undefined): void;
 }
 
@@ -28,8 +28,8 @@ export async function openExec(
   let isDisposed = false;
   void receiveOutput(socket, (_, bytes) => {
     if (!isDisposed) sink.onOutput(bytes);
-  }).then((exit) => {
-    if (!isDisposed) sink.onClose(exit?.message, exit?.exitCode);
+  }).then(({ message, exitCode }) => {
+    if (!isDisposed) sink.onClose(message, exitCode);
   });
   return {
     write: (text) => void sendStdin(socket, encodeText(text)),

@@ -62,7 +62,7 @@ export async function joinProcess(
       failure = error;
       socket.close();
     });
-  let exit: RemoteExit | undefined;
+  let exit: RemoteExit;
   try {
     exit = await receiveOutput(socket, (stream, bytes) => (stream === 'stdout' ? stdout : stderr)?.write(bytes));
   } finally {
@@ -71,7 +71,6 @@ export async function joinProcess(
   }
   if (failure instanceof Detached) return;
   if (failure !== undefined) throw failure;
-  if (exit === undefined) throw new Error('the connection to the container broke off');
   const { message, exitCode } = exit;
   if (message === undefined) return;
   if (exitCode === undefined) throw new Error(message);
