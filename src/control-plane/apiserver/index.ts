@@ -1,3 +1,4 @@
+export { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from './admission/index.ts';
 export type { Aggregator, BuiltInServer } from './aggregator/index.ts';
 export { type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
 export {

@@ -259,6 +259,16 @@ describe('a restore', () => {
     const hook = { kind: 'MutatingWebhookConfiguration', metadata: { name: 'mine' } };
     const snapshot = await other.snapshot([stored('/registry/mutatingwebhookconfigurations/mine', hook)]);
     expect(await refusal(own.restore({ snapshot }, forFolder))).toMatch(/^403 .*mine: what comes from a folder may/);
+    const webhook = { clientConfig: { url: 'https://hook.invalid/' } };
+    for (const [resource, fields] of Object.entries({
+      validatingwebhookconfigurations: { webhooks: [webhook] },
+      'apiextensions.k8s.io/customresourcedefinitions': { spec: { conversion: { webhook } } },
+    })) {
+      const calling = await other.snapshot([
+        stored(`/registry/${resource}/mine`, { kind: 'Any', metadata: { name: 'mine' }, ...fields }),
+      ]);
+      expect(await refusal(own.restore({ snapshot: calling }, forFolder))).toMatch(/^403 .*mine: .* by its url only/);
+    }
     const escaping = {
       apiVersion: 'v1',
       kind: 'ConfigMap',

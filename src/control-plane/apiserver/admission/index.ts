@@ -1,4 +1,5 @@
 export * from './chain.ts';
 export { folderNotes, type FolderNotes } from './folder-trust/folder-notes.ts';
+export { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from './folder-trust/webhook-urls.ts';
 export { policyExpressionCompiler } from './policy/compile-expression.ts';
 export { type AdmissionConfiguration, defaultPlugins, type PluginSources } from './default-plugins.ts';

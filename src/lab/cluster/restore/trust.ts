@@ -7,6 +7,7 @@ import {
   newStatusError,
   withFolders,
 } from '../../../kubernetes/api/index.ts';
+import { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from '../../../control-plane/apiserver/index.ts';
 import type { KeyValue } from '../../../control-plane/etcd/index.ts';
 import { meansTheSame, objectIn, prefix, valueFor } from './keys.ts';
 import type { KeyChange } from './plan.ts';
@@ -39,12 +40,17 @@ export function notedChanges(changes: readonly KeyChange[], now: readonly KeyVal
         'Forbidden',
         `the snapshot has ${change.key}: what comes from a folder may change other people's objects only after you trust the folder`,
       );
+    if (!areTrusted && resourceParts(change.key).some(hasWebhooks) && hasWebhookUrl(object))
+      throw newStatusError(403, 'Forbidden', `the snapshot has ${change.key}: ${webhookUrlRefusal}`);
     const mistake = areTrusted ? undefined : mistakeOf(object);
     if (mistake !== undefined)
       throw newStatusError(403, 'Forbidden', `the snapshot has ${change.key}, which is not valid: ${mistake}`);
     return { ...change, next: valueFor(withFolders(object, folders)) };
   });
 }
+
+/** A key names its resource right after /registry/, or after its group. */
+const resourceParts = (key: string) => key.split('/').slice(2, 4);
 
 /** What the API would say to the object in a manifest. Forbidden fields don't count: a stored object may have them. */
 function mistakeOf(object: KubernetesObject): string | undefined {

@@ -199,6 +199,52 @@ describe('what comes from a folder that is not trusted', () => {
     expect(foldersIn(await stranger.create('pods', simplePod('theirs')))).toBe('shop');
   });
 
+  describe.each([
+    {
+      place: { group: 'admissionregistration.k8s.io', version: 'v1', resource: 'validatingwebhookconfigurations' },
+      name: 'hook',
+      fields: (clientConfig: object) => ({
+        webhooks: [{ name: 'a.example.com', clientConfig, sideEffects: 'None', admissionReviewVersions: ['v1'] }],
+      }),
+    },
+    {
+      place: { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' },
+      name: 'cats.example.com',
+      fields: (clientConfig: object) => ({
+        spec: {
+          group: 'example.com',
+          scope: 'Cluster',
+          names: { plural: 'cats', kind: 'Cat' },
+          versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+          conversion: { strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } },
+        },
+      }),
+    },
+  ])('with a webhook in $place.resource', ({ place, name, fields }) => {
+    const outside = fields({ url: 'https://hook.invalid/', service: null });
+    const inside = fields({ service: { namespace: 'default', name: 'hook' } });
+    const create = (body: object) => ({ verb: 'create', ...place, body: { metadata: { name }, ...body } }) as const;
+    const patch = (body: object) =>
+      ({ verb: 'patch', ...place, name, patchType: 'application/merge-patch+json', body }) as const;
+    const refused = `403 Forbidden: ${place.resource}.${place.group} "${name}" is forbidden: what comes from a folder may name a webhook by its url only after you trust the folder`;
+
+    it('can name a Service, but no URL until the folder is trusted', async () => {
+      const { request } = await start();
+      expect(await refusal(request(create(outside), strangerUser))).toBe(refused);
+      await request(create(inside), strangerUser);
+      expect(await refusal(request(patch(outside), strangerUser))).toBe(refused);
+      await request({ verb: 'create', ...folder({ trusted: true }) });
+      expect(await refusal(request(patch(outside), strangerUser))).toBe('was not refused');
+    });
+
+    it("can delete somebody else's that has a URL, but not change it", async () => {
+      const { request } = await start();
+      await request(create(outside));
+      expect(await refusal(request(patch({ metadata: { labels: { a: 'b' } } }), strangerUser))).toBe(refused);
+      expect(await refusal(request({ verb: 'delete', ...place, name }, strangerUser))).toBe('was not refused');
+    });
+  });
+
   it('can neither answer in the place of an API nor take one away, until the folder is trusted', async () => {
     const { request } = await start();
     const service = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices', name: 'v1.apps' };

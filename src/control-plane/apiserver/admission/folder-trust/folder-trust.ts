@@ -9,6 +9,7 @@ import type { Transport } from '../../../../kubernetes/client/index.ts';
 import { newForbidden } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import type { AdmissionPlugin } from '../chain.ts';
+import { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from './webhook-urls.ts';
 
 const lab = 'lab.drydock.dev';
 /** They change what others write, answer instead of an API, or contain a state to which others roll back. */
@@ -28,8 +29,8 @@ export interface FolderTrustSources {
 
 /**
  * Some users act for a folder that is not trusted. They may not trust the folder themselves, and may not write objects
- * that change what others write. If they open a session in a pod (exec, attach), the pod gets a note with the folder,
- * because they can read the pod's token and change its files.
+ * that change what others write or make the server call a URL. If they open a session in a pod (exec, attach), the pod
+ * gets a note with the folder, because they can read the pod's token and change its files.
  */
 export function folderTrust({ cacheOf, transport }: FolderTrustSources): AdmissionPlugin {
   const folders = cacheOf(lab, 'folders');
@@ -60,20 +61,22 @@ export function folderTrust({ cacheOf, transport }: FolderTrustSources): Admissi
         ? definition.group === '' &&
           definition.resource === 'pods' &&
           (subresource === 'exec' || subresource === 'attach')
-        : isFolder(definition) || changingOthers.has(definition.resource),
-    validate({ definition, objectName: name, namespace, operation, user }) {
+        : isFolder(definition) || changingOthers.has(definition.resource) || hasWebhooks(definition.resource),
+    validate({ definition, objectName: name, namespace, operation, user }, object) {
       const own = foldersOfGroups(user.groups);
       if (own.length === 0) return undefined;
       if (operation === 'CONNECT') return noteEntered(namespace, name, own);
       if (isFolder(definition))
         throw newForbidden(definition, name, 'only you can trust a folder, in its own VS Code window');
+      if (own.every(isTrusted)) return undefined;
       // Deleting an APIService also removes the API that it provides.
-      if ((operation !== 'DELETE' || definition.resource === 'apiservices') && !own.every(isTrusted))
+      if (changingOthers.has(definition.resource) && (operation !== 'DELETE' || definition.resource === 'apiservices'))
         throw newForbidden(
           definition,
           name,
           "what comes from a folder may change other people's objects only after you trust the folder",
         );
+      if (operation !== 'DELETE' && hasWebhookUrl(object)) throw newForbidden(definition, name, webhookUrlRefusal);
       return undefined;
     },
   };
