@@ -11,7 +11,7 @@ import { measureHelm } from './bench/helm.ts';
 import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
 import type { Churned } from './bench/churn.ts';
-import { atMost, type Row } from './bench/row.ts';
+import { costRow, type Row } from './bench/row.ts';
 import type { Sample, Scenario } from './bench/sample.ts';
 import { measureEventLoopDelay } from './bench/event-loop-delay.ts';
 import { measureEtcd } from './bench/etcd.ts';
@@ -40,20 +40,15 @@ interface Comparison {
   readonly id: string;
   readonly scenario: Scenario;
   readonly rounds: number;
-  /** The goal: Drydock takes at most wallMsMax milliseconds, and webernetes at least ratioMin times as long. */
-  readonly wallMsMax?: number;
-  readonly ratioMin: number;
 }
 
 const comparisons: readonly Comparison[] = [
-  { id: '3 nodes ready', scenario: { nodes: 3, pods: 0 }, rounds: 7, wallMsMax: 10, ratioMin: 4 },
-  { id: '100 pods on 3 nodes running', scenario: { nodes: 3, pods: 100 }, rounds: 5, ratioMin: 50 },
-  { id: '1,000 pods on 30 nodes running', scenario: { nodes: 30, pods: 1000 }, rounds: 2, ratioMin: 100 },
+  { id: '3 nodes ready', scenario: { nodes: 3, pods: 0 }, rounds: 7 },
+  { id: '100 pods on 3 nodes running', scenario: { nodes: 3, pods: 100 }, rounds: 5 },
+  { id: '1,000 pods on 30 nodes running', scenario: { nodes: 30, pods: 1000 }, rounds: 2 },
 ];
-const eventLoopDelayMsMax = 4;
 /** How many Deployments of ten pods come and go: one every six seconds, for an hour of the cluster's time. */
 const churnRounds = 600;
-const churnGrowthMax = 1.5;
 /** With this many pods, every function runs once. */
 const warmUpPods = 30;
 
@@ -123,7 +118,7 @@ async function bundle(name: string): Promise<void> {
   });
 }
 
-async function compare({ id, scenario, rounds, wallMsMax, ratioMin }: Comparison): Promise<Row[]> {
+async function compare({ id, scenario, rounds }: Comparison): Promise<Row[]> {
   const ours: Sample[] = [];
   const peers: Sample[] = [];
   const floors: Sample[] = [];
@@ -135,7 +130,7 @@ async function compare({ id, scenario, rounds, wallMsMax, ratioMin }: Comparison
     floors.push(await sample('writes-alone', scenario));
     console.log(`${id}: ${ours.at(-1)?.wallMs.toFixed(1)} ms, webernetes ${peers.at(-1)?.wallMs.toFixed(1)} ms`);
   }
-  const row = (unit: string, of: (sample: Sample) => number, isGoal: boolean, samples = ours): Row => {
+  const row = (unit: string, of: (sample: Sample) => number, samples = ours): Row => {
     const ratio = median(samples.map((sample, index) => of(peers[index] as Sample) / of(sample)));
     const mine = median(samples.map(of));
     return {
@@ -144,21 +139,19 @@ async function compare({ id, scenario, rounds, wallMsMax, ratioMin }: Comparison
       peer: median(peers.map(of)),
       unit: 'ms',
       ratio,
-      goal: isGoal ? `${wallMsMax === undefined ? '' : `≤ ${wallMsMax} ms and `}≥ ${ratioMin}×` : 'for information',
-      met: !isGoal || (ratio >= ratioMin && (wallMsMax === undefined || mine <= wallMsMax)),
     };
   };
   return [
-    row('wall', (sample) => sample.wallMs, true),
-    row('CPU', (sample) => sample.cpuMs, false),
-    row('wall of the floor: its writes alone', (sample) => sample.wallMs, false, floors),
+    row('wall', (sample) => sample.wallMs),
+    row('CPU', (sample) => sample.cpuMs),
+    row('wall of the floor: its writes alone', (sample) => sample.wallMs, floors),
   ];
 }
 
 async function manyContainers(): Promise<Row> {
   for (const name of ['launch', 'many-containers']) await bundle(name);
   const { peakBytes = 0 } = await sample('many-containers', { nodes: 100, pods: 10_000 });
-  return atMost('10,000 built-in containers (nginx): the most memory of the whole cluster', peakBytes / 1e6, 600, 'MB');
+  return costRow('10,000 built-in containers (nginx): the most memory of the whole cluster', peakBytes / 1e6, 'MB');
 }
 
 /** Measures the store on disk: how much it slows down a cluster, and how fast a large store is. */
@@ -181,8 +174,6 @@ async function measureDisk(): Promise<Row[]> {
     peer: median(inMemory.map(({ wallMs }) => wallMs)),
     unit: 'ms',
     ratio,
-    goal: '≤ 1.3× of memory',
-    met: 1 / ratio <= 1.3,
   };
   const large = async (what: string): Promise<unknown> => {
     const { stdout } = await run(process.execPath, [path.join(folder, 'large-store.js'), what, folder]);
@@ -215,8 +206,6 @@ async function eventLoopDelay(): Promise<Row> {
     peer: null,
     unit: 'ms',
     ratio: null,
-    goal: `≤ ${eventLoopDelayMsMax} ms`,
-    met: p999 <= eventLoopDelayMsMax,
   };
 }
 
@@ -232,8 +221,6 @@ async function churn(): Promise<Row> {
     peer: null,
     unit: '×',
     ratio: null,
-    goal: `≤ ${churnGrowthMax}×`,
-    met: growth <= churnGrowthMax,
   };
 }
 

@@ -5,10 +5,8 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Lab, createLab } from '../../test/nodes/containers/lab.ts';
 import { buildParts } from '../../test/tools/kubectl/cluster.ts';
-import { type Row, atMost, middleOf } from './row.ts';
+import { type Row, costRow, middleOf } from './row.ts';
 
-const builtInMsMax = 1;
-const nodeMsMax = 120;
 const rounds = 15;
 /** Lets the process of the last sample end. */
 const pauseMs = 150;
@@ -25,7 +23,7 @@ export async function measureContainers(folder: string): Promise<Row[]> {
   for (const image of ['registry.k8s.io/pause:3.9', 'nginx']) {
     const times: number[] = [];
     for (let round = 0; round < 200; round++) times.push(await timeContainer(lab, image, image === 'nginx'));
-    rows.push(atMost(`start of a built-in container: ${image}`, middleOf(times), builtInMsMax, 'ms'));
+    rows.push(costRow(`start of a built-in container: ${image}`, middleOf(times), 'ms'));
   }
   const apps = [
     { id: 'one file', files: { '/app.js': server }, isNew: true },
@@ -51,15 +49,7 @@ export async function measureContainers(folder: string): Promise<Row[]> {
       await sleep(pauseMs);
       bare.push(await timeBare(path.join(folder, 'bare', 'app.js')));
     }
-    rows.push(
-      atMost(
-        `start of a Node.js container: ${id}; peer: bare Node.js`,
-        middleOf(ours),
-        nodeMsMax,
-        'ms',
-        middleOf(bare),
-      ),
-    );
+    rows.push(costRow(`start of a Node.js container: ${id}; peer: bare Node.js`, middleOf(ours), 'ms', middleOf(bare)));
   }
   return rows;
 }

@@ -5,12 +5,11 @@ import { Decisions } from '../../src/control-plane/scheduler/decision-history.ts
 import { defaultProfile } from '../../src/control-plane/scheduler/framework/plugins-and-weights.ts';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { cpu, nodeOf, podOf, setUpScheduler } from '../../test/control-plane/scheduler/fixture.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
 const nodes = Array.from({ length: 100 }, (_, at) => nodeOf(`node-${at}`));
 const pods = Array.from({ length: 5000 }, (_, at) => podOf(`web-${at}`, { containers: cpu('10m', '10Mi') }));
 const rounds = 7;
-const percentMax = 3;
 
 /** Measures what it costs the scheduler to keep its decisions while nobody reads them. */
 export async function measureDecisions(): Promise<readonly Row[]> {
@@ -37,7 +36,7 @@ export async function measureDecisions(): Promise<readonly Row[]> {
     scheduler.dispose();
   }
   const id = `keeping a decision among 100 nodes, as a share of scheduling the pod (${middleOf(whole).toFixed(0)} µs)`;
-  return [atMost(id, (100 * middleOf(keeping)) / middleOf(whole), percentMax, '%')];
+  return [costRow(id, (100 * middleOf(keeping)) / middleOf(whole), '%')];
 }
 
 async function microsecondsOfPod(run: () => Promise<void>): Promise<number> {

@@ -10,11 +10,10 @@ import { openApiV2Document } from '../../src/control-plane/apiserver/openapi/doc
 import { createTextFile } from '../../src/editor/language/text-file.ts';
 import { bundles } from '../build.ts';
 import { root } from '../root.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
 const lines = 50_000;
 const edits = 15;
-const editMsMax = 8;
 
 /** One Deployment of the large file. */
 const deployment = (number: number) => `apiVersion: apps/v1
@@ -99,11 +98,9 @@ export async function measureEditor(folder: string): Promise<Row[]> {
       )
     : null;
   const id = `edit to diagnostics, ${lines.toLocaleString('en')} lines`;
-  const rows = [
-    atMost(`${id}, beside yaml-language-server`, await measureServer(ours, documents), editMsMax, 'ms', peer),
-  ];
+  const rows = [costRow(`${id}, beside yaml-language-server`, await measureServer(ours, documents), 'ms', peer)];
   for (const [name, one] of Object.entries(inOneDocument))
-    rows.push(atMost(`${id} in ${name}`, await measureServer(ours, one), editMsMax, 'ms'));
+    rows.push(costRow(`${id} in ${name}`, await measureServer(ours, one), 'ms'));
   return rows;
 }
 

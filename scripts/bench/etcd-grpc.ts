@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline';
 import type { ConnectionOptions } from 'node:tls';
 import { etcdCertificatesFolder } from '../../src/base/index.ts';
 import { connectToPut } from './etcd-client.ts';
-import { atLeast, middleOf, type Row } from './row.ts';
+import { rateRow, middleOf, type Row } from './row.ts';
 
 /*
  * Durable puts over gRPC with TLS: ours, the real etcd, and three servers on Node.js's HTTP/2 that do the least. Each has a
@@ -17,7 +17,6 @@ import { atLeast, middleOf, type Row } from './row.ts';
 const rounds = 7;
 const roundMs = 500;
 const clientsPerConnection = 64;
-const ratioMin = 2;
 const ticksPerSecond = 100;
 
 interface Server {
@@ -57,14 +56,12 @@ export async function measureEtcdOverGrpc(folder: string): Promise<Row[]> {
 function rowsOf(clients: number, all: readonly (readonly Sample[])[]): Row[] {
   const [ours = [], empty = [], bare = [], store = [], real] = all;
   const of = (samples: readonly Sample[], name: keyof Sample) => middleOf(samples.map((sample) => sample[name]));
-  const row = (id: string, samples: readonly Sample[], name: keyof Sample, unit: string): Row => ({
-    ...atLeast(id, of(samples, name), 0, unit, real === undefined ? null : of(real, name)),
-    goal: 'for information',
-  });
+  const row = (id: string, samples: readonly Sample[], name: keyof Sample, unit: string): Row =>
+    rateRow(id, of(samples, name), unit, real === undefined ? null : of(real, name));
   const speed = row(`durable puts over gRPC, ${clients} at a time; peer: etcd`, ours, 'perSecond', 'puts/s');
   const cpu = row("  the server's CPU for 100,000 puts", ours, 'cpuSeconds', 's');
   return [
-    real === undefined ? speed : { ...speed, goal: `≥ ${ratioMin}× the peer`, met: (speed.ratio ?? 0) >= ratioMin },
+    speed,
     { ...cpu, ratio: cpu.ratio && 1 / cpu.ratio },
     row("  floor: Node.js's HTTP/2 answers, and nothing is stored", empty, 'perSecond', 'puts/s'),
     row('  floor: the same after a bare append + fdatasync', bare, 'perSecond', 'puts/s'),

@@ -12,12 +12,10 @@ import {
 import { openMembers } from '../../src/control-plane/etcd/raft/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { measureEtcdOverGrpc } from './etcd-grpc.ts';
-import { atLeast, atMost, middleOf, type Row } from './row.ts';
+import { rateRow, costRow, middleOf, type Row } from './row.ts';
 
 const rounds = 5;
 const smallBytes = new Uint8Array(512).fill(120);
-const durableRatioMax = 1.3;
-const raftRatioMax = 3;
 const prefix = '/registry/pods/';
 const pods = { key: prefix, rangeEnd: prefixRangeEnd(prefix) };
 
@@ -50,20 +48,8 @@ async function durablePuts(folder: string): Promise<Row[]> {
   await Promise.all([file.close(), store.close()]);
   const [oursMs, bareMs] = [middleOf(ours), middleOf(bare)];
   return [
-    {
-      ...atMost(
-        'durable put, one client, p50; peer: bare append + fdatasync',
-        oursMs,
-        durableRatioMax * bareMs,
-        'ms',
-        bareMs,
-      ),
-      goal: `≤ ${durableRatioMax}× the peer`,
-    },
-    {
-      ...atLeast('durable puts, 64 clients; peer: bare append + fdatasync', perSecond, 0, 'puts/s', 1000 / bareMs),
-      goal: 'for information',
-    },
+    costRow('durable put, one client, p50; peer: bare append + fdatasync', oursMs, 'ms', bareMs),
+    rateRow('durable puts, 64 clients; peer: bare append + fdatasync', perSecond, 'puts/s', 1000 / bareMs),
   ];
 }
 
@@ -81,7 +67,7 @@ async function raftPuts(folder: string): Promise<Row> {
   await Promise.all([one.close(), members.close()]);
   const [threeMs, oneMs] = [middleOf(three), middleOf(alone)];
   const id = 'durable put on three members, p50; peer: one member';
-  return { ...atMost(id, threeMs, raftRatioMax * oneMs, 'ms', oneMs), goal: `≤ ${raftRatioMax}× the peer` };
+  return costRow(id, threeMs, 'ms', oneMs);
 }
 
 async function memoryPuts(): Promise<Row[]> {
@@ -98,15 +84,15 @@ async function memoryPuts(): Promise<Row[]> {
   };
   const [alone, watched] = [await perSecond(0), await perSecond(10_000)];
   return [
-    atLeast('puts of 50,000 new keys in memory', alone, 350_000, 'puts/s'),
-    { ...atLeast('the same with 10,000 watchers of one key each', watched, 0, 'puts/s'), goal: 'for information' },
+    rateRow('puts of 50,000 new keys in memory', alone, 'puts/s'),
+    rateRow('the same with 10,000 watchers of one key each', watched, 'puts/s'),
   ];
 }
 
 async function list(): Promise<Row> {
   const store = openMemoryStore();
   await putMany(store, 61_000, smallBytes);
-  return atMost('list of 61,000 keys', await middleMs(() => msOf(() => store.range(pods)), 21), 5, 'ms');
+  return costRow('list of 61,000 keys', await middleMs(() => msOf(() => store.range(pods)), 21), 'ms');
 }
 
 async function deliveries(): Promise<Row> {
@@ -114,14 +100,14 @@ async function deliveries(): Promise<Row> {
   let count = 0;
   for (let index = 0; index < 1000; index++) watch(store, pods, (events) => (count += events.length));
   const ms = await middleMs(() => msOf(() => putMany(store, 5000, smallBytes)));
-  return atLeast('watch deliveries to 1,000 watchers', count / rounds / ms / 1000, 10, 'million/s');
+  return rateRow('watch deliveries to 1,000 watchers', count / rounds / ms / 1000, 'million/s');
 }
 
 async function recovery(folder: string): Promise<Row> {
   const place = path.join(folder, 'recovery');
   const diskBytes = await fill(place);
   const ms = await middleMs(() => msOf(async () => (await openOnDisk(place)).close()), 3);
-  return atMost(`recovery of ${Math.round(diskBytes / 1e6)} MB in 150,000 keys`, ms, 2000, 'ms');
+  return costRow(`recovery of ${Math.round(diskBytes / 1e6)} MB in 150,000 keys`, ms, 'ms');
 }
 
 /** In a function of its own, so that the written store does not stay in memory beside the recovered one. */

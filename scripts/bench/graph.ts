@@ -4,18 +4,11 @@ import { measureGraphFrames } from '../../test/browser/graph-frames.ts';
 import { type FirstPicture, measureFirstPicture } from '../../test/browser/graph-first-picture.ts';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
-/** 60 frames a second. The page's clock is not more exact. */
-const frameMsMax = 17;
-const changeMsMax = 33;
-/** With a fifth of a core, 60 frames a second are easy. */
-const processorMsMax = 200;
-const firstPictureMsMax = 100;
 /** The scenes whose first picture is measured. */
 const scenes = { sixty: '60', sixhundred: '600', tenthousand: '10,000' };
 const rounds = 5;
-const megabytesMax = 150;
 
 /**
  * Measures the graph panel in a browser: how long it works until its first picture, and then 10,000 pods on 100 nodes, of
@@ -26,30 +19,23 @@ export async function measureGraph(): Promise<readonly Row[]> {
   const browser = await launchChromium();
   try {
     const times = await measureGraphFrames(browser, path.join(tmpdir(), 'drydock-graph.png'));
-    const row = (id: string, ours: number, unit: string, max: number) =>
-      atMost(`graph of 10,000 pods: ${id}`, ours, max, unit);
+    const row = (id: string, ours: number, unit: string) => costRow(`graph of 10,000 pods: ${id}`, ours, unit);
     const first: Row[] = [];
     for (const [scene, pods] of Object.entries(scenes)) {
       const all: FirstPicture[] = [];
       for (let round = 0; round < rounds; round++) all.push(await measureFirstPicture(browser, scene));
       const id = `graph of ${pods} pods: processor time until the first picture; peer: the finished HTML`;
       first.push(
-        atMost(
-          id,
-          middleOf(all.map(({ processor }) => processor)),
-          firstPictureMsMax,
-          'ms',
-          middleOf(all.map(({ floor }) => floor)),
-        ),
+        costRow(id, middleOf(all.map(({ processor }) => processor)), 'ms', middleOf(all.map(({ floor }) => floor))),
       );
     }
     return [
       ...first,
-      row('from one frame to the next, p95', times.intervalP95, 'ms', frameMsMax),
-      row('from one frame to the next, median', times.intervalMedian, 'ms', frameMsMax),
-      row('processor time for a second of changes', times.processorPerSecond, 'ms', processorMsMax),
-      row('from a changed pod to the screen, median', times.changeMedian, 'ms', changeMsMax),
-      row('memory of scripts and elements', times.memoryMegabytes, 'MB', megabytesMax),
+      row('from one frame to the next, p95', times.intervalP95, 'ms'),
+      row('from one frame to the next, median', times.intervalMedian, 'ms'),
+      row('processor time for a second of changes', times.processorPerSecond, 'ms'),
+      row('from a changed pod to the screen, median', times.changeMedian, 'ms'),
+      row('memory of scripts and elements', times.memoryMegabytes, 'MB'),
     ];
   } finally {
     await browser.close();

@@ -26,8 +26,6 @@ export async function measureHelm(folder: string): Promise<Row[]> {
       peer: realMs,
       unit: 'ms',
       ratio: realMs === null ? null : realMs / ourMs,
-      goal: 'for information',
-      met: true,
     },
   ];
 }

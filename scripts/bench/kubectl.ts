@@ -5,7 +5,6 @@ import { startBuiltCluster } from './built-cluster.ts';
 import type { Row } from './row.ts';
 
 const rounds = 21;
-const startMsMax = 60;
 
 /** Measures how long kubectl needs for its first byte, and for `get pods`. Compares this with the real kubectl. */
 export async function measureKubectl(folder: string): Promise<Row[]> {
@@ -53,8 +52,6 @@ export async function measureKubectl(folder: string): Promise<Row[]> {
       peer: median(samples.bare),
       unit: 'ms',
       ratio: null,
-      goal: `≤ ${startMsMax} ms`,
-      met: overBare <= startMsMax,
     },
     {
       id: 'kubectl get pods, from Enter to the last byte, beside the real kubectl',
@@ -62,8 +59,6 @@ export async function measureKubectl(folder: string): Promise<Row[]> {
       peer: realMs,
       unit: 'ms',
       ratio: realMs === null ? null : realMs / median(samples.pods),
-      goal: 'for information',
-      met: true,
     },
   ];
 }

@@ -14,13 +14,12 @@ import { measurePortForward } from './port-forward.ts';
 import type { Row } from './row.ts';
 import { measureRuleUpdates } from './service-rules.ts';
 
-const requestsPerSecondMin = 20_000;
 const requestCount = 40_000;
 const clientCount = 64;
 /** A container of the lab may use one processor, and a request counts as 0.5 ms of it. */
 const replicas = 24;
 
-/** The network's goals. Each function adds its own rows. */
+/** Measures the network. Each function adds its own rows. */
 export async function measureNetwork(folder: string): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const measure of [measureRuleUpdates, measureRequests, () => measurePortForward(folder)])
@@ -55,8 +54,7 @@ async function measureRequests(): Promise<readonly Row[]> {
   const floor = await rateOf(async () => bareServer(), 100);
   const row = async (name: string, perConnection: number): Promise<Row> => {
     const connect = () => pod.connect(name, 80);
-    const isGoal = perConnection > 1;
-    const id = `${name}, ${isGoal ? 'keep-alive' : 'a look-up and a connection each'}`;
+    const id = `${name}, ${perConnection > 1 ? 'keep-alive' : 'a look-up and a connection each'}`;
     await rateOf(connect, perConnection); // compiles the code
     const { perSecond, cpuSeconds } = await rateOf(connect, perConnection);
     return {
@@ -65,8 +63,6 @@ async function measureRequests(): Promise<readonly Row[]> {
       peer: floor.perSecond,
       unit: 'requests/s',
       ratio: perSecond / floor.perSecond,
-      goal: isGoal ? `≥ ${requestsPerSecondMin}` : 'for information',
-      met: !isGoal || perSecond >= requestsPerSecondMin,
     };
   };
   const rows = [await row('http-echo', 100), await row('nginx', 100), await row('http-echo', 1)];

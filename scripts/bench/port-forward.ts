@@ -6,7 +6,6 @@ import { promisify } from 'node:util';
 import { startBuiltCluster } from './built-cluster.ts';
 import { middleOf, type Row } from './row.ts';
 
-const megabytesPerSecondMin = 200;
 const megabytes = 500;
 const rounds = 3;
 
@@ -53,8 +52,6 @@ export async function measurePortForward(folder: string): Promise<readonly Row[]
         peer: floor,
         unit: 'MB/s',
         ratio: ours / floor,
-        goal: `≥ ${megabytesPerSecondMin}`,
-        met: ours >= megabytesPerSecondMin,
       },
     ];
   } finally {

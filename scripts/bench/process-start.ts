@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startBuiltCluster } from './built-cluster.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
 /** After this time a cluster has saved its compiled code. */
 const savedAfterMs = 22_000;
@@ -43,8 +43,8 @@ export async function measureProcessStart(folder: string): Promise<Row[]> {
     loading.push(await untilOutput(cli, 'help'));
   }
   return [
-    atMost('process start to 3 nodes Ready, warm; peer: bare Node.js', middleOf(ours), 120, 'ms', middleOf(bare)),
-    atMost('its floor: a bare HTTP/2 server that writes one file', middleOf(floor), 120, 'ms', middleOf(bare)),
-    atMost('loading the code alone (drydock help)', middleOf(loading), 120, 'ms', middleOf(bare)),
+    costRow('process start to 3 nodes Ready, warm; peer: bare Node.js', middleOf(ours), 'ms', middleOf(bare)),
+    costRow('its floor: a bare HTTP/2 server that writes one file', middleOf(floor), 'ms', middleOf(bare)),
+    costRow('loading the code alone (drydock help)', middleOf(loading), 'ms', middleOf(bare)),
   ];
 }

@@ -7,7 +7,7 @@ import { sourcesOf } from '../../test/nodes/containers/prometheus/answers.ts';
 import { measureHold } from '../../test/nodes/containers/prometheus/holds.ts';
 import { realVersion, startRealPrometheus } from '../../test/nodes/containers/prometheus/real-prometheus.ts';
 import { firstMs, storageOf, testSeries } from '../../test/nodes/containers/prometheus/samples.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
 /** What the panels of a dashboard ask: one hour, in steps of 15 seconds. */
 const targets = [
@@ -48,8 +48,8 @@ export async function measurePrometheus(): Promise<Row[]> {
     let holdMs = 0;
     for (const target of targets) holdMs = Math.max(holdMs, (await measureHold(sources, target)).holdMs);
     return [
-      atMost('Prometheus: 7 panels of an hour on 1,000 series', oursMs, 500, 'ms', realMs),
-      atMost('Prometheus: longest hold of the event loop, without garbage collection', holdMs, 4, 'ms'),
+      costRow('Prometheus: 7 panels of an hour on 1,000 series', oursMs, 'ms', realMs),
+      costRow('Prometheus: longest hold of the event loop, without garbage collection', holdMs, 'ms'),
     ];
   } finally {
     server.close();

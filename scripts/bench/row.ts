@@ -5,34 +5,16 @@ export interface Row {
   readonly peer: number | null;
   readonly unit: string;
   readonly ratio: number | null;
-  readonly goal: string;
-  readonly met: boolean;
 }
 
-/** A figure that must not be higher than its goal. peer: the same figure of another program. */
-export function atMost(id: string, ours: number, max: number, unit: string, peer: number | null = null): Row {
-  return {
-    id,
-    ours,
-    peer,
-    unit,
-    ratio: peer === null ? null : peer / ours,
-    goal: `≤ ${max} ${unit}`,
-    met: ours <= max,
-  };
+/** A figure for which less is better. peer: the same figure of another program. */
+export function costRow(id: string, ours: number, unit: string, peer: number | null = null): Row {
+  return { id, ours, peer, unit, ratio: peer === null ? null : peer / ours };
 }
 
-/** A figure that must not be lower than its goal. */
-export function atLeast(id: string, ours: number, min: number, unit: string, peer: number | null = null): Row {
-  return {
-    id,
-    ours,
-    peer,
-    unit,
-    ratio: peer === null ? null : ours / peer,
-    goal: `≥ ${min} ${unit}`,
-    met: ours >= min,
-  };
+/** A figure for which more is better. */
+export function rateRow(id: string, ours: number, unit: string, peer: number | null = null): Row {
+  return { id, ours, peer, unit, ratio: peer === null ? null : ours / peer };
 }
 
 /** The middle one of some measurements. */

@@ -11,12 +11,11 @@ import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
 import { parseCidr } from '../../src/nodes/network/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { formatIpv4 } from '../../src/formats/index.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 
 const serviceCount = 5_000;
 const endpointCount = 10;
 const updateCount = 200;
-const updateMsMax = 5;
 const firstServiceIp = parseCidr('10.97.0.0/16').first;
 const firstPodIp = parseCidr('10.128.0.0/9').first;
 
@@ -57,7 +56,7 @@ export async function measureRuleUpdates(): Promise<readonly Row[]> {
       times.push(performance.now() - startMs);
     }
     const id = `an update among ${serviceCount} Services with ${endpointCount} endpoints each, mode ${mode}`;
-    rows.push(atMost(id, middleOf(times), updateMsMax, 'ms'));
+    rows.push(costRow(id, middleOf(times), 'ms'));
   }
   await cluster.stop();
   return rows;

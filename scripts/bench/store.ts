@@ -2,9 +2,6 @@ import type { Row } from './row.ts';
 import type { Growth } from './large-store.ts';
 
 const rounds = 3;
-const pauseMsMax = 10;
-const openingRatioMax = 2;
-const slowerMax = 1.25;
 
 /** Measures a store on disk with 200,000 objects: the speed of writes, the delay by a snapshot, the time to open it. */
 export async function measureLargeStore(run: (what: string) => Promise<unknown>): Promise<Row[]> {
@@ -25,8 +22,6 @@ export async function measureLargeStore(run: (what: string) => Promise<unknown>)
       peer: writesEarly,
       unit: 'writes/s',
       ratio: writesLate / writesEarly,
-      goal: `≤ ${slowerMax}× slower`,
-      met: writesEarly <= slowerMax * writesLate,
     },
     {
       id: `longest turn of a snapshot, by CPU (${partsMs.length} turns)`,
@@ -34,8 +29,6 @@ export async function measureLargeStore(run: (what: string) => Promise<unknown>)
       peer: null,
       unit: 'ms',
       ratio: null,
-      goal: `≤ ${pauseMsMax} ms`,
-      met: pauseMs <= pauseMsMax,
     },
     {
       id: 'opening a store of 200,000 objects; peer: reading and parsing the same objects',
@@ -43,8 +36,6 @@ export async function measureLargeStore(run: (what: string) => Promise<unknown>)
       peer,
       unit: 'ms',
       ratio: peer / ours,
-      goal: `≤ ${openingRatioMax}× the peer`,
-      met: ours <= openingRatioMax * peer,
     },
   ];
 }

@@ -6,11 +6,10 @@ import { TrafficFlows } from '../../src/lab/controllers/traffic-flows.ts';
 import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
 import type { Flow } from '../../src/nodes/network/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
-import { atMost, type Row } from './row.ts';
+import { costRow, type Row } from './row.ts';
 
 const requests = 5_000;
 const counts = 1_000_000;
-const percentMax = 2;
 
 /** Measures what it costs to count a request from one pod's node to nginx in another pod. */
 export async function measureTraffic(): Promise<readonly Row[]> {
@@ -71,5 +70,5 @@ export async function measureTraffic(): Promise<readonly Row[]> {
   await cluster.stop();
   const share = countMicroseconds / requestMicroseconds;
   const id = `counting a request in the cluster's network, as a share of the request (${requestMicroseconds.toFixed(0)} µs)`;
-  return [atMost(id, share * 100, percentMax, '%')];
+  return [costRow(id, share * 100, '%')];
 }

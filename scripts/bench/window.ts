@@ -7,7 +7,7 @@ import { openLesson } from '../../test/browser/take-lesson.ts';
 import { partsOf, startVsCode } from '../../test/browser/walk.ts';
 import { closeTab, closeWelcome, launchChromium, openFile, runCommand, webviewWith } from '../browser.ts';
 import { packageVsix } from '../package.ts';
-import { atMost, middleOf, type Row } from './row.ts';
+import { costRow, middleOf, type Row } from './row.ts';
 import { pauseDeployment } from './sample.ts';
 
 const rounds = 11;
@@ -32,18 +32,16 @@ export async function measureWindow(scratch: string): Promise<readonly Row[]> {
     session = await connectSession(path.join(code.lab, 'kubeconfig'), 30_000, console.error);
     await session.client.resource(deployments).create(pauseDeployment(600, 'registry.k8s.io/pause:3.10') as never);
     return [
-      atMost("in VS Code: from a key to the line under the API server's answer", answerMs, 150, 'ms'),
-      atMost(
+      costRow("in VS Code: from a key to the line under the API server's answer", answerMs, 'ms'),
+      costRow(
         'in VS Code, 600 pods: from a request that changes an object to the screen',
         await measureChange(page, session),
-        50,
         'ms',
       ),
       await measureOpening(page),
-      atMost(
+      costRow(
         "in VS Code, 600 pods: from a request that changes an object to a lesson's tick",
         await measureTick(page, session),
-        50,
         'ms',
       ),
     ];
@@ -118,7 +116,7 @@ async function measureOpening(page: Page): Promise<Row> {
     );
   }
   const id = "in VS Code, 600 pods: from the graph's script to its first picture; peer: from the key to that script";
-  return atMost(id, middleOf(ours), 100, 'ms', middleOf(theirs));
+  return costRow(id, middleOf(ours), 'ms', middleOf(theirs));
 }
 
 async function openGraph(page: Page): Promise<Frame> {

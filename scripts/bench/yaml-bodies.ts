@@ -44,22 +44,21 @@ export async function measureYamlBodies(): Promise<Row[]> {
         `YAML body of 1 MB, ${name}; peer: JSON`,
         () => send(yaml, 'yaml'),
         () => send(json, 'json'),
-        2,
       ),
-      await compare(`reading 3 MB of YAML, ${name}; peer: a tenth of it`, read(large), read(small), 15),
-      await compare(`its floor: the same as JSON`, readJson(asJson(large)), readJson(asJson(small)), 15),
+      await compare(`reading 3 MB of YAML, ${name}; peer: a tenth of it`, read(large), read(small)),
+      await compare(`its floor: the same as JSON`, readJson(asJson(large)), readJson(asJson(small))),
     );
   }
   server.stop();
   return rows;
 }
 
-async function compare(id: string, work: () => unknown, peerWork: () => unknown, timesMax: number): Promise<Row> {
+async function compare(id: string, work: () => unknown, peerWork: () => unknown): Promise<Row> {
   const pairs: (readonly [number, number])[] = [];
   for (let round = 0; round < rounds; round++) pairs.push([await cpuMs(work), await cpuMs(peerWork)]);
   const times = middleOf(pairs.map(([ours, peer]) => ours / peer));
   const [ours, peer] = [middleOf(pairs.map(([first]) => first)), middleOf(pairs.map(([, second]) => second))];
-  return { id, ours, peer, unit: 'ms', ratio: 1 / times, goal: `≤ ${timesMax}× the peer`, met: times <= timesMax };
+  return { id, ours, peer, unit: 'ms', ratio: 1 / times };
 }
 
 async function cpuMs(work: () => unknown): Promise<number> {

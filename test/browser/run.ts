@@ -124,7 +124,7 @@ async function picturesWalk(): Promise<void> {
       .map(([name, value]: [string, number]) => `${name} ${name === 'frames' ? value : value.toFixed(1)}`)
       .join(', ');
     console.log(`    ${text}`);
-    assert.ok(times.frames > 0, text); // npm run bench -- graph judges the speed
+    assert.ok(times.frames > 0, text); // npm run bench -- graph measures the speed
   });
 }
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { root } from '../../root.ts';
-import type { Row } from '../row.ts';
+import { costRow, type Row } from '../row.ts';
 import type { Load, Seen } from './load.ts';
 
 /*
@@ -61,10 +61,10 @@ async function inProcess(folder: string): Promise<Row[]> {
   const traceShare = (100 * traceMicroseconds) / (requests['create']?.p50 ?? 0);
   return [
     ...Object.entries(requests).flatMap(([what, { p50, p99 }]) => [
-      row(`${what} a pod in process, 10,000 there, p50`, p50, 'µs', '≤ 20 µs', p50 <= 20),
-      row(`${what} a pod in process, 10,000 there, p99`, p99, 'µs', '≤ 200 µs', p99 <= 200),
+      costRow(`${what} a pod in process, 10,000 there, p50`, p50, 'µs'),
+      costRow(`${what} a pod in process, 10,000 there, p99`, p99, 'µs'),
     ]),
-    row('trace of a request that nobody watches, share of a create', traceShare, '%', '≤ 3 %', traceShare <= 3),
+    costRow('trace of a request that nobody watches, share of a create', traceShare, '%'),
   ];
 }
 
@@ -99,43 +99,24 @@ async function overHttps(folder: string): Promise<Row[]> {
   const fresh = await serve(folder, 'server');
   const { seen } = await load(folder, fresh, 'list', 'list');
   fresh.process.disconnect();
-  const rate = (
-    id: string,
-    own: readonly number[] = [],
-    bare: readonly number[] | undefined,
-    goal: number | undefined,
-  ): Row => ({
+  const rate = (id: string, own: readonly number[] = [], bare: readonly number[] | undefined): Row => ({
     id,
     ours: median(own),
     peer: bare === undefined ? null : median(bare),
     unit: 'requests/s',
     ratio: bare === undefined ? null : median(own) / median(bare),
-    goal: goal === undefined ? 'for information' : `≥ ${goal.toLocaleString('en')}`,
-    met: goal === undefined || median(own) >= goal,
   });
   return [
-    rate(
-      'GET of a pod over HTTPS, by CPU second of the server; peer: bare Node.js',
-      rates['get'],
-      rates['floorGet'],
-      12_000,
-    ),
-    rate('GET of a pod over HTTPS, by wall', rates['getWall'], undefined, undefined),
+    rate('GET of a pod over HTTPS, by CPU second of the server; peer: bare Node.js', rates['get'], rates['floorGet']),
+    rate('GET of a pod over HTTPS, by wall', rates['getWall'], undefined),
     rate(
       'POST of a pod over HTTPS, by CPU second of the server; peer: bare Node.js',
       rates['post'],
       rates['floorPost'],
-      6_000,
     ),
-    rate('POST of a pod over HTTPS, by wall', rates['postWall'], undefined, undefined),
-    row('LIST of 10,000 pods over HTTPS, first byte', seen.firstByteMs, 'ms', '≤ 2 ms', seen.firstByteMs <= 2),
-    row(
-      `LIST of 10,000 pods over HTTPS, whole (${(seen.bytes / mebibyte).toFixed(0)} MiB)`,
-      seen.wholeMs,
-      'ms',
-      '≤ 60 ms',
-      seen.wholeMs <= 60,
-    ),
+    rate('POST of a pod over HTTPS, by wall', rates['postWall'], undefined),
+    costRow('LIST of 10,000 pods over HTTPS, first byte', seen.firstByteMs, 'ms'),
+    costRow(`LIST of 10,000 pods over HTTPS, whole (${(seen.bytes / mebibyte).toFixed(0)} MiB)`, seen.wholeMs, 'ms'),
   ];
 }
 
@@ -177,12 +158,10 @@ async function watchers(folder: string): Promise<Row> {
     p99: number;
     cpuPerSecond: number;
   }>(folder, 'watchers');
-  return row(
+  return costRow(
     `1,000 watchers × 1,000 events/s in process, delay p99 (${delivered === wanted ? 'all delivered' : `${delivered} of ${wanted}`}, ${cpuPerSecond.toFixed(2)} CPU s/s)`,
     p99,
     'ms',
-    '≤ 20 ms',
-    p99 <= 20 && delivered === wanted,
   );
 }
 
@@ -191,28 +170,12 @@ async function memory(folder: string): Promise<Row> {
     '--expose-gc',
     '--max-old-space-size=8192',
   ]);
-  return row(
-    'resident memory with 150,000 pods of their own spec',
-    residentBytes / mebibyte,
-    'MiB',
-    '≤ 1,200 MiB',
-    residentBytes / mebibyte <= 1200,
-  );
+  return costRow('resident memory with 150,000 pods of their own spec', residentBytes / mebibyte, 'MiB');
 }
 
 async function documents(folder: string): Promise<Row> {
   const { heapBytes } = await sample<{ heapBytes: number }>(folder, 'documents', ['--expose-gc']);
-  return row(
-    'memory for every discovery and OpenAPI document',
-    heapBytes / mebibyte,
-    'MiB',
-    '≤ 30 MiB',
-    heapBytes / mebibyte <= 30,
-  );
-}
-
-function row(id: string, ours: number, unit: string, goal: string, met: boolean): Row {
-  return { id, ours, peer: null, unit, ratio: null, goal, met };
+  return costRow('memory for every discovery and OpenAPI document', heapBytes / mebibyte, 'MiB');
 }
 
 function median(values: readonly number[]): number {

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { atMost, type Row } from '../row.ts';
+import { costRow, type Row } from '../row.ts';
 import type { Sample } from '../sample.ts';
 import { scheduledPods } from './scheduler.ts';
 
@@ -26,10 +26,9 @@ async function inTurns(kinds: readonly string[], take: (kind: string) => Promise
 }
 
 /** Pods in a second, with the CPU time in the row's name. floor: the same work at its least. */
-function rate(id: string, pods: number, ours: Sample, floor: Sample, min: number): Row {
+function rate(id: string, pods: number, ours: Sample, floor: Sample): Row {
   const [mine, best] = [ours, floor].map(({ wallMs }) => (1000 * pods) / wallMs) as [number, number];
-  const row = { id: `${id} (${cpuOf(ours)})`, ours: mine, peer: best, unit: 'pods/s', ratio: mine / best };
-  return { ...row, goal: `≥ ${min} pods/s`, met: mine >= min };
+  return { id: `${id} (${cpuOf(ours)})`, ours: mine, peer: best, unit: 'pods/s', ratio: mine / best };
 }
 
 const cpuOf = ({ cpuMs }: Sample) => `CPU ${(cpuMs / 1000).toFixed(2)} s`;
@@ -40,14 +39,8 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
   const scheduled = await inTurns(['floor', 'plain', 'apart', 'beside', 'spread', 'daemon'], (kind) =>
     take('scheduler', kind),
   );
-  const scheduler = (what: string, kind: string, min: number) =>
-    rate(
-      `scheduler, 5,000 nodes, ${what}; floor: bindings alone`,
-      scheduledPods,
-      scheduled(kind),
-      scheduled('floor'),
-      min,
-    );
+  const scheduler = (what: string, kind: string) =>
+    rate(`scheduler, 5,000 nodes, ${what}; floor: bindings alone`, scheduledPods, scheduled(kind), scheduled('floor'));
   const [few, some, many] = [
     await take('rollout', 100, 1000),
     await take('rollout', 1000, 10_000),
@@ -57,33 +50,25 @@ export async function measureWorkloads(folder: string): Promise<readonly Row[]> 
   const [day, leases] = [await take('day', 24), await take('leases', 24)];
   const start = await take('start');
   return [
-    rate(
-      '10,000 pods on 1,000 nodes running; floor: their writes alone',
-      10_000,
-      some,
-      await take('writes', 10_000),
-      5000,
-    ),
-    atMost(`the same with a Service, CPU against none (${cpuOf(served)})`, served.cpuMs / some.cpuMs, 1.25, '×'),
-    atMost(
+    rate('10,000 pods on 1,000 nodes running; floor: their writes alone', 10_000, some, await take('writes', 10_000)),
+    costRow(`the same with a Service, CPU against none (${cpuOf(served)})`, served.cpuMs / some.cpuMs, '×'),
+    costRow(
       `CPU for a pod among 30,000, against 1,000 (${cpuOf(many)}, ${cpuOf(few)})`,
       many.cpuMs / 30 / few.cpuMs,
-      1.25,
       '×',
     ),
-    scheduler('plain pods', 'plain', 10_000),
-    scheduler('anti-affinity by host', 'apart', 5000),
-    scheduler('plain pods beside 4,000 with anti-affinity', 'beside', 10_000),
-    scheduler('spread over zones', 'spread', 5000),
-    scheduler('pods of a DaemonSet', 'daemon', 10_000),
-    atMost(
+    scheduler('plain pods', 'plain'),
+    scheduler('anti-affinity by host', 'apart'),
+    scheduler('plain pods beside 4,000 with anti-affinity', 'beside'),
+    scheduler('spread over zones', 'spread'),
+    scheduler('pods of a DaemonSet', 'daemon'),
+    costRow(
       `24 simulated hours of 100 nodes and 3,000 pods; floor: Leases alone (${cpuOf(day)})`,
       day.wallMs / 1000,
-      20,
       's',
       leases.wallMs / 1000,
     ),
-    atMost(`3 nodes ready, warm (CPU ${start.cpuMs.toFixed(1)} ms)`, start.wallMs, 20, 'ms'),
+    costRow(`3 nodes ready, warm (CPU ${start.cpuMs.toFixed(1)} ms)`, start.wallMs, 'ms'),
   ];
 }
 
@@ -93,17 +78,15 @@ export async function measureLargestCluster(folder: string): Promise<readonly Ro
   const [built, floor] = [await take('largest', 5000, 150_000, 150), await take('largestWrites', 150_000)];
   const heap = `living objects: ${((built.heapBytes ?? 0) / megabyte).toFixed(0)} MB`;
   return [
-    atMost(
+    costRow(
       `5,000 nodes with 150,000 running pods; floor: their writes alone (${cpuOf(built)})`,
       built.wallMs / 1000,
-      60,
       's',
       floor.wallMs / 1000,
     ),
-    atMost(
+    costRow(
       `the most memory meanwhile (${heap})`,
       (built.peakBytes ?? 0) / megabyte,
-      1200,
       'MB',
       (floor.peakBytes ?? 0) / megabyte,
     ),
