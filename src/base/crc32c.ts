@@ -1,6 +1,3 @@
-/** A checksum of bytes, as an unsigned 32-bit number. */
-export type Checksum = (bytes: Uint8Array) => number;
-
 let table: Uint32Array | undefined;
 
 /**

@@ -10,6 +10,5 @@ export function subDisk(disk: Disk, folder: string): Disk {
     openAppend: (path) => disk.openAppend(within(path)),
     list: (path) => disk.list(within(path)),
     remove: (path) => disk.remove(within(path)),
-    crc32: disk.crc32,
   };
 }

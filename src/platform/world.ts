@@ -1,4 +1,4 @@
-import type { ByteDuplex, ByteReader, ByteWriter, Checksum, Disposable } from '../base/index.ts';
+import type { ByteDuplex, ByteReader, ByteWriter, Disposable } from '../base/index.ts';
 import type { NodeBinary } from './packages.ts';
 import type { Tls } from './tls.ts';
 
@@ -55,8 +55,6 @@ export interface Disk {
   list(folder: string): Promise<readonly string[]>;
   /** Removes a file, or a folder with all that is in it. */
   remove(path: string): Promise<void>;
-  /** CRC-32 as in zip files, computed in the fastest way that this machine offers. */
-  readonly crc32: Checksum;
 }
 
 /** A disk whose root folder can be locked. */
@@ -219,3 +217,6 @@ export interface ProcessExit {
   /** True if the process was killed because it used more than memoryBytesMax. */
   readonly isOutOfMemory: boolean;
 }
+
+/** The highest port of TCP and UDP. */
+export const portMax = 65_535;

@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { messageOf } from '../../base/index.ts';
+import { portMax } from '../../platform/index.ts';
 import { defaultDataFolder } from './data-folder.ts';
 
 /** The largest cluster that Kubernetes supports. */
 const nodesMax = 5000;
-const portMax = 65_535;
 
 /** The options of `drydock up`. */
 export interface UpOptions {

@@ -1,10 +1,9 @@
 import { decodeText, encodeText } from '../../base/index.ts';
-import { type Disk, SocketError } from '../../platform/index.ts';
+import { type Disk, portMax, SocketError } from '../../platform/index.ts';
 import type { HostOptions } from './host-options.ts';
 
 /** This file in the lab's folder keeps the port of the last start. */
 export const portFile = 'port';
-const portMax = 65_535;
 
 /**
  * If any port will do, uses the port of the last start, so that programs with the old address find the cluster again.

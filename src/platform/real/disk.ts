@@ -1,7 +1,6 @@
 import { writeSync } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { crc32 } from 'node:zlib';
 import { codeOf, messageOf, toDisposable } from '../../base/index.ts';
 import { type AppendFile, DiskError, type RootDisk } from '../world.ts';
 import { type FolderLock, lockFolder } from './lock.ts';
@@ -84,7 +83,6 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
       }
     },
     remove: (relative) => change(() => rm(absolute(relative), { recursive: true, force: true })),
-    crc32,
     lock: () =>
       mapErrors(async () => {
         const own = await lockFolder(rootFolder);

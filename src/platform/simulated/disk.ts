@@ -1,6 +1,5 @@
 import { toDisposable } from '../../base/index.ts';
 import { type RootDisk, DiskError, type Random } from '../world.ts';
-import { crc32 } from '../real/hashes.ts';
 
 /** The longest hole that a crash leaves in data that was not synced. */
 const holeBytesMax = 200;
@@ -113,7 +112,6 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
       whileAlive(() => {
         if (!files.delete(path)) for (const name of files.keys()) if (name.startsWith(`${path}/`)) files.delete(name);
       }),
-    crc32,
     lock: () =>
       whileAlive(() => {
         if (locked) throw new DiskError('ELOCKED', 'the folder is in use');

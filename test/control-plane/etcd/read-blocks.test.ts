@@ -30,13 +30,13 @@ describe('a file that is read in blocks', () => {
     ['with a wrong header', (offsets: number[]) => (offsets[2] as number) + 5],
   ])('gives the same records as one that is read whole: %s', async (_, damageAt) => {
     const { disk, file, bytes } = await largeLog();
-    const changes = [...readFile(bytes, 2, disk.crc32)].filter((entry) => Array.isArray(described(entry)[1]));
+    const changes = [...readFile(bytes, 2)].filter((entry) => Array.isArray(described(entry)[1]));
     expect(changes).toHaveLength(6);
     const at = damageAt(changes.map(({ offset }) => offset));
     if (at !== undefined) bytes[at] = 0xff;
     await disk.writeAtomic(file.name, bytes);
     const read = await readBlocks(disk, file);
     expect(read.bytes).toBe(bytes.length);
-    expect([...read.entries].map(described)).toEqual([...readFile(bytes, 2, disk.crc32)].map(described));
+    expect([...read.entries].map(described)).toEqual([...readFile(bytes, 2)].map(described));
   });
 });

@@ -91,7 +91,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
       const bytes = (await lengthOf(file)) > fileBytesMax ? undefined : await live.read(file.name);
       if (bytes === undefined) throw new Error(`${file.name} is too large to be kept`);
       const name = file.format === 2 ? file.name : `${file.name}.v2`;
-      await disk.writeAtomic(name, inSlices(thinned(bytes, file, untilRevision, isKept, disk.crc32)));
+      await disk.writeAtomic(name, inSlices(thinned(bytes, file, untilRevision, isKept)));
     } catch (error) {
       onProblem(`the past before revision ${untilRevision} is gone: ${messageOf(error)}`);
       await forget(file.revision);

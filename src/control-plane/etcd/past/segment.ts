@@ -78,7 +78,7 @@ export async function readSegment(
     if (bytes === undefined) return { file: snapshot, bytes };
     let keyCount = 0;
     let wantedCount: number | undefined;
-    for (const entry of readFile(bytes, snapshot.format, snapshot.disk.crc32)) {
+    for (const entry of readFile(bytes, snapshot.format)) {
       if (entry.type === 'gap') continue;
       const { record } = entry;
       if (record.type === 'end') wantedCount = record.keyCount;
@@ -94,7 +94,7 @@ export async function readSegment(
     const untilRevision = logs[index + 1]?.revision ?? endRevision;
     const bytes = await log.disk.read(log.name);
     if (bytes === undefined) return { file: log, bytes };
-    for (const entry of readFile(bytes, log.format, log.disk.crc32)) {
+    for (const entry of readFile(bytes, log.format)) {
       if (entry.type === 'gap' || entry.record.type !== 'change') continue;
       const { record } = entry;
       if (record.revision !== mvcc.revision + 1) continue; // an interrupted write, or one that was read already

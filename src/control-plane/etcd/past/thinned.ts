@@ -1,4 +1,3 @@
-import type { Checksum } from '../../../base/index.ts';
 import type { StoreFile } from '../wal/file-names.ts';
 import { readFile } from '../wal/read-file.ts';
 import type { ChangeRecord } from '../wal/record.ts';
@@ -18,13 +17,12 @@ export function* thinned(
   file: StoreFile,
   untilRevision: number,
   isKept: (key: string) => boolean,
-  checksum: Checksum,
 ): Generator<Uint8Array, void, undefined> {
-  const writer = new RecordWriter(checksum, 2 * sliceBytes);
+  const writer = new RecordWriter(2 * sliceBytes);
   let { revision } = file;
   let [readCount, keptCount] = [0, 0];
   let hasEnd = false;
-  for (const entry of readFile(bytes, file.format, checksum)) {
+  for (const entry of readFile(bytes, file.format)) {
     if (entry.type === 'gap') continue; // what is missing is noticed at the end
     const { record } = entry;
     if (record.type === 'change' && record.revision === revision + 1 && revision < untilRevision) {

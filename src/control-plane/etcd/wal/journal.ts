@@ -41,7 +41,7 @@ export class Journal {
     this.options = options;
     this.revision = options.revision;
     this.noteCount = options.ledger.noteCount;
-    this.writers = [new RecordWriter(options.disk.crc32), new RecordWriter(options.disk.crc32)];
+    this.writers = [new RecordWriter(), new RecordWriter()];
     for (const writer of this.writers) writer.reserveDurable();
     options.lastPosition.note(this.position);
   }

@@ -28,7 +28,7 @@ export async function openLastPosition(disk: Disk): Promise<LastPosition> {
   /** While one note is written, the next ones wait, and only the last of them is written. */
   const write = async () => {
     while (wanted !== undefined && file !== undefined) {
-      const writer = new RecordWriter(disk.crc32, 32);
+      const writer = new RecordWriter(32);
       writer.durable(wanted);
       wanted = undefined;
       if (file.lengthBytes < bytesMax) await file.append(writer.bytes());
@@ -61,7 +61,7 @@ export async function readLastPosition(disk: Disk): Promise<{ readonly last: Pos
   const bytes = (await disk.read(lastPositionFile)) ?? new Uint8Array();
   let last: Position = { revision: 0, noteCount: 0 };
   let offset: number | undefined;
-  for (const entry of readFile(bytes, 2, disk.crc32))
+  for (const entry of readFile(bytes, 2))
     if (entry.type === 'gap') offset ??= entry.offset;
     else if (entry.record.type === 'durable' && entry.record.revision >= last.revision) last = entry.record;
   return offset === undefined ? { last } : { last, flaw: { file: lastPositionFile, offset, unit: 'write', lost: 0 } };

@@ -41,7 +41,7 @@ export async function openLog(
   if (name === undefined) {
     name = logName(mvcc.revision);
     // A log with this name has no acknowledged change, and the ledger has its notes.
-    const start = startOfLog(disk, ledger);
+    const start = startOfLog(ledger);
     if (start.length > 0 || recovered.files.includes(name)) await disk.writeAtomic(name, start);
   }
   let file = await disk.openAppend(name);
@@ -86,7 +86,7 @@ export async function openLog(
       file.close().catch(() => undefined); // each write was synced
       file = next;
       name = logName(revision);
-      const start = startOfLog(disk, ledger);
+      const start = startOfLog(ledger);
       const started = start.length === 0 ? Promise.resolve() : write(start);
       snapshotting = started
         .then(() => takeSnapshot(revision), postponeSnapshot)
@@ -110,8 +110,8 @@ export async function openLog(
 }
 
 /** What a new log begins with. Snapshots have only keys. */
-export function startOfLog(disk: Disk, ledger: Ledger): Uint8Array {
-  const writer = new RecordWriter(disk.crc32, 256);
+export function startOfLog(ledger: Ledger): Uint8Array {
+  const writer = new RecordWriter(256);
   if (ledger.noteCount > 0) writer.note(ledger.whole());
   return writer.bytes();
 }

@@ -22,7 +22,7 @@ export async function readBlocks(disk: Disk, { name, format }: StoreFile) {
   function* entries(): Generator<FileEntry, void, undefined> {
     let start = 0;
     for (const block of blocks) {
-      for (const entry of readFile(block, format, disk.crc32)) {
+      for (const entry of readFile(block, format)) {
         const offset = start + entry.offset;
         yield entry.type === 'gap' ? { ...entry, offset, end: start + entry.end } : { ...entry, offset };
       }

@@ -1,4 +1,4 @@
-import { type Checksum, decodeText } from '../../../base/index.ts';
+import { decodeText } from '../../../base/index.ts';
 import { batchBytes, firstFormatFrameAt } from './first-format.ts';
 import { frameAt, type LogRecord, PayloadReader, possibleStart } from './record.ts';
 
@@ -14,11 +14,11 @@ export type FileEntry =
   | { readonly type: 'gap'; readonly offset: number; readonly end: number; readonly keys: readonly string[] };
 
 /** Reads the file's records in order. After damaged bytes, continues with the next intact record. */
-export function* readFile(file: Uint8Array, format: 1 | 2, checksum: Checksum): Generator<FileEntry, void, undefined> {
+export function* readFile(file: Uint8Array, format: 1 | 2): Generator<FileEntry, void, undefined> {
   const view = new DataView(file.buffer, file.byteOffset, file.byteLength);
   const skippedBytes = format === 1 ? batchBytes : 0;
   const frameOf = (offset: number) =>
-    format === 1 ? firstFormatFrameAt(file, view, offset) : frameAt(file, view, offset, checksum);
+    format === 1 ? firstFormatFrameAt(file, view, offset) : frameAt(file, view, offset);
   const nextStart = (offset: number) => {
     for (let at = offset; at < file.length; at++) {
       if (format === 2) at = possibleStart(file, at);

@@ -1,4 +1,5 @@
-import { type Checksum, encodeText } from '../../../base/index.ts';
+import { encodeText } from '../../../base/index.ts';
+import { crc32 } from '../../../platform/index.ts';
 import { encodeCommand } from '../machine/encoding.ts';
 import type { Change, KeyValue } from '../store.ts';
 import { headerBytes, marker, type NoteRecord, operationTypes, type Position, recordTypes } from './record.ts';
@@ -10,13 +11,11 @@ const bufferBytesKept = 1024 * 1024;
 
 /** Encodes records into one buffer, which is reused after clear(). */
 export class RecordWriter {
-  private readonly checksum: Checksum;
   private buffer: Uint8Array;
   private view: DataView;
   private offset = 0;
 
-  constructor(checksum: Checksum, bufferBytes = bufferBytesInitial) {
-    this.checksum = checksum;
+  constructor(bufferBytes = bufferBytesInitial) {
     this.buffer = new Uint8Array(bufferBytes);
     this.view = new DataView(this.buffer.buffer);
   }
@@ -119,8 +118,8 @@ export class RecordWriter {
     const payload = start + headerBytes;
     this.view.setUint32(start, marker);
     this.view.setUint32(start + 4, this.offset - payload);
-    this.view.setUint32(start + 8, this.checksum(this.buffer.subarray(payload, this.offset)));
-    this.view.setUint32(start + 12, this.checksum(this.buffer.subarray(start, start + 12)));
+    this.view.setUint32(start + 8, crc32(this.buffer.subarray(payload, this.offset)));
+    this.view.setUint32(start + 12, crc32(this.buffer.subarray(start, start + 12)));
   }
 
   private u8(value: number): void {

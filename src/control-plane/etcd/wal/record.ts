@@ -1,4 +1,4 @@
-import { type Checksum, decodeText } from '../../../base/index.ts';
+import { decodeText } from '../../../base/index.ts';
 import { crc32 } from '../../../platform/index.ts';
 import { decodeCommand } from '../machine/encoding.ts';
 import type { Command } from '../commands.ts';
@@ -91,11 +91,11 @@ export interface Frame {
 }
 
 /** The record at offset. Undefined if it is damaged or no record starts there. view shows the same bytes as file. */
-export function frameAt(file: Uint8Array, view: DataView, offset: number, checksum: Checksum): Frame | undefined {
+export function frameAt(file: Uint8Array, view: DataView, offset: number): Frame | undefined {
   const start = offset + headerBytes;
   const end = endOfRecord(file, view, offset);
   if (end === undefined || end > file.length) return undefined;
-  return checksum(file.subarray(start, end)) === view.getUint32(offset + 8) ? { start, end } : undefined;
+  return crc32(file.subarray(start, end)) === view.getUint32(offset + 8) ? { start, end } : undefined;
 }
 
 /** Where the record at offset ends, as its header says. Undefined if no intact header stands there. */

@@ -45,7 +45,7 @@ export async function writeStoreFiles(disk: Disk, contents: Contents): Promise<v
 
 /** Returns the length of the snapshot. */
 async function writeAnew(disk: Disk, mvcc: Mvcc, ledger: Ledger): Promise<number> {
-  await disk.writeAtomic(logName(mvcc.revision), startOfLog(disk, ledger)); // recovery expects it beside the snapshot
+  await disk.writeAtomic(logName(mvcc.revision), startOfLog(ledger)); // recovery expects it beside the snapshot
   return writeSnapshot(disk, mvcc, mvcc.revision);
 }
 

@@ -18,7 +18,7 @@ export async function writeSnapshot(
 ): Promise<number> {
   let bytes = 0;
   const slices = async function* () {
-    for (const slice of encodeSlices(new RecordWriter(disk.crc32, 2 * sliceBytes), mvcc, revision)) {
+    for (const slice of encodeSlices(new RecordWriter(2 * sliceBytes), mvcc, revision)) {
       if (isCancelled()) throw new Error('the snapshot was cancelled');
       bytes += slice.length;
       yield slice; // other work runs while the disk writes this

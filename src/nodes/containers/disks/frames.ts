@@ -1,4 +1,5 @@
-import { type Checksum, concatBytes, decodeText, encodeText } from '../../../base/index.ts';
+import { concatBytes, decodeText, encodeText } from '../../../base/index.ts';
+import { crc32 } from '../../../platform/index.ts';
 import type { ChangeRecord } from './change-log.ts';
 
 /** A piece of a journal. A frame with `notes` ends a save: only then do the frames before it count. */
@@ -16,9 +17,9 @@ const headBytes = 12;
 const seal = encodeText('"isEndOfSave":true}');
 
 /** The frame that ends a save. */
-export function encodeLastFrame(notes: readonly string[], crc32: Checksum): Uint8Array {
+export function encodeLastFrame(notes: readonly string[]): Uint8Array {
   const frame = { records: [], notes, isEndOfSave: true };
-  return encodeFrame(frame, crc32);
+  return encodeFrame(frame);
 }
 
 /** Tells if a save was written to its end in the bytes that can't be decoded. If not, a crash has cut it short. */
@@ -28,7 +29,7 @@ export function hasEndOfSave(rest: Uint8Array): boolean {
 }
 
 /** The bytes of a frame. They share nothing with the records. */
-export function encodeFrame(frame: Frame, crc32: Checksum): Uint8Array {
+export function encodeFrame(frame: Frame): Uint8Array {
   const parts = frame.records.flatMap((record) => ('bytes' in record ? [record.bytes] : []));
   const records = frame.records.map((one) => ('bytes' in one ? { ...one, bytes: one.bytes.length } : one));
   const json = encodeText(JSON.stringify({ ...frame, records }));
@@ -41,7 +42,7 @@ export function encodeFrame(frame: Frame, crc32: Checksum): Uint8Array {
 }
 
 /** The frames of a journal, each with the place where it ends, up to the first one that is torn or damaged. */
-export function* decodeFrames(bytes: Uint8Array, crc32: Checksum): Generator<Frame & { readonly end: number }> {
+export function* decodeFrames(bytes: Uint8Array): Generator<Frame & { readonly end: number }> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   for (let start = 0; start + headBytes <= bytes.length; ) {
     let at = start + headBytes + view.getUint32(start + 4);

@@ -1,5 +1,5 @@
 import { concatBytes, createTurns, type Disposable } from '../../../base/index.ts';
-import type { Clock, Disk } from '../../../platform/index.ts';
+import { crc32, type Clock, type Disk } from '../../../platform/index.ts';
 import type { Volume } from '../files/volume.ts';
 import { ChangeLog, type ChangeRecord } from './change-log.ts';
 import { decodeFrames, encodeFrame, encodeLastFrame, hasEndOfSave } from './frames.ts';
@@ -119,7 +119,7 @@ export class Journal {
         if ((workBytes += sizeOf(record)) >= turnBytes) await pause();
       }
     };
-    for (const { records, notes, earlyNotes, end } of decodeFrames(bytes, disk.crc32)) {
+    for (const { records, notes, earlyNotes, end } of decodeFrames(bytes)) {
       unfinished.push(records);
       for (const note of notes ?? earlyNotes ?? []) this.notes.add(note);
       if ((workBytes += end - readBytes) >= turnBytes) await pause();
@@ -132,7 +132,7 @@ export class Journal {
     // The first save is written in one step, so no crash can tear it. It has no earlier moment to go back to.
     if (savedBytes === 0) await finish(false);
     else if (!hasEndOfSave(bytes.subarray(readBytes))) return;
-    const copy = `${this.file}.${(disk.crc32(bytes) >>> 0).toString(16)}.damaged`;
+    const copy = `${this.file}.${(crc32(bytes) >>> 0).toString(16)}.damaged`;
     await disk.writeAtomic(copy, bytes);
     const loss = savedBytes === 0 ? 'Files may be missing or cut short' : 'The volume is as it was at an earlier time';
     this.damage = `${this.file} is damaged after byte ${readBytes} of ${bytes.length}. ${loss}. The damaged file is kept as ${copy}`;
@@ -161,13 +161,12 @@ export class Journal {
   }
 
   private async *frames(): AsyncGenerator<Uint8Array> {
-    const { crc32 } = this.place.disk;
     const frames: Uint8Array[] = [];
     const records: ChangeRecord[] = [];
     let [inFrameBytes, inTurnBytes, turns] = [0, 0, 0];
     const endFrame = () => {
       const early = frames.length === 0 && this.notes.size > 0 ? { earlyNotes: [...this.notes] } : {};
-      frames.push(encodeFrame({ records: records.splice(0), ...early }, crc32));
+      frames.push(encodeFrame({ records: records.splice(0), ...early }));
       inTurnBytes += inFrameBytes;
       inFrameBytes = 0;
     };
@@ -184,7 +183,7 @@ export class Journal {
     }
     this.isChanged = false;
     if (records.length > 0) endFrame();
-    frames.push(encodeLastFrame([...this.notes], crc32));
+    frames.push(encodeLastFrame([...this.notes]));
     yield endTurn();
   }
 }

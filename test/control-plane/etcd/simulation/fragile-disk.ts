@@ -15,7 +15,6 @@ export function fragileDisk(disk: SimulatedDisk, beforeCall: () => Promise<void>
   const orFail = <T>(call: Promise<T>) => Promise.race([failure.promise, call]);
   const change = <T>(call: () => Promise<T>) => orFail(beforeCall().then(call));
   return {
-    crc32: disk.crc32,
     read: (path) => orFail(disk.read(path)),
     readPart: (path, offset, bytesMax) => orFail(disk.readPart(path, offset, bytesMax)),
     list: (folder) => orFail(disk.list(folder)),

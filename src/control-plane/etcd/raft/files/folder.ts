@@ -21,7 +21,7 @@ export async function createFolder(disk: Disk, id: string, snapshot: Snapshot): 
   await emptyFolder(disk);
   const hardState = { term: 0, votedFor: undefined, commitIndex: 0 };
   const write = { hardState, entries: [] };
-  const log = encodeRecord(new RecordWriter(disk.crc32), toRecord(1, write));
+  const log = encodeRecord(new RecordWriter(), toRecord(1, write));
   await disk.writeAtomic(logName(1), log);
   const base = { id, firstLog: 1, snapshot };
   const snapshotBytes = await writeSnapshotFile(disk, base);
@@ -72,7 +72,7 @@ export class Folder {
     this.disk = disk;
     this.clock = clock;
     this.id = recovered.id;
-    this.writer = new RecordWriter(disk.crc32);
+    this.writer = new RecordWriter();
     this.notes = notes;
     this.file = file;
     this.lastLog = recovered.lastLog;

@@ -1,4 +1,4 @@
-import { type Checksum, decodeText, encodeText } from '../../../../base/index.ts';
+import { decodeText, encodeText } from '../../../../base/index.ts';
 import { StoreError } from '../../store.ts';
 import { frameAt, possibleStart } from '../../wal/record.ts';
 import type { RecordWriter } from '../../wal/record-writer.ts';
@@ -17,9 +17,9 @@ export function encodeRecord<Head>(writer: RecordWriter, { head, values }: FileR
 }
 
 /** The records at the start of a file, and where they end. isTorn: bytes follow, but no whole record. */
-export function decodeRecords<Head>(file: Uint8Array, checksum: Checksum) {
+export function decodeRecords<Head>(file: Uint8Array) {
   const view = new DataView(file.buffer, file.byteOffset, file.byteLength);
-  const frameOf = (offset: number) => frameAt(file, view, offset, checksum);
+  const frameOf = (offset: number) => frameAt(file, view, offset);
   const records: FileRecord<Head>[] = [];
   let end = 0;
   for (let frame = frameOf(0); frame !== undefined; frame = frameOf(end)) {

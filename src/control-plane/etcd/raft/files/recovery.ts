@@ -31,7 +31,7 @@ export async function recover(member: string, disk: Disk, revive: ReviveValue): 
   const bytes = await disk.read(snapshotName);
   if (bytes === undefined && noted.revision === 0) return undefined;
   if (bytes === undefined) throw damaged(member, snapshotName);
-  const base = decodeSnapshotFile(member, bytes, disk, revive);
+  const base = decodeSnapshotFile(member, bytes, revive);
   const lastLog = Math.max(base.firstLog, ...numbers);
   const entries: Entry[] = [];
   let last: WriteHead | undefined;
@@ -39,7 +39,7 @@ export async function recover(member: string, disk: Disk, revive: ReviveValue): 
   for (let number = base.firstLog; number <= lastLog; number++) {
     const file = await disk.read(logName(number));
     if (file === undefined) throw damaged(member, logName(number));
-    const read = decodeRecords<WriteHead>(file, disk.crc32);
+    const read = decodeRecords<WriteHead>(file);
     const first = read.records[0]?.head.number;
     if (first === undefined || (read.end < file.length && !read.isTorn))
       throw damaged(member, logName(number), read.end);

@@ -33,7 +33,7 @@ type Row = readonly [key: string, createRevision: number, modRevision: number, v
 export async function writeSnapshotFile(disk: Disk, file: SnapshotFile, pause?: () => Promise<void>): Promise<number> {
   let lengthBytes = 0;
   const slices = async function* () {
-    for (const slice of encodeSlices(new RecordWriter(disk.crc32), file)) {
+    for (const slice of encodeSlices(new RecordWriter(), file)) {
       if (lengthBytes >= sliceBytes) await pause?.();
       lengthBytes += slice.length;
       yield slice;
@@ -44,8 +44,8 @@ export async function writeSnapshotFile(disk: Disk, file: SnapshotFile, pause?: 
 }
 
 /** Throws StoreError corrupt unless every byte is right. */
-export function decodeSnapshotFile(member: string, bytes: Uint8Array, disk: Disk, revive: ReviveValue): SnapshotFile {
-  const { records, end } = decodeRecords<unknown>(bytes, disk.crc32);
+export function decodeSnapshotFile(member: string, bytes: Uint8Array, revive: ReviveValue): SnapshotFile {
+  const { records, end } = decodeRecords<unknown>(bytes);
   const head = records[0]?.head as Head | undefined;
   const items = records.slice(1).flatMap(({ head: rows, values }) =>
     (rows as Row[]).map(([key, createRevision, modRevision, version, lease], index): KeyValue => {
