@@ -132,6 +132,11 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/tools/repo-server/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/tools/etcdctl/main.ts' }, outdir: 'dist' },
+  {
+    ...node,
+    entryPoints: { shell: 'src/lab/terminal/main.ts', 'shell-tools': 'src/lab/terminal/tools/tool-worker.ts' },
+    outdir: 'dist',
+  },
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },

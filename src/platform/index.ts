@@ -5,3 +5,4 @@ export * from './tls.ts';
 export * from './world.ts';
 export type * from './packages.ts';
 export type * from './repo-server.ts';
+export type * from './direct-folder.ts';

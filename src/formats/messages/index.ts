@@ -1,5 +1,6 @@
 export * from './cluster-host.ts';
 export * from './lab-terminal.ts';
 export * from './parse.ts';
+export type * from './tool-calls.ts';
 export * from './workflow-agent.ts';
 export * from './workflow.ts';

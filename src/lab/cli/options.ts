@@ -106,6 +106,8 @@ drydock restore FILE | FOLDER | --revision N
                       puts the running cluster back (see drydock restore --help)
 drydock files [--find TEXT] [--data-dir DIR]
                       etcd's files on disk, and where they hold a text
+drydock shell [-c COMMAND]
+                      the lab's terminal: a shell with the tools below
 drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock helm …        helm, built in, for the same lab
 drydock docker …      docker, built in, for the same lab

@@ -12,3 +12,4 @@ export { parseValues, userValues } from './chart/user-values.ts';
 export { chartFunctions } from './functions/chart-functions.ts';
 export { jsonText } from './functions/json-and-yaml.ts';
 export { nodeChartHost } from './node/chart-host.ts';
+export { runHelm } from './commands/run-helm.ts';

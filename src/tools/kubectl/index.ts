@@ -6,9 +6,11 @@ export { withLastApplied } from './resources/last-applied.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
 export { discover } from './server/discovery.ts';
 
-// The built-in docker is made of the same parts.
+// The lab's terminal runs these itself.
+export { runRestore } from './restore.ts';
+export { runKubectl } from './run-kubectl.ts';
 
-// So is helm, which also talks to the cluster as kubectl does.
+// Helm is made of the same parts, and talks to the cluster as kubectl does.
 export { type GlobalValues, globalFlags } from './command-line/global-flags.ts';
 export { takeOverFields } from './commands/apply/server-side.ts';
 export { acceptTable, toTable } from './commands/get/print-tables.ts';

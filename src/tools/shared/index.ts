@@ -7,5 +7,6 @@ export * from './node/http-client.ts';
 export * from './node/node-machine.ts';
 export * from './parse-flags.ts';
 export * from './remote-command.ts';
+export * from './remote-machine.ts';
 export * from './user-files.ts';
 export * from './user-text.ts';

@@ -73,6 +73,8 @@ export interface Files {
   realPath(path: string): Promise<string>;
   /** The target of a link, exactly as the link stores it. Resolves with undefined if the path is not a link. */
   linkTarget(path: string): Promise<string | undefined>;
+  /** Set if these paths are not the computer's own. Resolves with its path, or undefined if it has no such place. */
+  readonly computerPath?: (path: string) => Promise<string | undefined>;
 }
 
 export interface FileFacts {

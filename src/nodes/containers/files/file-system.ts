@@ -1,6 +1,6 @@
 import type { User } from '../process/capabilities.ts';
 import { checkRemoval, checkRights, giveTo, mayChangeOwner, mayRead, mayWrite, owns } from './file-rights.ts';
-import { folderName, joinPath, withoutEndSlashes } from './path.ts';
+import { baseName, folderName, joinPath, withoutEndSlashes } from './path.ts';
 import {
   type FileNode,
   type FileSystemNode,
@@ -185,7 +185,7 @@ export class FileSystem {
     checkRemoval(this.user, steps);
     const folder = takeFromFolder(steps, last);
     last.volume.give(linkBytes(last.node));
-    folder.modifiedAtMs = this.nowMs();
+    this.touch(folder, last.volume);
     if (last.node.kind !== 'file' || last.node.owner !== last.volume) return;
     last.volume.give(last.node.lengthBytes);
     if (last.node.names !== undefined && last.node.names > 1) last.node.names--;
@@ -204,6 +204,10 @@ export class FileSystem {
     checkRemoval(this.user, source);
     if (last.readOnly) throw new FileError('EROFS');
     const target = walk(this, to, false);
+    if (last.volume.move !== undefined && lastStep(goal).volume === last.volume) {
+      const [folder, newFolder] = [ownFolderAt(source.slice(0, -1)), ownFolderAt(goal)];
+      return last.volume.move(folder, last.name, newFolder, baseName(to));
+    }
     if (target !== undefined) {
       const old = lastStep(target);
       if (old.name === last.name && isAt(target.at(-2), source.at(-2))) return;
@@ -285,8 +289,14 @@ export class FileSystem {
     parent.volume.countNode(isMoved ? 0 : linkBytes(node));
     folder.entries.set(name, node);
     parent.volume.watcher?.nodeChanged(folder, name);
-    folder.modifiedAtMs = this.nowMs();
-    return [...steps, { ...parent, node, name, path: joinPath(parent.path, name), isMountPoint: false }];
+    this.touch(folder, parent.volume);
+    const made = folder.entries.get(name) ?? node;
+    return [...steps, { ...parent, node: made, name, path: joinPath(parent.path, name), isMountPoint: false }];
+  }
+
+  /** Sets the time of a folder whose names have changed. For its own folders, the computer has done that. */
+  private touch(folder: FolderNode, volume: Volume): void {
+    if (volume.move === undefined) folder.modifiedAtMs = this.nowMs();
   }
 }
 

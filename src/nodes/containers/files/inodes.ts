@@ -22,6 +22,10 @@ export interface FileNode {
   readonly owner: object | undefined;
   /** Makes the content when the file is read (/proc, configMap). */
   readonly generate?: () => Uint8Array;
+  /** Only a file of the computer has this. It reads a part, whereas `data` reads all of it each time. */
+  readAt?(position: number, bytesMax: number): Uint8Array;
+  /** Set if two nodes may stand for one file. It is then the same in both. */
+  readonly identity?: string;
 }
 
 export interface FolderNode {
@@ -83,9 +87,13 @@ const errorTexts = {
   EAGAIN: 'Resource temporarily unavailable',
   ESRCH: 'No such process',
   ENAMETOOLONG: 'File name too long',
+  EFBIG: 'File too large',
 };
 
 export type FileErrorCode = keyof typeof errorTexts;
+
+/** True for the name of an error that programs know. */
+export const isFileErrorCode = (code: string): code is FileErrorCode => Object.hasOwn(errorTexts, code);
 
 /** A file operation failed. The message is strerror's text, because programs print it as on Linux. */
 export class FileError extends Error {
@@ -173,7 +181,14 @@ export function contentStamp(node: FileNode): string {
 /** The current bytes of a file. Do not change them. */
 export function fileBytes(node: FileNode): Uint8Array {
   if (node.generate !== undefined) return node.generate();
+  if (node.readAt !== undefined) return node.data;
   return node.lengthBytes === node.data.length ? node.data : node.data.subarray(0, node.lengthBytes);
+}
+
+/** True if both are one file or folder. */
+export function isSameNode(a: FileSystemNode | undefined, b: FileSystemNode | undefined): boolean {
+  const identityOf = (node: FileSystemNode | undefined) => (node as Partial<FileNode> | undefined)?.identity;
+  return a === b || (identityOf(a) !== undefined && identityOf(a) === identityOf(b));
 }
 
 /** Returns undefined if the work throws FileError. */

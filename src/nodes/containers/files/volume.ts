@@ -48,6 +48,8 @@ export class Volume {
   sync: (() => Promise<void>) | undefined;
   /** Is told before the volume grows, and when it refuses to. */
   onGrowth: ((isFull: boolean) => void) | undefined;
+  /** Only a volume whose files are not in memory has this. It renames in one step. Throws FileError. */
+  declare readonly move?: (from: FolderNode, oldName: string, to: FolderNode, newName: string) => void;
   private madeNodes = 0;
   private pool: VolumePool | undefined;
 

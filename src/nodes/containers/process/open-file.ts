@@ -225,8 +225,9 @@ export class FileHandle extends OpenFile {
 
   override read(): PendingRead {
     if (this.node.generate !== undefined) this.snapshot ??= this.node.generate();
-    const bytes = this.snapshot ?? fileBytes(this.node);
-    const chunk = bytes.slice(this.position, this.position + fileReadBytesMax);
+    const chunk =
+      this.node.readAt?.(this.position, fileReadBytesMax) ??
+      (this.snapshot ?? fileBytes(this.node)).slice(this.position, this.position + fileReadBytesMax);
     this.position += chunk.length;
     return readAtOnce(chunk.length === 0 ? undefined : chunk);
   }

@@ -34,7 +34,7 @@ export class PodKernel {
   /** Most pods share one map, so it is copied before it is changed. */
   sysctls: ReadonlyMap<string, string>;
 
-  constructor({ hostname, hostNetwork, sysctls = {} }: PodSandboxConfig) {
+  constructor({ hostname, hostNetwork, sysctls = {} }: Pick<PodSandboxConfig, 'hostname' | 'hostNetwork' | 'sysctls'>) {
     this.hostname = hostname;
     this.sysctls = hostNetwork ? nodeSysctls : podSysctls;
     for (const [name, value] of Object.entries(sysctls)) this.setSysctl(name, value);

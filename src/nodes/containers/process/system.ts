@@ -89,6 +89,8 @@ export interface SystemSpec {
   readonly mountPaths: readonly string[];
   /** True if this is no container, but the lab's terminal on the learner's computer. */
   readonly isLabTerminal?: boolean;
+  /** What runs an executable file without `#!`, if it is a program for the computer. */
+  readonly nativeProgram?: (path: string, firstLine: string) => Program | undefined;
 }
 
 /** An executable that was found and can be run. */
@@ -317,7 +319,10 @@ export class System {
     if (node.kind === 'folder') return { error: 'is a directory' };
     if (node.kind !== 'file' || (node.mode & 0o111) === 0) return { error: 'permission denied' };
     const line = firstLine(node);
-    if (!line.startsWith('#!')) return { error: 'exec format error' };
+    if (!line.startsWith('#!')) {
+      const program = this.spec.nativeProgram?.(path, line);
+      return program === undefined ? { error: 'exec format error' } : { program, args };
+    }
     if (line.startsWith(programMark)) {
       const program = this.host.programs.get(line.slice(programMark.length).trim());
       if (program === undefined) return { error: 'exec format error' };
@@ -352,7 +357,7 @@ const firstLines = new WeakMap<FileNode, string>();
 function firstLine(node: FileNode): string {
   let line = node.owner === undefined ? firstLines.get(node) : undefined;
   if (line === undefined) {
-    line = decodeText(fileBytes(node).subarray(0, 256)).split('\n', 1)[0] ?? '';
+    line = decodeText(node.readAt?.(0, 256) ?? fileBytes(node).subarray(0, 256)).split('\n', 1)[0] ?? '';
     if (node.owner === undefined && node.generate === undefined) firstLines.set(node, line);
   }
   return line;

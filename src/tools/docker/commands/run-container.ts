@@ -1,4 +1,5 @@
 import { createDeferred, messageOf } from '../../../base/index.ts';
+import { withComputerPaths } from '../input/bind-sources.ts';
 import { flag, FlagError } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit, forEachName } from '../docker-command.ts';
 import type { CreatedContainer } from '../engine-answers.ts';
@@ -106,7 +107,8 @@ async function createContainer(docker: Docker, flags: ContainerFlags, image: str
   const { familiar, tag, digest } = readImageName(image);
   const pull = () => requestPull(docker, image, flags.quiet ? noProgress : docker.machine.errors);
   const query = { name: flags.name, platform: flags.platform };
-  const create = () => docker.engine.post<CreatedContainer>('/containers/create', query, body);
+  const request = await withComputerPaths(docker.machine.files, body);
+  const create = () => docker.engine.post<CreatedContainer>('/containers/create', query, request);
   if (flags.pull === 'always') await pull();
   let created = await (flags.pull === 'missing' ? ifFound(create()) : create());
   if (created === undefined) {

@@ -1,4 +1,5 @@
 import { encodeText, messageOf } from '../../../base/index.ts';
+import { withComputerPaths } from '../input/bind-sources.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { sendBuild } from '../commands/build-command.ts';
 import { requestPull } from '../commands/image-actions.ts';
@@ -168,7 +169,11 @@ export async function createMember(
     NetworkingConfig: { EndpointsConfig: Object.fromEntries(endpoints.slice(0, 1)) },
   };
   const query = { name: replaced === undefined ? name : `${replaced.Id.slice(0, 12)}_${name}` };
-  const { Id, Warnings } = await docker.engine.post<CreatedContainer>('/containers/create', query, body);
+  const { Id, Warnings } = await docker.engine.post<CreatedContainer>(
+    '/containers/create',
+    query,
+    await withComputerPaths(docker.machine.files, body),
+  );
   for (const warning of Warnings ?? []) await composeWarning(docker, `${service.name}: ${warning}`);
   for (const [network, endpoint] of endpoints.slice(1))
     await docker.engine.post(`/networks/${network}/connect`, {}, { Container: Id, EndpointConfig: endpoint });

@@ -1,4 +1,4 @@
-import { FileError, fileBytes } from '../../files/inodes.ts';
+import { FileError, fileBytes, isSameNode } from '../../files/inodes.ts';
 import { baseName, joinPath } from '../../files/path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { forEachOperand } from '../file-operands.ts';
@@ -24,7 +24,7 @@ export const cp: Program = (process) => {
     if (node.kind === 'folder' && !options.has('r', 'R', 'a'))
       return process.complain(`cp: ${hasBusybox(process) ? '' : '-r not specified; '}omitting directory '${source}'`);
     const to = targetFor(process, options, source, target);
-    if (files.find(to)?.node === node && node.kind === 'file')
+    if (isSameNode(files.find(to)?.node, node) && node.kind === 'file')
       return process.complain(`cp: '${source}' and '${target}' are the same file`);
     let last = { path: to, isFolder: node.kind === 'folder' };
     try {
@@ -170,14 +170,19 @@ async function copyTree(
   } else files.writeFile(to, new Uint8Array(0));
 }
 
-async function removeTree(process: Process, path: string, ask?: Ask, shown = path): Promise<void> {
+/** Removes a file, a link, or a folder with its content. Throws FileError. */
+export async function removeTree(process: Process, path: string, ask?: Ask, shown = path): Promise<void> {
   const { files } = process.system;
   const pause = process.step();
   if (pause !== undefined) await pause;
-  const { node } = files.get(path, false);
+  const { node, path: found } = files.get(path, false);
   if (node.kind === 'folder') {
     if (ask !== undefined && !(await ask(`descend into directory '${shown}'`))) return;
-    for (const name of files.list(path)) await removeTree(process, joinPath(path, name), ask, joinPath(shown, name));
+    for (const name of files.list(path)) {
+      // `rm -rf /*` and `rm -rf ..` must not reach the learner's own files.
+      if (process.system.spec.isLabTerminal && files.mounts.has(joinPath(found, name))) throw new FileError('EBUSY');
+      await removeTree(process, joinPath(path, name), ask, joinPath(shown, name));
+    }
   }
   if (ask !== undefined && !(await ask(`remove ${node.kind === 'folder' ? 'directory ' : ''}'${shown}'`))) return;
   files.remove(path);

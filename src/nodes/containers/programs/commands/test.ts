@@ -1,4 +1,4 @@
-import { FileError, fileBytes } from '../../files/inodes.ts';
+import { FileError, fileBytes, isSameNode } from '../../files/inodes.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { trimSpace } from '../../white-space.ts';
 
@@ -141,8 +141,9 @@ export function testBinary(process: Process, left: string, operator: string, rig
     case '-ot':
       return modified(process, left) < modified(process, right);
     case '-ef':
-      return (
-        process.system.files.find(process.path(left))?.node === process.system.files.find(process.path(right))?.node
+      return isSameNode(
+        process.system.files.find(process.path(left))?.node,
+        process.system.files.find(process.path(right))?.node,
       );
     default:
       return compareIntegers(operator, toInteger(left), toInteger(right));

@@ -1,0 +1,78 @@
+/*
+ * A tool such as kubectl does not yield while it parses or renders. So it runs in another thread or process than the
+ * shell that has started it, and asks that shell's process for files, standard streams and other programs.
+ */
+
+/** One command line of a tool. */
+export interface ToolStart {
+  /** The tool's name comes first. */
+  readonly args: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  readonly workingFolder: string;
+  readonly processId: number;
+  /** For standard input, output and error. */
+  readonly isTerminal: readonly boolean[];
+  readonly size: ToolScreen;
+}
+
+/** The size of a tool's terminal, in character cells. */
+export interface ToolScreen {
+  readonly columns: number;
+  readonly rows: number;
+}
+
+/** What a tool is told while it runs. */
+export type ToolSignal = { readonly type: 'interrupt' } | { readonly type: 'resize'; readonly size: ToolScreen };
+
+/** Another program that a tool starts. The fields are those of ProgramCall in src/tools/shared/machine.ts. */
+export interface ToolProgram {
+  readonly command: string;
+  readonly args: readonly string[];
+  readonly environment?: Readonly<Record<string, string | undefined>>;
+  readonly input?: string;
+  readonly capture?: boolean;
+}
+
+/** What is at a path. */
+export interface ToolFile {
+  readonly isFolder: boolean;
+  readonly sizeBytes: number;
+  readonly mode: number;
+  readonly modifiedMs: number;
+}
+
+/** What a tool may ask. Paths are absolute. A call on a file rejects with strerror's text. */
+export interface ToolCalls {
+  /** Undefined at the end of standard input. */
+  readInput(): Promise<Uint8Array | undefined>;
+  writeOutput(descriptor: 1 | 2, data: string | Uint8Array): Promise<void>;
+  setRawMode(isRaw: boolean): Promise<void>;
+  /** True: SIGINT and SIGTERM don't end the tool, and it is told of them. */
+  catchInterrupts(catches: boolean): Promise<void>;
+  /** Rejects if there is no such program. */
+  run(program: ToolProgram): Promise<{ readonly exitCode: number; readonly output: string; readonly errors: string }>;
+  readFile(path: string): Promise<Uint8Array>;
+  writeFile(path: string, data: Uint8Array, mode: number | undefined): Promise<void>;
+  /** Follows links. */
+  stat(path: string): Promise<ToolFile | undefined>;
+  list(folder: string): Promise<readonly string[]>;
+  makeFolders(path: string): Promise<void>;
+  /** Removes a file or a tree, if it exists. */
+  remove(path: string): Promise<void>;
+  realPath(path: string): Promise<string>;
+  linkTarget(path: string): Promise<string | undefined>;
+  /** The path that the computer has for this one, which need not exist. Undefined: it is not in a folder of the computer. */
+  computerPath(path: string): Promise<string | undefined>;
+}
+
+/** What the shell's side sends. */
+export type ToTool =
+  | { readonly type: 'start'; readonly start: ToolStart }
+  | { readonly type: 'result'; readonly id: number; readonly value: unknown }
+  | { readonly type: 'failure'; readonly id: number; readonly message: string }
+  | ToolSignal;
+
+/** What the tool's side sends. */
+export type FromTool =
+  | { readonly type: 'call'; readonly id: number; readonly name: keyof ToolCalls; readonly args: readonly unknown[] }
+  | { readonly type: 'exit'; readonly exitCode: number };

@@ -1,0 +1,126 @@
+import path from 'node:path';
+import {
+  baseName,
+  computerPathAt,
+  createGeneratedFolder,
+  type FolderNode,
+  type Process,
+  type Program,
+  toNode,
+  unlessFileError,
+} from '../../../nodes/containers/index.ts';
+import { findOnPath } from '../../../platform/real/systems/index.ts';
+import type { TerminalContext } from '../context.ts';
+import { learner } from '../folders.ts';
+import { runOnPipes } from './run-on-pipes.ts';
+
+/** The name in the first line of each file of the computer's folder. It is no command itself. */
+export const computerProgramName = 'computer-program';
+
+/** These draw on a console or ask for passwords there. */
+const alwaysNeedConsole = /^(?:ssh|sftp|su|doas|nano|pico|emacs|nvim|top|htop|btop|k9s|tmux|screen|man|lazygit|tig)$/;
+/** Without arguments, these read commands from a console. */
+const promptsWhenAlone = /^(?:python[\d.]*|py|node|irb|zsh|fish|pwsh|powershell|cmd|wsl)(?:\.exe)?$/;
+/** What `drydock` may do in an untrusted folder. A workflow would start git. */
+const harmlessVerbs = ['files', 'doctor', 'help', '--help'];
+/** These describe the terminal's own files and commands, so they would mislead a program of the computer. */
+const ownVariables = /^(?:HOME|PATH|PWD|OLDPWD|SHELL|SHLVL|USER|TERM|EDITOR|VISUAL|_)$/;
+
+/** A folder that has an executable for each program on the computer's PATH. */
+export function computerFolder(): FolderNode {
+  const executable = toNode({ program: computerProgramName });
+  return createGeneratedFolder(
+    () => [],
+    (name) => (findOnPath(name) === undefined ? undefined : executable),
+  );
+}
+
+/** Runs the computer's program that has the name of the process. */
+export function computerProgram(context: TerminalContext): (process: Process) => Promise<number> {
+  return (process) => {
+    const name = baseName(process.args[0] ?? '');
+    const hasTerminal = process.file(0)?.terminal !== undefined && process.file(1)?.terminal !== undefined;
+    if (hasTerminal && (alwaysNeedConsole.test(name) || (process.args.length === 1 && promptsWhenAlone.test(name))))
+      return sendToConsole(context, process);
+    return runFile(context, process, findOnPath(name));
+  };
+}
+
+/** What runs a file in a mounted folder, if it is a program for the computer and no script for our shell. */
+export function nativeProgram(context: TerminalContext, file: string, firstLine: string): Program | undefined {
+  if (!firstLine.includes('\0') && !/\.(?:exe|cmd|bat)$/i.test(file)) return undefined;
+  return (process) => runFile(context, process, computerPathAt(process.system.files, file));
+}
+
+/** `drydock` with a verb that needs the computer's own paths. It runs as a second process of this program. */
+export function drydockProgram(context: TerminalContext): Program {
+  return (own) => {
+    const args = own.args.slice(1);
+    const isHarmless = harmlessVerbs.includes(args[0] ?? 'help') && !args.some((arg) => arg.startsWith('--data-dir'));
+    if (!context.isTrusted && !isHarmless) return own.complain(context.texts.untrusted(`drydock ${args[0]}`), 126);
+    // An untrusted folder must not choose what Node.js or git load.
+    const { NODE_OPTIONS: _options, ...variables } = variablesFor(context, own, context.isTrusted);
+    return runOnPipes(own, {
+      command: process.execPath,
+      args: ['--', path.join(__dirname, 'cli.js'), ...args.map((arg) => computerArgument(own, arg))],
+      folder: computerWorkingFolder(own),
+      variables: { ...variables, ELECTRON_RUN_AS_NODE: '1' },
+    });
+  };
+}
+
+/** Offers the command of a process in the system's terminal. It has not run, so the exit code is not 0. */
+export function sendToConsole(context: TerminalContext, process: Process): Promise<number> {
+  const { window, texts } = context;
+  const [command = '', ...args] = process.args;
+  const name = baseName(command);
+  if (!context.isTrusted) return process.complain(texts.untrusted(name), 126);
+  window?.showConsole([name, ...args.map((arg) => computerArgument(process, arg))], computerWorkingFolder(process));
+  return process.complain(window === undefined ? texts.needsConsole(name) : texts.sentToConsole(name), 126);
+}
+
+function runFile(context: TerminalContext, process: Process, command: string | undefined): Promise<number> {
+  const [name = '', ...args] = process.args;
+  if (!context.isTrusted) return process.complain(context.texts.untrusted(name), 126);
+  if (command === undefined) return process.complain(`${name}: command not found`, 127);
+  return runOnPipes(process, {
+    command,
+    args: args.map((arg) => computerArgument(process, arg)),
+    folder: computerWorkingFolder(process),
+    variables: variablesFor(context, process, true),
+  });
+}
+
+function computerWorkingFolder({ system, workingFolder }: Process): string {
+  return computerPathAt(system.files, workingFolder) ?? computerPathAt(system.files, learner.home) ?? '';
+}
+
+/** Turns an absolute path of a mounted folder into the computer's own, also after `=`. Other text stays as it is. */
+function computerArgument({ system: { files } }: Process, arg: string): string {
+  const [, before = '', file] = /^(-[\w-]+=)?(\/.*)$/.exec(arg) ?? [];
+  if (file === undefined || (/\s/.test(file) && unlessFileError(() => files.find(file)) === undefined)) return arg;
+  const own = computerPathAt(files, file);
+  return own === undefined ? arg : before + own + (file.endsWith('/') ? path.sep : '');
+}
+
+/** The computer's variables with the lab's, and perhaps with those that the learner has exported. */
+function variablesFor(context: TerminalContext, own: Process, withExported: boolean): NodeJS.ProcessEnv {
+  const { ELECTRON_RUN_AS_NODE: _asNode, EDITOR: _editor, VISUAL: _visual, ...ofComputer } = process.env;
+  const exported = [...own.environment].filter(
+    ([name, value]) => withExported && !ownVariables.test(name) && context.variables.get(name) !== value,
+  );
+  const kubeconfig = (own.variable('KUBECONFIG') || `${learner.home}/.kube/config`)
+    .split(':')
+    .flatMap((file) => computerPathAt(own.system.files, own.path(file)) ?? [])
+    .join(path.delimiter);
+  return {
+    ...ofComputer,
+    ...Object.fromEntries(exported.map(([name, value]) => [name, computerArgument(own, value)])),
+    // An empty value would mean the learner's real clusters.
+    KUBECONFIG: kubeconfig || path.join(context.settings.labFolder, 'none'),
+    DRYDOCK_KUBECONFIG: kubeconfig || path.join(context.settings.labFolder, 'none'),
+    DRYDOCK_LAB: context.settings.labFolder,
+    TERM: 'dumb', // git then asks for -m, instead of starting vi on a pipe
+    GIT_TERMINAL_PROMPT: '0',
+  };
+}

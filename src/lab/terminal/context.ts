@@ -1,0 +1,23 @@
+import type { ShellSettings } from '../../formats/messages/index.ts';
+import type { Texts } from './texts.ts';
+
+/** What the terminal can ask of VS Code. Paths are the computer's own. */
+export interface TerminalWindow {
+  open(file: string): void;
+  /** Resolves when the user has closed the file. */
+  edit(file: string): Promise<void>;
+  /** Offers a command in the system's terminal. */
+  showConsole(args: readonly string[], folder: string): void;
+}
+
+/** What the terminal's own programs know of it. */
+export interface TerminalContext {
+  readonly settings: ShellSettings;
+  readonly texts: Texts;
+  /** False: no program of the computer may start. It can change. */
+  readonly isTrusted: boolean;
+  /** Undefined in `drydock shell`. */
+  readonly window: TerminalWindow | undefined;
+  /** The variables that the shell starts with. */
+  readonly variables: ReadonlyMap<string, string>;
+}

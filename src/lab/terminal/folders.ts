@@ -1,0 +1,82 @@
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import type { ShellPlace } from '../../formats/messages/index.ts';
+import { createFolderNode, DirectVolume, type MountPoint, readOnlyMount } from '../../nodes/containers/index.ts';
+import { openDirectFolder } from '../../platform/real/systems/index.ts';
+
+/** The terminal's user. */
+export const learner = { name: 'learner', id: 1000, home: '/home/learner' } as const;
+
+/** Where a place's folders are in the terminal. Paths are the terminal's. */
+export interface TerminalFolders {
+  readonly mounts: ReadonlyMap<string, MountPoint>;
+  readonly workingFolder: string;
+  /** The value of KUBECONFIG. */
+  readonly kubeconfig: string;
+}
+
+/** Mounts the folders of a place, and the terminal's own. Creates its own if they are missing. */
+export function mountFolders(place: ShellPlace, ownFolder: string): TerminalFolders {
+  const own = (name: string): string => {
+    const folder = path.join(ownFolder, name);
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
+    return folder;
+  };
+  const sources = new Map<string, string>();
+  if (place.lesson !== undefined) sources.set(`/lessons/${safeName(place.lesson.id)}`, place.lesson.folder);
+  for (const folder of place.workspaceFolders)
+    sources.set(unusedName(sources, `/workspaces/${safeName(path.basename(folder))}`), folder);
+  const inKube = new Map<string, string>();
+  const kubeconfigs = place.kubeconfig.split(path.delimiter).filter((file) => file !== '');
+  const kubeconfig = kubeconfigs.map((file) => {
+    const inLesson = place.lesson && terminalPath([...sources].slice(0, 1), file);
+    if (inLesson !== undefined) return inLesson;
+    const name = unusedName(inKube, 'config');
+    // Docker keeps its logins beside the kubeconfig.
+    inKube.set(name, path.resolve(file)).set(`${name}.docker`, `${path.resolve(file)}.docker`);
+    return `${learner.home}/.kube/${name}`;
+  });
+  const start = place.workingFolder ?? place.workspaceFolders[0];
+  return {
+    mounts: new Map([
+      // Nothing can be made or moved in these, so a mount below can't get lost.
+      ...['/workspaces', '/lessons', '/home'].map(
+        (at) => [at, readOnlyMount(createFolderNode(undefined), 'tmpfs')] as const,
+      ),
+      ...[...sources].map(([at, folder]) => [at, directMount(folder)] as const),
+      ['/tmp', directMount(own('tmp'))],
+      [learner.home, directMount(own('home'))],
+      [`${learner.home}/.kube`, directMount(own('kube'), inKube)],
+    ]),
+    workingFolder: (start && terminalPath([...sources], start)) ?? learner.home,
+    kubeconfig: kubeconfig.join(':'),
+  };
+}
+
+function directMount(folder: string, additions?: ReadonlyMap<string, string>): MountPoint {
+  const volume = new DirectVolume(openDirectFolder(folder, additions), learner.id);
+  return { node: volume.root, volume, readOnly: false, source: folder };
+}
+
+/** The terminal's path of a file of the computer. Undefined if none of the folders has it. */
+function terminalPath(sources: readonly (readonly [string, string])[], file: string): string | undefined {
+  for (const [at, folder] of sources) {
+    const relative = path.relative(folder, file);
+    const names = relative.split(path.sep);
+    if (names[0] !== '..' && !path.isAbsolute(relative)) return path.posix.join(at, ...names);
+  }
+  return undefined;
+}
+
+/** Tutorials write $(pwd) without quotes, so a mount's name has no blank and no character that has a meaning there. */
+const safeName = (name: string): string =>
+  name
+    .normalize('NFC')
+    .replace(/[^\p{L}\p{N}._-]+/gu, '-')
+    .replace(/^\.*$/, 'root');
+
+function unusedName(taken: ReadonlyMap<string, unknown>, name: string): string {
+  let number = 1;
+  while (taken.has(number === 1 ? name : `${name}-${number}`)) number++;
+  return number === 1 ? name : `${name}-${number}`;
+}

@@ -1,0 +1,171 @@
+import path from 'node:path';
+import { type ByteWriter, encodeText } from '../../base/index.ts';
+import type { ShellPlace, ShellSettings } from '../../formats/messages/index.ts';
+import {
+  builtins,
+  InteractiveShell,
+  type MountPoint,
+  type OpenFile,
+  type Process,
+  type Program,
+  Shell,
+  type ShellListener,
+  type SignalName,
+  type System,
+  Terminal,
+} from '../../nodes/containers/index.ts';
+import { isAlive, lockHolder } from '../../platform/real/index.ts';
+import type { TerminalContext, TerminalWindow } from './context.ts';
+import { learner, mountFolders, type TerminalFolders } from './folders.ts';
+import { searchPath, terminalPrograms } from './programs.ts';
+import { createSystem } from './system.ts';
+import { type Texts, texts } from './texts.ts';
+import { ToolPool } from './tools/tool-pool.ts';
+
+/** The variables of the computer that the shell starts with. */
+const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ)$/i;
+
+/** The folder in blue. `\[` and `\]` enclose what takes no room. */
+const prompt = '\\[\\e[1;34m\\]\\W\\[\\e[0m\\] \\$ ';
+
+/** What a lab terminal is made from. */
+export interface LabTerminalSpec {
+  readonly settings: ShellSettings;
+  readonly place: ShellPlace;
+  readonly isTrusted: boolean;
+  readonly screen: Pick<ByteWriter, 'write'>;
+  readonly window?: TerminalWindow;
+}
+
+/** The containers' shell on the learner's computer, with its files, its network and the lab's tools. */
+export class LabTerminal implements TerminalContext {
+  readonly settings: ShellSettings;
+  readonly texts: Texts;
+  readonly window: TerminalWindow | undefined;
+  readonly variables: Map<string, string>;
+  readonly terminal: Terminal;
+  isTrusted: boolean;
+  private readonly system: System;
+  private readonly tools: ToolPool;
+  private readonly mounts = new Map<string, MountPoint>();
+  private readonly ownFolder: string;
+  private place: ShellPlace;
+  private folders: TerminalFolders | undefined;
+  private main: Process | undefined;
+  private shell: Shell | undefined;
+  private interactive: InteractiveShell | undefined;
+
+  constructor({ settings, place, isTrusted, screen, window }: LabTerminalSpec) {
+    this.settings = settings;
+    this.texts = texts[settings.language];
+    this.window = window;
+    this.isTrusted = isTrusted;
+    this.place = place;
+    // What an untrusted folder writes into ~/.bashrc must never run in a trusted one.
+    this.ownFolder = path.join(settings.ownFolder, isTrusted ? 'trusted' : 'untrusted');
+    this.variables = firstVariables(window !== undefined);
+    this.tools = new ToolPool(this);
+    const notify = (text: string) => void this.terminal.write(encodeText(`${text}\n`));
+    this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify);
+    this.terminal = new Terminal(this.system, screen);
+    this.mount(place);
+  }
+
+  /** Runs bash with these arguments. Resolves with its exit code. */
+  run(args: readonly string[], files: readonly OpenFile[]): Promise<number> {
+    return this.start(this.system.host.programs.get('bash') as Program, args, files);
+  }
+
+  /** Greets, runs ~/.bashrc, and then reads commands. Resolves with the shell's exit code. */
+  runInteractive(files: readonly OpenFile[], listener?: ShellListener): Promise<number> {
+    return this.start(
+      async (process) => {
+        const shell = new Shell(process, 'bash', 'bash', builtins);
+        shell.set('PS1', prompt);
+        shell.set('HISTFILE', `${learner.home}/.bash_history`);
+        this.shell = shell;
+        this.interactive = new InteractiveShell(shell, this.terminal, listener);
+        this.tools.warmUp();
+        const holder = await lockHolder(this.settings.labFolder);
+        const lines = [this.texts.greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
+        await process.write(2, `\x1b[2m${lines.join('\n')}\x1b[0m\n`);
+        await runProfile(shell);
+        return this.interactive.run();
+      },
+      [],
+      files,
+    );
+  }
+
+  /** Moves the shell to another place, as soon as no command runs. */
+  enter(place: ShellPlace): void {
+    const { shell } = this;
+    if (shell === undefined) return;
+    this.interactive?.changeAtPrompt(() => {
+      const { process } = shell;
+      const isOther = place.lesson?.id !== this.place.lesson?.id || place.kubeconfig !== this.place.kubeconfig;
+      // A job of the last lesson would keep its port, and use the wrong namespace.
+      if (isOther) for (const other of this.system.processes) if (other !== process) other.signal('KILL');
+      const before = this.folders?.workingFolder;
+      const { workingFolder, kubeconfig } = this.mount(place);
+      if (isOther) {
+        shell.jobs = [];
+        shell.variables.set('KUBECONFIG', { value: kubeconfig, isExported: true, isReadOnly: false });
+      }
+      if (!isOther && workingFolder === before && this.system.files.find(process.workingFolder) !== undefined) return;
+      process.workingFolder = workingFolder;
+      shell.variables.set('PWD', { value: workingFolder, isExported: true, isReadOnly: false });
+    });
+  }
+
+  /** Puts a command at the prompt, as soon as no other one runs. */
+  typeAtPrompt(text: string, runs: boolean): void {
+    this.interactive?.typeAtPrompt(text, runs);
+  }
+
+  /** Sends a signal to the shell and to the commands that it waits for. */
+  signal(name: SignalName): void {
+    if (this.main !== undefined) this.system.signalGroup(this.main.group, name);
+  }
+
+  private mount(place: ShellPlace): TerminalFolders {
+    const folders = mountFolders(place, this.ownFolder);
+    for (const at of this.folders?.mounts.keys() ?? []) this.mounts.delete(at);
+    for (const [at, mount] of folders.mounts) this.mounts.set(at, mount);
+    this.variables.set('KUBECONFIG', folders.kubeconfig);
+    [this.place, this.folders] = [place, folders];
+    return folders;
+  }
+
+  private start(program: Program, args: readonly string[], files: readonly OpenFile[]): Promise<number> {
+    const workingFolder = this.folders?.workingFolder ?? learner.home;
+    const environment = new Map(this.variables);
+    this.main = this.system.createProcess({ args: ['bash', ...args], environment, workingFolder, files });
+    this.terminal.foregroundGroup = this.main.group;
+    this.main.start(program);
+    return this.main.exited;
+  }
+}
+
+function firstVariables(hasWindow: boolean): Map<string, string> {
+  const ofComputer = Object.entries(process.env).filter(([name]) => inherited.test(name)) as [string, string][];
+  return new Map([
+    ...ofComputer,
+    ['HOME', learner.home],
+    ['USER', learner.name],
+    ['SHELL', '/bin/bash'],
+    ['PATH', searchPath],
+    ['TERM', 'xterm-256color'],
+    ['LANG', 'C.UTF-8'],
+    ['EDITOR', hasWindow ? 'code --wait' : 'vi'],
+  ]);
+}
+
+/** A mistake or a Ctrl-C in ~/.bashrc must not keep the learner from the prompt, so it can't end the shell. */
+async function runProfile(shell: Shell): Promise<void> {
+  shell.becomeInteractive();
+  await shell
+    .runText('if [ -f ~/.bashrc ]; then . ~/.bashrc; fi')
+    .catch((error: unknown) => shell.report(error))
+    .catch(() => undefined); // exit or Ctrl-C
+}

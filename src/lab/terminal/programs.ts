@@ -1,0 +1,87 @@
+import {
+  computerPathAt,
+  execCommand,
+  labPrograms,
+  type Layer,
+  type Process,
+  type Program,
+} from '../../nodes/containers/index.ts';
+import { computerProgram, computerProgramName, drydockProgram, sendToConsole } from './computer/computer-programs.ts';
+import type { TerminalContext } from './context.ts';
+import type { ToolPool } from './tools/tool-pool.ts';
+
+/** This folder has every program on the computer's PATH, although it lists none. */
+export const computerBin = '/computer';
+/** The value of PATH. */
+export const searchPath = `/usr/local/bin:/usr/bin:${computerBin}`;
+
+/** The containers' commands that make sense on a computer. Those that describe a machine, such as df, are left to it. */
+const shared =
+  `bash echo cat ls cp mv rm mkdir rmdir touch head tail grep egrep fgrep sed awk cut sort uniq wc tr seq sleep date env
+  printenv hostname id whoami uname ps kill pgrep pkill killall pidof true false test [ printf yes xargs find tee
+  basename dirname stat du watch md5sum sha256sum base64 dd od hexdump chmod ln readlink realpath which tar gzip gunzip
+  zcat mktemp tty stty clear rev tac shuf nl expr timeout nproc truncate pwd more less cmp diff nohup time column
+  curl wget nc telnet openssl vi vim`.split(/\s+/);
+
+/** All programs of the terminal, by their names. */
+export function terminalPrograms(context: TerminalContext, tools: ToolPool): ReadonlyMap<string, Program> {
+  const tool =
+    (...words: readonly string[]): Program =>
+    (process) =>
+      tools.run(process, [...words, ...process.args.slice(1)]);
+  const drydock = drydockProgram(context);
+  const programs: Map<string, Program> = new Map<string, Program>([
+    ...shared.map((name) => [name, labPrograms.get(name) as Program] as const),
+    ['sh', labPrograms.get('bash') as Program], // as on macOS, where scripts for sh may use what bash has
+    ...toolNames.map((name) => [name, tool(name)] as const),
+    ['docker-compose', tool('docker', 'compose')],
+    ['drydock', (process) => ([...toolNames, 'restore'].includes(process.args[1] ?? '') ? tool() : drydock)(process)],
+    ['help', (process) => help(context, process)],
+    ['sudo', (process) => sudo(context, process, programs)],
+    [computerProgramName, computerProgram(context)],
+  ]);
+  if (context.window !== undefined) programs.set('code', (process) => code(context, process));
+  return programs;
+}
+
+const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];
+
+/** The files of /usr. */
+export function commandsLayer(programs: ReadonlyMap<string, Program>): Layer {
+  const names = [...programs.keys()].filter((name) => name !== computerProgramName);
+  return Object.fromEntries(names.map((name) => [`/usr/bin/${name}`, { program: name }]));
+}
+
+async function help({ texts }: TerminalContext, process: Process): Promise<number> {
+  const folders = [...process.system.files.mounts.keys()].filter((at) => /^\/(?:workspaces|lessons)\//.test(at));
+  await process.print(texts.help(folders.join(', ') || '/workspaces'));
+  return 0;
+}
+
+/** Tutorials put sudo before docker and others. Our own commands need no more rights. */
+function sudo(context: TerminalContext, process: Process, own: ReadonlyMap<string, Program>): ReturnType<Program> {
+  const args = process.args.slice(process.args[1] === '-E' ? 2 : 1);
+  if (!own.has(args[0] ?? '')) return sendToConsole(context, process);
+  return execCommand(process, args, () => `sudo: ${args[0]}: command not found`);
+}
+
+/** `code [--wait] FILE…` opens files in this window. All else is for the computer's own `code`. */
+async function code(context: TerminalContext, process: Process): Promise<number> {
+  const { window, texts } = context;
+  const { files } = process.system;
+  const operands = process.args.slice(1).filter((arg) => !['--wait', '-w', '--reuse-window', '-r'].includes(arg));
+  const isFile = (arg: string) => !arg.startsWith('-') && files.find(process.path(arg))?.node.kind !== 'folder';
+  if (operands.length === 0 || !operands.every(isFile)) return computerProgram(context)(process);
+  const waits = process.args.includes('--wait') || process.args.includes('-w');
+  for (const operand of operands) {
+    const file = computerPathAt(files, process.path(operand));
+    if (file === undefined) return process.complain(texts.onlyInMemory(operand));
+    if (files.find(process.path(operand)) === undefined) files.writeFile(process.path(operand), new Uint8Array());
+    if (!waits) window?.open(file);
+    else {
+      await process.write(2, `${texts.editing}\n`);
+      await process.block(Promise.resolve(window?.edit(file)));
+    }
+  }
+  return 0;
+}

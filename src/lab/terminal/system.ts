@@ -1,0 +1,97 @@
+import { availableParallelism, totalmem } from 'node:os';
+import { rootCertificates } from 'node:tls';
+import { decodeText } from '../../base/index.ts';
+import {
+  buildImage,
+  deviceMount,
+  FileSystem,
+  type FolderNode,
+  type Layer,
+  type MountPoint,
+  PodKernel,
+  type Program,
+  readOnlyMount,
+  System,
+  unlessFileError,
+  Volume,
+} from '../../nodes/containers/index.ts';
+import type { Tls } from '../../platform/index.ts';
+import { createRealWorld } from '../../platform/real/index.ts';
+import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
+import { createComputerNetwork } from './computer/network.ts';
+import type { TerminalContext } from './context.ts';
+import { learner } from './folders.ts';
+import { commandsLayer, computerBin } from './programs.ts';
+
+const hostname = 'drydock';
+
+const rootLayer = {
+  '/': { owner: learner.id },
+  '/bin': { link: 'usr/bin' },
+  '/etc/': { owner: learner.id },
+  '/etc/passwd': `root:x:0:0:root:/root:/bin/bash\n${learner.name}:x:${learner.id}:${learner.id}::${learner.home}:/bin/bash\n`,
+  '/etc/group': `root:x:0:\n${learner.name}:x:${learner.id}:\n`,
+  '/etc/hosts': { text: '127.0.0.1\tlocalhost\n', mode: 0o666 },
+};
+
+/**
+ * Makes what the terminal's processes share, as a container's runtime does. It adds its own mounts to `mounts`, and the
+ * caller may change the others later. `notify` shows a line to the learner.
+ */
+export function createSystem(
+  context: TerminalContext,
+  mounts: Map<string, MountPoint>,
+  programs: ReadonlyMap<string, Program>,
+  notify: (text: string) => void,
+): System {
+  const { clock, random, tls, processes } = createRealWorld(context.settings.ownFolder);
+  const rootOf = (layer: Layer): FolderNode => buildImage({ config: {}, layers: [layer] }).root;
+  const imageRoot = rootOf(rootLayer);
+  mounts.set('/dev', deviceMount);
+  mounts.set('/usr', readOnlyMount(rootOf(commandsLayer(programs)), 'drydock', 'usr'));
+  mounts.set(computerBin, readOnlyMount(computerFolder(), 'computer'));
+  const files = new FileSystem(new Volume(imageRoot), mounts, () => clock.nowMs());
+  const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
+  files.user = user;
+  const readHosts = () => decodeText(unlessFileError(() => files.readFile('/etc/hosts')) ?? new Uint8Array());
+  const bootedAtMs = clock.nowMs();
+  const used = { cpuMs: 0, memoryBytes: 0 };
+  return new System(
+    {
+      clock,
+      random,
+      tls: trustingPublicAuthorities(tls),
+      programs,
+      ignoresSignalsAtInit: false,
+      memory: processes.ownMemory,
+      machine: () => ({ cpus: availableParallelism(), memoryBytes: totalmem(), bootedAtMs, used }),
+      dateOffsetMs: 0,
+      onGrowth: () => undefined,
+      onLimit: () => undefined, // the command that has come to the limit reports it
+    },
+    {
+      containerId: hostname,
+      kernel: new PodKernel({ hostname, hostNetwork: false }),
+      network: createComputerNetwork(hostname, readHosts, (host) => notify(context.texts.insideCluster(host))),
+      user,
+      privileges: undefined,
+      sharedTable: undefined,
+      memoryLimitBytes: undefined,
+      coresMax: availableParallelism(),
+      makeFiles: () => files,
+      imageRoot,
+      mountPaths: [''],
+      isLabTerminal: true,
+      nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),
+    },
+  );
+}
+
+/** In a container, curl trusts no authority by itself. Here it reaches real servers. */
+function trustingPublicAuthorities(tls: Tls): Tls {
+  return {
+    ...tls,
+    connect: (connection, options) =>
+      tls.connect(connection, { ...options, authoritiesPem: options?.authoritiesPem ?? rootCertificates.join('\n') }),
+  };
+}

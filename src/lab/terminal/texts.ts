@@ -1,0 +1,63 @@
+import { showInvisible } from '../../formats/index.ts';
+import type { ShellSettings } from '../../formats/messages/index.ts';
+
+const en = {
+  greeting: "Drydock's own shell, with kubectl, docker and helm for the lab. Type help to learn more.",
+  stopped: 'The lab is not running. Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up',
+  help: (folders: string) => `This is Drydock's own shell. It is like bash, and the same on Windows, macOS and Linux.
+
+  Tools      kubectl, docker, helm, etcdctl and drydock. They use the lab.
+  Commands   cat, curl, grep, jq, sed, vi, watch and more: ls /usr/bin
+             Others, such as git, are this computer's own programs.
+  Files      Your real files are in ${folders}
+             ~ and /tmp belong to this shell. It sees no other file of the computer.
+  Network    It reaches localhost, but not the addresses of pods.
+  Keys       Tab completes, ↑ and Ctrl-R find earlier commands, Ctrl-C stops a command.
+`,
+  untrusted: (name: string) =>
+    `${showInvisible(name)}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".`,
+  needsConsole: (name: string) =>
+    `${showInvisible(name)}: this program needs the terminal of your system. Run it there.`,
+  sentToConsole: (name: string) =>
+    `${showInvisible(name)}: this program needs the terminal of your system. The command is ready there: press Enter.`,
+  insideCluster: (host: string) =>
+    `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
+  editing: 'Waiting for you to save and close the file in VS Code …',
+  onlyInMemory: (file: string) =>
+    `${showInvisible(file)}: VS Code can open only the files in /workspaces, /lessons, /tmp and ~. Use vi for this one.`,
+  tooManyTools: (count: number) =>
+    `${count} tools are running in this terminal. This one waits until one of them ends.`,
+};
+
+/** What the terminal itself says. The shell and the tools speak English, as the real ones do. */
+export type Texts = typeof en;
+
+const ko: Texts = {
+  greeting: 'Drydock 전용 셸입니다. kubectl, docker, helm이 실습 환경에 연결됩니다. 자세한 내용은 help를 입력하세요.',
+  stopped:
+    '실습 환경이 꺼져 있습니다. VS Code에서 "Drydock: 클러스터 시작"을 실행하거나 drydock up 명령으로 시작하세요.',
+  help: (folders) => `Drydock 전용 셸입니다. bash처럼 동작하며 Windows, macOS, Linux에서 똑같습니다.
+
+  도구       kubectl, docker, helm, etcdctl, drydock. 모두 실습 환경에 연결됩니다.
+  명령       cat, curl, grep, jq, sed, vi, watch 등. 전체 목록: ls /usr/bin
+             git 같은 그 밖의 명령은 이 컴퓨터에 설치된 프로그램이 실행합니다.
+  파일       내 실제 파일이 있는 곳: ${folders}
+             ~와 /tmp는 이 셸 전용입니다. 컴퓨터의 다른 파일은 보이지 않습니다.
+  네트워크   localhost에는 접속할 수 있지만 파드의 주소에는 접속할 수 없습니다.
+  키         Tab 자동 완성, ↑와 Ctrl-R 이전 명령 찾기, Ctrl-C 명령 중단
+`,
+  untrusted: (name) =>
+    `${showInvisible(name)}: 이 컴퓨터의 프로그램은 신뢰하는 폴더에서만 실행됩니다. VS Code에서 "작업 영역: 작업 영역 신뢰 관리"를 실행하세요.`,
+  needsConsole: (name) => `${showInvisible(name)}: 이 프로그램은 시스템 터미널이 필요합니다. 그곳에서 실행하세요.`,
+  sentToConsole: (name) =>
+    `${showInvisible(name)}: 이 프로그램은 시스템 터미널이 필요합니다. 그곳에 명령을 입력해 두었으니 Enter를 누르세요.`,
+  insideCluster: (host) =>
+    `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
+  editing: 'VS Code에서 파일을 저장하고 닫을 때까지 기다립니다 …',
+  onlyInMemory: (file) =>
+    `${showInvisible(file)}: VS Code는 /workspaces, /lessons, /tmp, ~ 안의 파일만 열 수 있습니다. 이 파일은 vi로 여세요.`,
+  tooManyTools: (count) => `이 터미널에서 도구 ${count}개가 실행 중입니다. 그중 하나가 끝날 때까지 기다립니다.`,
+};
+
+/** The texts of each language. */
+export const texts: Readonly<Record<ShellSettings['language'], Texts>> = { en, ko };

@@ -1,0 +1,68 @@
+import { readFile } from 'node:fs/promises';
+import { type DisposableStore, etcdVariables, toDisposable } from '../../../base/index.ts';
+import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
+import type { Files, HttpClient, RemoteParts, ServerAddress } from '../../../tools/shared/index.ts';
+
+const computer = createDockerMachine();
+
+/** How many servers on this computer keep their connections between commands. A handshake costs more than a request. */
+const keptClientsMax = 4;
+const keptClients = new Map<string, HttpClient>();
+
+/**
+ * The machine of one command: the terminal's files and streams, and the computer's network. No process ends with the
+ * command, so all that it leaves open goes to `disposables`.
+ */
+export function toolMachine(parts: RemoteParts, disposables: DisposableStore): DockerMachine {
+  const ended = new AbortController();
+  disposables.add(toDisposable(() => ended.abort()));
+  const untilEnd = (signal: AbortSignal | undefined) => AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]);
+  // The HTTP client reads its proxy from these. Each thread has variables of its own.
+  for (const name of Object.keys(process.env)) if (/_proxy$/i.test(name)) delete process.env[name];
+  for (const [name, value] of Object.entries(parts.environment)) if (/_proxy$/i.test(name)) process.env[name] = value;
+  return {
+    ...computer,
+    ...parts,
+    files: withEtcdCertificates(parts),
+    connect(server) {
+      const client = keptClient(server) ?? disposables.add(computer.connect(server));
+      const closed = new AbortController();
+      return {
+        send: (request) =>
+          client.send({ ...request, signal: AbortSignal.any([closed.signal, untilEnd(request.signal)]) }),
+        async openSocket(...args) {
+          const socket = await client.openSocket(...args);
+          disposables.add(toDisposable(() => socket.close()));
+          return socket;
+        },
+        dispose: () => closed.abort(),
+      };
+    },
+    async upgrade(...args) {
+      const stream = await computer.upgrade(...args);
+      disposables.add(toDisposable(() => stream.destroy()));
+      return stream;
+    },
+    listen: async (...args) => disposables.add(await computer.listen(...args)),
+    serve: async (...args) => disposables.add(await computer.serve(...args)),
+  };
+}
+
+function keptClient(server: ServerAddress): HttpClient | undefined {
+  if (!server.url.startsWith('https://127.0.0.1:')) return undefined;
+  const key = JSON.stringify(server);
+  const client = keptClients.get(key) ?? computer.connect(server);
+  keptClients.delete(key);
+  keptClients.set(key, client);
+  // A client that is dropped may be in use. Its connections close when they are idle.
+  for (const old of [...keptClients.keys()].slice(0, -keptClientsMax)) keptClients.delete(old);
+  return client;
+}
+
+/** The lab's folder is not mounted. Of it, etcdctl gets only the three files with which this window reaches etcd. */
+function withEtcdCertificates({ files, environment }: RemoteParts): Files {
+  const user = environment['DRYDOCK_ETCD_USER'] === 'admin' ? 'admin' : 'guest';
+  const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(environment['DRYDOCK_LAB'] ?? '', '', user);
+  const certificates: readonly string[] = [ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY];
+  return { ...files, read: (file) => (certificates.includes(file) ? readFile(file) : files.read(file)) };
+}

@@ -1,0 +1,91 @@
+import path from 'node:path';
+import { Worker } from 'node:worker_threads';
+import { createDeferred, messageOf } from '../../../base/index.ts';
+import type { FromTool } from '../../../formats/messages/index.ts';
+import { type Process, serveTool } from '../../../nodes/containers/index.ts';
+import type { TerminalContext } from '../context.ts';
+
+/** How many tools one terminal runs at a time. Each has a thread of its own. */
+const runningMax = 12;
+/** So many threads stay for the next commands: two make a pipeline. */
+const idleMax = 2;
+const heapMiBMax = 1024;
+/** A tool that has waited for so long says why. */
+const quietWaitMs = 5000;
+
+/** Runs kubectl, docker, helm and etcdctl in worker threads, where they can't hold up the echo or Ctrl-C. */
+export class ToolPool {
+  private readonly context: TerminalContext;
+  private readonly idle: Worker[] = [];
+  private readonly waiting = new Set<() => void>();
+  private runningCount = 0;
+  private staysWarm = false;
+
+  constructor(context: TerminalContext) {
+    this.context = context;
+  }
+
+  /** From now on, keeps a thread ready for the next command. */
+  warmUp(): void {
+    this.staysWarm = true;
+    if (this.idle.length === 0) this.idle.push(this.startWorker());
+  }
+
+  /** Runs a command line for a process. If the process is killed, so is its thread, with all its connections. */
+  async run(process: Process, args: readonly string[]): Promise<number> {
+    await this.takeSlot(process);
+    const worker = this.idle.pop() ?? this.startWorker();
+    const exited = createDeferred<number>();
+    const { settings, isTrusted } = this.context;
+    const environment = {
+      ...Object.fromEntries(process.environment),
+      DRYDOCK_LAB: settings.labFolder,
+      DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
+    };
+    const onCall = serveTool(process, { args, environment }, (message) => worker.postMessage(message));
+    const onMessage = (message: FromTool) =>
+      message.type === 'exit' ? exited.resolve(message.exitCode) : onCall(message);
+    const onError = (error: Error) => exited.reject(new Error(messageOf(error)));
+    worker.on('message', onMessage).on('error', onError);
+    let isReusable = false;
+    try {
+      const exitCode = await process.block(exited.promise);
+      isReusable = this.idle.length < idleMax;
+      return exitCode;
+    } finally {
+      worker.off('message', onMessage).off('error', onError);
+      if (isReusable) this.idle.push(worker);
+      else void worker.terminate();
+      this.releaseSlot();
+      if (this.staysWarm) this.warmUp();
+    }
+  }
+
+  private async takeSlot(process: Process): Promise<void> {
+    if (this.runningCount < runningMax) return void this.runningCount++;
+    const { promise, resolve } = createDeferred<void>();
+    this.waiting.add(resolve);
+    const notice = process.system.clock.schedule(quietWaitMs, () =>
+      process.post(2, `${this.context.texts.tooManyTools(runningMax)}\n`),
+    );
+    // A process that is killed just after it was given a slot hands it on.
+    await process.block(promise, () => this.waiting.delete(resolve) || this.releaseSlot()).finally(notice.dispose);
+  }
+
+  private releaseSlot(): void {
+    const [next] = this.waiting;
+    if (next === undefined) return void this.runningCount--;
+    this.waiting.delete(next);
+    next();
+  }
+
+  private startWorker(): Worker {
+    const worker = new Worker(path.join(__dirname, 'shell-tools.js'), {
+      resourceLimits: { maxOldGenerationSizeMb: heapMiBMax, stackSizeMb: 8 },
+    });
+    // An error ends the thread. The command that runs there reports it.
+    return worker.on('error', () => {
+      if (this.idle.includes(worker)) this.idle.splice(this.idle.indexOf(worker), 1);
+    });
+  }
+}

@@ -1,0 +1,36 @@
+import { type MessagePort, parentPort } from 'node:worker_threads';
+import { DisposableStore, ownValue } from '../../../base/index.ts';
+import type { FromTool, ToolStart, ToTool } from '../../../formats/messages/index.ts';
+import { type DockerMachine, runDocker } from '../../../tools/docker/index.ts';
+import { runEtcdctl } from '../../../tools/etcdctl/index.ts';
+import { runHelm } from '../../../tools/helm/index.ts';
+import { runKubectl, runRestore } from '../../../tools/kubectl/index.ts';
+import { createRemoteMachine, type RemoteMachine } from '../../../tools/shared/index.ts';
+import { toolMachine } from './tool-machine.ts';
+
+/** The thread in which the terminal's tools run, one after the other. */
+const port = parentPort as MessagePort;
+
+const tools: Readonly<Record<string, (machine: DockerMachine, args: readonly string[]) => Promise<number>>> = {
+  kubectl: runKubectl,
+  docker: runDocker,
+  helm: runHelm,
+  etcdctl: runEtcdctl,
+  restore: runRestore,
+};
+
+let current: RemoteMachine | undefined;
+port.on('message', (message: ToTool) =>
+  message.type === 'start' ? void run(message.start) : current?.receive(message),
+);
+
+async function run(start: ToolStart): Promise<void> {
+  const [name = '', ...args] = start.args;
+  const disposables = new DisposableStore();
+  const remote: RemoteMachine = createRemoteMachine(start, (call) => current === remote && port.postMessage(call));
+  current = remote;
+  const exitCode = (await ownValue(tools, name)?.(toolMachine(remote.parts, disposables), args)) ?? 127;
+  current = undefined;
+  disposables.dispose();
+  port.postMessage({ type: 'exit', exitCode } satisfies FromTool);
+}

@@ -1,0 +1,67 @@
+import { once } from 'node:events';
+import { createBytePipe, encodeText } from '../../base/index.ts';
+import type { ShellEvent, ShellRequest } from '../../formats/messages/index.ts';
+import { realClock } from '../../platform/real/index.ts';
+import { LabTerminal } from './lab-terminal.ts';
+import { PacedScreen } from './paced-screen.ts';
+
+/** Runs the lab's terminal for the window that has started this process. Resolves with the shell's exit code. */
+export async function serveWindow(): Promise<number> {
+  const requests: ShellRequest[] = [];
+  let onRequest = (request: ShellRequest): void => void requests.push(request);
+  process.on('message', (request: ShellRequest) => onRequest(request));
+  process.on('disconnect', () => process.exit(0));
+  process.on('SIGTERM', () => process.exit(143)); // unlike the default, this ends the computer's programs too
+  await once(process, 'message');
+  const start = requests.shift();
+  if (start?.type !== 'start') throw new Error('the first message must be "start"');
+
+  let sent = Promise.resolve();
+  const post = (event: ShellEvent): void => {
+    sent = new Promise((resolve) => process.send?.(event, () => resolve()));
+  };
+  const screen = new PacedScreen(realClock, (text) => post({ type: 'output', text }));
+  const send = (event: ShellEvent): void => {
+    screen.flush(); // an event comes after the output that has led to it
+    post(event);
+  };
+  const edits = new Map<number, () => void>();
+  let lastEditId = 0;
+  const lab = new LabTerminal({
+    ...start,
+    screen,
+    window: {
+      open: (file) => send({ type: 'edit', file }),
+      edit: (file) =>
+        new Promise((resolve) => {
+          edits.set(++lastEditId, resolve);
+          send({ type: 'edit', file, id: lastEditId });
+        }),
+      showConsole: (args, folder) => send({ type: 'console', args, folder }),
+    },
+  });
+  lab.terminal.resize(start.size);
+  const keys = createBytePipe();
+  void lab.terminal.feedFrom(keys.reader);
+  const ended = lab.runInteractive(lab.terminal.openStreams(), {
+    onPrompt: () => send({ type: 'prompt' }),
+    onStart: (command) => send({ type: 'started', command }),
+    onEnd: (command, exitCode) => send({ type: 'ended', command, exitCode }),
+  });
+  onRequest = (request) => {
+    if (request.type === 'keys') void keys.writer.write(encodeText(request.text));
+    else if (request.type === 'resize') lab.terminal.resize(request.size);
+    else if (request.type === 'enter') lab.enter(request.place);
+    else if (request.type === 'command') lab.typeAtPrompt(request.text, request.runs);
+    else if (request.type === 'trust') lab.isTrusted = request.isTrusted;
+    else if (request.type === 'edited') {
+      edits.get(request.id)?.();
+      edits.delete(request.id);
+    }
+  };
+  for (const request of requests) onRequest(request);
+  const exitCode = await ended;
+  screen.flush();
+  await sent;
+  return exitCode;
+}

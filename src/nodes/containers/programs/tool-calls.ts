@@ -1,0 +1,148 @@
+import { createBytePipe, decodeText, encodeText, messageOf, ownValue } from '../../../base/index.ts';
+import type { FromTool, ToolCalls, ToolProgram, ToolStart, ToTool } from '../../../formats/messages/index.ts';
+import { computerPathAt } from '../files/direct-volume.ts';
+import { FileError, unlessFileError } from '../files/inodes.ts';
+import { FunctionOutput, StreamInput } from '../process/open-file.ts';
+import { type Process, readAllBytesMax } from '../process/process.ts';
+import { removeTree } from './commands/cp-mv-rm.ts';
+import { doWork } from './cpu-and-memory.ts';
+import { joinChunks, writeInParts } from './long-bytes.ts';
+
+/**
+ * Lets a process stand for a tool that runs elsewhere: sends `start`, and returns the listener for the tool's calls.
+ * The tool gets exactly the files, streams and rights of the process.
+ */
+export function serveTool(
+  process: Process,
+  command: Pick<ToolStart, 'args' | 'environment'>,
+  send: (message: ToTool) => void,
+): (call: Extract<FromTool, { type: 'call' }>) => void {
+  const terminals = [0, 1, 2].map((descriptor) => process.file(descriptor)?.terminal);
+  const screen = terminals.find((terminal) => terminal !== undefined);
+  const size = () => ({ columns: screen?.columns ?? 80, rows: screen?.rows ?? 24 });
+  const resizing = screen?.onResize(() => send({ type: 'resize', size: size() }));
+  process.onExit(() => resizing?.dispose());
+  const calls: ToolCalls = { ...streamCalls(process, () => send({ type: 'interrupt' })), ...fileCalls(process) };
+  const { workingFolder, pid: processId } = process;
+  const isTerminal = terminals.map((terminal) => terminal !== undefined);
+  send({ type: 'start', start: { ...command, workingFolder, processId, isTerminal, size: size() } });
+  return ({ id, name, args }) => {
+    if (process.exitCode !== undefined) return;
+    const call = ownValue<unknown>({ ...calls }, name) as (...args: readonly unknown[]) => Promise<unknown>;
+    const answer = (message: ToTool) => process.exitCode === undefined && send(message);
+    (async () => call(...args))().then(
+      (value) => answer({ type: 'result', id, value }),
+      (error: unknown) => answer({ type: 'failure', id, message: messageOf(error) }),
+    );
+  };
+}
+
+type StreamCalls = Pick<ToolCalls, 'readInput' | 'writeOutput' | 'setRawMode' | 'catchInterrupts' | 'run'>;
+
+function streamCalls(process: Process, onInterrupt: () => void): StreamCalls {
+  const terminal = process.file(0)?.terminal;
+  let hasSetRaw = false;
+  process.onExit(() => {
+    if (hasSetRaw && terminal !== undefined) terminal.mode = 'canonical';
+  });
+  return {
+    readInput: () => process.read(0),
+    writeOutput: (descriptor, data) => process.write(descriptor, data),
+    async setRawMode(isRaw) {
+      hasSetRaw = isRaw;
+      if (terminal !== undefined) terminal.mode = isRaw ? 'raw' : 'canonical';
+    },
+    async catchInterrupts(catches) {
+      for (const signal of ['INT', 'TERM'] as const) process.handle(signal, catches ? onInterrupt : undefined);
+    },
+    run: (program) => runProgram(process, program),
+  };
+}
+
+async function runProgram(process: Process, program: ToolProgram): ReturnType<ToolCalls['run']> {
+  const { system, workingFolder, group } = process;
+  const environment = new Map(process.environment);
+  for (const [name, value] of Object.entries(program.environment ?? {}))
+    if (value === undefined) environment.delete(name);
+    else environment.set(name, value);
+  const found = system.findExecutable([program.command, ...program.args], environment.get('PATH'), workingFolder);
+  if ('error' in found) throw new Error(`${program.command}: ${found.error}`);
+  const files = process.inheritFiles();
+  const [output, errors] = [new CapturedOutput(), new CapturedOutput()];
+  const own = [
+    program.input === undefined ? undefined : inputOf(program.input),
+    ...(program.capture === true ? [output.file, errors.file] : []),
+  ];
+  for (const [descriptor, file] of own.entries()) {
+    if (file === undefined) continue;
+    files[descriptor]?.release();
+    files[descriptor] = file;
+  }
+  const spec = { args: found.args, environment, workingFolder, files, parent: process, group };
+  const exitCode = await process.block(system.spawn(found.program, spec).exited);
+  return { exitCode, output: await output.text(process), errors: await errors.text(process) };
+}
+
+function inputOf(text: string): StreamInput {
+  const { reader, writer } = createBytePipe(Number.POSITIVE_INFINITY);
+  void writer.write(encodeText(text));
+  writer.end();
+  return new StreamInput(reader);
+}
+
+class CapturedOutput {
+  private readonly chunks: Uint8Array[] = [];
+  private sizeBytes = 0;
+  readonly file = new FunctionOutput((chunk) => {
+    this.sizeBytes += chunk.length;
+    if (this.sizeBytes > readAllBytesMax) throw new FileError('ENOSPC');
+    this.chunks.push(chunk);
+    return undefined;
+  });
+
+  async text(process: Process): Promise<string> {
+    return decodeText(await doWork(process, joinChunks(this.chunks)));
+  }
+}
+
+function fileCalls(process: Process): Omit<ToolCalls, keyof StreamCalls> {
+  const { files } = process.system;
+  return {
+    async readFile(path) {
+      const descriptor = descriptorAt(path);
+      return descriptor === undefined ? files.readFile(path) : process.readAll(descriptor);
+    },
+    async writeFile(path, data, mode = 0o644) {
+      const descriptor = descriptorAt(path);
+      await (descriptor === undefined
+        ? doWork(process, writeInParts(process, path, data, mode))
+        : process.write(descriptor, data));
+    },
+    async stat(path) {
+      const stream = { isFolder: false, sizeBytes: 0, mode: 0o666, modifiedMs: 0 };
+      if (descriptorAt(path) !== undefined) return stream;
+      const node = unlessFileError(() => files.find(path))?.node;
+      if (node?.kind !== 'file' && node?.kind !== 'folder') return node && stream;
+      const sizeBytes = node.kind === 'file' ? node.lengthBytes : 0;
+      return { isFolder: node.kind === 'folder', sizeBytes, mode: node.mode & 0o777, modifiedMs: node.modifiedAtMs };
+    },
+    list: async (folder) => files.list(folder),
+    makeFolders: async (path) => files.makeFolders(path),
+    async remove(path) {
+      if (files.find(path, false) !== undefined) await removeTree(process, path);
+    },
+    realPath: async (path) => (descriptorAt(path) === undefined ? files.get(path).path : path),
+    async linkTarget(path) {
+      const node = unlessFileError(() => files.find(path, false))?.node;
+      return node?.kind === 'link' ? node.target : undefined;
+    },
+    computerPath: async (path) => computerPathAt(files, path),
+  };
+}
+
+/** The number of the descriptor that a path such as /dev/stdin or /dev/fd/63 names. */
+function descriptorAt(path: string): number | undefined {
+  const standard = ['/dev/stdin', '/dev/stdout', '/dev/stderr'].indexOf(path);
+  const [, number] = /^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(path) ?? [];
+  return standard >= 0 ? standard : number === undefined ? undefined : Number(number);
+}
