@@ -16,12 +16,13 @@ if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell'].includes(verb 
   process.argv.splice(2, 1);
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
   // DRYDOCK_KUBECONFIG to its own.
-  process.env['KUBECONFIG'] = process.env['DRYDOCK_KUBECONFIG'] ?? path.join(defaultDataFolder(), 'kubeconfig');
+  const labFolder = process.env['DRYDOCK_LAB'] || defaultDataFolder();
+  process.env['KUBECONFIG'] = process.env['DRYDOCK_KUBECONFIG'] || path.join(labFolder, 'kubeconfig');
   // In a VS Code terminal, only flags can name another etcd. A shell's profile may name one that is in production.
   if (process.env['DRYDOCK_LAB'] !== undefined)
     for (const name of ['ENDPOINTS', 'CACERT', 'CERT', 'KEY', 'USER', 'PASSWORD'])
       delete process.env[`ETCDCTL_${name}`];
-  process.env['DRYDOCK_LAB'] ??= defaultDataFolder();
+  process.env['DRYDOCK_LAB'] = labFolder;
   const client = runCached(path.join(__dirname, `${verb}.js`), cacheFolder());
   if (!client.isCached) process.once('exit', () => client.save());
 } else {

@@ -9,7 +9,7 @@ import {
   parseTokenFile,
   readAuthenticationConfiguration,
 } from '../../control-plane/apiserver/index.ts';
-import { codeOf, messageOf } from '../../base/index.ts';
+import { codeOf, messageOf, variableLines } from '../../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
 import { DiskError } from '../../platform/index.ts';
 import {
@@ -20,7 +20,7 @@ import {
   lockHolder,
   realClock,
 } from '../../platform/real/index.ts';
-import { cacheFolder } from '../../platform/real/systems/index.ts';
+import { cacheFolder, platform } from '../../platform/real/systems/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
 import { tellWindow } from './tell-window.ts';
@@ -91,13 +91,26 @@ export async function runUp(options: UpOptions): Promise<void> {
   makeFolder(path.dirname(kubeconfig));
   await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });
   await chmod(kubeconfig, 0o600); // writeFile sets the mode only for a new file
-  await Promise.all([sayReady(host, kubeconfig), rejectIfFailed(host)]);
+  await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
 }
 
-async function sayReady(host: Pick<ClusterHost, 'ready' | 'server'>, kubeconfig: string): Promise<void> {
+async function sayReady(
+  host: Pick<ClusterHost, 'ready' | 'server'>,
+  folder: string,
+  kubeconfig: string,
+): Promise<void> {
   await host.ready;
+  // A window sets the variables in its terminals itself.
+  if (process.send === undefined) process.stderr.write(toolsAdvice(folder, kubeconfig));
   process.stdout.write(`${JSON.stringify({ ready: true, server: host.server, kubeconfig, pid: process.pid })}\n`);
   await tellWindow({ type: 'ready', kubeconfig });
+}
+
+/** The command that points the built-in tools of another terminal at this lab, below a line that explains it. */
+function toolsAdvice(folder: string, kubeconfig: string): string {
+  const variables = { DRYDOCK_LAB: folder, DRYDOCK_KUBECONFIG: kubeconfig };
+  const command = variableLines(variables, platform === 'win32' ? 'powershell' : 'sh').join('; ');
+  return `To use this lab with drydock kubectl, helm, docker and etcdctl, run:\n  ${command}\n`;
 }
 
 /** Gives a host that has failed the time to save its state. */

@@ -20,5 +20,5 @@ export async function readEtcdEndpoints(folder: string): Promise<string | undefi
     if (endpoints !== undefined) return endpoints.trim();
     await realClock.sleep(waiting.stepMs);
   }
-  throw new Error(`the lab in ${folder} has no etcd of its own`);
+  throw new Error(`the lab in ${folder} has no etcd of its own, or is frozen`);
 }

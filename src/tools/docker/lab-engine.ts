@@ -1,5 +1,12 @@
 import { decodeBase64, decodeText, messageOf } from '../../base/index.ts';
-import { loadKubeconfig, type Machine, type ServerAddress } from '../shared/index.ts';
+import {
+  connectToLab,
+  LabUnreachable,
+  loadKubeconfig,
+  type Machine,
+  noLabError,
+  type ServerAddress,
+} from '../shared/index.ts';
 import { readJsonAnswer } from './engine-client.ts';
 
 /** The lab's API server, and the folder that takes the place of ~/.docker. */
@@ -8,14 +15,19 @@ export interface LabAccess {
   readonly configFolder: string;
 }
 
-const notRunning = (reason: string) =>
-  new Error(`Cannot connect to the Docker daemon of Drydock (${reason}). Is the cluster running?`);
+const notRunning = (error: unknown) =>
+  new Error(
+    error instanceof LabUnreachable
+      ? `Cannot connect to the Docker daemon of Drydock. ${error.message}`
+      : `Cannot connect to the Docker daemon of Drydock (${messageOf(error)}). Is the cluster running?`,
+  );
 
 /** Reads the lab's own cluster and user from KUBECONFIG. The current context does not count: lessons change it. */
 export async function findLabAccess(machine: Machine & { readonly labAccess?: LabAccess }): Promise<LabAccess> {
   if (machine.labAccess !== undefined) return machine.labAccess; // a step of a workflow has no kubeconfig
   const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
-  for (const { path, config } of (await loadKubeconfig(machine, '')).files) {
+  const loaded = await loadKubeconfig(machine, '');
+  for (const { path, config } of loaded.files) {
     const cluster = config?.clusters.find(({ name }) => name === 'drydock')?.cluster;
     const user = config?.users.find(({ name }) => name === 'kubernetes-admin')?.user;
     if (cluster?.server === undefined || user === undefined) continue;
@@ -30,13 +42,13 @@ export async function findLabAccess(machine: Machine & { readonly labAccess?: La
       configFolder: `${machine.files.resolve(path)}.docker`,
     };
   }
-  throw notRunning('its kubeconfig is missing');
+  throw notRunning(noLabError(loaded));
 }
 
 /** Asks the API server where the engine listens. The engine accepts the same certificates. */
 export async function findEngine(machine: Machine): Promise<ServerAddress> {
   const { apiServer } = await findLabAccess(machine);
-  const client = machine.connect(apiServer);
+  const client = connectToLab(machine, apiServer);
   try {
     const path = '/apis/lab.drydock.dev/v1alpha1/dockerengines/local';
     const { status, message } = await readJsonAnswer<{ status?: { host?: string }; message?: string }>(
@@ -45,7 +57,7 @@ export async function findEngine(machine: Machine): Promise<ServerAddress> {
     if (!status?.host?.startsWith('tcp://127.0.0.1:')) throw new Error(message ?? 'it has no address');
     return { ...apiServer, url: status.host.replace('tcp:', 'https:') };
   } catch (error) {
-    throw notRunning(messageOf(error));
+    throw notRunning(error);
   } finally {
     client.dispose();
   }

@@ -1,6 +1,6 @@
 import type { Disposable } from '../../base/index.ts';
 import { Code, ConnectError, connectEtcd, type EtcdClient } from '../../control-plane/etcd/wire/index.ts';
-import type { Machine } from '../shared/index.ts';
+import { frozenLabAdvice, type Machine } from '../shared/index.ts';
 import { EtcdctlExit, problemOf } from './exit.ts';
 import type { GlobalValues } from './global-flags.ts';
 import { findTarget, labHint, type Target } from './target.ts';
@@ -12,6 +12,8 @@ const bracketedIpv4 = /\[([\d.]+)\]/;
 const retryMs = 200;
 /** A member without a leader is chosen only if no better one answers within this time. */
 const leaderlessMs = 300;
+
+const silentHint = `No member of etcd answers. If "kubectl get raftmembers" does not answer either, the lab is frozen.\n${frozenLabAdvice}`;
 
 type Work<T> = (client: EtcdClient, options: { readonly signal: AbortSignal }) => Promise<T>;
 
@@ -82,6 +84,7 @@ export function createConnection(machine: Machine, flags: GlobalValues): Connect
           return await work(found, { signal });
         }
         if (!signal.aborted) hints = given.endpoints === '' ? [found] : [found, labHint];
+        else if (hints.length === 0 && given.endpoints === '') hints = [silentHint];
         target = undefined; // a lab that starts again may have other addresses
         await clock.sleep(retryMs, signal);
       }

@@ -1,7 +1,7 @@
 import { etcdVariables } from '../../base/index.ts';
 import type { EtcdAddress } from '../../control-plane/etcd/wire/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
-import type { Machine } from '../shared/index.ts';
+import { type Machine, startLabAdvice } from '../shared/index.ts';
 import { readEtcdEndpoints } from '../../platform/real/index.ts';
 import { badArguments, problemOf } from './exit.ts';
 
@@ -28,7 +28,9 @@ export async function withLab(machine: Machine, given: TargetValues): Promise<Ta
     if (given.endpoints === '') throw error;
   });
   if (endpoints === undefined && given.endpoints === '')
-    throw new Error('The lab is not running. Start it with "Drydock: Start Cluster" in VS Code, or with: drydock up');
+    throw new Error(
+      `The lab is not running: ${folder === '' ? 'DRYDOCK_LAB is not set' : `no process uses ${folder}`}.\n${startLabAdvice}\nIf it runs in another folder, set DRYDOCK_LAB to that folder.`,
+    );
   const ports = portsOnThisMachine(endpoints ?? '');
   if (given.endpoints !== '' && !portsOnThisMachine(given.endpoints).some((port) => ports.includes(port))) return given;
   const lab = etcdVariables(folder, endpoints ?? '', user === 'guest' ? user : 'admin');

@@ -1,6 +1,6 @@
 import { hasReason, StatusError } from '../../kubernetes/api/index.ts';
 import { messageOf, missingWorkloadHint } from '../../base/index.ts';
-import type { ConnectionError } from '../shared/index.ts';
+import { type ConnectionError, LabUnreachable } from '../shared/index.ts';
 
 /** Ends a command. `error: ` is printed before the message, unless standsAlone is true. */
 export class CommandError extends Error {
@@ -40,7 +40,7 @@ export class ServerUnreachable extends Error {
   /** e.g. `Get "https://127.0.0.1:6443/api"` */
   readonly request: string;
   constructor(host: string, request: string, cause: ConnectionError) {
-    super(cause.message);
+    super(cause.message, { cause });
     this.host = host;
     this.request = request;
   }
@@ -49,9 +49,14 @@ export class ServerUnreachable extends Error {
 /** An error or a text that is printed without `error: ` before it, as upstream does in some places. */
 export const unmarked = (error: unknown): CommandError => new CommandError(messageOf(error), { standsAlone: true });
 
+/** True if the lab is missing, stopped or frozen. The error's message then says what to do. */
+export function isAboutLab(error: unknown): boolean {
+  return error instanceof ServerUnreachable && error.cause instanceof LabUnreachable;
+}
+
 /** The text of an error that becomes part of another error's text. */
 export const textInside = (error: unknown): string =>
-  error instanceof ServerUnreachable ? `${error.request}: ${error.message}` : messageOf(error);
+  error instanceof ServerUnreachable && !isAboutLab(error) ? `${error.request}: ${error.message}` : messageOf(error);
 
 /** Adds to an error what kubectl was doing, and with which file. Kubernetes: cmdutil.AddSourceToErr. */
 export function withSource(doing: string, source: string | undefined, error: unknown): unknown {
@@ -96,6 +101,7 @@ function knownText(error: unknown): string | undefined {
     if (error.reason === 'Unauthorized') return `error: You must be logged in to the server (${error.message})`;
     return `Error from server${error.reason === '' ? '' : ` (${error.reason})`}: ${error.message}${missingWorkloadHint(error.message)}`;
   }
+  if (isAboutLab(error)) return `error: ${messageOf(error)}`;
   if (error instanceof ServerUnreachable) {
     return error.message.includes('connection refused')
       ? `The connection to the server ${error.host} was refused - did you specify the right host or port?`

@@ -2,6 +2,7 @@ export * from './flag.ts';
 export * as flag from './flag.ts';
 export * from './kubeconfig/kubeconfig.ts';
 export * from './kubeconfig/load-kubeconfig.ts';
+export * from './lab-client.ts';
 export * from './machine.ts';
 export * from './node/http-client.ts';
 export * from './node/node-machine.ts';

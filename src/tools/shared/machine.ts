@@ -18,6 +18,11 @@ export interface Machine {
   readonly files: Files;
   /** Is told each text of the user that a command reads, for the hint about pasted characters. */
   readonly onUserText?: (bytes: Uint8Array, name: string) => void;
+  /**
+   * The server to use if no kubeconfig names one. Upstream has http://localhost:8080. It is unset on the user's
+   * computer, where that port may be anybody's.
+   */
+  readonly defaultServer?: string;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**

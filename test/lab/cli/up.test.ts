@@ -1,5 +1,5 @@
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, readlinkSync, statSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
@@ -105,6 +105,23 @@ describe('drydock up', () => {
     expect(await run(['kubectl', 'get', 'nodes', '-o', 'name'], home)).toEqual(nodes); // from the cache
     expect(await run(['kubectl', 'get', 'nodes'], await newHome())).toMatchObject({ code: 1, stdout: '' });
     expect(await cluster.stop()).toBe(0);
+  });
+
+  it.skipIf(process.platform === 'win32')('prints the command that points the tools at its lab', async () => {
+    const env = { PATH: process.env['PATH'] ?? '', HOME: await newHome() };
+    const args = [program.cliPath, 'up', '--nodes=1', '--data-dir', "Ann's lab", '--kubeconfig', 'config'];
+    const lab = spawn(process.execPath, args, { cwd: env.HOME, env, stdio: ['ignore', 'ignore', 'pipe'] });
+    let said = '';
+    lab.stderr.on('data', (chunk: Buffer) => (said += chunk.toString()));
+    try {
+      await eventually(() => expect(said).toContain('DRYDOCK_KUBECONFIG'));
+      const script = `${/^ +export .*/m.exec(said)?.[0]}; "$0" "$1" kubectl get no -o name; "$0" "$1" etcdctl put a b`;
+      const printed = execFileSync('sh', ['-c', script, process.execPath, program.cliPath], { env, encoding: 'utf8' });
+      expect(printed).toBe('node/node-1\nOK\n');
+    } finally {
+      lab.kill();
+      await new Promise((resolve) => lab.once('close', resolve));
+    }
   });
 
   it.skipIf(process.platform === 'win32')('opens no debugger, whoever asks for it', async () => {

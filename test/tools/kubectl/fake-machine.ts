@@ -68,6 +68,7 @@ export function createFakeMachine({
     platform: 'linux',
     architecture: 'x64',
     processId: 1,
+    defaultServer: 'http://localhost:8080',
     homeFolder: '/home/ann',
     workingFolder: '/work',
     input: {

@@ -72,7 +72,6 @@ async function readContext(name: string, options: LoginOptions) {
   const { contexts, machine } = await readUserKubeconfig(options);
   const context = contexts.find((each) => each.name === name);
   if (context === undefined) throw new Error(`the kubeconfig has no context "${name}"`);
-  // kubectl would try localhost:8080.
   if (context.server === '') throw new Error(`the context "${name}" has no cluster with a server`);
   if (context.authProvider !== undefined)
     throw new Error(`the auth-provider "${context.authProvider}" is not supported: use an exec plugin in its place`);

@@ -5,6 +5,7 @@ import {
   createLocalTimes,
   globalFlags as kubectlFlags,
   type GlobalValues as KubectlValues,
+  isAboutLab,
   textInside,
 } from '../../kubectl/index.ts';
 import { fail, failWith } from '../errors.ts';
@@ -51,7 +52,7 @@ export function createConnection(
       .catch((error: unknown) =>
         fail(
           `${unreachable}: ${textInside(error)}`,
-          'Is the cluster running? Start it in VS Code, or with: drydock up',
+          isAboutLab(error) ? undefined : 'Is the cluster running? Start it in VS Code, or with: drydock up',
         ),
       );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };

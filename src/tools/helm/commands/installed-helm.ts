@@ -1,5 +1,6 @@
 import { dockerVariables, findLabAccess } from '../../docker/index.ts';
-import type { Machine } from '../../shared/index.ts';
+import { noServerError } from '../../kubectl/index.ts';
+import { loadKubeconfig, type Machine } from '../../shared/index.ts';
 import { parseReference, tagsOf } from '../registry/registry.ts';
 import { loadChartAt } from './chart-files.ts';
 import { findName } from './command-list.ts';
@@ -7,6 +8,7 @@ import { findName } from './command-list.ts';
 /** Runs the user's own helm against the lab. Returns its exit code. */
 export async function runInstalledHelm(machine: Machine, command: string, args: readonly string[]): Promise<number> {
   const { files } = machine;
+  await checkServer(machine, args);
   // A shell's profile may name a cluster in production, or files with the user's real logins.
   const ofUser = Object.keys(machine.environment).filter((name) =>
     /^HELM_(KUBE|NAMESPACE|DRIVER|RE|CONTENT)/.test(name),
@@ -21,6 +23,18 @@ export async function runInstalledHelm(machine: Machine, command: string, args: 
   // The terminal sends Ctrl-C to the other program too, which decides when to end.
   const interrupts = machine.onInterrupt(() => undefined);
   return (await machine.run(call).finally(() => interrupts.dispose())).exitCode;
+}
+
+/** Rejects if the command needs a cluster and the kubeconfig has no server. The real helm would dial localhost:8080. */
+async function checkServer(machine: Machine, args: readonly string[]): Promise<void> {
+  const needsCluster =
+    /^(install|upgrade|uninstall|rollback|list|status|history|test|get \w+)$/.test(findName(args).name) ||
+    args.some((word) => /^--(validate|dry-run=server)$/.test(word));
+  if (!needsCluster || args.some((word) => /^(-h$|--help$|--kube(config|-context|-apiserver))/.test(word))) return;
+  const loaded = await loadKubeconfig(machine, '');
+  const { contexts, clusters, 'current-context': current } = loaded.merged;
+  const context = contexts.find(({ name }) => name === current)?.context;
+  if (!clusters.find(({ name }) => name === context?.cluster)?.cluster.server) throw noServerError({ loaded });
 }
 
 /** True for commands that name the lab's registry where the real helm can't be led to it. Ours writes the same files. */

@@ -1,3 +1,4 @@
+import { connectToServer, noServerError } from '../server/connect.ts';
 import { cleanPath, decodeText, encodeText, messageOf, ownValue } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
 import { boolean, duration, type HttpAnswer, integer, type ServedRequest, text } from '../../shared/index.ts';
@@ -61,7 +62,8 @@ export const proxy = command({
 function answerer(call: ProxyCall): (request: ServedRequest) => Promise<HttpAnswer> {
   const { kubectl, flags } = call;
   const { server, headers: credentials } = kubectl.config;
-  const http = kubectl.machine.connect(server);
+  if (server.url === '') throw noServerError(kubectl.config);
+  const http = connectToServer(kubectl.machine, kubectl.config);
   const basePath = flags['append-server-path'] ? server.url.replace(/^https?:\/\/[^/]*/, '').replace(/\/$/, '') : '';
   const withSlash = (path: string) => (path.endsWith('/') ? path : `${path}/`);
   const [apiPrefix, filePrefix] = [withSlash(flags['api-prefix']), withSlash(flags['www-prefix'])];

@@ -2,6 +2,8 @@ import { parseDuration } from '../../../formats/index.ts';
 import { decodeBase64, decodeText } from '../../../base/index.ts';
 import { globalFlags, type GlobalValues } from '../command-line/global-flags.ts';
 import {
+  isLabCluster,
+  labKubeconfig,
   type LoadedKubeconfig,
   loadKubeconfig,
   type Machine,
@@ -15,7 +17,10 @@ import { execCredentials } from './exec-credentials.ts';
 
 /** The server, user and namespace that follow from flags, environment and kubeconfig. */
 export interface ClientConfig {
+  /** Its url is empty if nothing names a server. */
   readonly server: ServerAddress;
+  /** True if the server is the API server of a lab. */
+  readonly isLab?: boolean;
   readonly namespace: string;
   /** True if the user gave the namespace in the command line. */
   readonly isNamespaceGiven: boolean;
@@ -38,13 +43,14 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
   const context = merged.contexts.find(({ name }) => name === contextName)?.context;
   if (flags.context !== '' && context === undefined)
     throw unmarked(`Error in configuration: context was not found for specified context: ${flags.context}`);
-  const cluster = merged.clusters.find(({ name }) => name === (flags.cluster || context?.cluster))?.cluster;
+  const clusterName = flags.cluster || context?.cluster;
+  const cluster = merged.clusters.find(({ name }) => name === clusterName)?.cluster;
   if (flags.cluster !== '' && cluster === undefined) fail(`no server found for cluster "${flags.cluster}"`);
   const user = merged.users.find(({ name }) => name === (flags.user || context?.user))?.user;
   if (flags.user !== '' && user === undefined) fail(`auth info "${flags.user}" does not exist`);
   const inCluster = merged.clusters.length === 0 && flags.server === '' ? await readInCluster(machine) : undefined;
 
-  const url = flags.server || cluster?.server || inCluster?.url || 'http://localhost:8080';
+  const url = flags.server || cluster?.server || inCluster?.url || machine.defaultServer || '';
   const isInsecure = flags['insecure-skip-tls-verify'] || cluster?.['insecure-skip-tls-verify'] === true;
   const token = await tokenOf(machine, flags, user, inCluster?.token);
   const authority =
@@ -69,7 +75,7 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
   const proxyUrl = cluster?.['proxy-url'];
   return {
     server: {
-      url: /^https?:\/\//.test(url) ? url.replace(/\/+$/, '') : `${isLocalPort(url) ? 'http' : 'https'}://${url}`,
+      url: /^(https?:\/\/|$)/.test(url) ? url.replace(/\/+$/, '') : `${isLocalPort(url) ? 'http' : 'https'}://${url}`,
       ...(authority === undefined || isInsecure ? {} : { certificateAuthority: authority }),
       ...(certificate === undefined ? {} : { clientCertificate: certificate }),
       ...(key === undefined ? {} : { clientKey: key }),
@@ -77,6 +83,7 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
       ...(proxyUrl === undefined ? {} : { proxyUrl }),
       insecure: isInsecure,
     },
+    isLab: url === cluster?.server && isLabCluster(clusterName ?? '', url),
     namespace: flags.namespace || context?.namespace || inCluster?.namespace || 'default',
     isNamespaceGiven: flags.namespace !== '',
     headers: { ...authorization(bearer, flags, user), ...impersonation(flags, user, context?.user ?? '') },
@@ -170,6 +177,8 @@ const account = '/var/run/secrets/kubernetes.io/serviceaccount';
  */
 async function readInCluster(machine: Machine) {
   const { environment, files } = machine;
+  // VS Code itself may run in a pod of a real cluster. That cluster must not take the place of a missing lab.
+  if (labKubeconfig(machine) !== '') return undefined;
   const host = environment['KUBERNETES_SERVICE_HOST'];
   const port = environment['KUBERNETES_SERVICE_PORT'];
   if (host === undefined || port === undefined || (await files.stat(`${account}/token`)) === undefined)

@@ -22,6 +22,7 @@ import {
   type MessageSocket,
   UpgradeRefused,
 } from '../../shared/index.ts';
+import { connectToServer } from './connect.ts';
 import type { RequestLog } from './request-log.ts';
 
 /** The options of a request. */
@@ -82,7 +83,7 @@ export function createApi(
   { machine, config, command, version, log }: ApiOptions,
   onWarning: (text: string) => void,
 ): Api {
-  const http = machine.connect(config.server);
+  const http = connectToServer(machine, config);
   const host = config.server.url.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
   const basePath = config.server.url.replace(/^https?:\/\/[^/]*/, '');
   const common = {

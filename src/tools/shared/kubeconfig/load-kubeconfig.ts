@@ -21,7 +21,7 @@ export interface LoadedKubeconfig {
   readonly merged: Kubeconfig;
 }
 
-/** Reads the files of --kubeconfig, KUBECONFIG, or ~/.kube/config. Kubernetes: clientcmd.ClientConfigLoadingRules. */
+/** Reads the files of --kubeconfig, KUBECONFIG, the lab, or ~/.kube/config. Kubernetes: clientcmd.ClientConfigLoadingRules. */
 export async function loadKubeconfig(machine: Machine, explicit: string): Promise<LoadedKubeconfig> {
   const { files, environment, platform } = machine;
   if (explicit !== '') {
@@ -29,7 +29,7 @@ export async function loadKubeconfig(machine: Machine, explicit: string): Promis
     const merged = withAbsolutePaths(config ?? emptyKubeconfig, explicit, files);
     return { files: [{ path: explicit, config }], isExplicit: true, merged };
   }
-  const listed = (environment['KUBECONFIG'] ?? '')
+  const listed = (environment['KUBECONFIG'] || labKubeconfig(machine))
     .split(platform === 'win32' ? ';' : ':')
     .filter((path) => path !== '');
   const paths = listed.length > 0 ? [...new Set(listed)] : [files.join(machine.homeFolder, '.kube', 'config')];
@@ -39,6 +39,12 @@ export async function loadKubeconfig(machine: Machine, explicit: string): Promis
     config === undefined ? [] : [withAbsolutePaths(config, path, files)],
   );
   return { files: loaded, isExplicit: false, merged: merge(there) };
+}
+
+/** The kubeconfig of the lab that the environment names, or '' if it names no lab. */
+export function labKubeconfig({ environment, files }: Machine): string {
+  const { DRYDOCK_KUBECONFIG: file, DRYDOCK_LAB: folder } = environment;
+  return file || (folder ? files.join(folder, 'kubeconfig') : '');
 }
 
 /** Reads one file; undefined if it is missing. Throws with Go's text if it is not a kubeconfig. */
