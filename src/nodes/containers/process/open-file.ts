@@ -8,6 +8,7 @@ import {
 } from '../../../base/index.ts';
 import { type FileNode, FileError, fileBytes } from '../files/inodes.ts';
 import type { Volume } from '../files/volume.ts';
+import type { ScreenState } from './screen-state.ts';
 
 /** Waits for one chunk. cancel() lets the next reader wait instead, and loses no data. */
 export interface PendingRead {
@@ -16,7 +17,7 @@ export interface PendingRead {
 }
 
 /** A read that does not have to wait. */
-export function readAtOnce(chunk: Uint8Array | undefined): PendingRead {
+function readAtOnce(chunk: Uint8Array | undefined): PendingRead {
   return { chunk: Promise.resolve(chunk), cancel: () => undefined };
 }
 
@@ -24,6 +25,11 @@ export function readAtOnce(chunk: Uint8Array | undefined): PendingRead {
 export interface TerminalControl {
   /** In raw mode, for a shell that edits lines itself, input passes unchanged. */
   mode: 'canonical' | 'raw';
+  /** False while canonical mode does not show what is typed. */
+  echoes: boolean;
+  /** True if there is input that no program has read. */
+  readonly hasInput: boolean;
+  readonly screen: Readonly<Pick<ScreenState, 'column' | 'isRowEmpty' | 'writeCount' | 'resetSequence'>>;
   readonly columns: number;
   readonly rows: number;
   /** Ctrl-C sends its signal to this process group. Undefined: no signals are sent. */
@@ -32,6 +38,8 @@ export interface TerminalControl {
   openOutput(): OpenFile;
   /** Adds input as if the user had typed it. */
   type(bytes: Uint8Array): void;
+  /** Ends the reads that are waiting, as Ctrl-D does. */
+  endReads(): void;
   /** Fires when columns or rows have changed. */
   onResize(listener: () => void): Disposable;
 }

@@ -1,37 +1,71 @@
 import {
   type ByteReader,
   type ByteWriter,
-  createBytePipe,
-  decodeText,
+  createDeferred,
+  type Deferred,
   type Disposable,
   Emitter,
-  encodeText,
 } from '../../../base/index.ts';
-import { OpenFile, type PendingRead, readAtOnce, StreamInput, type TerminalControl } from './open-file.ts';
-import type { SignalName } from './signals.ts';
+import { LineDiscipline } from './line-discipline.ts';
+import { OpenFile, type PendingRead, type TerminalControl } from './open-file.ts';
+import { ScreenState } from './screen-state.ts';
 import type { System } from './system.ts';
 
-const lineBytesMax = 4096; // Linux: N_TTY_BUF_SIZE
+/** So much input waits for a program. More is thrown away, so that a Ctrl-C behind it still arrives. */
+const backlogBytesMax = 4 * 1024 * 1024;
+/** From so much input on, a connection is read only as fast as the program reads. */
+const throttleBytes = 64 * 1024;
+/** A program that has read nothing for so long no longer slows down the connection. */
+const stallMs = 200;
+/** So much echo may wait for a user who does not read it. */
+const echoBytesMax = 1024 * 1024;
 
-/**
- * A terminal's line discipline. For input: echo, erase, Ctrl-C and Ctrl-D. For output: line ends become CR LF.
- * Linux: n_tty.
- */
+/** A pseudoterminal. Its input passes a line discipline, and in its output line ends become CR LF. */
 export class Terminal implements TerminalControl {
-  mode: TerminalControl['mode'] = 'canonical';
   columns = 80;
   rows = 24;
   foregroundGroup: number | undefined;
-  private readonly input = createBytePipe();
-  private readonly system: Pick<System, 'signalGroup'>;
+  readonly screen = new ScreenState();
+  readonly inputFile: OpenFile = new TerminalFile(this);
+  private readonly system: Pick<System, 'signalGroup' | 'clock'>;
   private readonly output: Pick<ByteWriter, 'write'> | undefined;
-  private line: number[] = [];
   private readonly resized = new Emitter<void>();
-  readonly inputFile = new TerminalInput(this, this.input.reader);
+  private readonly discipline = new LineDiscipline({
+    echo: (bytes) => this.echo(bytes),
+    signal: (name) => {
+      if (this.foregroundGroup !== undefined) this.system.signalGroup(this.foregroundGroup, name);
+    },
+  });
+  private readers: Deferred<Uint8Array | undefined>[] = [];
+  private onRead: (() => void) | undefined;
+  private isStalled = false;
+  private isHungUp = false;
+  private echoBytes = 0;
 
   constructor(system: Terminal['system'], output: Terminal['output']) {
     this.system = system;
     this.output = output;
+  }
+
+  get mode(): TerminalControl['mode'] {
+    return this.discipline.mode;
+  }
+
+  set mode(mode: TerminalControl['mode']) {
+    this.discipline.mode = mode;
+    this.serveReaders();
+  }
+
+  get echoes(): boolean {
+    return this.discipline.echoes;
+  }
+
+  set echoes(echoes: boolean) {
+    this.discipline.echoes = echoes;
+  }
+
+  get hasInput(): boolean {
+    return this.discipline.hasInput;
   }
 
   /** Standard input, output and error for the terminal's first process. */
@@ -40,7 +74,7 @@ export class Terminal implements TerminalControl {
   }
 
   openOutput(): OpenFile {
-    return new TerminalOutput(this);
+    return new TerminalFile(this);
   }
 
   resize({ columns, rows }: Pick<TerminalControl, 'columns' | 'rows'>): void {
@@ -54,13 +88,18 @@ export class Terminal implements TerminalControl {
   }
 
   type(bytes: Uint8Array): void {
-    void this.feed(bytes);
+    if (this.isHungUp) return;
+    this.discipline.receive(bytes, this.discipline.backlogBytes < backlogBytesMax);
+    this.serveReaders();
   }
 
   /** Reads the user's input until it ends. Never rejects. */
   async feedFrom(reader: ByteReader): Promise<void> {
     try {
-      for (let chunk = await reader.read(); chunk !== undefined; chunk = await reader.read()) await this.feed(chunk);
+      for (let chunk = await reader.read(); chunk !== undefined; chunk = await reader.read()) {
+        this.type(chunk);
+        while (this.discipline.backlogBytes > throttleBytes && !this.isStalled) await this.waitForRead();
+      }
     } catch {
       // the connection broke, which means the same as hanging up
     }
@@ -68,122 +107,75 @@ export class Terminal implements TerminalControl {
 
   /** The user has disconnected: all reads of the input end. */
   hangUp(): void {
-    this.input.writer.end();
+    this.isHungUp = true;
+    this.serveReaders();
   }
 
-  private async feed(bytes: Uint8Array): Promise<void> {
-    if (this.mode === 'raw') {
-      await this.input.writer.write(bytes).catch(() => undefined); // input is lost if the program has closed its end
-      return;
-    }
-    for (const byte of bytes) await this.feedByte(byte);
+  /** Reads what the user has typed: one line in canonical mode. */
+  read(): PendingRead {
+    const reader = createDeferred<Uint8Array | undefined>();
+    this.readers.push(reader);
+    this.serveReaders();
+    const cancel = () => {
+      this.readers = this.readers.filter((other) => other !== reader);
+    };
+    return { chunk: reader.promise, cancel };
+  }
+
+  endReads(): void {
+    for (const reader of this.readers.splice(0)) reader.resolve(undefined);
+  }
+
+  /** Puts input back for the next read. */
+  unread(bytes: Uint8Array): void {
+    this.discipline.unread(bytes);
+    this.serveReaders();
   }
 
   /** Writes to the user, with CR LF as line ends. */
   write(chunk: Uint8Array): Promise<void> | undefined {
     if (this.output === undefined) return undefined;
+    this.screen.follow(chunk, this.columns || 80);
     return this.output.write(toCrLf(chunk)).catch(() => undefined); // the user has disconnected
   }
 
-  private async feedByte(byte: number): Promise<void> {
-    switch (byte) {
-      case 3: // Ctrl-C
-        return this.interrupt('^C', 'INT');
-      case 28: // Ctrl-\
-        return this.interrupt('^\\', 'QUIT');
-      case 4: // Ctrl-D passes on the text so far; without text, it ends the input
-        if (this.line.length === 0) this.inputFile.endOnce();
-        else await this.handOver();
-        return;
-      case 21: // Ctrl-U
-        await this.echo('\b \b'.repeat(decodeText(new Uint8Array(this.line)).length));
-        this.line = [];
-        return;
-      case 8:
-      case 127:
-        if (this.line.length === 0) return;
-        // The remaining bytes of a UTF-8 character.
-        while (((this.line[this.line.length - 1] ?? 0) & 0xc0) === 0x80) this.line.pop();
-        this.line.pop();
-        await this.echo('\b \b');
-        return;
-      case 10:
-      case 13:
-        this.line.push(10);
-        await this.echo('\n');
-        await this.handOver();
-        return;
-      default:
-        if (this.line.length >= lineBytesMax) return;
-        this.line.push(byte);
-        await this.write(new Uint8Array([byte]));
+  private serveReaders(): void {
+    while (this.readers.length > 0) {
+      const input = this.discipline.take();
+      if (input === undefined && !this.isHungUp) return;
+      this.readers.shift()?.resolve(input === 'end' ? undefined : input);
+      this.isStalled = false;
+      this.onRead?.();
     }
   }
 
-  private async interrupt(shown: string, signal: SignalName): Promise<void> {
-    this.line = [];
-    await this.echo(shown);
-    if (this.foregroundGroup !== undefined) this.system.signalGroup(this.foregroundGroup, signal);
-  }
-
-  private async handOver(): Promise<void> {
-    const line = new Uint8Array(this.line);
-    this.line = [];
-    await this.input.writer.write(line).catch(() => undefined); // as in feed
-  }
-
-  private async echo(text: string): Promise<void> {
-    await this.write(encodeText(text));
-  }
-}
-
-class TerminalInput extends StreamInput {
-  private readonly owner: Terminal;
-  private endsPending = 0;
-  private endWaiters: (() => void)[] = [];
-
-  constructor(owner: Terminal, reader: ByteReader) {
-    super(reader);
-    this.owner = owner;
-  }
-
-  override get terminal(): Terminal {
-    return this.owner;
-  }
-
-  /** A program may also write to a terminal's input, because both are /dev/tty. */
-  override write(chunk: Uint8Array): Promise<void> | undefined {
-    return this.owner.write(chunk);
-  }
-
-  override read(): PendingRead {
-    if (this.endsPending > 0) {
-      this.endsPending--;
-      return readAtOnce(undefined);
-    }
-    const inner = super.read();
-    let stop: () => void = () => undefined;
-    const ended = new Promise<undefined>((resolve) => {
-      stop = () => resolve(undefined);
-      this.endWaiters.push(stop);
-    });
-    const cancel = () => {
-      inner.cancel();
-      this.endWaiters = this.endWaiters.filter((waiter) => waiter !== stop);
+  private async waitForRead(): Promise<void> {
+    const read = createDeferred<void>();
+    const earlier = this.onRead; // several clients may be attached
+    this.onRead = () => {
+      this.onRead = undefined;
+      earlier?.();
+      read.resolve();
     };
-    const chunk = Promise.race([inner.chunk, ended]).finally(cancel);
-    return { chunk, cancel };
+    const timer = this.system.clock.schedule(stallMs * (this.system.clock.speed ?? 1), () => {
+      this.isStalled = true;
+      this.onRead?.();
+    });
+    await read.promise;
+    timer.dispose();
   }
 
-  /** Ctrl-D: ends one read. Later reads continue. */
-  endOnce(): void {
-    const waiter = this.endWaiters.shift();
-    if (waiter === undefined) this.endsPending++;
-    else waiter();
+  private echo(bytes: Uint8Array): void {
+    if (this.echoBytes > echoBytesMax) return;
+    this.echoBytes += bytes.length;
+    void Promise.resolve(this.write(bytes)).then(() => {
+      this.echoBytes -= bytes.length;
+    });
   }
 }
 
-class TerminalOutput extends OpenFile {
+/** Each file of a terminal can be read and written, because all are /dev/tty. */
+class TerminalFile extends OpenFile {
   private readonly owner: Terminal;
 
   constructor(owner: Terminal) {
@@ -196,11 +188,11 @@ class TerminalOutput extends OpenFile {
   }
 
   override read(): PendingRead {
-    return this.owner.inputFile.read();
+    return this.owner.read();
   }
 
   override unread(bytes: Uint8Array): void {
-    this.owner.inputFile.unread(bytes);
+    this.owner.unread(bytes);
   }
 
   override write(chunk: Uint8Array): Promise<void> | undefined {

@@ -23,7 +23,10 @@ export async function* keysOf(process: Process): AsyncGenerator<string, void> {
 }
 
 /** The size of the process's terminal. A client may send any numbers. */
-export function screenSize(process: Process): { readonly columns: number; readonly rows: number } {
-  const { columns = 0, rows = 0 } = process.file(1)?.terminal ?? {};
+export function screenSize(
+  process: Process,
+  terminal = process.file(1)?.terminal,
+): { readonly columns: number; readonly rows: number } {
+  const { columns = 0, rows = 0 } = terminal ?? {};
   return { columns: columns < 10 ? 80 : Math.min(columns, 500), rows: rows < 3 ? 24 : Math.min(rows, 200) };
 }

@@ -1,4 +1,5 @@
 import type { Process } from '../process/process.ts';
+import { History } from '../shell/history.ts';
 import { LineEditor } from '../shell/line-editor.ts';
 import { linesOf } from './input.ts';
 
@@ -6,12 +7,12 @@ import { linesOf } from './input.ts';
 export async function* promptedLines(process: Process, prompt: () => string): AsyncGenerator<string | undefined> {
   const terminal = process.file(0)?.terminal;
   if (terminal === undefined) return yield* linesOf(process, '-');
-  const editor = new LineEditor(process, () => []);
+  const history = new History();
+  const editor = new LineEditor(process, terminal, history);
   while (true) {
-    terminal.mode = 'raw';
-    const line = await editor.readLine(prompt());
-    terminal.mode = 'canonical';
-    if (line === undefined) return;
-    yield line === 'interrupted' ? undefined : line;
+    const outcome = await editor.readLine(prompt());
+    if (outcome.kind === 'end') return;
+    if (outcome.kind === 'line') history.add(outcome.text);
+    yield* outcome.kind === 'line' ? outcome.text.split('\n') : [undefined];
   }
 }

@@ -1,14 +1,20 @@
 import { encodeText } from '../../../base/index.ts';
 import type { TerminalControl } from '../process/open-file.ts';
+import { MemoryLimitError } from '../process/process.ts';
+import { completeWord } from './completion/complete.ts';
 import { ShellExit, ShellInterrupt, ShellJump } from './errors.ts';
-import { kindAt } from './file-names.ts';
+import { History } from './history.ts';
+import { expandHistory } from './history-expansion.ts';
+import { HistoryFile } from './history-file.ts';
+import { reportFinishedJobs } from './job-status.ts';
 import { ShellSyntaxError } from './lexer.ts';
-import { LineEditor, lastWord } from './line-editor.ts';
+import { commandLengthMax, LineEditor, type LineOutcome } from './line-editor.ts';
 import { parseScript } from './parser.ts';
+import { expandPrompt } from './prompt.ts';
 import type { Shell } from './shell.ts';
 
-/** The maximum length of one command that is read line by line, in characters. */
-export const commandLengthMax = 1024 * 1024;
+/** A longer command is not parsed again after each line of a paste, because that would take quadratic time. */
+const reparsedLengthMax = 4096;
 
 /** Is told what an interactive shell does. */
 export interface ShellListener {
@@ -16,23 +22,36 @@ export interface ShellListener {
   onPrompt(): void;
   /** `command` is the text as it was typed, without its last line break. */
   onStart(command: string): void;
+  /** Follows each onStart. The code is 2 after a syntax error, and 130 after Ctrl-C. */
   onEnd(command: string, exitCode: number): void;
 }
+
+/** What the owner of a shell has asked for. Requests are served in their order, and only at a prompt. */
+type PromptRequest =
+  | { readonly kind: 'change'; readonly change: () => void }
+  | { readonly kind: 'type'; readonly text: string; readonly runs: boolean };
 
 /** A shell at a terminal. */
 export class InteractiveShell {
   private readonly shell: Shell;
   private readonly terminal: TerminalControl;
   private readonly listener: ShellListener | undefined;
+  private readonly history: History;
   private readonly editor: LineEditor;
-  private readonly changes: (() => void)[] = [];
+  private readonly requests: PromptRequest[] = [];
+  private notices = '';
   private isAtPrompt = false;
+  private isPromptStale = false;
 
   constructor(shell: Shell, terminal: TerminalControl, listener?: ShellListener) {
     this.shell = shell;
     this.terminal = terminal;
     this.listener = listener;
-    this.editor = new LineEditor(shell.process, (line) => completions(shell, line));
+    this.history = new History(new HistoryFile(shell));
+    shell.history = this.history;
+    this.editor = new LineEditor(shell.process, terminal, this.history, (text, signal) =>
+      completeWord(shell, text, signal),
+    );
   }
 
   /** Shows the prompt, reads a command and runs it, until exit or Ctrl-D, or until the terminal closes. */
@@ -42,121 +61,196 @@ export class InteractiveShell {
     const defaultPrompt = shell.flavor === 'bash' ? '\\u@\\h:\\w\\$ ' : shell.flavor === 'dash' ? '\\$ ' : '\\w \\$ ';
     if (shell.get('PS1') === undefined) shell.set('PS1', defaultPrompt);
     if (shell.get('PS2') === undefined) shell.set('PS2', '> ');
-    return shell.runToEnd(() => this.readCommands());
+    this.history.load();
+    return shell.runToEnd(async () => {
+      while (true) {
+        const command = await this.readCommand();
+        if (command !== undefined) await this.runCommand(command);
+        await reportFinishedJobs(shell);
+      }
+    });
   }
 
-  /** Changes the shell while no command runs: now, or else before the next prompt. */
+  /** Changes the shell while no command runs, and draws the prompt anew: now, or else before the next prompt. */
   changeAtPrompt(change: () => void): void {
-    if (this.isAtPrompt) change();
-    else this.changes.push(change);
+    if (this.isAtPrompt && this.requests.length === 0) {
+      change();
+      this.isPromptStale = true;
+    } else this.requests.push({ kind: 'change', change });
+    this.editor.wake();
   }
 
   /** Puts text at the prompt in place of what stands there, and may run it. It never reaches a running program. */
   typeAtPrompt(text: string, runs: boolean): void {
-    this.changeAtPrompt(() => this.terminal.type(encodeText(`\x05\x15${text}${runs ? '\r' : ''}`)));
+    this.requests.push({ kind: 'type', text, runs });
+    this.editor.wake();
   }
 
-  private async readCommands(): Promise<void> {
-    const { shell, terminal, editor, listener } = this;
-    const { process } = shell;
-    let text = '';
-    while (true) {
-      terminal.mode = 'raw';
-      this.isAtPrompt = true;
-      for (const change of this.changes.splice(0)) change();
-      if (text === '') listener?.onPrompt();
-      const line = await editor.readLine(promptText(shell, shell.get(text === '' ? 'PS1' : 'PS2') ?? ''));
-      this.isAtPrompt = false;
-      terminal.mode = 'canonical';
-      shell.clearInterrupt();
-      if (line === 'interrupted') {
-        text = '';
-        shell.status = 130;
-        continue;
-      }
-      if (line === undefined) {
-        await process.write(2, shell.flavor === 'bash' ? 'exit\n' : '\n');
-        throw new ShellExit(shell.status);
-      }
-      text += `${line}\n`;
-      if (endsWithContinuation(text) && text.length < commandLengthMax) continue;
-      const command = text.slice(0, -1);
-      let hasStarted = false;
-      try {
-        const list = parseScript(text, shell.findAlias);
-        text = '';
-        const typedAhead = editor.takePending();
-        if (typedAhead !== '') process.file(0)?.unread(encodeText(typedAhead));
-        hasStarted = list.items.length > 0;
-        if (hasStarted) listener?.onStart(command);
-        await shell.runList(list);
-      } catch (error) {
-        if (error instanceof ShellSyntaxError && error.incomplete && text !== '' && text.length < commandLengthMax)
-          continue;
-        text = '';
-        if (error instanceof ShellInterrupt)
-          await process.write(2, '\n').catch(() => undefined); // starts a new line after ^C
-        else if (!(error instanceof ShellJump)) await shell.report(error);
-      }
-      if (hasStarted) listener?.onEnd(command, shell.status);
-      await reportFinishedJobs(shell);
+  /** Prints a notice on lines of its own, above the prompt and the draft. It waits while a program has the screen. */
+  printAbove(text: string): void {
+    const { terminal } = this;
+    const lines = text.endsWith('\n') ? text : `${text}\n`;
+    if (terminal.mode === 'raw') {
+      this.notices += lines;
+      this.editor.wake();
+      return;
     }
+    const output = terminal.openOutput();
+    void output.write(encodeText(terminal.screen.isRowEmpty ? lines : `\n${lines}`));
+    output.release();
+  }
+
+  /** Reads lines until they are a whole command. Returns undefined if there is nothing to run. Throws ShellExit. */
+  private async readCommand(): Promise<string | undefined> {
+    const { shell, editor } = this;
+    let text = '';
+    try {
+      while (true) {
+        let outcome = await this.readLine(text === '' ? 'PS1' : 'PS2');
+        if (outcome.kind === 'line' && text.length + outcome.text.length > commandLengthMax)
+          outcome = await editor.refuseLongInput();
+        if (outcome.kind === 'end' && text === '') {
+          await shell.process.write(2, shell.flavor === 'bash' ? 'exit\n' : '\n');
+          throw new ShellExit(shell.status);
+        }
+        if (outcome.kind === 'interrupted') shell.status = 130;
+        if (outcome.kind !== 'line') {
+          if (outcome.kind === 'end') await shell.complain('syntax error: unexpected end of file', 2);
+          return undefined;
+        }
+        text += `${outcome.text}\n`;
+        if (endsWithContinuation(`${outcome.text}\n`)) continue;
+        if (text.length > reparsedLengthMax && editor.hasNextLine) continue;
+        if (!isIncomplete(shell, text)) return text;
+      }
+    } finally {
+      editor.release();
+    }
+  }
+
+  /** Reads one line, and serves the owner's requests in the meantime. */
+  private async readLine(prompt: 'PS1' | 'PS2'): Promise<LineOutcome> {
+    const { shell, editor, requests } = this;
+    this.applyChanges();
+    this.isPromptStale = false;
+    await editor.open(await expandPrompt(shell, prompt));
+    this.isAtPrompt = true;
+    try {
+      if (requests.length > 0 || this.notices !== '') editor.wake();
+      if (prompt === 'PS1') this.listener?.onPrompt();
+      while (true) {
+        const outcome = (await editor.edit()) ?? (await this.serveRequests(prompt));
+        if (outcome !== undefined) return outcome;
+      }
+    } finally {
+      this.isAtPrompt = false;
+    }
+  }
+
+  /** Returns an outcome if a request has ended the line. */
+  private async serveRequests(prompt: 'PS1' | 'PS2'): Promise<LineOutcome | undefined> {
+    const { editor, requests } = this;
+    while (true) {
+      this.applyChanges();
+      const { notices } = this;
+      const [request] = requests;
+      if (this.isPromptStale) {
+        this.isPromptStale = false;
+        editor.prompt = await expandPrompt(this.shell, prompt);
+      } else if (notices !== '') {
+        this.notices = '';
+        await editor.printAbove(notices);
+      } else if (request?.kind !== 'type') return undefined;
+      else if (prompt === 'PS2')
+        return editor.interrupt(); // the request waits for the next prompt
+      else {
+        // It stays in the queue until it is served, so that a change can't overtake it.
+        const fits = await editor.setDraft(request.text);
+        const outcome = fits && request.runs ? await editor.accept() : undefined;
+        if (outcome !== undefined) this.isAtPrompt = false;
+        requests.shift();
+        if (outcome !== undefined) return outcome;
+      }
+    }
+  }
+
+  /** Makes the changes at the head of the queue. */
+  private applyChanges(): void {
+    for (let request = this.requests[0]; request?.kind === 'change'; request = this.requests[0]) {
+      this.requests.shift();
+      request.change();
+      this.isPromptStale = true;
+    }
+  }
+
+  private async runCommand(text: string): Promise<void> {
+    const { shell, listener } = this;
+    let command = text.replace(/\n{1,2}$/, '');
+    if (!/^[ \t]*[^#\s]/m.test(command)) return this.history.add(command); // only comments, or nothing
+    shell.clearInterrupt();
+    let hasStarted = false;
+    let exitCode = 137;
+    try {
+      const expanded = shell.flavor === 'bash' ? expandHistory(command, this.history) : command;
+      if (expanded !== command) await shell.process.write(2, `${expanded}\n`);
+      const script = expanded === command ? text : `${expanded}\n`;
+      command = expanded;
+      this.history.add(command);
+      hasStarted = true;
+      listener?.onStart(command);
+      await shell.runText(script);
+      shell.throwIfInterrupted();
+      exitCode = shell.status;
+    } catch (error) {
+      if (error instanceof ShellExit) exitCode = error.status;
+      await this.recover(error);
+      exitCode = shell.status;
+    } finally {
+      await this.restoreTerminal().catch(() => undefined); // the shell was killed
+      if (!hasStarted) listener?.onStart(command);
+      listener?.onEnd(command, exitCode);
+    }
+  }
+
+  /** Tells the user why a command has ended early. Throws an error again that must end the shell. */
+  private async recover(error: unknown): Promise<void> {
+    const { shell } = this;
+    if (error instanceof ShellInterrupt) {
+      if (!this.isLabTerminal) await shell.process.write(2, '\n').catch(() => undefined); // a new line after ^C
+    } else if (error instanceof MemoryLimitError && this.isLabTerminal)
+      shell.status = await shell.complain(error.message, 137);
+    else if (!(error instanceof ShellJump)) await shell.report(error);
+  }
+
+  /** Undoes what a program has done to the terminal. In a container, as in Linux, only `reset` mends the screen. */
+  private async restoreTerminal(): Promise<void> {
+    const { terminal, shell } = this;
+    terminal.mode = 'canonical';
+    terminal.echoes = true;
+    terminal.foregroundGroup = shell.process.group;
+    if (!this.isLabTerminal) return;
+    await shell.process.write(2, terminal.screen.resetSequence);
+  }
+
+  private get isLabTerminal(): boolean {
+    return this.shell.process.system.spec.isLabTerminal === true;
   }
 }
 
 /** True if the last line ends with a backslash, so that the command goes on. */
 export function endsWithContinuation(text: string): boolean {
-  return /(?:^|[^\\])(?:\\\\)*\\\n$/.test(text);
+  let start = text.length - 1;
+  while (text[start - 1] === '\\') start--;
+  return text.endsWith('\n') && (text.length - 1 - start) % 2 === 1;
 }
 
-async function reportFinishedJobs(shell: Shell): Promise<void> {
-  for (const job of shell.jobs)
-    if (job.process.exitCode !== undefined)
-      await shell.process.write(2, `[${job.number}]+  Done                    ${job.process.args.join(' ')}\n`);
-  shell.jobs = shell.jobs.filter((job) => job.process.exitCode === undefined);
-}
-
-function promptText(shell: Shell, format: string): string {
-  const home = shell.get('HOME') ?? '';
-  const folder = shell.process.workingFolder;
-  const inHome =
-    home.length > 1 && (folder === home || folder.startsWith(`${home}/`)) ? `~${folder.slice(home.length)}` : folder;
-  const { hostname, spec } = shell.process.system;
-  const isRoot = spec.user.uid === 0;
-  const escapes: Readonly<Record<string, string>> = {
-    u: isRoot ? 'root' : 'user',
-    h: hostname.split('.')[0] ?? '',
-    H: hostname,
-    w: inHome,
-    W: inHome.split('/').pop() || '/',
-    $: isRoot ? '#' : '$',
-    s: shell.name,
-    n: '\n',
-    '\\': '\\',
-  };
-  return format.replace(/\\([a-zA-Z$\\])|\$(\w+)/g, (whole, letter: string, variable: string | undefined) =>
-    variable === undefined ? (escapes[letter] ?? whole) : (shell.parameter(variable) ?? ''),
-  );
-}
-
-function completions(shell: Shell, line: string): readonly string[] {
-  const word = lastWord(line);
-  const { files } = shell.process.system;
-  const listed = (folder: string): readonly string[] => {
-    try {
-      return files.list(shell.process.path(folder));
-    } catch {
-      return [];
-    }
-  };
-  if (word === line.trimStart() && !word.includes('/')) {
-    const commands = (shell.get('PATH') ?? '').split(':').flatMap(listed);
-    return [...new Set([...shell.builtins.keys(), ...shell.functions.keys(), ...commands])].sort();
+/** True if more lines may complete a text. Other errors show when it runs. */
+function isIncomplete(shell: Shell, text: string): boolean {
+  try {
+    parseScript(text, shell.findAlias);
+    return false;
+  } catch (error) {
+    if (error instanceof ShellSyntaxError) return error.incomplete;
+    throw error;
   }
-  const slash = word.lastIndexOf('/');
-  const folder = word.slice(0, slash + 1);
-  return listed(folder === '' ? '.' : folder).map((name) => {
-    const path = folder + name;
-    return kindAt(shell.process, path) === 'folder' ? `${path}/` : path;
-  });
 }

@@ -1,174 +1,208 @@
-import { decodeText } from '../../../base/index.ts';
+import type { TerminalControl } from '../process/open-file.ts';
 import type { Process } from '../process/process.ts';
+import { giveWay } from '../programs/cpu-and-memory.ts';
+import { type Completer, type Completion, formatChoices } from './editing/choices.ts';
+import { DraftEditor } from './editing/draft-editor.ts';
+import { type Action, actionsByKey } from './editing/key-bindings.ts';
+import { type Key, KeyReader } from './editing/key-reader.ts';
+import { PromptOutput } from './editing/prompt-output.ts';
+import type { History } from './history.ts';
 
-/** How many lines an interactive shell remembers. */
-const historyLinesMax = 500;
-const lineLettersMax = 16 * 1024;
+/** The maximum length of one command that is read line by line, in characters. */
+export const commandLengthMax = 1024 * 1024;
 
-/** Terminals send these keys in several ways. */
-const sameKeys = new Map<string, string>(
-  Object.entries({
-    enter: ['\r', '\n'],
-    erase: ['\b', '\x7f'],
-    home: ['\x01', '\x1b[H', '\x1bOH', '\x1b[1~'],
-    end: ['\x05', '\x1b[F', '\x1bOF', '\x1b[4~'],
-    up: ['\x1b[A', '\x1bOA'],
-    down: ['\x1b[B', '\x1bOB'],
-    right: ['\x1b[C', '\x1bOC'],
-    left: ['\x1b[D', '\x1bOD'],
-  }).flatMap(([name, keys]) => keys.map((key) => [key, name])),
-);
+/** A paste without brackets has ended when no input has come for so long. */
+const pasteGapMs = 300;
 
-/** Reads lines from a terminal in raw mode. Supports echo, erase, the arrow keys, Ctrl-A C D E K L U W, and history. */
+const tooLongNotice = `The input is longer than ${commandLengthMax} characters, so it was thrown away. Put it in a file.\n`;
+
+/** How the editing of a line has ended: by Enter, by Ctrl-C, or by Ctrl-D or a closed terminal. */
+export type LineOutcome =
+  { readonly kind: 'line'; readonly text: string } | { readonly kind: 'interrupted' } | { readonly kind: 'end' };
+
+/** Reads lines from a terminal, with the keys of bash's Emacs mode. Only `wake` may be called while a method waits. */
 export class LineEditor {
+  /** It may hold colours and line breaks. A change shows with the next `edit`. */
+  prompt = '';
   private readonly process: Process;
-  private readonly history: string[] = [];
-  private readonly complete: (line: string) => readonly string[];
-  private pending = '';
+  private readonly terminal: TerminalControl;
+  private readonly completer: Completer | undefined;
+  private readonly keys: KeyReader;
+  private readonly editor: DraftEditor;
+  private readonly output: PromptOutput;
+  private isWoken = false;
+  private lastAction: Action | undefined;
 
-  /** complete: returns possible words for the end of a line. */
-  constructor(process: Process, complete: (line: string) => readonly string[]) {
+  constructor(process: Process, terminal: TerminalControl, history: History, completer?: Completer) {
     this.process = process;
-    this.complete = complete;
+    this.terminal = terminal;
+    this.completer = completer;
+    this.keys = new KeyReader(process, 3 * commandLengthMax);
+    this.editor = new DraftEditor(history, commandLengthMax);
+    this.output = new PromptOutput(process, terminal);
+    const resizes = terminal.onResize(() => this.keys.wake());
+    process.onExit(() => resizes.dispose());
   }
 
-  /**
-   * Reads the next line. Returns 'interrupted' after Ctrl-C, and undefined at the end: Ctrl-D on an empty line, or a
-   * closed terminal.
-   */
-  async readLine(prompt: string): Promise<string | 'interrupted' | undefined> {
-    await this.process.write(2, prompt);
-    const letters: string[] = [];
-    let cursor = 0;
-    let recalled = this.history.length;
-    let draft = '';
-    const show = async (text: string) => this.process.write(2, text);
-    const redraw = async (next: readonly string[], nextCursor: number) => {
-      let same = 0;
-      while (same < letters.length && letters[same] === next[same]) same++;
-      let text = cursor > same ? '\b'.repeat(cursor - same) : letters.slice(cursor, same).join('');
-      text += next.slice(same).join('');
-      const extra = letters.length - next.length;
-      if (extra > 0) text += ' '.repeat(extra) + '\b'.repeat(extra);
-      text += '\b'.repeat(next.length - nextCursor);
-      letters.splice(0, letters.length, ...next);
-      cursor = nextCursor;
-      await show(text);
-    };
-    const recall = async (index: number) => {
-      if (index < 0 || index > this.history.length) return;
-      if (recalled === this.history.length) draft = letters.join('');
-      recalled = index;
-      const line = [...(this.history[index] ?? draft)];
-      await redraw(line, line.length);
-    };
-    const remove = (from: number, to: number) => redraw([...letters.slice(0, from), ...letters.slice(to)], from);
+  /** True if the next line has already come, as in a paste without brackets. */
+  get hasNextLine(): boolean {
+    return this.keys.hasLine;
+  }
+
+  /** Reads one line. For a caller that does nothing else in the meantime. */
+  async readLine(prompt: string): Promise<LineOutcome> {
+    await this.open(prompt);
+    let outcome = await this.edit();
+    while (outcome === undefined) outcome = await this.edit();
+    this.release();
+    return outcome;
+  }
+
+  /** Takes the terminal, with the keys that were typed ahead, and starts an empty line. */
+  async open(prompt: string): Promise<void> {
+    this.prompt = prompt;
+    this.editor.reset('');
+    this.lastAction = undefined;
+    this.terminal.mode = 'raw';
+    if (this.terminal.hasInput && !this.keys.hasLine) await this.keys.wait(0);
+  }
+
+  /** Gives the terminal to a program: in canonical mode, and with the keys that were typed ahead. */
+  release(): void {
+    this.keys.giveBack();
+    this.terminal.mode = 'canonical';
+    this.terminal.echoes = true;
+  }
+
+  /** Lets the user edit until the line ends. Returns undefined after `wake`; the next call then goes on. */
+  async edit(): Promise<LineOutcome | undefined> {
     while (true) {
-      const key = await this.nextKey();
-      if (key === undefined) return letters.length > 0 ? letters.join('') : undefined;
-      switch (sameKeys.get(key) ?? key) {
-        case 'enter': {
-          await show('\n');
-          const line = letters.join('');
-          if (line.trim() !== '' && this.history.at(-1) !== line) this.history.push(line);
-          if (this.history.length > historyLinesMax) this.history.shift();
-          return line;
-        }
-        case '\x03':
-          await show('^C\n');
-          return 'interrupted';
-        case '\x04':
-          if (letters.length === 0) return undefined;
-          if (cursor < letters.length) await remove(cursor, cursor + 1);
-          break;
-        case 'erase':
-          if (cursor > 0) await remove(cursor - 1, cursor);
-          break;
-        case '\x1b[3~':
-          if (cursor < letters.length) await remove(cursor, cursor + 1);
-          break;
-        case 'home':
-          await redraw([...letters], 0);
-          break;
-        case 'end':
-          await redraw([...letters], letters.length);
-          break;
-        case '\x0b':
-          await remove(cursor, letters.length);
-          break;
-        case '\x15':
-          await remove(0, cursor);
-          break;
-        case '\x17': {
-          let from = cursor;
-          while (from > 0 && letters[from - 1] === ' ') from--;
-          while (from > 0 && letters[from - 1] !== ' ') from--;
-          await remove(from, cursor);
-          break;
-        }
-        case '\x0c':
-          await show(`\x1b[H\x1b[J${prompt}${letters.join('')}${'\b'.repeat(letters.length - cursor)}`);
-          break;
-        case 'up':
-          await recall(recalled - 1);
-          break;
-        case 'down':
-          await recall(recalled + 1);
-          break;
-        case 'left':
-          if (cursor > 0) await redraw([...letters], cursor - 1);
-          break;
-        case 'right':
-          if (cursor < letters.length) await redraw([...letters], cursor + 1);
-          break;
-        case '\t': {
-          const added = this.completion(letters.slice(0, cursor).join(''));
-          if (added !== '')
-            await redraw([...letters.slice(0, cursor), ...added, ...letters.slice(cursor)], cursor + [...added].length);
-          break;
-        }
-        default:
-          if (key.startsWith('\x1b') || key < ' ' || letters.length >= lineLettersMax) break;
-          await redraw([...letters.slice(0, cursor), key, ...letters.slice(cursor)], cursor + 1);
+      for (let key = this.keys.next(); key !== undefined; key = this.keys.next()) {
+        const outcome = await this.handleKey(key);
+        await giveWay(this.process);
+        if (outcome !== undefined) return outcome;
       }
+      if (this.keys.isEnded) return this.hangUp();
+      const { columns, rows } = this.terminal;
+      if (!this.isWoken) await this.output.show(this.editor.view(this.prompt));
+      if (this.isWoken) break;
+      if (columns === this.terminal.columns && rows === this.terminal.rows) await this.keys.wait();
+    }
+    this.isWoken = false;
+    return undefined;
+  }
+
+  /** Makes `edit` return, after the keys that have already come. */
+  wake(): void {
+    this.isWoken = true;
+    this.keys.wake();
+  }
+
+  /** Replaces the draft, also during a search. Returns false, and tells the user, if the text is too long. */
+  async setDraft(text: string): Promise<boolean> {
+    this.editor.reset('');
+    return this.paste(text);
+  }
+
+  /** Ends the line as Enter does. */
+  async accept(): Promise<LineOutcome> {
+    await this.output.leave(this.editor.view(this.prompt));
+    return { kind: 'line', text: this.editor.draft.text };
+  }
+
+  /** Ends the line as Ctrl-C does. */
+  async interrupt(): Promise<LineOutcome> {
+    const view = this.editor.view(this.prompt);
+    await this.output.leave({ ...view, text: `${view.text}^C` });
+    return { kind: 'interrupted' };
+  }
+
+  /** Prints whole lines above the prompt. */
+  printAbove(lines: string): Promise<void> {
+    return this.output.printAbove(lines);
+  }
+
+  /** Throws away the rest of a paste without brackets, so that its lines don't run as commands, and says so. */
+  async refuseLongInput(): Promise<LineOutcome> {
+    do this.keys.discard();
+    while (await this.keys.wait(pasteGapMs));
+    await this.output.printAbove(tooLongNotice);
+    return { kind: 'interrupted' };
+  }
+
+  private async handleKey(key: Key): Promise<LineOutcome | undefined> {
+    const { editor, lastAction } = this;
+    this.lastAction = undefined;
+    if (key.kind === 'paste too long') await this.output.printAbove(tooLongNotice);
+    else if (key.kind === 'paste') await this.paste(key.text);
+    else if (key.kind === 'text' || lastAction === 'quoted-insert' || this.isPastedTab(key.sequence)) {
+      if (!editor.insert(key.kind === 'text' ? key.text : key.sequence)) return this.refuseLongInput();
+    } else {
+      const action = actionsByKey.get(key.sequence);
+      this.lastAction = action;
+      if (action === 'interrupt') return this.interrupt();
+      if (action === 'end-of-file' && editor.view('').text === '') return this.end();
+      editor.perform(action);
+      if (action === 'accept-line') return this.accept();
+      if (action === 'clear-screen') await this.output.clear();
+      if (action === 'complete') await this.complete(lastAction === 'complete');
+    }
+    return undefined;
+  }
+
+  /** Nobody types so fast that other keys come together with a Tab. */
+  private isPastedTab(sequence: string): boolean {
+    return sequence === '\t' && this.keys.hasMoreThanTabs;
+  }
+
+  private async paste(text: string): Promise<boolean> {
+    const fits = this.editor.insert(text.replace(/\r\n?/g, '\n').replace(/[\0-\x08\x0b-\x1f\x7f-\x9f]/g, ''));
+    if (!fits) await this.output.printAbove(tooLongNotice);
+    return fits;
+  }
+
+  private async end(): Promise<LineOutcome> {
+    await this.output.show(this.editor.view(this.prompt));
+    await this.output.close();
+    return { kind: 'end' };
+  }
+
+  /** Input from a file may lack its last line break. But a learner who closes the terminal wants nothing to run. */
+  private hangUp(): Promise<LineOutcome> {
+    const runsDraft = this.editor.draft.text !== '' && this.process.system.spec.isLabTerminal !== true;
+    return runsDraft ? this.accept() : this.end();
+  }
+
+  /** Completes the word at the cursor. If that adds nothing, a repeated Tab lists the choices. */
+  private async complete(isRepeated: boolean): Promise<void> {
+    const { draft } = this.editor;
+    await this.output.show(this.editor.view(this.prompt));
+    const completion = await this.findCompletion(draft.text.slice(0, draft.cursor));
+    if (completion === undefined) return;
+    const { from, replacement, choices } = completion;
+    if (replacement !== draft.text.slice(from, draft.cursor)) {
+      const doublesBlank = replacement.endsWith(' ') && draft.text[draft.cursor] === ' ';
+      draft.replace(from, draft.cursor + (doublesBlank ? 1 : 0), replacement);
+    } else if (isRepeated && choices.length > 0) {
+      await this.output.leave(this.editor.view(this.prompt));
+      await this.output.printAbove(formatChoices(choices, this.output.size.columns));
     }
   }
 
-  /** The text that can be added to the last word because all possible words have it. */
-  private completion(line: string): string {
-    const word = lastWord(line);
-    const choices = this.complete(line).filter((choice) => choice.startsWith(word));
-    const first = choices[0];
-    if (first === undefined) return '';
-    let length = first.length;
-    for (const choice of choices) while (!choice.startsWith(first.slice(0, length))) length--;
-    const whole = first.slice(word.length, length);
-    return choices.length === 1 && !first.endsWith('/') ? `${whole} ` : whole;
+  /** Asks the completer, and gives up as soon as the user presses another key. */
+  private async findCompletion(text: string): Promise<Completion | undefined> {
+    if (this.completer === undefined) return undefined;
+    const abort = new AbortController();
+    let isDone = false;
+    const completion = this.completer(text, abort.signal);
+    const finish = () => {
+      isDone = true;
+      if (!abort.signal.aborted) this.keys.wake();
+    };
+    completion.then(finish, finish);
+    while (!isDone && !this.isWoken && !this.keys.isEnded && !this.keys.hasMoreThanTabs) await this.keys.wait();
+    if (isDone) return completion;
+    abort.abort();
+    return undefined;
   }
-
-  /** Reads one key: a character, a control character or an escape sequence. */
-  private async nextKey(): Promise<string | undefined> {
-    if (this.pending === '') {
-      const chunk = await this.process.read(0);
-      if (chunk === undefined) return undefined;
-      this.pending = decodeText(chunk);
-    }
-    const key = /^(?:\x1b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z])|[\s\S])/u.exec(this.pending)?.[0] ?? '';
-    this.pending = this.pending.slice(key.length);
-    // Some terminals send CR LF.
-    if (key === '\r' && this.pending.startsWith('\n')) this.pending = this.pending.slice(1);
-    return key;
-  }
-
-  /** Returns keys that the user pressed too early. They are for the command that runs next. */
-  takePending(): string {
-    const { pending } = this;
-    this.pending = '';
-    return pending;
-  }
-}
-
-/** The text after the last blank of a line. */
-export function lastWord(line: string): string {
-  return line.slice(Math.max(line.lastIndexOf(' '), line.lastIndexOf('\t')) + 1);
 }

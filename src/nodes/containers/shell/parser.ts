@@ -18,6 +18,11 @@ export function* parseLines(source: string, aliases?: AliasLookup): Generator<Li
   while (!parser.isAtEnd()) yield parser.line();
 }
 
+/** Parses a text that is expanded as if it were between double quotes, such as a prompt. Throws ShellSyntaxError. */
+export function parseQuotedText(text: string): Word {
+  return new Lexer('', parseNested).quotedWord(text);
+}
+
 function parseNested(lexer: Lexer, closer: ')' | undefined): List {
   const parser = new Parser(lexer);
   const list = parser.list();

@@ -1,5 +1,6 @@
 import { createBytePipe } from '../../../base/index.ts';
 import { createFileNode } from '../files/inodes.ts';
+import { BackgroundInput } from '../process/background-input.ts';
 import { FileHandle, StreamInput, StreamOutput } from '../process/open-file.ts';
 import type { Process } from '../process/process.ts';
 import { startTiming } from '../programs/commands/time.ts';
@@ -46,10 +47,12 @@ export function runInBackground(shell: Shell, command: Command): void {
     // POSIX: the standard input of a background command is empty.
     files[0] = new FileHandle(createFileNode(undefined), undefined, { appends: false, nowMs: () => 0 });
   }
+  const input = files[0]?.terminal && new BackgroundInput(files[0], files[0].terminal);
+  files[0] = input ?? files[0];
   const child = shell.fork((copy) => runLast(copy, command), files, shell.childGroup);
   shell.lastBackgroundPid = child.pid;
   const number = (shell.jobs.at(-1)?.number ?? 0) + 1;
-  shell.jobs.push({ number, process: child });
+  shell.jobs.push({ number, process: child, command, input });
   if (shell.isInteractive && shell.flavor === 'bash') shell.process.post(2, `[${number}] ${child.pid}\n`);
   shell.status = 0;
 }

@@ -1,3 +1,5 @@
+import type { BackgroundInput } from '../process/background-input.ts';
+import type { TerminalControl } from '../process/open-file.ts';
 import { MemoryLimitError, type Process } from '../process/process.ts';
 import type { AliasLookup } from './alias-expansion.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
@@ -5,6 +7,7 @@ import { createArray, indexedArray, nextIndex, type ShellArray } from './arrays.
 import type { Command } from './ast.ts';
 import { ShellError, type ShellFlavor } from './errors.ts';
 import { valueLengthMax } from './expand.ts';
+import type { History } from './history.ts';
 import type { Builtin } from './shell.ts';
 
 /** How many variables one shell may have, and how many items in all its arrays. */
@@ -35,6 +38,9 @@ export interface Variable {
 
 export interface Job {
   readonly number: number;
+  readonly command: Command;
+  /** Its standard input, if that is a terminal. */
+  readonly input: BackgroundInput | undefined;
   readonly process: Process;
 }
 
@@ -63,6 +69,10 @@ export class ShellState {
   scriptPath: string | undefined;
   status = 0;
   isInteractive = false;
+  /** The terminal of an interactive shell, also while a command has another standard input. */
+  terminal: TerminalControl | undefined;
+  /** The commands of an interactive shell. Its subshells see them too. */
+  history: History | undefined;
   lastBackgroundPid: number | undefined;
   jobs: Job[] = [];
   /** The jobs of the shell that this one is a copy of, for `kill $(jobs -p)`. */

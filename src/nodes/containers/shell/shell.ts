@@ -68,11 +68,7 @@ export class Shell extends ShellState {
   async run(command: Command): Promise<void> {
     const pause = takeStep(this.process);
     if (pause !== undefined) await pause;
-    if (this.isInterrupted) {
-      this.isInterrupted = false;
-      this.status = 130;
-      throw new ShellInterrupt();
-    }
+    this.throwIfInterrupted();
     const substitutions = this.substitutedDescriptors.length;
     try {
       await this.dispatch(command);
@@ -123,6 +119,7 @@ export class Shell extends ShellState {
     }
     input.release();
     this.substitutionStatus = await this.process.block(child.exited);
+    this.throwIfInterrupted();
     if (this.flavor === 'bash') this.status = this.substitutionStatus;
     const text = chunks.join('').replaceAll('\0', '');
     let end = text.length;
@@ -171,9 +168,11 @@ export class Shell extends ShellState {
 
   /** Waits for child processes in the foreground, where Ctrl-C reaches them. */
   async waitForeground(children: readonly Process[]): Promise<readonly number[]> {
-    const terminal = this.isInteractive ? this.process.file(0)?.terminal : undefined;
+    const { terminal } = this;
     const group = children[0]?.group;
     if (terminal !== undefined && group !== undefined) terminal.foregroundGroup = group;
+    // Ctrl-C may have come while the command's words were expanded.
+    if (this.isInterrupted && group !== undefined) this.process.system.signalGroup(group, 'INT');
     const codes: number[] = [];
     for (const child of children) codes.push(child.exitCode ?? (await this.process.block(child.exited)));
     if (terminal !== undefined) terminal.foregroundGroup = this.process.group;
@@ -204,6 +203,7 @@ export class Shell extends ShellState {
   /** Makes the shell interactive, so that Ctrl-C and TERM don't end it. */
   becomeInteractive(): void {
     this.isInteractive = true;
+    this.terminal = this.process.file(0)?.terminal;
     for (const signal of ['INT', 'TERM', 'QUIT'] as const) this.process.handle(signal, this.interactiveHandler(signal));
   }
 
@@ -281,6 +281,7 @@ export class Shell extends ShellState {
     copy.scriptPath = this.scriptPath;
     copy.parentJobs = this.jobs;
     copy.positional = this.positional;
+    copy.history = this.history;
     copy.status = this.status;
     copy.line = this.line;
     copy.lastBackgroundPid = this.lastBackgroundPid;
@@ -298,8 +299,17 @@ export class Shell extends ShellState {
     if (signal !== 'INT') return 'ignore';
     return () => {
       this.isInterrupted = true;
+      if (this.terminal?.mode === 'canonical') this.terminal.endReads(); // a builtin such as `read` may wait
       this.wakeWait?.();
     };
+  }
+
+  /** Throws ShellInterrupt if an interactive shell has got Ctrl-C. */
+  throwIfInterrupted(): void {
+    if (!this.isInterrupted) return;
+    this.isInterrupted = false;
+    this.status = 130;
+    throw new ShellInterrupt();
   }
 
   /** Forgets a Ctrl-C that came while no command was running. */

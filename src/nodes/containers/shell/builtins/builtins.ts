@@ -11,7 +11,9 @@ import { cd, dirs, popd, pushd } from './cd-pushd-popd.ts';
 import { complete } from './complete.ts';
 import { exit, jump, returnFrom, runWords, source } from './control-flow.ts';
 import { declare } from './declare.ts';
+import { bg, fg } from './fg-bg.ts';
 import { getopts } from './getopts.ts';
+import { history } from './history.ts';
 import { disown, jobs, kill, trap, wait } from './jobs-and-traps.ts';
 import { mapfile } from './mapfile.ts';
 import { read } from './read.ts';
@@ -77,6 +79,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ['wait', wait],
   ['kill', kill],
   ['jobs', jobs],
+  ['fg', fg],
+  ['bg', bg],
+  ['history', history],
   ['disown', disown],
   ['type', type],
   ['command', command],

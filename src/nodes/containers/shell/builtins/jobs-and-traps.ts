@@ -3,6 +3,7 @@ import { runKill } from '../../programs/commands/kill.ts';
 import { printResult, printText } from '../../programs/output.ts';
 import { singleQuoted } from '../escapes.ts';
 import { findJob, processesOf } from '../job-specs.ts';
+import { jobLine } from '../job-status.ts';
 import type { Builtin } from '../shell.ts';
 
 export const trap: Builtin = async (shell, args) => {
@@ -87,13 +88,8 @@ export const jobs: Builtin = async (shell, args) => {
       shell.process,
       [...shell.parentJobs, ...shell.jobs].map(({ process }) => String(process.pid)),
     );
-  for (const job of shell.jobs) {
-    const state = job.process.exitCode === undefined ? 'Running' : 'Done';
-    await printText(
-      shell.process,
-      `[${job.number}]${job === shell.jobs.at(-1) ? '+' : ' '}  ${state.padEnd(20)} ${job.process.args.join(' ')}\n`,
-    );
-  }
+  const all = [...shell.parentJobs, ...shell.jobs];
+  for (const job of all) await printText(shell.process, jobLine(job, all));
   shell.jobs = shell.jobs.filter((job) => job.process.exitCode === undefined);
   return 0;
 };

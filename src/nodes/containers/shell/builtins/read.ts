@@ -9,6 +9,8 @@ import type { Builtin } from '../shell.ts';
 /** What the options of read say. */
 interface Reading {
   isRaw: boolean;
+  /** True for -s: a terminal does not show what is typed. */
+  isSilent?: boolean;
   delimiter: number;
   descriptor: number;
   timeoutMs?: number;
@@ -24,7 +26,8 @@ export const read: Builtin = async (shell, args) => {
     for (let at = 1; at < arg.length; at++) {
       const letter = arg[at];
       if (letter === 'r') how.isRaw = true;
-      else if (letter === 's' || letter === 'e') continue;
+      else if (letter === 's') how.isSilent = true;
+      else if (letter === 'e') continue;
       else if (letter !== undefined && 'aptnduN'.includes(letter)) {
         const value = arg.slice(at + 1) || (args[++index] ?? '');
         if (letter === 'a') arrayName = value;
@@ -38,7 +41,11 @@ export const read: Builtin = async (shell, args) => {
     }
   }
   const names = args.slice(index).length === 0 ? ['REPLY'] : args.slice(index);
-  const line = await readLine(shell.process, how);
+  const terminal = how.isSilent ? shell.process.file(how.descriptor)?.terminal : undefined;
+  if (terminal !== undefined) terminal.echoes = false;
+  const line = await readLine(shell.process, how).finally(() => {
+    if (terminal !== undefined) terminal.echoes = true;
+  });
   const separators = shell.get('IFS') ?? ' \t\n';
   const fields = splitRead(line.text, separators, arrayName === undefined ? names.length : wordsMax);
   if (arrayName !== undefined)
