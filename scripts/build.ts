@@ -137,6 +137,7 @@ export const bundles: readonly BuildOptions[] = [
     entryPoints: { shell: 'src/lab/terminal/main.ts', 'shell-tools': 'src/lab/terminal/tools/tool-worker.ts' },
     outdir: 'dist',
   },
+  { ...node, entryPoints: { doctor: 'src/lab/cli/doctor/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },

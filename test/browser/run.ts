@@ -14,6 +14,7 @@ import {
 } from '../../scripts/browser.ts';
 import { backupWalk } from './backup.ts';
 import { chartWalk } from './chart.ts';
+import { checkComputerWalk } from './check-computer.ts';
 import { clustersWalk } from './clusters.ts';
 import { courseWalk } from './course.ts';
 import { dashboardWalk } from './dashboard.ts';
@@ -66,6 +67,7 @@ const walks = {
   chart: chartWalk,
   gitops: gitopsWalk,
   pasted: pastedWalk,
+  doctor: checkComputerWalk,
   'open-in-browser': openInBrowserWalk,
   'why-files': whyFilesWalk,
 };

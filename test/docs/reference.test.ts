@@ -61,6 +61,7 @@ describe('The reference', () => {
     ['up', parsedIn('parseUpOptions')],
     ['kubeconfig', parsedIn('parseKubeconfigOptions')],
     ['etcd-env', parsedIn('parseEtcdEnvOptions')],
+    ['doctor', parsedIn('parseDoctorOptions')],
     ['files', parsedIn('parseFilesOptions')],
     ['restore', declaredIn('src/tools/kubectl/restore.ts')],
     ['workflow', declaredIn('src/tools/workflow/command.ts')],

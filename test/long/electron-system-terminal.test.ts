@@ -10,10 +10,11 @@ import { terminalShell } from '../../src/editor/extension/terminal/terminal-shel
 import { writeStandIn } from '../electron/stand-in.ts';
 import { type Exchange, typeKeys } from '../electron/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 
 describe.runIf(process.platform === 'linux')("the tools in the system's terminal, on Electron", async () => {
   const program = await buildProgram();
+  await buildParts(['shell'], path.dirname(program.cliPath));
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
   const lab = path.join(folder, 'lab');
   const cluster = await startCluster(program, folder, ['--data-dir', lab]);
@@ -36,6 +37,7 @@ describe.runIf(process.platform === 'linux')("the tools in the system's terminal
   const advice = `This terminal does not pass your keys to Drydock's tools. For -it and for prompts, use the lab's terminal: press F1 and run "Drydock: Open Drydock Terminal".`;
   it.each([
     ['docker login', `Error: Cannot perform an interactive login from a non TTY device\n${advice}\n`],
+    ['drydock shell', `${advice}\n`],
     ['docker run -it busybox', `the input device is not a TTY\n${advice}\n`],
     [
       'kubectl exec -it box -- sh',
@@ -71,6 +73,11 @@ describe.runIf(process.platform === 'linux')("the tools in the system's terminal
       ['42-box', 'exit\r'],
     ]);
     expect(shell).toContain('42-box');
+    const labShell = await play('shell', [
+      ['$', 'echo $((6 * 7))-lab\r'],
+      ['42-lab', 'exit\r'],
+    ]);
+    expect(labShell).toContain('42-lab');
   });
 
   it("load VS Code's shell integration into PowerShell, which then reports each command", async ({ skip }) => {

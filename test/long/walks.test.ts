@@ -21,6 +21,7 @@ it.each([
   ['another cluster', ['test/browser/run.ts', 'clusters']],
   ['the death of the leader during a rollout, and a lost quorum', ['test/browser/run.ts', 'raft']],
   ['an Ingress that is opened from a remote window', ['test/browser/run.ts', 'open-in-browser']],
+  ['Check This Computer', ['test/browser/run.ts', 'doctor']],
   ['backup and restore', ['test/browser/run.ts', 'backup']],
   ['a pasted manifest, skipped files, and another YAML extension', ['test/browser/run.ts', 'pasted']],
   ['fixes from Why? while the files are closed', ['test/browser/run.ts', 'why-files']],

@@ -38,7 +38,7 @@ const parts: Readonly<Record<string, string>> = {
   'nodes/containers/prometheus': 'template api platform',
   'nodes/kubelet': 'containers network api client platform',
   'nodes/network': 'api client platform',
-  'lab/cli': 'cluster apiserver etcd api client messages platform',
+  'lab/cli': 'shared cluster apiserver etcd api client messages platform',
   'lab/cluster': 'controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
   'lab/controllers': 'apiserver etcd scheduler controllers containers kubelet network api client platform',
   'lab/docker-engine': 'containers network api platform',

@@ -46,6 +46,7 @@ export const commandIds = [
   'drydock.speedUp',
   'drydock.openTerminal',
   'drydock.showLog',
+  'drydock.checkComputer',
   'drydock.showMore',
   'drydock.refresh',
   'drydock.newManifest',

@@ -25,6 +25,8 @@ if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell'].includes(verb 
   process.env['DRYDOCK_LAB'] = labFolder;
   const client = runCached(path.join(__dirname, `${verb}.js`), cacheFolder());
   if (!client.isCached) process.once('exit', () => client.save());
+} else if (verb === 'doctor') {
+  runCached(path.join(__dirname, 'doctor.js'), cacheFolder());
 } else {
   const program = runCached(path.join(__dirname, 'drydock.js'), cacheFolder());
   if (!program.isCached) setTimeout(() => withDefaultFlags(program.save), saveAfterMs).unref();

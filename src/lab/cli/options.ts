@@ -108,6 +108,8 @@ drydock files [--find TEXT] [--data-dir DIR]
                       etcd's files on disk, and where they hold a text
 drydock shell [-c COMMAND]
                       the lab's terminal: a shell with the tools below
+drydock doctor [--language en|ko] [--data-dir DIR]
+                      tries what can differ between computers, for a bug report
 drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock helm …        helm, built in, for the same lab
 drydock docker …      docker, built in, for the same lab
@@ -145,6 +147,17 @@ export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: stri
 export function parseFilesOptions(args: readonly string[]): { dataFolder: string; text: string | undefined } {
   const { find, 'data-dir': dataFolder } = parse(args, { find: { type: 'string' }, 'data-dir': { type: 'string' } });
   return { text: find, dataFolder: path.resolve(dataFolder ?? process.env['DRYDOCK_LAB'] ?? defaultDataFolder()) };
+}
+
+/** Reads the flags after `doctor`. Without --language, the system's language counts. Throws UsageError. */
+export function parseDoctorOptions(args: readonly string[]): { dataFolder: string; language: 'en' | 'ko' } {
+  const values = parse(args, { language: { type: 'string' }, 'data-dir': { type: 'string' } });
+  const language = values.language ?? (/^ko\b/.test(new Intl.DateTimeFormat().resolvedOptions().locale) ? 'ko' : 'en');
+  if (language !== 'en' && language !== 'ko') throw new UsageError(`--language takes en or ko, not ${quote(language)}`);
+  return {
+    language,
+    dataFolder: path.resolve(values['data-dir'] ?? process.env['DRYDOCK_LAB'] ?? defaultDataFolder()),
+  };
 }
 
 /** Reads the flags after `up`. Throws UsageError. */

@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { ByteReader } from '../../base/index.ts';
 import { StreamInput, StreamOutput, type OpenFile, type Terminal } from '../../nodes/containers/index.ts';
 import { toByteReader, toByteWriter } from '../../platform/real/index.ts';
+import { standardInput } from '../../tools/shared/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
 
 const usage = `drydock shell [-c COMMAND [NAME [ARGUMENT…]] | SCRIPT [ARGUMENT…]]
@@ -12,10 +13,15 @@ It is the same on Windows, macOS and Linux. Of this computer's files, it shows o
 
 /** Runs the lab's terminal on this process's own standard streams. Resolves with the shell's exit code. */
 export async function runInConsole(args: readonly string[]): Promise<number> {
-  const { stdin, stdout, env } = process;
+  const { stdout, env } = process;
+  const { stream: stdin, keyboardAdvice } = standardInput();
   if (args[0] === '--help' || args[0] === '-h') {
     stdout.write(usage);
     return 0;
+  }
+  if (args.length === 0 && keyboardAdvice !== undefined) {
+    process.stderr.write(`${keyboardAdvice}\n`);
+    return 1;
   }
   const labFolder = path.resolve(env['DRYDOCK_LAB'] ?? '');
   const locale = env['LC_ALL'] || env['LANG'] || Intl.DateTimeFormat().resolvedOptions().locale;
@@ -45,7 +51,7 @@ export async function runInConsole(args: readonly string[]): Promise<number> {
 }
 
 function inputOf(terminal: Terminal): OpenFile {
-  const { stdin } = process;
+  const stdin = standardInput().stream;
   if (!stdin.isTTY) return new StreamInput(onFirstRead(() => toByteReader(stdin)));
   stdin.setRawMode(true); // the lab's terminal does the echo, and turns Ctrl-C into a signal
   void terminal.feedFrom(toByteReader(stdin)).then(() => terminal.hangUp());

@@ -28,6 +28,7 @@ export { isAlive } from './is-alive.ts';
 export { lockHolder } from './lock.ts';
 export { createPackages } from './packages/machine-packages.ts';
 export { toNodeDuplex } from './node-duplex.ts';
+export { probeConfinement } from './probe-confinement.ts';
 export { realRandom } from './random.ts';
 export { toByteReader, toByteWriter } from './streams.ts';
 export { openTextFolder } from './text-folder.ts';

@@ -6,6 +6,7 @@ export * from './lab-client.ts';
 export * from './machine.ts';
 export * from './node/http-client.ts';
 export * from './node/node-machine.ts';
+export { standardInput } from './node/standard-input.ts';
 export * from './parse-flags.ts';
 export * from './remote-command.ts';
 export * from './remote-machine.ts';

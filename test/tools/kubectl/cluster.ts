@@ -9,6 +9,8 @@ import { bundles } from '../../../scripts/build.ts';
 /** The program as it is shipped, built into a folder of its own so that dist is nobody's but the build's. */
 export interface Program {
   readonly cliPath: string;
+  /** A stand-in for Electron that runs it. Default: this Node.js. */
+  readonly executable?: string;
   remove(): Promise<void>;
 }
 
@@ -75,19 +77,24 @@ export function startCluster(
   environment: NodeJS.ProcessEnv = { DRYDOCK_DOWNLOADS: 'off' },
 ): Promise<RunningCluster> {
   const kubeconfig = path.join(folder, 'kubeconfig');
-  const child = spawn(process.execPath, [program.cliPath, 'up', '--kubeconfig', kubeconfig, ...args], {
-    cwd: folder,
-    // The last one is as in the extension.
-    env: {
-      ...environment,
-      PATH: process.env['PATH'] ?? '',
-      HOME: folder,
-      TMPDIR: folder,
-      TZ: 'UTC',
-      MALLOC_MMAP_THRESHOLD_: String(128 * 1024),
+  const child = spawn(
+    program.executable ?? process.execPath,
+    [program.cliPath, 'up', '--kubeconfig', kubeconfig, ...args],
+    {
+      cwd: folder,
+      // The last two are as in the extension.
+      env: {
+        ...environment,
+        PATH: process.env['PATH'] ?? '',
+        HOME: folder,
+        TMPDIR: folder,
+        TZ: 'UTC',
+        ELECTRON_RUN_AS_NODE: '1',
+        MALLOC_MMAP_THRESHOLD_: String(128 * 1024),
+      },
+      stdio: ['ignore', 'pipe', 'pipe'],
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+  );
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => {
     log += chunk.toString();

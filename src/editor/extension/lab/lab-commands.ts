@@ -17,7 +17,7 @@ import { askForTrust } from './folder-trust.ts';
 import { findPlaces } from './window-lab.ts';
 
 /** The commands that start, stop, back up and break the lab. */
-export function labCommands({ context, log, cluster, graph, trust, ready, withLab, withObject }: Parts) {
+export function labCommands({ context, log, cluster, graph, trust, texts, ready, withLab, withObject }: Parts) {
   const drydock: RunDrydock = (args) =>
     withLab(({ kubeconfigPath }) => runDrydock({ ...findPlaces(context, log), kubeconfigPath }, args));
   return {
@@ -40,6 +40,8 @@ export function labCommands({ context, log, cluster, graph, trust, ready, withLa
     'drydock.repairAll': () => withLab(({ client }) => repairAll(client)),
     'drydock.addNode': () => withLab(({ client }) => addNode(client)),
     'drydock.speedUp': () => withLab(({ client }) => showSpeedMenu(client)),
+    'drydock.checkComputer': async () =>
+      (await import('./check-computer.ts')).checkComputer(findPlaces(context, log), texts),
     'drydock.trustFolder': () => askForTrust(trust, cluster.session?.client),
   } satisfies Partial<Commands>;
 }

@@ -1,0 +1,31 @@
+/** The languages of the report. */
+export type Language = 'en' | 'ko';
+
+/** A phrase in each language. The doctor also runs without VS Code, so it has no bundle of translations. */
+export type Phrase = Readonly<Record<Language, string>>;
+
+/** What a check has found. With `note`, Drydock works, but the user should know something. */
+export interface Finding {
+  readonly status: 'ok' | 'note' | 'failed';
+  /** It holds no path and no name of the user. */
+  readonly detail: Phrase;
+}
+
+/** What the checks work with. */
+export interface CheckContext {
+  /** The lab's data folder. It may be missing, or in use. */
+  readonly dataFolder: string;
+  /** An empty temporary folder, which is removed after the checks. */
+  readonly scratchFolder: string;
+  /** The path of Drydock's launcher. */
+  readonly cliPath: string;
+  /** Aborts when the check has taken too long. */
+  readonly signal: AbortSignal;
+}
+
+/** One line of the report. */
+export interface Check {
+  readonly title: Phrase;
+  /** May reject: the check has then failed. */
+  run(context: CheckContext): Promise<Finding>;
+}

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { runCommand } from '../../scripts/browser.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+
+/** A learner who reads Korean gets the text for a bug report, beside a running lab. */
+export async function checkComputerWalk(options: Walk): Promise<void> {
+  const code = await startVsCode(options, 'doctor', { settings: { 'drydock.language': 'ko' } });
+  try {
+    const page = await code.open(path.join(options.scratch, 'empty'));
+    const { picture, toast } = partsOf(page);
+    await options.step('Check This Computer shows its report, and copies it', async () => {
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await page.locator('.statusbar-item', { hasText: /노드 3/ }).waitFor({ timeout: 2 * waitMsMax });
+      await runCommand(page, 'Drydock: Check This Computer');
+      await page.locator('.view-line', { hasText: '실패한 검사가 없습니다.' }).waitFor();
+      await picture('90-check-computer');
+      await toast('버그 리포트').locator('.monaco-button', { hasText: '복사' }).click();
+      let copied = '';
+      for (let tries = 0; tries < 50 && copied === ''; tries++) {
+        await page.waitForTimeout(200);
+        copied = await page.evaluate<string>('navigator.clipboard.readText()');
+      }
+      assert.match(copied, /^code-server [\d.]+, web, 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
+      assert.ok(!copied.includes(options.scratch), copied);
+    });
+  } finally {
+    await code.stop();
+  }
+}

@@ -1,0 +1,130 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
+import { type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
+import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+
+const program = await buildProgram();
+const programs = path.dirname(program.cliPath);
+await buildParts(['doctor', 'shell'], programs);
+afterAll(program.remove);
+
+/** A home folder with a stand-in, and `drydock` on it. */
+async function computerWith(options: StandInOptions = {}) {
+  const home = await mkdtemp(path.join(tmpdir(), 'drydock 김철수 kim-'));
+  onTestFinished(() => rm(home, { recursive: true, force: true, maxRetries: 3 }));
+  const code = await writeStandIn(path.join(home, 'code'), options);
+  const lab = path.join(home, 'lab');
+  const env = {
+    PATH: process.env['PATH'],
+    HOME: home,
+    ELECTRON_RUN_AS_NODE: '1',
+    DRYDOCK_DOWNLOADS: 'off',
+    DRYDOCK_KUBECONFIG: path.join(home, 'kubeconfig'),
+    DRYDOCK_LAB: lab,
+  };
+  const run = (args: readonly string[], more: NodeJS.ProcessEnv = {}) =>
+    new Promise<{ readonly output: string; readonly exitCode: unknown }>((resolve) => {
+      execFile(code, ['--', program.cliPath, ...args], { env: { ...env, ...more } }, (error, output, errors) =>
+        resolve({ output: output + errors, exitCode: error?.code ?? 0 }),
+      );
+    });
+  const drydock = async (line: string, ...more: readonly string[]) => (await run([...line.split(' '), ...more])).output;
+  const up = async () => {
+    const cluster = await startCluster({ ...program, executable: code }, home, ['--data-dir', lab, '--nodes', '1']);
+    onTestFinished(async () => void (await cluster.stop()));
+    return cluster;
+  };
+  return { home, lab, run, drydock, up };
+}
+
+const patiently = { timeout: 60_000, interval: 500 };
+
+describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Electron', () => {
+  it("explains BoringSSL's error for a server without TLS", async () => {
+    const { drydock } = await computerWith();
+    const server = createServer().listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    expect(await drydock(`kubectl --server ${url} --token a get --raw /`)).toBe(
+      'Unable to connect to the server: http: server gave HTTP response to HTTPS client\n',
+    );
+    expect(await drydock(`up --memory --etcd-servers ${url}`)).toBe(
+      `etcd can't be reached: ${url}: wrong version number (if it has no TLS, use http://)\n`,
+    );
+  });
+
+  it('runs PostgreSQL with --allow-addons, and says so once in the log', async () => {
+    await buildParts(['postgres/postgres-engine'], path.join(programs, 'postgres'));
+    await copyPostgresFiles(path.join(programs, 'postgres'));
+    const { drydock, up } = await computerWith();
+    const cluster = await up();
+    await drydock('kubectl run db --image=postgres --env=POSTGRES_PASSWORD=a');
+    await drydock('kubectl run kubia --image=luksa/kubia');
+    await expect
+      .poll(() => drydock('kubectl exec db -- psql -U postgres -Atc', 'select 6 * 7'), patiently)
+      .toBe('42\n');
+    expect(await drydock('kubectl logs kubia')).toBe('Kubia server starting...\n');
+    expect(cluster.log().match(/confined less than usual/g)).toHaveLength(1);
+  });
+
+  it('lets even an unchanged image wait for trust where nothing confines it', async () => {
+    const { home, lab, drydock, up } = await computerWith({ permissionModel: 'crashes' });
+    const cluster = await up();
+    const stranger = path.join(home, 'stranger');
+    await writeFile(stranger, await drydock('kubeconfig --folder shop --data-dir', lab));
+    await drydock('kubectl run kubia --image=luksa/kubia --kubeconfig', stranger);
+    const state = async () => (await drydock('kubectl get pod kubia --no-headers')).split(/ +/).slice(1, 4).join(' ');
+    await expect.poll(state, patiently).toBe('0/1 WaitingForTrust 0');
+    expect(cluster.log()).toContain("A program in a container can reach this user's files");
+    const folder = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Folder', metadata: { name: 'shop' } };
+    await writeFile(path.join(home, 'folder.json'), JSON.stringify({ ...folder, spec: { trusted: true } }));
+    expect(await drydock('kubectl apply -f', path.join(home, 'folder.json'))).toMatch(/shop created\n$/);
+    await expect.poll(state, patiently).toBe('1/1 Running 0');
+  });
+
+  /** The lines of the checks, without what differs from run to run. */
+  const findings = (report: string) =>
+    (report.split('\n\n')[1] ?? report).replace(/[\d.]+ (ms|GiB)/g, 'N $1').replace(/^\[.*?\] (Ports|포트): .*/m, '$1');
+
+  it('reports on the computer without a lab, and leaves nothing behind', async () => {
+    const { home, run } = await computerWith();
+    const temporary = path.join(home, 'tmp');
+    await mkdir(temporary);
+    const { output, exitCode } = await run(['doctor'], { TMPDIR: temporary, https_proxy: 'http://kim:secret@a.test' });
+    expect(findings(output)).toBe(`[ok] Child process: answers after N ms
+[note] Confinement: works only with --allow-addons: programs in pods are kept from your files, but Node.js would let them load native code
+[ok] TLS: TLSv1.3, TLS_AES_256_GCM_SHA384, h2
+Ports
+[ok] Disk: a flush takes N ms, N GiB are free
+[ok] WebAssembly: runs, with the memory for PostgreSQL
+[ok] Terminal: the lab's shell and kubectl work`);
+    expect(output).toContain('Proxy variables: HTTPS_PROXY\n');
+    expect(output).not.toMatch(/kim|secret|김철수/);
+    expect(exitCode).toBe(0);
+    expect(await readdir(temporary)).toEqual([]);
+    expect((await readdir(home)).filter((name) => name !== '.cache')).toEqual(['code', 'tmp']);
+  });
+
+  it("reports a failure in the system's language, without the path", async () => {
+    const { home, run } = await computerWith({ permissionModel: 'ignored' });
+    const file = path.join(home, 'a file');
+    await writeFile(file, '');
+    const { output, exitCode } = await run(['doctor', '--data-dir', file], { LANG: 'ko_KR.UTF-8' });
+    expect(findings(output)).toBe(`[정상] 자식 프로세스: N ms 만에 응답합니다
+[참고] 격리: 격리되지 않습니다. 파드의 프로그램이 내 파일에 접근할 수 있으므로 신뢰하는 폴더의 것만 실행합니다
+[정상] TLS: TLSv1.3, TLS_AES_256_GCM_SHA384, h2
+포트
+[실패] 디스크: ENOTDIR: not a directory, mkdtemp <path>
+[정상] WebAssembly: 실행되며 PostgreSQL에 필요한 메모리도 확보됩니다
+[정상] 터미널: 실습 환경의 셸과 kubectl이 동작합니다`);
+    expect(exitCode).toBe(1);
+  });
+});
