@@ -31,6 +31,7 @@ export interface ToolProgram {
   readonly environment?: Readonly<Record<string, string | undefined>>;
   readonly input?: string;
   readonly capture?: boolean;
+  readonly showErrors?: boolean;
 }
 
 /** What is at a path. */

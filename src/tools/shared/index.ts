@@ -10,5 +10,6 @@ export { standardInput } from './node/standard-input.ts';
 export * from './parse-flags.ts';
 export * from './remote-command.ts';
 export * from './remote-machine.ts';
+export * from './retry-after.ts';
 export * from './user-files.ts';
 export * from './user-text.ts';

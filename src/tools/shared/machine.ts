@@ -166,6 +166,8 @@ export interface ProgramCall {
   readonly input?: string;
   /** True: collects its output instead of printing it. */
   readonly capture?: boolean;
+  /** With capture: collects only its standard output. The user sees its standard error at once. */
+  readonly showErrors?: boolean;
 }
 
 export interface ProgramEnd {

@@ -219,6 +219,7 @@ const reasonsByCode: Readonly<Record<number, StatusReason>> = {
   403: 'Forbidden',
   404: 'NotFound',
   410: 'Expired',
+  429: 'TooManyRequests',
   503: 'ServiceUnavailable',
 };
 const unavailable = (message: string) => newStatusError(503, 'ServiceUnavailable', message);

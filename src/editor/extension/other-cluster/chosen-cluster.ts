@@ -46,11 +46,8 @@ export function createChosenCluster(lab: Cluster, log: vscode.LogOutputChannel):
     other = openConnection(choice, {
       places: userPlaces(),
       log: (line) => log.warn(`${choice.context}: ${line}`),
-      onPluginText(text) {
-        log.info(`${choice.context}: ${text.trim()}`);
-        // It may be waiting for a login at an address that it has just named.
-        if (text.includes('://')) void vscode.window.showInformationMessage(`${choice.context}: ${text}`);
-      },
+      onPluginText: (text) => log.info(`${choice.context}: ${text.trim()}`),
+      onPluginPrompt: (text) => void vscode.window.showInformationMessage(`${choice.context}: ${text}`),
       onChange: tell,
     });
     const { first } = other;

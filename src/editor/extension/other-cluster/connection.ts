@@ -34,6 +34,7 @@ export interface ConnectionOptions {
   readonly places: UserPlaces;
   log(line: string): void;
   onPluginText(text: string): void;
+  onPluginPrompt(text: string): void;
   /** Not called for the first state, and not after dispose. */
   onChange(change: ClusterChange): void;
 }
@@ -43,9 +44,15 @@ const checkMs = 5000;
 
 /** Starts to connect. */
 export function openConnection(choice: Choice, options: ConnectionOptions): Connection {
-  const { places, log, onPluginText } = options;
+  const { places, log, onPluginText, onPluginPrompt } = options;
   const ended = new AbortController();
-  const login = createLogin(choice.context, { ...places, onPluginText, clock: realClock, signal: ended.signal });
+  const login = createLogin(choice.context, {
+    ...places,
+    onPluginText,
+    onPluginPrompt,
+    clock: realClock,
+    signal: ended.signal,
+  });
   const backoff = createBackoff(1000, 30_000, 60_000);
   let now: ClusterChange & { readonly session?: ClusterSession } = { state: 'starting' };
   let sinceMs = 0;

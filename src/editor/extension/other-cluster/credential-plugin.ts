@@ -13,10 +13,15 @@ export interface PluginOptions extends Pick<UserPlaces, 'environment' | 'homeFol
   readonly pluginMsMax?: number;
   /** Gets what the plugin says to the user while it runs, e.g. an address to log in at. */
   onPluginText(text: string): void;
+  /** Gets the same in one piece, if the plugin goes on running after it: it may be waiting for the user. */
+  onPluginPrompt?(text: string): void;
 }
 
 const outputLengthMax = 1024 * 1024;
 const errorsLengthMax = 2000;
+/** A plugin that ends within this time after a text has not asked the user for anything. */
+const promptAfterMs = 300;
+const promptsMax = 5;
 /** As a shell reports a program that was killed. */
 const killed = 137;
 
@@ -39,6 +44,14 @@ export function runPlugin({ command, args, environment }: ProgramCall, options: 
     });
     let output = '';
     let errors = '';
+    let prompt = '';
+    let prompts = 0;
+    let promptTimer: NodeJS.Timeout | undefined;
+    const showPrompt = () => {
+      // Dots and spinners say nothing.
+      if (/\p{L}/u.test(prompt) && prompts++ < promptsMax) options.onPluginPrompt?.(prompt.trim());
+      [prompt, promptTimer] = ['', undefined];
+    };
     // Does not wait for the end: a program that the plugin has started may keep its output open.
     const stop = (why: string) => {
       cleanUp();
@@ -49,6 +62,7 @@ export function runPlugin({ command, args, environment }: ProgramCall, options: 
     const timer = setTimeout(() => stop(`It did not answer within ${pluginMsMax / 1000}s.`), pluginMsMax);
     const cleanUp = () => {
       clearTimeout(timer);
+      clearTimeout(promptTimer);
       signal.removeEventListener('abort', abort);
       child.stdout.destroy();
       child.stderr.destroy();
@@ -61,6 +75,8 @@ export function runPlugin({ command, args, environment }: ProgramCall, options: 
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       if (errors.length < errorsLengthMax) options.onPluginText(text.slice(0, errorsLengthMax));
       errors = (errors + text).slice(-errorsLengthMax);
+      prompt = (prompt + text).slice(-errorsLengthMax);
+      promptTimer ??= setTimeout(showPrompt, promptAfterMs);
     });
     child.on('error', (error) => {
       cleanUp();

@@ -1,17 +1,26 @@
 import { jsonEqual } from '../../../base/index.ts';
-import { createHttpClient, type HttpClient, type ServerAddress, UpgradeRefused } from '../../../tools/shared/index.ts';
+import type { Clock } from '../../../platform/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import {
+  createHttpClient,
+  type HttpClient,
+  type ServerAddress,
+  UpgradeRefused,
+  withRetryAfter,
+} from '../../../tools/shared/index.ts';
 import type { ClientConfig } from '../../../tools/kubectl/index.ts';
 import type { Login } from './login.ts';
 
 /**
  * The way to another cluster: the built-in kubectl's client, with the credentials of a login. It speaks HTTP/1.1, which
- * every server and proxy does. A request that gets a 401 is sent once more with new credentials.
+ * every server and proxy does. A request that gets a 401 is sent once more with new credentials. One that
+ * gets a Retry-After waits, within its timeout, and is sent again.
  */
-export function createLoginClient(login: Login): HttpClient {
+export function createLoginClient(login: Login, clock: Pick<Clock, 'sleep'> = realClock): HttpClient {
   let open: { readonly server: ServerAddress; readonly client: HttpClient } | undefined;
-  let isDisposed = false;
+  const disposed = new AbortController();
   const connect = ({ server }: ClientConfig) => {
-    if (isDisposed) throw new Error('the connection to the cluster is closed');
+    disposed.signal.throwIfAborted();
     if (open === undefined || !jsonEqual(open.server, server)) {
       open?.client.dispose(); // its connections have the old certificate
       open = { server, client: createHttpClient(server) };
@@ -22,12 +31,13 @@ export function createLoginClient(login: Login): HttpClient {
   const below = ({ server }: ClientConfig, path: string) => new URL(server.url).pathname.replace(/\/$/, '') + path;
   return {
     async send(request) {
-      const send = (config: ClientConfig) =>
-        connect(config).send({
-          ...request,
-          path: below(config, request.path),
-          headers: { ...request.headers, ...config.headers },
-        });
+      const signal = AbortSignal.any([disposed.signal, ...(request.signal === undefined ? [] : [request.signal])]);
+      const send = (config: ClientConfig) => {
+        const path = below(config, request.path);
+        const once = () =>
+          connect(config).send({ ...request, path, headers: { ...request.headers, ...config.headers } });
+        return withRetryAfter(once, { clock, signal, waitMsMax: request.timeoutMs || Infinity });
+      };
       const config = await login.current();
       const answer = await send(config);
       if (answer.status !== 401) return answer;
@@ -47,7 +57,7 @@ export function createLoginClient(login: Login): HttpClient {
       });
     },
     dispose() {
-      isDisposed = true;
+      disposed.abort(new Error('the connection to the cluster is closed'));
       open?.client.dispose();
     },
   };

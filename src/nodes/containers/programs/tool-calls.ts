@@ -71,7 +71,7 @@ async function runProgram(process: Process, program: ToolProgram): ReturnType<To
   const [output, errors] = [new CapturedOutput(), new CapturedOutput()];
   const own = [
     program.input === undefined ? undefined : inputOf(program.input),
-    ...(program.capture === true ? [output.file, errors.file] : []),
+    ...(program.capture === true ? [output.file, program.showErrors === true ? undefined : errors.file] : []),
   ];
   for (const [descriptor, file] of own.entries()) {
     if (file === undefined) continue;

@@ -62,26 +62,29 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
     (await pem(machine, user?.['client-certificate'], user?.['client-certificate-data']));
   let key =
     (await pem(machine, flags['client-key'])) ?? (await pem(machine, user?.['client-key'], user?.['client-key-data']));
+  const serverName = flags['tls-server-name'] || cluster?.['tls-server-name'];
+  const proxyUrl = cluster?.['proxy-url'];
+  const server: ServerAddress = {
+    url: /^(https?:\/\/|$)/.test(url) ? url.replace(/\/+$/, '') : `${isLocalPort(url) ? 'http' : 'https'}://${url}`,
+    ...(authority === undefined || isInsecure ? {} : { certificateAuthority: authority }),
+    ...(serverName === undefined || serverName === '' ? {} : { serverName }),
+    ...(proxyUrl === undefined ? {} : { proxyUrl }),
+    insecure: isInsecure,
+  };
   let bearer = token;
   let expiresAt: string | undefined;
   if (user?.exec !== undefined && token === '' && certificate === undefined) {
-    const credentials = await execCredentials(machine, user.exec, cluster ?? {});
+    const credentials = await execCredentials(machine, user.exec, server, cluster ?? {});
     bearer = credentials.token ?? '';
     certificate = credentials.clientCertificateData;
     key = credentials.clientKeyData;
     expiresAt = credentials.expirationTimestamp;
   }
-  const serverName = flags['tls-server-name'] || cluster?.['tls-server-name'];
-  const proxyUrl = cluster?.['proxy-url'];
   return {
     server: {
-      url: /^(https?:\/\/|$)/.test(url) ? url.replace(/\/+$/, '') : `${isLocalPort(url) ? 'http' : 'https'}://${url}`,
-      ...(authority === undefined || isInsecure ? {} : { certificateAuthority: authority }),
+      ...server,
       ...(certificate === undefined ? {} : { clientCertificate: certificate }),
       ...(key === undefined ? {} : { clientKey: key }),
-      ...(serverName === undefined || serverName === '' ? {} : { serverName }),
-      ...(proxyUrl === undefined ? {} : { proxyUrl }),
-      insecure: isInsecure,
     },
     isLab: url === cluster?.server && isLabCluster(clusterName ?? '', url),
     namespace: flags.namespace || context?.namespace || inCluster?.namespace || 'default',

@@ -21,6 +21,7 @@ import {
   type Machine,
   type MessageSocket,
   UpgradeRefused,
+  withRetryAfter,
 } from '../../shared/index.ts';
 import { connectToServer } from './connect.ts';
 import type { RequestLog } from './request-log.ts';
@@ -36,6 +37,8 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
   /** True for long requests (watches, followed logs): they have no timeout. */
   readonly endless?: boolean;
+  /** The longest sum of the waits that the server asks for with Retry-After. Default: that of --request-timeout. */
+  readonly retryMsMax?: number;
 }
 
 /**
@@ -116,18 +119,21 @@ export function createApi(
     };
     const bytes = body === undefined ? undefined : isRaw ? body : JSON.stringify(body);
     const fail = failure(method, shownPath);
-    const logAnswer = log?.begin(method, config.server.url + shownPath, headers, bytes);
-    const answer = await http
-      .send({
+    const send = async () => {
+      const logAnswer = log?.begin(method, config.server.url + shownPath, headers, bytes);
+      const answer = await http.send({
         method,
         path: basePath + shownPath,
         headers,
         ...(bytes === undefined ? {} : { body: bytes }),
         ...(options.signal === undefined ? {} : { signal: options.signal }),
         timeoutMs,
-      })
-      .catch(fail);
-    logAnswer?.(answer);
+      });
+      logAnswer?.(answer);
+      return answer;
+    };
+    const waitMsMax = Math.min(timeoutMs || Infinity, options.retryMsMax ?? Infinity);
+    const answer = await withRetryAfter(send, { clock: machine.clock, waitMsMax, signal: options.signal }).catch(fail);
     aheadMs = clusterAheadMs(answer.headers[clusterTimeHeader], machine.clock.nowMs());
     for (const warning of warningsOf(answer.headers['warning'])) onWarning(warning);
     if (answer.status >= 200 && answer.status < 300) return answer;
@@ -229,6 +235,12 @@ function statusOf(text: string, status: number, method: string, path: string): E
   if (status === 404) return newStatusError(404, 'NotFound', 'the server could not find the requested resource');
   if (status === 405)
     return newStatusError(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource');
+  if (status === 429)
+    return newStatusError(
+      429,
+      'TooManyRequests',
+      'the server has received too many requests and has asked us to try again later',
+    );
   if (status === 503)
     return newStatusError(503, 'ServiceUnavailable', 'the server is currently unable to handle the request');
   return newStatusError(

@@ -1,20 +1,36 @@
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { dialFailure, sslReason } from '../../../base/index.ts';
-import { ConnectionError, type HttpAnswer, type HttpClient, type ServerAddress, UpgradeRefused } from '../machine.ts';
+import { platform } from '../../../platform/real/systems/index.ts';
+import {
+  ConnectionError,
+  type HttpAnswer,
+  type HttpClient,
+  type Machine,
+  type ServerAddress,
+  UpgradeRefused,
+} from '../machine.ts';
 import { findProxy, throughProxy } from './http-proxy.ts';
+import { trustedAuthorities } from './system-certificates.ts';
 import { openWebSocket } from './web-socket.ts';
 
 /** An unused connection is closed after this time, before a load balancer drops it without a word. */
 const idleMsMax = 30_000;
 
-/** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
-export function createHttpClient(server: ServerAddress, connections?: Agent): HttpClient {
+/**
+ * Sends requests over a few connections that stay open. Loads TLS only for https addresses. The environment names the
+ * proxy, and the system's authorities.
+ */
+export function createHttpClient(
+  server: ServerAddress,
+  connections?: Agent,
+  environment: Machine['environment'] = process.env,
+): HttpClient {
   const address = new URL(server.url);
   const isSecure = address.protocol === 'https:';
   const library = process.getBuiltinModule(isSecure ? 'node:https' : 'node:http') as typeof import('node:https');
   // Not library.request: in VS Code that replaces the agent, and with it the kubeconfig's proxy.
   const { ClientRequest } = process.getBuiltinModule('node:http');
-  const proxy = findProxy(server.proxyUrl, address, process.env);
+  const proxy = findProxy(server.proxyUrl, address, environment);
   const ownAgent = new library.Agent({ keepAlive: true, timeout: idleMsMax });
   const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure));
   const options: RequestOptions & import('node:tls').ConnectionOptions = {
@@ -29,12 +45,22 @@ export function createHttpClient(server: ServerAddress, connections?: Agent): Ht
     ...(server.serverName === undefined ? {} : { servername: server.serverName }),
     ...(server.insecure === true ? { rejectUnauthorized: false } : {}),
   };
+  /** Reading the system's authorities takes long, so all connections share one context. Throws if a key is broken. */
+  const withAuthorities = () => {
+    if (isSecure && server.certificateAuthority === undefined && server.insecure !== true)
+      options.secureContext ??= process.getBuiltinModule('node:tls').createSecureContext({
+        ca: trustedAuthorities({ environment, platform }),
+        cert: server.clientCertificate,
+        key: server.clientKey,
+      });
+    return options;
+  };
   return {
     send({ method, path, headers, body, timeoutMs = 0, signal }) {
       return new Promise<HttpAnswer>((resolve, reject) => {
         const request = new ClientRequest(
           {
-            ...options,
+            ...withAuthorities(),
             method,
             path,
             headers: {
@@ -56,8 +82,8 @@ export function createHttpClient(server: ServerAddress, connections?: Agent): Ht
         void sendBody(request, body);
       });
     },
-    openSocket: (path, protocols, headers) =>
-      openWebSocket(options, path, protocols, headers).catch((error: Error) => {
+    openSocket: async (path, protocols, headers) =>
+      openWebSocket(withAuthorities(), path, protocols, headers).catch((error: Error) => {
         throw error instanceof UpgradeRefused ? error : connectionError(error, address);
       }),
     dispose: () => agent.destroy(),

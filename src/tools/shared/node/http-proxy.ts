@@ -2,6 +2,7 @@ import type { Agent } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { ConnectionError } from '../machine.ts';
+import { matchesNoProxy } from './no-proxy.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -12,15 +13,12 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export function findProxy(configured: string | undefined, address: URL, environment: Environment): URL | undefined {
   if (configured !== undefined && configured !== '') return new URL(configured);
   const { hostname, protocol } = address;
-  if (hostname === 'localhost' || /^(127\.|\[::1\]$)/.test(hostname)) return undefined;
+  if (hostname === 'localhost' || /^(127\.[\d.]+|\[::1\])$/.test(hostname)) return undefined;
   const of = (name: string) => environment[name.toUpperCase()] || environment[name];
   const proxy = of(protocol === 'https:' ? 'https_proxy' : 'http_proxy');
-  if (proxy === undefined) return undefined;
-  const isExcepted = (of('no_proxy') ?? '')
-    .split(',')
-    .map((name) => name.trim().replace(/^\*?\./, ''))
-    .some((name) => name === '*' || (name !== '' && (hostname === name || hostname.endsWith(`.${name}`))));
-  return isExcepted ? undefined : new URL(/^\w+:\/\//.test(proxy) ? proxy : `http://${proxy}`);
+  if (!proxy || matchesNoProxy(of('no_proxy') ?? '', address)) return undefined;
+  const url = /^\w+:\/\//.test(proxy) ? proxy : `http://${proxy}`;
+  return URL.canParse(url) ? new URL(url) : undefined; // Go ignores a value that is no address
 }
 
 /** Lets an agent reach its servers through an HTTP proxy. */

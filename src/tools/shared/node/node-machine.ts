@@ -31,13 +31,13 @@ export function createNodeMachine(): Machine {
     errors: toOutput(process.stderr),
     files: createNodeFiles(process.cwd()),
     connect: createHttpClient,
-    async run({ command, args, environment = {}, input, capture = false }) {
+    async run({ command, args, environment = {}, input, capture = false, showErrors = false }) {
       const { spawn } = await import('node:child_process');
       return new Promise((resolve, reject) => {
         const out = capture ? 'pipe' : 'inherit';
         const call = callOf(command, args);
         const child = spawn(call.command, call.args, {
-          stdio: [input === undefined ? inheritedInput() : 'pipe', out, out],
+          stdio: [input === undefined ? inheritedInput() : 'pipe', out, showErrors ? 'inherit' : out],
           env: { ...process.env, ...environment },
           shell: call.shell,
         });
@@ -49,7 +49,7 @@ export function createNodeMachine(): Machine {
         child.on('close', (code, signal) =>
           resolve({ exitCode: code ?? 128 + (signal === null ? 0 : constants.signals[signal]), output, errors }),
         );
-        child.stdin?.end(input);
+        child.stdin?.on('error', () => undefined).end(input); // it may end without reading
       });
     },
     async listen(host, port, onConnection) {

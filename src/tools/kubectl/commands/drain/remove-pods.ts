@@ -58,6 +58,7 @@ async function evict(kubectl: Kubectl, pod: Pod, removal: Removal, endMs: number
       fail(`error when evicting ${title}: global timeout reached: ${formatDuration(removal.timeoutMs)}`);
     try {
       await api.request('POST', podPath(pod, 'eviction'), {
+        retryMsMax: endMs - machine.clock.elapsedMs(),
         body: {
           apiVersion: 'policy/v1',
           kind: 'Eviction',
