@@ -21,7 +21,7 @@ it.each([
   [failure('NonZeroExitCode'), { message: 'failed', exitCode: 3 }],
   [failure('InternalError'), { message: 'failed', exitCode: undefined }],
   ['oops', { message: expect.stringMatching(/^error stream protocol error: .* in "oops"$/), exitCode: undefined }],
-  ['', undefined],
+  ['', { message: 'the connection to the container broke off', exitCode: undefined }],
 ])('reads the status %j', async (status, exit) => {
   const output: string[] = [];
   const socket = socketWith(['\x01', '\x01a', '\x02b', `\x03${status}`]);
