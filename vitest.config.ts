@@ -1,21 +1,16 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { root } from './scripts/root.ts';
+import { needsOwnProcess, onlyComputes } from './scripts/test-kinds.ts';
 
 const files = globSync('test/**/*.test.ts', { cwd: root })
   .map((file) => file.replaceAll(path.sep, '/'))
   .filter((file) => !file.startsWith('test/long/')); // npm run test:long
 
-/**
- * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
- * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
- */
-const needsOwnProcess = (file: string) =>
-  file === 'test/tools/kubectl/transcripts.test.ts' ||
-  /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
-    readFileSync(path.join(root, file), 'utf8'),
-  );
+/** npm test runs vitest twice at the same time, and names the half. Without a name, all files run. */
+const half = process.env['DRYDOCK_TEST_HALF'] as 'foreground' | 'background' | undefined;
+const sharing = files.filter((file) => !needsOwnProcess(file));
 
 const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers
@@ -28,23 +23,33 @@ const common = {
 
 const inGroup = (groupOrder: number, maxWorkers: number) => ({ sequence: { groupOrder }, maxWorkers });
 
+// These run first, and only two at once, because some of them measure time.
+const alone = { ...common, ...inGroup(0, 2), name: 'alone', include: files.filter(needsOwnProcess) };
+
+// Loading src takes longer than most files' tests, so all other files share the modules that a worker has loaded.
+// Many of them wait for a cluster, so two cores keep up with three workers.
+const shared = {
+  ...common,
+  ...inGroup(1, 3),
+  name: 'shared',
+  include: half === 'foreground' ? sharing.filter((file) => !onlyComputes(file)) : sharing,
+  isolate: false,
+};
+
+const background = () => ({
+  ...shared,
+  ...inGroup(0, 2),
+  name: 'background',
+  include: sharing.filter(onlyComputes),
+  setupFiles: [common.setupFiles, 'test/cpu-limit.ts'],
+  testTimeout: 600_000,
+  hookTimeout: 600_000,
+  execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'], // fewer garbage collections
+});
+
 export default defineConfig({
   test: {
     globalSetup: ['test/generate-first.ts'],
-    projects: [
-      // These run first, and only two at once, because some of them measure time.
-      { test: { ...common, ...inGroup(0, 2), name: 'alone', include: files.filter(needsOwnProcess) } },
-      // Loading src takes longer than most files' tests, so all other files share the modules that a worker has loaded.
-      // Many of them wait for a cluster, so two cores keep up with three workers.
-      {
-        test: {
-          ...common,
-          ...inGroup(1, 3),
-          name: 'shared',
-          include: files.filter((file) => !needsOwnProcess(file)),
-          isolate: false,
-        },
-      },
-    ],
+    projects: half === 'background' ? [{ test: background() }] : [{ test: alone }, { test: shared }],
   },
 });

@@ -1,6 +1,7 @@
-import { execFile, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
+import { constants, getPriority, setPriority } from 'node:os';
 import path from 'node:path';
 import { findChromium } from './browser.ts';
 import { ensureCodeServer } from './code-server.ts';
@@ -11,6 +12,8 @@ import { root } from './root.ts';
 
 /*
  * Runs all checks: types, tidiness, unit tests, simulation, real clients, the extension host, a browser.
+ * The suites that wait in real time run one after another. What only computes runs beside them at a low priority, and
+ * so uses the cores while they wait.
  * The last line is the sum of all parts: `N passed, N failed, N skipped`.
  */
 interface Count {
@@ -27,29 +30,41 @@ const results = path.join(root, '.vscode-test', 'results');
 await rm(results, { recursive: true, force: true });
 
 await part('schema', generateSchema); // the types and the tests need it
-const tsc = ['typescript/bin/tsc', '--noEmit', '-p'] as const;
-await Promise.all([
-  part('format and lint', () => run('@biomejs/biome/bin/biome', 'check', '.')),
-  part('types', () => run(...tsc, '.')),
-  part('types of the webviews', () => run(...tsc, 'webview')),
-  part('build and package', async () => void (await packageVsix())),
-]);
+const background = checkInBackground();
+await part('build and package', async () => {
+  await packageVsix();
+  process.env['DRYDOCK_TEST_DIST'] = path.join(root, 'dist'); // tests copy these bundles, and build none
+});
 const noBrowser =
   process.platform === 'win32'
     ? 'code-server is not made for Windows'
     : (findChromium() ?? installChromium()) === undefined && 'no Chromium, and it could not be installed';
 // VS Code is downloaded while the other tests run. If that fails, the first suite tries again and reports it.
-await Promise.all([vitest(), noBrowser || ensureCodeServer(() => undefined).catch(() => undefined)]);
+const download = noBrowser || ensureCodeServer(() => undefined).catch(() => undefined);
+// The lessons come first: their clusters live long enough to save the compiled code, with which later ones start.
 await suite('lessons', 'scripts/lesson.ts', ['check']);
+await vitest('foreground');
+await download;
 if (noBrowser && !(await canRunDesktopCode())) skip(`extension host: no desktop VS Code can be had, and ${noBrowser}`);
 else await suite('extension host', 'test/extension-host/run.ts');
 // The other walks are in test/long: each needs a VS Code of its own, which is slow to start.
 if (noBrowser) skip(`browser walk: ${noBrowser}`);
 else await suite('browser walk', 'test/browser/run.ts', ['panels', 'first']);
+await background;
 
 for (const line of skips) console.log(`skipped: ${line}`);
 console.log(`\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
 process.exit(total.failed === 0 ? 0 : 1);
+
+async function checkInBackground(): Promise<void> {
+  const tsc = ['typescript/bin/tsc', '--noEmit', '--singleThreaded', '-p'] as const; // more threads repeat work
+  await Promise.all([
+    part('types', () => run(...tsc, '.')),
+    part('format and lint', () => run('@biomejs/biome/bin/biome', 'check', '.')),
+    part('types of the webviews', () => run(...tsc, 'webview')),
+  ]);
+  await vitest('background');
+}
 
 /** Runs one check. It passes if it does not throw. */
 async function part(name: string, check: () => Promise<void>): Promise<void> {
@@ -64,15 +79,20 @@ async function part(name: string, check: () => Promise<void>): Promise<void> {
   }
 }
 
-async function vitest(): Promise<void> {
-  const output = path.join(results, 'vitest.json');
-  const status = await spawned(process.execPath, [
-    path.join(root, 'node_modules', 'vitest', 'vitest.mjs'),
-    'run',
-    '--reporter=default',
-    '--reporter=json',
-    `--outputFile=${output}`,
-  ]);
+/** Runs a half of the test files. The background half prints at its end, so that the lines of two suites don't mix. */
+async function vitest(half: 'foreground' | 'background'): Promise<void> {
+  const output = path.join(results, `vitest-${half}.json`);
+  const program = path.join(root, 'node_modules', 'vitest', 'vitest.mjs');
+  const child = spawn(
+    process.execPath,
+    [program, 'run', '--reporter=default', '--reporter=json', `--outputFile=${output}`],
+    { cwd: root, env: { ...process.env, DRYDOCK_TEST_HALF: half }, stdio: half === 'foreground' ? 'inherit' : 'pipe' },
+  );
+  if (half === 'background') lowerPriority(child);
+  const printed: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => printed.push(chunk));
+  const status = await new Promise<number | null>((resolve) => child.once('close', resolve));
+  await new Promise((resolve) => process.stdout.write(Buffer.concat(printed), resolve));
   if (!existsSync(output)) {
     total.failed++;
     console.log(`FAIL  vitest ended with ${status} and wrote no results`);
@@ -126,21 +146,23 @@ function skip(reason: string): void {
   skips.push(reason);
 }
 
-/** Runs a program of a package. If it fails, the error has what it printed. */
+/** Runs a program of a package at a low priority. If it fails, the error has what it printed. */
 function run(program: string, ...args: readonly string[]): Promise<void> {
-  return new Promise((resolve, reject) =>
-    execFile(
+  return new Promise((resolve, reject) => {
+    const child = execFile(
       process.execPath,
       [path.join(root, 'node_modules', program), ...args],
       { cwd: root },
       (error, stdout, stderr) =>
         error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim() || error.message)),
-    ),
-  );
+    );
+    lowerPriority(child);
+  });
 }
 
-function spawned(command: string, args: readonly string[]): Promise<number | null> {
-  return new Promise((resolve) => spawn(command, args, { cwd: root, stdio: 'inherit' }).once('exit', resolve));
+/** The programs that the child starts inherit its priority. */
+function lowerPriority({ pid }: ChildProcess): void {
+  if (pid !== undefined) setPriority(pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 }
 
 /** As root on a system with apt, installs Chromium, a Korean font, and the shells that tests of the terminal use. */

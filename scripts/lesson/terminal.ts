@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
 import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
 import type { Command } from './learner-script.ts';
 
@@ -54,6 +55,7 @@ export function createTerminal(
   const env = {
     PATH: [path.dirname(process.execPath), process.env['PATH']].join(path.delimiter),
     HOME: path.dirname(folder),
+    XDG_CACHE_HOME: sharedCacheFolder,
     KUBECONFIG: kubeconfig,
     DRYDOCK_KUBECONFIG: kubeconfig,
     DRYDOCK_HELM: helm ?? '',

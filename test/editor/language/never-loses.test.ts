@@ -56,5 +56,5 @@ describe('after a slip, no fix drops a key or a value in silence, and Apply send
       fc.property(fc.noBias(fc.constantFrom(...cases)), ({ good, slip, at }) => checkSlip(good, slip, at)),
       { seed: 31, numRuns: 120, endOnFailure: true },
     );
-  }, 60_000);
+  });
 });

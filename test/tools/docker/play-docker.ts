@@ -8,7 +8,7 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
-import { type Program, startCluster } from '../kubectl/cluster.ts';
+import { type Program, sharedCacheFolder, startCluster } from '../kubectl/cluster.ts';
 import { runLineHere, type Shell } from '../kubectl/run-here.ts';
 import { type Exchange, normalise, parseTranscript, runCommand } from '../kubectl/transcript.ts';
 
@@ -61,7 +61,7 @@ async function openShell({ cliPath }: Program, home: string, kubeconfig: string,
   const env = {
     PATH: `${bin}:${process.env['PATH']}`,
     HOME: home,
-    XDG_CACHE_HOME: path.dirname(cliPath), // all transcripts share the compiled code
+    XDG_CACHE_HOME: sharedCacheFolder,
     TZ: 'UTC',
     KUBECONFIG: kubeconfig,
     DRYDOCK_KUBECONFIG: kubeconfig,

@@ -1,10 +1,14 @@
 import { type BuildOptions, build, type OutputFile } from 'esbuild';
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { bundles } from '../../../scripts/build.ts';
+import { root } from '../../../scripts/root.ts';
+
+/** As XDG_CACHE_HOME, it lets all programs that tests start share their compiled code. */
+export const sharedCacheFolder = path.join(root, '.vscode-test', 'cache');
 
 /** The program as it is shipped, built into a folder of its own so that dist is nobody's but the build's. */
 export interface Program {
@@ -42,11 +46,17 @@ export async function buildProgram(): Promise<Program> {
 /** Test files that share a process bundle each program only once. */
 const built = new Map<BuildOptions, readonly OutputFile[]>();
 
-/** Bundles the programs of these names into a folder. */
+/** Bundles the programs of these names into a folder. npm test has just built them, and says where they are. */
 export async function buildParts(names: readonly string[], folder: string): Promise<void> {
   const parts = bundles.filter(({ entryPoints }) => names.some((name) => name in (entryPoints as object)));
   await mkdir(folder, { recursive: true });
+  const dist = process.env['DRYDOCK_TEST_DIST'];
   for (const options of parts) {
+    if (dist !== undefined) {
+      for (const name of Object.keys(options.entryPoints as object))
+        await copyFile(path.join(dist, `${name}.js`), path.join(folder, `${path.basename(name)}.js`));
+      continue;
+    }
     const files = built.get(options) ?? (await build({ ...options, write: false })).outputFiles;
     built.set(options, files);
     for (const file of files) await writeFile(path.join(folder, path.basename(file.path)), file.contents);
@@ -74,7 +84,7 @@ export function startCluster(
   program: Program,
   folder: string,
   args: readonly string[] = ['--memory'],
-  environment: NodeJS.ProcessEnv = { DRYDOCK_DOWNLOADS: 'off' },
+  environment: NodeJS.ProcessEnv = { DRYDOCK_DOWNLOADS: 'off', XDG_CACHE_HOME: sharedCacheFolder },
 ): Promise<RunningCluster> {
   const kubeconfig = path.join(folder, 'kubeconfig');
   const child = spawn(

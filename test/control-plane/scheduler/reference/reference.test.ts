@@ -22,4 +22,4 @@ it('the scheduler finds the same nodes and scores as a naive reference, on 400 r
     'score PodTopologySpread',
     'score TaintToleration',
   ]);
-}, 60_000);
+});

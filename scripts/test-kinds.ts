@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { root } from './root.ts';
+
+/** Signs that a file waits in real time, starts a program or opens a socket. */
+const realTime =
+  /'node:(child_process|worker_threads|net|https|http2|tls|timers[\w/]*)'|\/platform\/real\/|\b(createServer|setTimeout|setInterval|startHost|Date\.now|performance\.now|expect\.poll|vi\.waitFor|vi\.waitUntil|interruptAfterTimeLimit)\b/;
+/** A test with a time limit of its own, as an option or as the last argument. 100 s or more don't count. */
+const ownTimeLimit = /(\btimeout: |^\s*\},\s+)(\d\d?_?\d{3}|\w+Ms(Max)?)(\);|,\n\s*\);| \})/m;
+
+/** These run in virtual time. Their helpers can also start programs, but only do so for other tests. */
+const goldenScripts =
+  /^test\/(examples\/examples|(control-plane\/controllers|nodes\/kubelet|nodes\/network\/proxy)\/scripts)\.test\.ts$/;
+
+const sources = new Map<string, string>();
+
+/**
+ * A test file needs a process of its own if it replaces modules, may end while one loads, or measures the memory or the
+ * time of its process. The transcripts of kubectl are with them, because some of their commands have a timeout.
+ */
+export function needsOwnProcess(file: string): boolean {
+  return (
+    file === 'test/tools/kubectl/transcripts.test.ts' ||
+    /\bvi\.(mock|dynamicImportSettled)\(|\bperformance\.now\(|Usage\(|ActiveResources|EventLoopDelay|\/(heap|holds)\.ts'/.test(
+      sourceOf(file),
+    )
+  );
+}
+
+/** True if a test file and its helpers only compute, or use virtual time. A busy machine can't change their result. */
+export function onlyComputes(file: string): boolean {
+  if (goldenScripts.test(file)) return true;
+  const reached = new Set([file]);
+  for (const each of reached) {
+    const source = sourceOf(each);
+    if (realTime.test(source) || (source.includes("from 'vitest'") && ownTimeLimit.test(source))) return false;
+    for (const [, relative = ''] of source.matchAll(/^(?:import (?!type )|export |\} )[^'\n]*'(\.[^']*\.ts)';$/gm)) {
+      const imported = path.posix.join(path.posix.dirname(each), relative);
+      if (!imported.startsWith('src/')) reached.add(imported);
+    }
+  }
+  return true;
+}
+
+function sourceOf(file: string): string {
+  const source = sources.get(file) ?? readFileSync(path.join(root, file), 'utf8');
+  sources.set(file, source);
+  return source;
+}
