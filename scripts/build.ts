@@ -138,6 +138,17 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { doctor: 'src/lab/cli/doctor/main.ts' }, outdir: 'dist' },
+  {
+    ...node,
+    entryPoints: { jq: 'src/lab/terminal/jq/jq-worker.ts' },
+    // The package's ES module needs import.meta.
+    alias: {
+      'jq-wasm/jq.wasm': './node_modules/jq-wasm/dist/build/jq.wasm',
+      'jq-wasm': './node_modules/jq-wasm/dist/index.cjs',
+    },
+    loader: { '.wasm': 'binary' },
+    outdir: 'dist',
+  },
   { ...node, entryPoints: { prometheus: 'src/nodes/containers/prometheus/index.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },

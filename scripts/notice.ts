@@ -36,5 +36,7 @@ function section(folder: string): string {
     .sort();
   if (files.length === 0 && license === undefined) throw new Error(`${folder} has no licence`);
   const texts = files.map((file) => readFileSync(path.join(root, folder, file), 'utf8').trim());
+  // The package has only the licence of its JavaScript.
+  if (name === 'jq-wasm') texts.push(readFileSync(path.join(root, 'scripts', 'jq-licences.txt'), 'utf8').trim());
   return [`${name} ${version} (${license ?? 'see below'})`, ...texts].join('\n\n').concat('\n');
 }

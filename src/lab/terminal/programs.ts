@@ -8,6 +8,7 @@ import {
 } from '../../nodes/containers/index.ts';
 import { computerProgram, computerProgramName, drydockProgram, sendToConsole } from './computer/computer-programs.ts';
 import type { TerminalContext } from './context.ts';
+import { createJq } from './jq/jq.ts';
 import type { ToolPool } from './tools/tool-pool.ts';
 
 /** This folder has every program on the computer's PATH, although it lists none. */
@@ -21,7 +22,7 @@ const shared =
   printenv hostname id whoami uname ps kill pgrep pkill killall pidof true false test [ printf yes xargs find tee
   basename dirname stat du watch md5sum sha256sum base64 dd od hexdump chmod ln readlink realpath which tar gzip gunzip
   zcat mktemp tty stty clear rev tac shuf nl expr timeout nproc truncate pwd more less cmp diff nohup time column
-  curl wget nc telnet openssl vi vim`.split(/\s+/);
+  curl wget nc telnet openssl vi vim paste comm fold envsubst`.split(/\s+/);
 
 /** All programs of the terminal, by their names. */
 export function terminalPrograms(context: TerminalContext, tools: ToolPool): ReadonlyMap<string, Program> {
@@ -36,6 +37,7 @@ export function terminalPrograms(context: TerminalContext, tools: ToolPool): Rea
     ...toolNames.map((name) => [name, tool(name)] as const),
     ['docker-compose', tool('docker', 'compose')],
     ['drydock', (process) => ([...toolNames, 'restore'].includes(process.args[1] ?? '') ? tool() : drydock)(process)],
+    ['jq', createJq()],
     ['help', (process) => help(context, process)],
     ['sudo', (process) => sudo(context, process, programs)],
     [computerProgramName, computerProgram(context)],

@@ -8,7 +8,8 @@ async function onTerminal(command: readonly string[], script = 'sleep 1d') {
   // Loading takes real time.
   await Promise.all([
     import('../../../src/nodes/containers/programs/commands/vi/vi.ts'),
-    import('../../../src/nodes/containers/programs/commands/top-watch.ts'),
+    import('../../../src/nodes/containers/programs/commands/top.ts'),
+    import('../../../src/nodes/containers/programs/commands/watch.ts'),
   ]);
   const lab = createSimulatedLab();
   const mounts = [filesMount('/config', { a: 'one\n' })];
@@ -90,6 +91,22 @@ it('watch runs a command again and again, until Ctrl-C', async () => {
   );
   await user.type('\x03');
   expect(await user.code).toBe(130);
+});
+
+it('watch marks differences, shows only what fits, and ends when the output changes', async () => {
+  const user = await onTerminal([
+    'watch',
+    '-tgd',
+    '--interval=5',
+    '-x',
+    'sh',
+    '-c',
+    'echo x >> /f; echo n$(wc -l < /f); seq 999',
+  ]);
+  await user.type('');
+  const screen = await user.type('', 6000);
+  expect(screen).toMatch(/\x1b\[Jn\x1b\[7m2\x1b\[27m\r\n(?:\d\d?\r\n)+$/);
+  expect(await user.code).toBe(0);
 });
 
 it('sends the output of nohup to a file instead of the terminal', async () => {

@@ -21,6 +21,11 @@ export function openPath(process: Process, path: string, mode: 'read' | 'write' 
   return new FileHandle(node, writes || node.owner === volume ? volume : undefined, options);
 }
 
+/** True if an absolute path names a descriptor of the process, as after `<(…)`. Only openPath can open it. */
+export function isDescriptorPath(path: string): boolean {
+  return /^\/(?:(?:dev|proc\/self)\/fd\/\d+|dev\/stdin)$/.test(path);
+}
+
 function openDevice(process: Process, device: DeviceName): OpenFile {
   switch (device) {
     case 'stdin':

@@ -38,9 +38,17 @@ async function readFrom(process: Process, file: OpenFile): Promise<Uint8Array | 
   return chunk;
 }
 
-/** Reads the lines of a file, without their line ends. `end` is the character that ends a line. */
-export async function* linesOf(process: Process, path: string, end = '\n'): AsyncGenerator<string> {
-  for await (const lines of linePartsOf(process, path, end)) {
+/**
+ * Reads the lines of a file, without their line ends. `end` is the character that ends a line. `onOpenEnd` is called
+ * before a last line that lacks it.
+ */
+export async function* linesOf(
+  process: Process,
+  path: string,
+  end = '\n',
+  onOpenEnd?: () => void,
+): AsyncGenerator<string> {
+  for await (const lines of linePartsOf(process, path, end, onOpenEnd)) {
     let worked = 0;
     for (const line of lines) {
       yield line;
@@ -54,7 +62,12 @@ export async function* linesOf(process: Process, path: string, end = '\n'): Asyn
 }
 
 /** Like linesOf, but many lines at a time, which is much quicker. The caller must call giveWay between them. */
-export async function* linePartsOf(process: Process, path: string, end = '\n'): AsyncGenerator<readonly string[]> {
+export async function* linePartsOf(
+  process: Process,
+  path: string,
+  end = '\n',
+  onOpenEnd?: () => void,
+): AsyncGenerator<readonly string[]> {
   const decoder = new TextDecoder();
   let begun: string[] = [];
   let begunLength = 0;
@@ -76,7 +89,9 @@ export async function* linePartsOf(process: Process, path: string, end = '\n'): 
     begunLength += last.length;
     if (begunLength > lineLengthMax) throw new MemoryLimitError(lineLengthMax);
   }
-  if (begun.length > 0) yield [await joinLine(process, begun)];
+  if (begun.length === 0) return;
+  onOpenEnd?.();
+  yield [await joinLine(process, begun)];
 }
 
 /** Joining a very long line uses up a turn, so the work on it begins in the next one. */

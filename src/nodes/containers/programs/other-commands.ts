@@ -1,3 +1,6 @@
+import { createBytePipe } from '../../../base/index.ts';
+import { FileError } from '../files/inodes.ts';
+import { DeviceFile, type OpenFile, StreamInput, StreamOutput } from '../process/open-file.ts';
 import type { Process, Program } from '../process/process.ts';
 import type { Executable, FindResult } from '../process/system.ts';
 import { takeStep } from './cpu-and-memory.ts';
@@ -52,7 +55,7 @@ export async function runCommand(process: Process, args: readonly string[], inpu
   const files = process.inheritFiles();
   if (input === 'none') {
     files[0]?.release();
-    files[0] = undefined;
+    files[0] = new DeviceFile();
   }
   const child = process.system.spawn(found.program, {
     args: found.args,
@@ -63,6 +66,26 @@ export async function runCommand(process: Process, args: readonly string[], inpu
     group: process.group,
   });
   return process.block(child.exited);
+}
+
+/** Starts a command line of the shell that reads what is written to `input`, like popen. The caller releases `input`. */
+export function startReader(process: Process, command: string): { readonly input: OpenFile; readonly child: Process } {
+  const found = findCommand(process, ['/bin/sh', '-c', command]);
+  if ('error' in found) throw new FileError('ENOENT');
+  const pipe = createBytePipe();
+  const files = process.inheritFiles();
+  files[0]?.release();
+  files[0] = new StreamInput(pipe.reader);
+  const { environment, workingFolder, group } = process;
+  const child = process.system.spawn(found.program, {
+    args: found.args,
+    environment,
+    workingFolder,
+    files,
+    parent: process,
+    group,
+  });
+  return { input: new StreamOutput(pipe.writer), child };
 }
 
 /** Says why a command can't run, after words such as "can't execute". Resolves with 126 or 127, as POSIX asks. */

@@ -69,3 +69,8 @@ export async function writeTo(process: Process, file: OpenFile | undefined, chun
   const room = file?.write(chunk);
   if (room !== undefined) await process.block(room);
 }
+
+/** True if `--color[=WHEN]` asks for colours on this standard output. Undefined: the option was not given. */
+export function wantsColor(process: Process, when: string | undefined): boolean {
+  return when === 'always' || ((when === '' || when === 'auto') && process.file(1)?.terminal !== undefined);
+}

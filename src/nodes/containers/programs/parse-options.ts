@@ -26,13 +26,14 @@ export function optionsOf(process: Process, spec: string, long: LongOptions = {}
 
 /**
  * Parses a command line like getopt. `spec` has the letters of all options, with a `:` after each option that needs a
- * value. If it begins with `+`, the first operand ends the options. Throws UsageError.
+ * value, and `::` if it may have one in the same word. If it begins with `+`, the first operand ends the options. Throws UsageError.
  */
 export function parseOptions(args: readonly string[], spec: string, long: LongOptions = {}): Options {
   const found = new Map<string, string[]>();
   const operands: string[] = [];
   const add = (name: string, value: string) => found.get(name)?.push(value) ?? found.set(name, [value]);
-  const takesValue = (letter: string) => spec.includes(`${letter}:`);
+  const mayHaveValue = (letter: string) => spec.includes(`${letter}::`);
+  const takesValue = (letter: string) => spec.includes(`${letter}:`) && !mayHaveValue(letter);
   for (let index = 0; index < args.length; index++) {
     const arg = args[index] as string;
     const isOperand = arg === '-' || !arg.startsWith('-');
@@ -48,7 +49,7 @@ export function parseOptions(args: readonly string[], spec: string, long: LongOp
       if (letter === undefined) throw new UsageError(`unrecognized option '${arg}'`);
       const hasLetter = letter !== '' && letter !== ':';
       const key = hasLetter ? letter : name;
-      if (hasLetter ? !takesValue(letter) : letter === '') add(key, '');
+      if (hasLetter ? !takesValue(letter) : letter === '') add(key, equals < 0 ? '' : arg.slice(equals + 1));
       else if (equals >= 0) add(key, arg.slice(equals + 1));
       else if (index + 1 < args.length) add(key, args[++index] as string);
       else throw new UsageError(`option '--${name}' requires an argument`);
@@ -56,6 +57,10 @@ export function parseOptions(args: readonly string[], spec: string, long: LongOp
       for (let at = 1; at < arg.length; at++) {
         const letter = arg[at] as string;
         if (':+'.includes(letter) || !spec.includes(letter)) throw new UsageError(`unrecognized option: ${letter}`);
+        if (mayHaveValue(letter)) {
+          add(letter, arg.slice(at + 1));
+          break;
+        }
         if (!takesValue(letter)) {
           add(letter, '');
           continue;

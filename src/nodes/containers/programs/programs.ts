@@ -149,8 +149,8 @@ const applets: Readonly<Record<string, Program>> = {
   ps,
   pidof,
   free,
-  top: lazyProgram(async () => (await import('./commands/top-watch.ts')).top),
-  watch: lazyProgram(async () => (await import('./commands/top-watch.ts')).watch),
+  top: lazyProgram(async () => (await import('./commands/top.ts')).top),
+  watch: lazyProgram(async () => (await import('./commands/watch.ts')).watch),
   vi,
   chroot: (process) =>
     process.complain(
@@ -172,6 +172,9 @@ const applets: Readonly<Record<string, Program>> = {
   od,
   hexdump: od,
   cmp,
+  paste: lazyProgram(async () => (await import('./commands/paste.ts')).paste),
+  comm: lazyProgram(async () => (await import('./commands/comm-fold.ts')).comm),
+  fold: lazyProgram(async () => (await import('./commands/comm-fold.ts')).fold),
   diff: lazyProgram(async () => (await import('./commands/diff.ts')).diff),
   nohup: lazyProgram(async () => (await import('./commands/nohup.ts')).nohup),
   time,
@@ -275,6 +278,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['bash', shellProgram('bash')],
   ['zsh', shellProgram('bash')],
   ['column', withUsage(lazyProgram(async () => (await import('./commands/column.ts')).column))],
+  ['envsubst', withUsage(lazyProgram(async () => (await import('./commands/envsubst.ts')).envsubst))],
   ['vim', vi],
   ['busybox', busybox],
   ...Object.entries(applets).map(([name, program]) => [name, withUsage(program)] as const),

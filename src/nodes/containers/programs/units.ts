@@ -28,3 +28,6 @@ export function parseCount(text: string, least = -Infinity): number {
   if (!Number.isInteger(count) || count < least) throw new UsageError(`invalid number '${text}'`);
   return count;
 }
+
+/** The seconds between two updates of a screen, as milliseconds: from 0.1 s to a day. */
+export const delayMsOf = (seconds: string): number => Math.min(Math.max(Number(seconds) || 0, 0.1), 86_400) * 1000;

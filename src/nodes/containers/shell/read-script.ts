@@ -1,5 +1,6 @@
 import { decodeText } from '../../../base/index.ts';
 import { decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
+import { isDescriptorPath } from '../process/open-path.ts';
 import type { Process } from '../process/process.ts';
 import { readBytes } from '../programs/input.ts';
 import { ShellError } from './errors.ts';
@@ -10,8 +11,9 @@ import { ShellError } from './errors.ts';
  */
 export async function readScript(process: Process, path: string): Promise<string> {
   const absolute = process.path(path);
-  const isPipe = /^\/(?:dev|proc\/self)\/(?:fd\/\d+|stdin)$/.test(absolute);
-  const bytes = isPipe ? await readBytes(process, absolute) : process.system.files.readFile(absolute);
+  const bytes = isDescriptorPath(absolute)
+    ? await readBytes(process, absolute)
+    : process.system.files.readFile(absolute);
   if (process.system.spec.isLabTerminal !== true) return decodeText(bytes);
   try {
     return decodeTextFile(bytes, path);

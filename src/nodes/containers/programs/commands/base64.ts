@@ -1,16 +1,16 @@
-import { concatBytes, decodeBase64, encodeBase64 } from '../../../../base/index.ts';
+import { concatBytes, decodeBase64, decodeText, encodeBase64 } from '../../../../base/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { chunksOf, linesOf } from '../input.ts';
-import { complainAbout } from '../error-messages.ts';
+import { chunksOf } from '../input.ts';
+import { complainAbout, hasBusybox } from '../error-messages.ts';
 import { printText } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
 import { parseCount } from '../units.ts';
 
 export const base64: Program = async (process) => {
-  const options = optionsOf(process, 'dw:iD', { decode: 'd', wrap: 'w' });
+  const options = optionsOf(process, 'dw:iD', { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' });
   const path = options.operands[0] ?? '-';
   try {
-    if (options.has('d', 'D')) return await decode(process, path);
+    if (options.has('d', 'D')) return await decode(process, path, options.has('i'));
     const width = parseCount(options.value('w') ?? '76', 0);
     let column = 0;
     for await (const text of encodedParts(process, path)) {
@@ -42,21 +42,30 @@ async function* encodedParts(process: Process, path: string): AsyncGenerator<str
   yield encodeBase64(rest);
 }
 
-/** Decodes base64. Like busybox, ignores blanks and accepts missing padding. */
-async function decode(process: Process, path: string): Promise<number> {
-  let rest = '';
-  const write = async (letters: string): Promise<boolean> => {
-    const bytes = decodeBase64(letters.padEnd(Math.ceil(letters.length / 4) * 4, '='));
-    if (bytes !== undefined) await process.write(1, bytes);
-    return bytes !== undefined;
+/**
+ * Decodes base64, also several padded values in a row. busybox ignores blanks and accepts missing padding. GNU's writes
+ * what it can decode, and then fails.
+ */
+async function decode(process: Process, path: string, ignoresGarbage: boolean): Promise<number> {
+  const isStrict = !hasBusybox(process);
+  const ignored = ignoresGarbage ? /[^A-Za-z0-9+/=]/g : isStrict ? /\n/g : /[ \t-\r]/g;
+  const fail = () => process.complain(isStrict ? 'base64: invalid input' : 'base64: truncated input');
+  const write = async (letters: string): Promise<void> => {
+    const parts = letters.split(/=+/).map((part) => {
+      const usable = part.length % 4 === 1 ? part.slice(0, -1) : part;
+      return decodeBase64(usable.padEnd(Math.ceil(usable.length / 4) * 4, '=')) ?? new Uint8Array(0);
+    });
+    await process.write(1, concatBytes(parts));
   };
-  for await (const line of linesOf(process, path)) {
-    for (let from = 0; from < line.length; from += 64 * 1024) {
-      rest += line.slice(from, from + 64 * 1024).replace(/[ \t-\r=]/g, '');
-      const whole = rest.length - (rest.length % 4);
-      if (!(await write(rest.slice(0, whole)))) return process.complain('base64: truncated input');
-      rest = rest.slice(whole);
-    }
+  let rest = '';
+  for await (const chunk of chunksOf(process, path)) {
+    rest += decodeText(chunk).replace(ignored, '');
+    const garbage = rest.search(/[^A-Za-z0-9+/=]/);
+    const whole = garbage < 0 ? rest.length - (rest.length % 4) : garbage;
+    await write(rest.slice(0, whole));
+    if (garbage >= 0) return fail();
+    rest = rest.slice(whole);
   }
-  return (await write(rest)) ? 0 : process.complain('base64: truncated input');
+  await write(rest);
+  return rest.length === 1 || (isStrict && rest !== '') ? fail() : 0;
 }

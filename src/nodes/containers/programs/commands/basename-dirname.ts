@@ -1,19 +1,23 @@
 import { baseName, folderName } from '../../files/path.ts';
 import type { Program } from '../../process/process.ts';
 import { printResult } from '../output.ts';
+import { optionsOf } from '../parse-options.ts';
 
 export const basename: Program = async (process) => {
-  const [path, suffix] = process.args.slice(1);
-  if (path === undefined) return process.complain('basename: missing operand');
-  const name = baseName(path);
+  const options = optionsOf(process, '+as:', { multiple: 'a', suffix: 's' });
+  const { operands } = options;
+  if (operands.length === 0) return process.complain('basename: missing operand');
+  const [paths, suffix] = options.has('a', 's') ? [operands, options.value('s')] : [operands.slice(0, 1), operands[1]];
   return printResult(
     process,
-    suffix !== undefined && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name,
+    paths
+      .map(baseName)
+      .map((name) => (suffix && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name)),
   );
 };
 
 export const dirname: Program = async (process) => {
-  const path = process.args[1];
-  if (path === undefined) return process.complain('dirname: missing operand');
-  return printResult(process, folderName(path));
+  const paths = process.args.slice(process.args[1] === '--' ? 2 : 1);
+  if (paths.length === 0) return process.complain('dirname: missing operand');
+  return printResult(process, paths.map(folderName));
 };

@@ -1,22 +1,57 @@
 import type { Program } from '../../process/process.ts';
-import { chunksOf, forEachInput, forEachLine } from '../input.ts';
-import { printText } from '../output.ts';
-import { optionsOf } from '../parse-options.ts';
+import { chunksOf, forEachInput } from '../input.ts';
+import { type Options, optionsOf } from '../parse-options.ts';
+
+const longNames = {
+  number: 'n',
+  'number-nonblank': 'b',
+  'show-all': 'A',
+  'show-ends': 'E',
+  'show-tabs': 'T',
+  'show-nonprinting': 'v',
+  'squeeze-blank': 's',
+};
+const [tab, newline] = [9, 10];
 
 /** cat, and also more and less. */
 export const cat: Program = (process) => {
-  const options = optionsOf(process, 'nbeAsvtTuE');
-  if (options.has('n', 'b')) {
-    let number = 0;
-    return forEachLine(process, options.operands, (line) =>
-      printText(process, line === '' && options.has('b') ? '\n' : `${String(++number).padStart(6)}\t${line}\n`),
-    );
-  }
-  if (options.has('A', 'e', 'E'))
-    return forEachLine(process, options.operands, (line) =>
-      printText(process, `${options.has('A') ? line.replaceAll('\t', '^I') : line}$\n`),
-    );
+  const options = optionsOf(process, 'nbeAsvtTuE', longNames);
+  const format = options.has(...'nbeAsvtTE') ? createFormatter(options) : (chunk: Uint8Array) => chunk;
   return forEachInput(process, options.operands, async (path) => {
-    for await (const chunk of chunksOf(process, path)) await process.write(1, chunk);
+    for await (const chunk of chunksOf(process, path)) await process.write(1, format(chunk));
   });
 };
+
+/** Returns a function that numbers, squeezes and marks the lines of one chunk after the other. */
+function createFormatter(options: Options): (chunk: Uint8Array) => Uint8Array {
+  const [numbers, skipsEmpty, squeezes] = [options.has('n', 'b'), options.has('b'), options.has('s')];
+  const [showsEnds, showsTabs, showsControls] = [
+    options.has('A', 'e', 'E'),
+    options.has('A', 't', 'T'),
+    options.has('A', 'e', 't', 'v'),
+  ];
+  let number = 0;
+  /** How many line ends came last. The start counts as one. */
+  let ends = 1;
+  return (chunk) => {
+    const bytes: number[] = [];
+    const add = (text: string) => {
+      for (let at = 0; at < text.length; at++) bytes.push(text.charCodeAt(at));
+    };
+    for (const byte of chunk) {
+      const isEnd = byte === newline;
+      if (isEnd && squeezes && ends > 1) continue;
+      if (ends > 0 && numbers && !(isEnd && skipsEmpty)) add(`${String(++number).padStart(6)}\t`);
+      ends = isEnd ? ends + 1 : 0;
+      if (isEnd) add(showsEnds ? '$\n' : '\n');
+      else if (byte === tab ? showsTabs : showsControls) add(caretNotation(byte));
+      else bytes.push(byte);
+    }
+    return new Uint8Array(bytes);
+  };
+}
+
+function caretNotation(byte: number): string {
+  if (byte >= 128) return `M-${caretNotation(byte - 128)}`;
+  return byte < 32 || byte === 127 ? `^${String.fromCharCode(byte ^ 64)}` : String.fromCharCode(byte);
+}

@@ -6,8 +6,8 @@ import { forEachOperand } from '../file-operands.ts';
 import { giveWay } from '../cpu-and-memory.ts';
 
 export const chmod: Program = (process) => {
-  const [mode = '', ...paths] = process.args.slice(1).filter((arg) => !/^-[Rvf]$/.test(arg));
-  const isRecursive = process.args.includes('-R');
+  const [mode = '', ...paths] = process.args.slice(1).filter((arg) => !/^-(?:[Rvf]|-recursive)$/.test(arg));
+  const isRecursive = process.args.includes('-R') || process.args.includes('--recursive');
   const change = (path: string) => {
     const { node } = process.system.files.get(path);
     const old = node.kind === 'file' || node.kind === 'folder' ? node.mode : 0;

@@ -1,15 +1,16 @@
 import { FileError, fileBytes, isSameNode } from '../../files/inodes.ts';
-import { baseName, joinPath } from '../../files/path.ts';
+import { baseName, joinPath, withoutEndSlashes } from '../../files/path.ts';
+import { isDescriptorPath } from '../../process/open-path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { forEachOperand } from '../file-operands.ts';
-import { linesOf } from '../input.ts';
+import { linesOf, readBytes } from '../input.ts';
 import { writeInParts } from '../long-bytes.ts';
 import { cannot, hasBusybox } from '../error-messages.ts';
 import { printText } from '../output.ts';
 import { type Options, UsageError, optionsOf, programName } from '../parse-options.ts';
 import { doWork } from '../cpu-and-memory.ts';
 
-const longNames = { recursive: 'r', force: 'f', interactive: 'i', 'no-clobber': 'n' };
+const longNames = { recursive: 'r', force: 'f', interactive: 'i', 'no-clobber': 'n', verbose: 'v' };
 
 /** Resolves with true if the user agrees, or is not asked. */
 type Ask = (question: string) => Promise<boolean>;
@@ -20,6 +21,10 @@ export const cp: Program = (process) => {
   const { files } = process.system;
   const mayWrite = overwriting(process, options.has('n'), asking(process, options.has('i')));
   const copy = async (source: string) => {
+    if (isDescriptorPath(source)) {
+      const bytes = await readBytes(process, source);
+      return doWork(process, writeInParts(process, targetFor(process, options, source, target), bytes, 0o644));
+    }
     const { node, path } = files.get(process.path(source), !options.has('d', 'a', 'P'));
     if (node.kind === 'folder' && !options.has('r', 'R', 'a'))
       return process.complain(`cp: ${hasBusybox(process) ? '' : '-r not specified; '}omitting directory '${source}'`);
@@ -34,11 +39,11 @@ export const cp: Program = (process) => {
       });
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      const top = to === process.path(target) ? target : joinPath(target, baseName(source));
+      const top = shownTarget(process, source, target, to);
       const shown = last.path === to ? top : joinPath(top, last.path.slice(joinPath(to, '').length));
       return process.complain(`cp: ${copyFailure(process, error, last.isFolder, shown)}: ${error.message}`);
     }
-    if (options.has('v')) await printText(process, `'${source}' -> '${to}'\n`);
+    if (options.has('v')) await printText(process, `'${source}' -> '${shownTarget(process, source, target, to)}'\n`);
     return 0;
   };
   return forEachOperand(process, sources, copy, (path) => `${cannot(process)} stat '${path}'`);
@@ -62,6 +67,11 @@ export const mv: Program = async (process) => {
       await copyTree(process, from, to, true);
       await removeTree(process, from);
     }
+    if (options.has('v'))
+      await printText(
+        process,
+        `${hasBusybox(process) ? '' : 'renamed '}'${source}' -> '${shownTarget(process, source, target, to)}'\n`,
+      );
   };
   return forEachOperand(process, sources, move, (path) =>
     hasBusybox(process) ? `can't rename '${path}'` : `cannot stat '${path}'`,
@@ -90,7 +100,7 @@ export const rm: Program = async (process) => {
         );
       else if (found === '/' && !hasBusybox(process))
         status = await process.complain("rm: it is dangerous to operate recursively on '/'");
-      else await removeTree(process, absolute, ask, path);
+      else await removeTree(process, absolute, ask, path, options.has('v'));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       if (options.has('f') && error.code === 'ENOENT') continue;
@@ -118,6 +128,11 @@ function targetFor(process: Process, options: Options, source: string, target: s
   if (!target.endsWith('/') || isFolder(source)) return absolute;
   process.system.files.get(process.path(source), false); // a missing source is reported first
   throw new FileError('ENOTDIR');
+}
+
+/** The path `to` as the user would write it. */
+function shownTarget(process: Process, source: string, target: string, to: string): string {
+  return to === process.path(target) ? target : joinPath(withoutEndSlashes(target), baseName(source));
 }
 
 /** What cp says about a target that it could not write. */
@@ -171,7 +186,13 @@ async function copyTree(
 }
 
 /** Removes a file, a link, or a folder with its content. Throws FileError. */
-export async function removeTree(process: Process, path: string, ask?: Ask, shown = path): Promise<void> {
+export async function removeTree(
+  process: Process,
+  path: string,
+  ask?: Ask,
+  shown = path,
+  isVerbose = false,
+): Promise<void> {
   const { files } = process.system;
   const pause = process.step();
   if (pause !== undefined) await pause;
@@ -181,9 +202,10 @@ export async function removeTree(process: Process, path: string, ask?: Ask, show
     for (const name of files.list(path)) {
       // `rm -rf /*` and `rm -rf ..` must not reach the learner's own files.
       if (process.system.spec.isLabTerminal && files.mounts.has(joinPath(found, name))) throw new FileError('EBUSY');
-      await removeTree(process, joinPath(path, name), ask, joinPath(shown, name));
+      await removeTree(process, joinPath(path, name), ask, joinPath(shown, name), isVerbose);
     }
   }
   if (ask !== undefined && !(await ask(`remove ${node.kind === 'folder' ? 'directory ' : ''}'${shown}'`))) return;
   files.remove(path);
+  if (isVerbose) await printText(process, `removed ${node.kind === 'folder' ? 'directory ' : ''}'${shown}'\n`);
 }

@@ -13,7 +13,15 @@ interface Range {
 }
 
 export const cut: Program = async (process) => {
-  const options = optionsOf(process, 'f:d:c:b:sn', { fields: 'f', delimiter: 'd', characters: 'c' });
+  const options = optionsOf(process, 'f:d:c:b:sn', {
+    fields: 'f',
+    delimiter: 'd',
+    characters: 'c',
+    bytes: 'b',
+    'only-delimited': 's',
+    complement: '',
+    'output-delimiter': ':',
+  });
   const list = options.value('f') ?? options.value('c') ?? options.value('b');
   if (list === undefined) return process.complain('cut: expected a list of bytes, characters, or fields');
   const parts = list.split(',');
@@ -23,11 +31,13 @@ export const cut: Program = async (process) => {
     const pause = giveWay(process);
     if (pause !== undefined) await pause;
   }
+  if (options.has('complement')) ranges = complementOf(ranges);
   const delimiter = options.value('d') ?? '\t';
+  const joiner = options.value('output-delimiter')?.slice(0, 16) ?? delimiter;
   return forEachLine(process, options.operands, async (line) => {
     if (!options.has('f')) await printText(process, `${await doWork(process, chosen(line, '', ranges))}\n`);
     else if (line.includes(delimiter))
-      await printText(process, `${await doWork(process, chosen(line, delimiter, ranges))}\n`);
+      await printText(process, `${await doWork(process, chosen(line, delimiter, ranges, joiner))}\n`);
     else if (!options.has('s')) await printText(process, `${line}\n`);
   });
 };
@@ -49,8 +59,15 @@ function mergeRanges(ranges: readonly Range[]): readonly Range[] {
   return merged;
 }
 
+/** The gaps between sorted ranges. */
+function complementOf(ranges: readonly Range[]): readonly Range[] {
+  return [...ranges, { from: Infinity, to: Infinity }]
+    .map(({ from }, index) => ({ from: (ranges[index - 1]?.to ?? 0) + 1, to: from - 1 }))
+    .filter(({ from, to }) => from <= to);
+}
+
 /** The selected fields of a line, or its selected characters if there is no delimiter. */
-function* chosen(line: string, delimiter: string, ranges: readonly Range[]): Work<string> {
+function* chosen(line: string, delimiter: string, ranges: readonly Range[], joiner = ''): Work<string> {
   let text: string | undefined;
   let next = 0;
   let position = 0;
@@ -61,7 +78,7 @@ function* chosen(line: string, delimiter: string, ranges: readonly Range[]): Wor
     position++;
     while (position > (ranges[next]?.to ?? Infinity)) next++;
     if (position >= (ranges[next]?.from ?? Infinity))
-      text = (text === undefined ? '' : text + delimiter) + line.slice(from, to);
+      text = (text === undefined ? '' : text + joiner) + line.slice(from, to);
     from = to + (delimiter === '' ? 0 : delimiter.length);
     if (delimiter === '' && from >= line.length) break;
     if (position % 1000 === 0) yield;

@@ -27,6 +27,7 @@ export const date: Program = async (process) => {
     date: 'd',
     'iso-8601': 'I',
     'rfc-email': 'R',
+    'rfc-3339': ':',
   });
   const { host, spec } = process.system;
   let timeMs = process.system.nowMs() + host.dateOffsetMs;
@@ -45,6 +46,12 @@ export const date: Program = async (process) => {
   if (own?.startsWith('+') === false) return process.complain(`date: invalid date '${own}'`);
   let format = '%a %b %e %T UTC %Y';
   if (options.has('I')) format = isoFormats.get(precision) ?? '%F';
+  else if (options.has('rfc-3339'))
+    format =
+      isoFormats
+        .get(options.value('rfc-3339') ?? '')
+        ?.replace('T', ' ')
+        .replace(',', '.') ?? '%F';
   else if (options.has('R')) format = '%a, %d %b %Y %T %z';
   await printText(process, `${formatCalendar(own?.slice(1) ?? format, timeMs)}\n`);
   return status;
@@ -73,11 +80,13 @@ function parseDate(text: string, nowMs: number): number | undefined {
   if (/^@-?\d+$/.test(text)) return Number(text.slice(1)) * 1000;
   if (text === 'now') return nowMs;
   if (/^\d\d:\d\d(?::\d\d)?$/.test(text)) return parseDate(`${formatCalendar('%F', nowMs)} ${text}`, nowMs);
-  const match = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d))?(?:Z| UTC)?)?$/.exec(text);
+  const match =
+    /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.\d+)?)?(?:Z| UTC| ?([+-]\d\d):?(\d\d))?)?$/.exec(text);
   if (match === null) return undefined;
-  const [, year, month, day, hour = '0', minute = '0', second = '0'] = match;
+  const [, year, month, day, hour = '0', minute = '0', second = '0', zoneHours = '+0', zoneMinutes = '0'] = match;
+  const zoneSeconds = Number(zoneHours) * 3600 + Number(zoneHours[0] + zoneMinutes) * 60;
   return (
     daysOfDate(Number(year), Number(month), Number(day)) * 86_400_000 +
-    (Number(hour) * 3600 + Number(minute) * 60 + Number(second)) * 1000
+    (Number(hour) * 3600 + Number(minute) * 60 + Number(second) - zoneSeconds) * 1000
   );
 }

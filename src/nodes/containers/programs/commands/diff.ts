@@ -11,23 +11,38 @@ import { FileError } from '../../files/inodes.ts';
 import { baseName, joinPath, withoutEndSlashes } from '../../files/path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { formatCalendar } from '../../strftime.ts';
-import { doWork, takeStep } from '../cpu-and-memory.ts';
+import { type Work, doWork, takeStep } from '../cpu-and-memory.ts';
 import { hasBusybox } from '../error-messages.ts';
 import { readBytes } from '../input.ts';
-import { printResult, printText } from '../output.ts';
+import { printLines, printResult, printText, wantsColor } from '../output.ts';
 import { type Options, optionsOf } from '../parse-options.ts';
+import { parseCount } from '../units.ts';
 import { firstDifference } from './cmp.ts';
+import { sideBySide } from './diff-side-by-side.ts';
 
 /** Of larger files, diff only says that they differ. */
 const textBytesMax = 1024 * 1024;
 const linesMax = 20_000;
 /** The product of both files' lines from the first change to the last. Each pair takes 4 bytes. */
 const pairsMax = 2000 * 2000;
-const longNames = { unified: 'u', brief: 'q', recursive: 'r', 'report-identical-files': 's' };
+const longNames = {
+  unified: 'u',
+  brief: 'q',
+  recursive: 'r',
+  'report-identical-files': 's',
+  'new-file': 'N',
+  'ignore-all-space': 'w',
+  'ignore-space-change': 'b',
+  'ignore-case': 'i',
+  'side-by-side': 'y',
+  width: 'W',
+  'suppress-common-lines': '',
+  color: '',
+};
 
 /** `diff`. busybox's prints only the unified format. Exit code 1: the files differ. 2: they can't be compared. */
 export const diff: Program = async (process) => {
-  const options = optionsOf(process, 'uU:qrs', longNames);
+  const options = optionsOf(process, 'uU:qrsNwbiyW:', longNames);
   const [left, right, extra] = options.operands;
   if (left === undefined || right === undefined || extra !== undefined || !/^\d+$/.test(options.value('U') ?? '3'))
     return process.complain('Usage: diff [-qrsu] [-U LINES] FILE1 FILE2', hasBusybox(process) ? 1 : 2);
@@ -54,7 +69,10 @@ async function compareFolders(process: Process, options: Options, left: string, 
     await takeStep(process);
     const [a, b] = [joinPath(withoutEndSlashes(left), name), joinPath(withoutEndSlashes(right), name)];
     let code = 0;
-    if (!inLeft.has(name) || !inRight.has(name)) {
+    if (
+      (!inLeft.has(name) || !inRight.has(name)) &&
+      (!options.has('N') || isFolder(process, a) || isFolder(process, b))
+    ) {
       await printResult(process, `Only in ${inLeft.has(name) ? left : right}: ${name}`);
       code = 1;
     } else if (!isFolder(process, a) || !isFolder(process, b)) {
@@ -76,22 +94,31 @@ async function compareFiles(
   title = '',
 ): Promise<number> {
   const isBusybox = hasBusybox(process);
-  const a = await read(process, left);
-  const b = a && (await read(process, right));
+  const a = await read(process, left, options.has('N'));
+  const b = a && (await read(process, right, options.has('N')));
   if (a === undefined || b === undefined) return 2;
   const { at } = await doWork(process, firstDifference(a, b));
-  if (at === a.length && at === b.length)
+  if (at === a.length && at === b.length && !options.has('y'))
     return options.has('s') ? printResult(process, `Files ${left} and ${right} are identical`) : 0;
-  if (options.has('q') || isBinary(a) || isBinary(b)) {
+  if ((options.has('q') && !options.has('w', 'b', 'i')) || isBinary(a) || isBinary(b)) {
     await printResult(
       process,
       `${options.has('q') || isBusybox ? 'Files' : 'Binary files'} ${left} and ${right} differ`,
     );
     return 1;
   }
-  const steps = await stepsOf(process, a, b);
+  const steps = await stepsOf(process, a, b, options);
   if (steps === undefined)
     return process.complain(`diff: ${left} and ${right} differ, but are too large for the lab to show how`, 2);
+  const differs = steps.some((step) => step[0] !== ' ');
+  if (options.has('q')) return differs ? printResult(process, `Files ${left} and ${right} differ`).then(() => 1) : 0;
+  if (options.has('y'))
+    await printLines(
+      process,
+      sideBySide(steps, parseCount(options.value('W') ?? '130', 1), options.has('suppress-common-lines')),
+    );
+  if (options.has('y') || !differs) return Number(differs);
+  const colors = wantsColor(process, options.value('color'));
   const isUnified = isBusybox || options.has('u', 'U');
   const label = (path: string) => {
     const node = nodeAt(process, path);
@@ -101,7 +128,7 @@ async function compareFiles(
   };
   await printText(process, (isBusybox ? '' : title) + (isUnified ? `--- ${label(left)}\n+++ ${label(right)}\n` : ''));
   for (const hunk of hunksOf(steps, isUnified ? Number(options.value('U') ?? 3) : 0))
-    await printText(process, isUnified ? unifiedHunk(hunk) : normalHunk(hunk));
+    await printText(process, (colors ? colored : String)(isUnified ? unifiedHunk(hunk) : normalHunk(hunk)));
   return 1;
 }
 
@@ -110,11 +137,12 @@ const isBinary = (bytes: Uint8Array) =>
   bytes.subarray(0, textBytesMax).includes(0) || (bytes.length <= textBytesMax && decodeExactText(bytes) === undefined);
 
 /** Reports a file that can't be read. */
-async function read(process: Process, path: string): Promise<Uint8Array | undefined> {
+async function read(process: Process, path: string, mayBeMissing: boolean): Promise<Uint8Array | undefined> {
   try {
     return await readBytes(process, path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
+    if (mayBeMissing && error.code === 'ENOENT') return new Uint8Array(0);
     const what = hasBusybox(process) ? `can't ${error.code === 'ENOENT' ? 'stat' : 'open'} '${path}'` : path;
     await process.complain(`diff: ${what}: ${error.message}`);
     return undefined;
@@ -122,10 +150,16 @@ async function read(process: Process, path: string): Promise<Uint8Array | undefi
 }
 
 /** Undefined if the files are over a limit. */
-async function stepsOf(process: Process, left: Uint8Array, right: Uint8Array): Promise<readonly string[] | undefined> {
+async function stepsOf(
+  process: Process,
+  left: Uint8Array,
+  right: Uint8Array,
+  options: Options,
+): Promise<readonly string[] | undefined> {
   if (Math.max(left.length, right.length) > textBytesMax) return undefined;
-  const a = await linesOf(process, left);
-  const b = await linesOf(process, right);
+  const [leftLines, rightLines] = [await linesOf(process, left), await linesOf(process, right)];
+  const a = await doWork(process, comparable(leftLines, options));
+  const b = await doWork(process, comparable(rightLines, options));
   if (Math.max(a.length, b.length) > linesMax) return undefined;
   const shorter = Math.min(a.length, b.length);
   let [start, end] = [0, 0];
@@ -133,7 +167,36 @@ async function stepsOf(process: Process, left: Uint8Array, right: Uint8Array): P
   while (start + end < shorter && a.at(-1 - end) === b.at(-1 - end)) end++;
   if ((a.length - start - end) * (b.length - start - end) > pairsMax) return undefined;
   const steps = await doWork(process, stepsBetween(a.slice(0, a.length - end), b.slice(0, b.length - end)));
-  return [...steps, ...a.slice(a.length - end).map((line) => ` ${line}`)];
+  let [i, j] = [0, 0];
+  return [...steps.map((step) => step[0]), ...' '.repeat(end)].map((sign) => {
+    if (sign !== '-') j++;
+    return `${sign}${sign === '+' ? rightLines[j - 1] : leftLines[i++]}`;
+  });
+}
+
+/** The lines without what -w, -b and -i ignore. */
+function* comparable(lines: readonly string[], options: Options): Work<readonly string[]> {
+  if (!options.has('w', 'b', 'i')) return lines;
+  const result: string[] = [];
+  for (const line of lines) {
+    const spaced = options.has('w', 'b')
+      ? line
+          .replace(/\n.*/s, '')
+          .replace(/[ \t-\r]+/g, options.has('w') ? '' : ' ')
+          .trimEnd()
+      : line;
+    result.push(options.has('i') ? spaced.toLowerCase() : spaced);
+    yield;
+  }
+  return result;
+}
+
+/** Removed lines are red, added ones green, and the head of the hunk cyan. */
+function colored(hunk: string): string {
+  return hunk.replace(
+    /^(?!---$)[-<+>@\d].*/gm,
+    (line) => `\x1b[${/^[-<]/.test(line) ? 31 : /^[+>]/.test(line) ? 32 : 36}m${line}\x1b[0m`,
+  );
 }
 
 /** A last line without its end gets diff's note. So it differs from the same line with an end. */

@@ -8,7 +8,13 @@ import { humanSize } from '../units.ts';
 import { giveWay } from '../cpu-and-memory.ts';
 
 export const du: Program = async (process) => {
-  const options = optionsOf(process, 'shakmcd:');
+  const options = optionsOf(process, 'shakmcd:', {
+    summarize: 's',
+    'human-readable': 'h',
+    all: 'a',
+    total: 'c',
+    'max-depth': 'd',
+  });
   const walk = async (path: string, label: string, isTop: boolean): Promise<number> => {
     const pause = giveWay(process);
     if (pause !== undefined) await pause;
@@ -29,7 +35,7 @@ export const du: Program = async (process) => {
 };
 
 export const df: Program = (process) => {
-  const options = optionsOf(process, 'hkmTPai');
+  const options = optionsOf(process, 'hkmTPai', { 'human-readable': 'h' });
   const { files } = process.system;
   const row = (source: string, figures: readonly string[], path: string) =>
     `${source.padEnd(20)} ${figures.map((cell) => cell.padStart(9)).join(' ')} ${path}`;

@@ -7,6 +7,7 @@ export const env: Program = async (process) => {
   let environment = new Map(process.environment);
   while (args[0]?.startsWith('-') === true) {
     if (args[0] === '-i' || args[0] === '-') environment = new Map();
+    else if (args[0].startsWith('--unset=')) environment.delete(args[0].slice('--unset='.length));
     else if (args[0] === '-u') {
       environment.delete(args[1] ?? '');
       args = args.slice(1);

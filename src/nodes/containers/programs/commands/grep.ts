@@ -1,11 +1,14 @@
 import { FileError } from '../../files/inodes.ts';
 import { joinPath } from '../../files/path.ts';
 import { type Process, type Program, readAllBytesMax } from '../../process/process.ts';
+import { TextBuilder } from '../long-text.ts';
 import { forEachLine, inputsOf, linePartsOf } from '../input.ts';
 import { complainAbout, hasBusybox } from '../error-messages.ts';
-import { printText } from '../output.ts';
-import { UsageError, optionsOf, programName } from '../parse-options.ts';
-import { type Expression, PatternMemory, compileExpression } from '../regex/expression.ts';
+import { printText, wantsColor } from '../output.ts';
+import { type Options, UsageError, programName } from '../parse-options.ts';
+import { grepOptions, isExcluded } from './grep-flags.ts';
+import { groupOf, withoutLookAround } from '../regex/look-around.ts';
+import { type Expression, PatternMemory, compileExpression, patternLengthMax } from '../regex/expression.ts';
 import { PatternError } from '../regex/posix.ts';
 import { WordsExpression, isWord } from '../regex/word-list.ts';
 import { type Work, doWork, giveWay } from '../cpu-and-memory.ts';
@@ -15,19 +18,7 @@ const bytesPerLine = 50;
 
 export const grep: Program = async (process) => {
   const name = programName(process);
-  const options = optionsOf(process, 'EFGPaivnclLqhHowxsrRe:f:m:A:B:C:', {
-    'ignore-case': 'i',
-    'invert-match': 'v',
-    count: 'c',
-    quiet: 'q',
-    'line-number': 'n',
-    'only-matching': 'o',
-    'extended-regexp': 'E',
-    'fixed-strings': 'F',
-    recursive: 'r',
-    'max-count': 'm',
-    silent: 'q',
-  });
+  const options = grepOptions(process);
   const operands = [...options.operands];
   const patterns = [...options.values('e')];
   let held = 0;
@@ -59,15 +50,12 @@ export const grep: Program = async (process) => {
     if (pause !== undefined) await pause;
     try {
       if (patterns.length > 10 && !options.has('i') && isWord(pattern, isFixed)) words.add(pattern);
-      else
-        expressions.push(
-          await compileExpression(process, pattern, {
-            syntax: isFixed ? 'fixed' : syntax,
-            ignoresCase: options.has('i'),
-            whole,
-            memory,
-          }),
-        );
+      else {
+        const inner = syntax === 'perl' && pattern.length <= patternLengthMax ? withoutLookAround(pattern) : undefined;
+        const how = { syntax: isFixed ? 'fixed' : syntax, ignoresCase: options.has('i'), whole, memory } as const;
+        const expression = await compileExpression(process, inner?.source ?? pattern, how);
+        expressions.push(inner === undefined ? expression : groupOf(expression, inner.group));
+      }
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;
       return process.complain(`grep: ${hasBusybox(process) ? `bad regex '${pattern}': ` : ''}${error.message}`, 2);
@@ -75,14 +63,13 @@ export const grep: Program = async (process) => {
   }
   if (words.size > 0) expressions.push(new WordsExpression(words, whole));
   const isRecursive = options.has('r', 'R');
-  const files = isRecursive
-    ? await doWork(process, filesBelow(process, operands.length === 0 ? ['.'] : operands))
-    : inputsOf(operands);
+  const files = isRecursive ? await doWork(process, filesBelow(process, operands, options)) : inputsOf(operands);
   const showsName = options.has('H') || (!options.has('h') && (files.length > 1 || isRecursive));
   const context = Number(options.value('C') ?? '0');
   const before = Number(options.value('B') ?? context);
   const after = Number(options.value('A') ?? context);
   const inverts = options.has('v');
+  const colors = wantsColor(process, options.value('color') ?? options.value('colour'));
   const stopsAtFirst = options.has('q', 'l', 'L');
   const countMax = stopsAtFirst ? 1 : Number(options.value('m') ?? Infinity);
 
@@ -102,7 +89,7 @@ export const grep: Program = async (process) => {
       for (let from = 0; from <= line.length; ) {
         const [start, end] = await doWork(process, nextMatch(expressions, line, from));
         if (end < 0) return;
-        if (end > start) await print(number, line.slice(start, end), ':');
+        if (end > start) await print(number, colors ? inRed(line.slice(start, end)) : line.slice(start, end), ':');
         from = end > start ? end : end + 1;
       }
     };
@@ -110,11 +97,13 @@ export const grep: Program = async (process) => {
       for (const line of lines) {
         number++;
         const found = doWork(process, matchesAny(expressions, line));
-        if ((typeof found === 'boolean' ? found : await found) === inverts) {
+        if ((typeof found === 'boolean' ? found : await found) === inverts || count >= countMax) {
           if (afterLeft > 0) {
             afterLeft--;
             await print(number, line, '-');
-          } else if (before > 0) {
+            if (count >= countMax && afterLeft === 0) return count;
+          } else if (count >= countMax) return count;
+          else if (before > 0) {
             past.push({ number, line });
             if (past.length > before) past.shift();
           }
@@ -124,10 +113,10 @@ export const grep: Program = async (process) => {
         if (!stopsAtFirst && !options.has('c')) {
           for (const earlier of past.splice(0)) await print(earlier.number, earlier.line, '-');
           if (options.has('o') && !inverts) await printMatches(line);
-          else await print(number, line, ':');
+          else await print(number, colors ? await doWork(process, highlight(expressions, line)) : line, ':');
           afterLeft = after;
         }
-        if (count >= countMax) return count;
+        if (count >= countMax && afterLeft === 0) return count;
       }
     }
     return count;
@@ -162,6 +151,24 @@ function* matchesAny(expressions: readonly Expression[], line: string): Work<boo
   return false;
 }
 
+const inRed = (text: string): string => `\x1b[01;31m\x1b[K${text}\x1b[m\x1b[K`;
+
+/** A line with its matches in colour. */
+function* highlight(expressions: readonly Expression[], line: string): Work<string> {
+  const text = new TextBuilder();
+  let copied = 0;
+  for (let from = 0; from <= line.length; ) {
+    const [start, end] = yield* nextMatch(expressions, line, from);
+    if (end < 0) break;
+    if (end > start) {
+      text.add(line.slice(copied, start) + inRed(line.slice(start, end)));
+      copied = end;
+    }
+    from = end > start ? end : end + 1;
+  }
+  return text.text() + line.slice(copied);
+}
+
 /** Where the leftmost match of all expressions starts and ends, or the longest of these. Without one, the end is -1. */
 function* nextMatch(expressions: readonly Expression[], line: string, from: number): Work<readonly [number, number]> {
   let start = Infinity;
@@ -175,20 +182,21 @@ function* nextMatch(expressions: readonly Expression[], line: string, from: numb
 }
 
 /** The files that -r reads. Links to folders are left out, because those in /proc lead in circles. */
-function* filesBelow(process: Process, paths: readonly string[]): Work<readonly string[]> {
+function* filesBelow(process: Process, paths: readonly string[], options: Options): Work<readonly string[]> {
   const { files } = process.system;
   const isFolder = (path: string) => files.find(process.path(path))?.node.kind === 'folder';
   const found: string[] = [];
   function* visit(path: string): Work<void> {
+    if (path !== '.' && (yield* isExcluded(options, path, isFolder(path)))) return;
     if (!isFolder(path)) return void found.push(path);
     for (const [name, child] of files.children(process.path(path))) {
       yield;
-      const below = joinPath(path, name);
+      const below = path === '.' && paths.length === 0 && !hasBusybox(process) ? name : joinPath(path, name);
       if (child.kind !== 'link') yield* visit(below);
       else if (child.target !== '/' && !isFolder(below)) found.push(below);
     }
   }
-  for (const path of paths) {
+  for (const path of paths.length === 0 ? ['.'] : paths) {
     yield;
     yield* visit(path);
   }

@@ -1,11 +1,12 @@
 import { concatBytes } from '../../../../base/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { chunksOf, forEachInput, readLines } from '../input.ts';
+import { chunksOf, forEachInput, readBytes, readLines } from '../input.ts';
 import { printLines, printText } from '../output.ts';
 import { type Options, parseOptions } from '../parse-options.ts';
 import { parseCount } from '../units.ts';
 
 const newline = 10;
+const longNames = { lines: 'n', bytes: 'c', quiet: 'q', verbose: 'v' };
 
 /** How often tail -f looks for new lines, in lab time. busybox: 1 s. */
 const followMs = 1000;
@@ -13,12 +14,13 @@ const followMs = 1000;
 const keptBytesMax = 4 * 1024 * 1024;
 
 export const head: Program = (process) => {
-  const options = parseOptions(shortCount(process.args.slice(1)), 'n:c:qv');
+  const options = parseOptions(shortCount(process.args.slice(1)), 'n:c:qv', longNames);
   const countsBytes = options.has('c');
   const count = parseCount(options.value('c') ?? options.value('n') ?? '10');
   return forEachInput(process, options.operands, async (path, index) => {
     await printTitle(process, options, path, index);
     if (count < 0 && !countsBytes) return printLines(process, (await readLines(process, [path])).lines.slice(0, count));
+    if (count < 0) return process.write(1, (await readBytes(process, path)).subarray(0, count));
     if (count === 0) return;
     let left = count;
     for await (const chunk of chunksOf(process, path)) {
@@ -35,7 +37,11 @@ export const head: Program = (process) => {
 };
 
 export const tail: Program = async (process) => {
-  const options = parseOptions(shortCount(process.args.slice(1)), 'n:c:fFqvs:', { follow: 'f' });
+  const options = parseOptions(
+    shortCount(process.args.slice(1).map((arg, index) => (index === 0 && /^\+\d+$/.test(arg) ? `-n${arg}` : arg))),
+    'n:c:fFqvs:',
+    { ...longNames, follow: 'f' },
+  );
   const countsBytes = options.has('c');
   const given = options.value('c') ?? options.value('n') ?? '10';
   const count = Math.abs(parseCount(given));
@@ -62,7 +68,7 @@ export const tail: Program = async (process) => {
 };
 
 async function printTitle(process: Process, options: Options, path: string, index: number): Promise<void> {
-  if (options.operands.length > 1 && !options.has('q'))
+  if (options.has('v') || (options.operands.length > 1 && !options.has('q')))
     await printText(process, `${index > 0 ? '\n' : ''}==> ${path} <==\n`);
 }
 
@@ -108,6 +114,8 @@ function lastLines(bytes: Uint8Array, count: number, fromStart: boolean): Uint8A
 /** Replaces `-5` by `-n 5`. */
 function shortCount(args: readonly string[]): readonly string[] {
   return args.flatMap((arg, index) =>
-    /^-\d+$/.test(arg) && !/^-[a-zA-Z]*[nc]$/.test(args[index - 1] ?? '') ? ['-n', arg.slice(1)] : [arg],
+    /^-\d+$/.test(arg) && !/^-(?:[a-zA-Z]*[nc]|-lines|-bytes)$/.test(args[index - 1] ?? '')
+      ? ['-n', arg.slice(1)]
+      : [arg],
   );
 }

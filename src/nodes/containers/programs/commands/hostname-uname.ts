@@ -34,7 +34,14 @@ function setHostname(process: Process, name: string): number | Promise<number> {
 }
 
 export const uname: Program = async (process) => {
-  const options = optionsOf(process, 'asnrvmpio');
+  const options = optionsOf(process, 'asnrvmpio', {
+    all: 'a',
+    'kernel-name': 's',
+    nodename: 'n',
+    'kernel-release': 'r',
+    machine: 'm',
+    'operating-system': 'o',
+  });
   const parts = {
     s: 'Linux',
     n: process.system.hostname,

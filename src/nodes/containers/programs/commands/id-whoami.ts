@@ -5,7 +5,7 @@ import { printResult } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
 
 export const id: Program = (process) => {
-  const options = optionsOf(process, 'ugnGr');
+  const options = optionsOf(process, 'ugnGr', { user: 'u', group: 'g', name: 'n', groups: 'G' });
   const { uid, gid, groups } = process.system.spec.user;
   const names = accountNames(process);
   // Debian's id names the main group first.

@@ -6,21 +6,22 @@ import { printText } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
 
 export const ln: Program = async (process) => {
-  const options = optionsOf(process, 'sfnvT', { symbolic: 's', force: 'f' });
+  const options = optionsOf(process, 'sfnvT', { symbolic: 's', force: 'f', verbose: 'v' });
   const [target, name] = options.operands;
   if (target === undefined) return process.complain('ln: missing file operand');
-  return forEachOperand(process, [name ?? baseName(target)], (given) => {
+  return forEachOperand(process, [name ?? baseName(target)], async (given) => {
     const { files } = process.system;
     let path = process.path(given);
     if (files.find(path, !options.has('n'))?.node.kind === 'folder') path = joinPath(path, baseName(target));
     if (options.has('f') && files.find(path, false) !== undefined) files.remove(path);
     if (options.has('s')) files.makeLink(target, path);
     else files.makeHardLink(process.path(target), path);
+    if (options.has('v')) await printText(process, `'${given}' ${options.has('s') ? '->' : '=>'} '${target}'\n`);
   });
 };
 
 export const readlink: Program = async (process) => {
-  const options = optionsOf(process, 'fnem');
+  const options = optionsOf(process, 'fnem', { canonicalize: 'f' });
   const path = process.path(options.operands[0] ?? '');
   try {
     const found = process.system.files.get(path, options.has('f', 'e'));

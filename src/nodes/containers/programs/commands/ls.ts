@@ -16,7 +16,16 @@ interface Entry {
 }
 
 export const ls: Program = async (process) => {
-  const options = optionsOf(process, 'laA1hRdtrSFpinsgGoLH', { all: 'a', color: 'i' });
+  const options = optionsOf(process, 'laA1hRdtrSFpinsgGoLH', {
+    all: 'a',
+    'almost-all': 'A',
+    'human-readable': 'h',
+    recursive: 'R',
+    directory: 'd',
+    reverse: 'r',
+    classify: 'F',
+    color: '',
+  });
   const { files } = process.system;
   let status = 0;
   const operands = options.operands.length === 0 ? ['.'] : options.operands;

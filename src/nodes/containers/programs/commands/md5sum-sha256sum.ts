@@ -10,7 +10,7 @@ export const sha256sum = digestProgram(createSha256);
 
 function digestProgram(create: () => Digest): Program {
   return (process) => {
-    const options = optionsOf(process, 'csbtw');
+    const options = optionsOf(process, 'csbtw', { check: 'c' });
     if (options.has('c')) return checkSums(process, options.operands, create);
     return forEachInput(process, options.operands, async (path) =>
       printText(process, `${await digestOf(process, path, create())}  ${path}\n`),

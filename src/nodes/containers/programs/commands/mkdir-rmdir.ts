@@ -1,4 +1,5 @@
 import { FileError } from '../../files/inodes.ts';
+import { folderName } from '../../files/path.ts';
 import type { Program } from '../../process/process.ts';
 import { forEachOperand } from '../file-operands.ts';
 import { cannot } from '../error-messages.ts';
@@ -26,13 +27,16 @@ export const mkdir: Program = (process) => {
 };
 
 export const rmdir: Program = (process) => {
-  const options = optionsOf(process, 'p');
+  const options = optionsOf(process, 'p', { parents: 'p' });
   return forEachOperand(
     process,
     options.operands,
     (path) => {
       if (process.system.files.get(process.path(path), false).node.kind !== 'folder') throw new FileError('ENOTDIR');
       process.system.files.remove(process.path(path));
+      if (!options.has('p')) return;
+      for (let parent = folderName(path); parent !== '.' && parent !== '/'; parent = folderName(parent))
+        process.system.files.remove(process.path(parent));
     },
     (path) => `'${path}'`,
   );

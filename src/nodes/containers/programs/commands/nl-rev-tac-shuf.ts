@@ -37,7 +37,7 @@ export const tac: Program = async (process) => {
 };
 
 export const shuf: Program = async (process) => {
-  const options = optionsOf(process, 'ei:n:');
+  const options = optionsOf(process, 'ei:n:', { echo: 'e', 'input-range': 'i', 'head-count': 'n' });
   const [low = 0, high = -1] = options.value('i')?.split('-').map(Number) ?? [];
   const isGiven = options.has('e', 'i');
   const { lines, status } = isGiven

@@ -25,7 +25,13 @@ function send(process: Process, signal: string, targets: readonly Process[]): Pr
 export const pgrep: Program = async (process) => {
   const name = programName(process);
   const { signal, rest } = splitSignal(process);
-  const options = parseOptions(rest, 'flaxonc');
+  const options = parseOptions(rest, 'flaxonc', {
+    full: 'f',
+    'list-name': 'l',
+    'list-full': 'a',
+    exact: 'x',
+    count: 'c',
+  });
   const [pattern] = options.operands;
   if (pattern === undefined) return process.complain(`Usage: ${name} [-flaxonc] PATTERN`, 2);
   const commandLine = (other: Process) => other.shownArgs.join(' ');

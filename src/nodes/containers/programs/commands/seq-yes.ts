@@ -1,11 +1,14 @@
 import type { Program } from '../../process/process.ts';
+import { doWork } from '../cpu-and-memory.ts';
 import { printText } from '../output.ts';
 import { parseOptions } from '../parse-options.ts';
+import { formatPrintf } from './printf.ts';
 
 export const seq: Program = async (process) => {
   const options = parseOptions(
     process.args.slice(1).map((arg) => (/^-[\d.]/.test(arg) ? ` ${arg}` : arg)),
-    '+s:w',
+    '+s:wf:',
+    { separator: 's', 'equal-width': 'w', format: 'f' },
   );
   const numbers = options.operands.map(Number);
   if (numbers.length === 0 || numbers.length > 3 || numbers.some(Number.isNaN))
@@ -25,7 +28,11 @@ export const seq: Program = async (process) => {
       await printText(process, part);
       part = '';
     }
-    part += `${index > 0 ? separator : ''}${value.toFixed(decimals).padStart(width, '0')}`;
+    const number = value.toFixed(decimals);
+    const format = options.value('f');
+    if (index > 0) part += separator;
+    part +=
+      format === undefined ? number.padStart(width, '0') : (await doWork(process, formatPrintf(format, [number]))).text;
   }
   await printText(process, part === '' ? '' : `${part}\n`);
   return 0;

@@ -21,7 +21,12 @@ export const sleep: Program = async (process) => {
 };
 
 export const timeout: Program = async (process) => {
-  const options = optionsOf(process, '+s:k:', { signal: 's', 'kill-after': 'k' });
+  const options = optionsOf(process, '+s:k:', {
+    signal: 's',
+    'kill-after': 'k',
+    foreground: '',
+    'preserve-status': '',
+  });
   const [duration = '', ...command] = options.operands;
   const match = /^(\d+(?:\.\d+)?)([smhd]?)$/.exec(duration);
   if (match === null || command.length === 0)
@@ -30,6 +35,7 @@ export const timeout: Program = async (process) => {
   if ('error' in found)
     return process.complain(`timeout: can't execute '${command[0]}': No such file or directory`, 127);
   const child = spawnChild(process, found);
+  if (Number(match[1]) === 0) return process.block(child.exited);
   let timedOut = false;
   const timer = process.system.clock.schedule(durationMs(match[1], match[2]), () => {
     timedOut = true;
@@ -37,5 +43,5 @@ export const timeout: Program = async (process) => {
   });
   const code = await process.block(child.exited, () => timer.dispose());
   timer.dispose();
-  return timedOut ? (hasBusybox(process) ? 143 : 124) : code;
+  return timedOut && !options.has('preserve-status') ? (hasBusybox(process) ? 143 : 124) : code;
 };

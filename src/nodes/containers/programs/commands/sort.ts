@@ -21,7 +21,21 @@ interface Key {
 }
 
 export const sort: Program = async (process) => {
-  const options = optionsOf(process, 'nrufk:t:o:hVsbmcgiM');
+  const options = optionsOf(process, 'nrufk:t:o:hVsbmcgiM', {
+    'numeric-sort': 'n',
+    reverse: 'r',
+    unique: 'u',
+    'ignore-case': 'f',
+    key: 'k',
+    'field-separator': 't',
+    output: 'o',
+    'human-numeric-sort': 'h',
+    'version-sort': 'V',
+    stable: 's',
+    'ignore-leading-blanks': 'b',
+    check: 'c',
+    'general-numeric-sort': 'g',
+  });
   const { lines, status } = await readLines(process, options.operands);
   const keys = readKeys(options);
   const [isVersion, isStable, isReverse] = [options.has('V'), options.has('s', 'u'), options.has('r')];
@@ -38,6 +52,11 @@ export const sort: Program = async (process) => {
     const whole = compareValues(a.line, b.line, false);
     return isReverse ? -whole : whole;
   };
+  if (options.has('c')) {
+    const unsorted = await doWork(process, rowsOf(lines, keys, options.value('t')));
+    const at = await doWork(process, firstDisorder(unsorted, compare));
+    return at < 0 ? status : process.complain(`sort: ${options.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
+  }
   const rows = await doWork(process, sorted(rowsOf(lines, keys, options.value('t')), compare));
   const kept = options.has('u')
     ? rows.filter((row, index) => index === 0 || compareKeys(row, rows[index - 1] as Row) !== 0)
@@ -47,6 +66,15 @@ export const sort: Program = async (process) => {
   else process.system.files.writeFile(process.path(target), encodeText(kept.map(({ line }) => `${line}\n`).join('')));
   return status;
 };
+
+/** The index of the first row that belongs before the previous one, or -1. */
+function* firstDisorder(rows: readonly Row[], compare: (a: Row, b: Row) => number): Work<number> {
+  for (let index = 1; index < rows.length; index++) {
+    if (compare(rows[index - 1] as Row, rows[index] as Row) > 0) return index;
+    if (index % 500 === 0) yield;
+  }
+  return -1;
+}
 
 function* linesOfRows(rows: readonly Row[]): Generator<string> {
   for (const { line } of rows) yield line;

@@ -9,7 +9,7 @@ import { printText } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
 
 export const stat: Program = (process) => {
-  const options = optionsOf(process, 'c:Lft');
+  const options = optionsOf(process, 'c:Lft', { format: 'c', dereference: 'L' });
   const show = (path: string) => {
     const { node } = process.system.files.get(process.path(path), options.has('L'));
     const facts = factsOf(process, path, node);

@@ -6,7 +6,7 @@ import { chunksOf } from '../input.ts';
 import { optionsOf } from '../parse-options.ts';
 
 export const tee: Program = async (process) => {
-  const options = optionsOf(process, 'ai');
+  const options = optionsOf(process, 'ai', { append: 'a', 'ignore-interrupts': 'i' });
   const files: OpenFile[] = [];
   const open = (path: string) => void files.push(openPath(process, path, options.has('a') ? 'append' : 'write'));
   const status = options.operands.length === 0 ? 0 : await forEachOperand(process, options.operands, open);

@@ -87,6 +87,8 @@ export function testUnary(process: Process, operator: string, operand: string): 
   if (operator === '-n') return operand !== '';
   if (operator === '-z') return operand === '';
   if (operator === '-t') return process.file(Number(operand))?.terminal !== undefined;
+  const descriptor = /^\/dev\/fd\/(\d+)$/.exec(operand)?.[1];
+  if (descriptor !== undefined) return /^-[eprw]$/.test(operator) && process.file(Number(descriptor)) !== undefined;
   const follow = operator !== '-L' && operator !== '-h';
   let found;
   try {

@@ -1,4 +1,5 @@
 import type { Program } from '../../process/process.ts';
+import { hasBusybox } from '../error-messages.ts';
 import { forEachOperand } from '../file-operands.ts';
 import { printResult } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
@@ -24,14 +25,21 @@ export const truncate: Program = (process) => {
 };
 
 export const mktemp: Program = async (process) => {
-  const options = optionsOf(process, 'dp:tqu');
-  const template = options.operands[0] ?? `${options.value('p') ?? '/tmp'}/tmp.XXXXXX`;
+  const options = optionsOf(process, 'dp:tqu', { directory: 'd', quiet: 'q', 'dry-run': 'u', suffix: ':' });
+  const [given] = options.operands;
+  const folder =
+    given === undefined || options.has('p', 't')
+      ? `${options.value('p') ?? process.variable('TMPDIR') ?? '/tmp'}/`
+      : '';
+  const template = folder + (given ?? (hasBusybox(process) ? 'tmp.XXXXXX' : 'tmp.XXXXXXXXXX'));
   const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-  let length = template.length;
+  const end = template.lastIndexOf('X') + 1;
+  let length = end;
   while (template[length - 1] === 'X') length--;
   let path = template.slice(0, length);
-  while (path.length < template.length)
-    path += letters[Math.floor(process.system.host.random.next() * letters.length)] as string;
+  while (path.length < end) path += letters[Math.floor(process.system.host.random.next() * letters.length)] as string;
+  path += template.slice(end) + (options.value('suffix') ?? '');
+  if (options.has('u')) return printResult(process, path);
   if (options.has('d')) process.system.files.makeFolder(process.path(path), 0o700);
   else process.system.files.writeFile(process.path(path), new Uint8Array(0), 0o600);
   return printResult(process, path);

@@ -7,7 +7,7 @@ import { UsageError, optionsOf } from '../parse-options.ts';
 const setLengthMax = 65_536;
 
 export const tr: Program = async (process) => {
-  const options = optionsOf(process, '+dscC');
+  const options = optionsOf(process, '+dscC', { delete: 'd', 'squeeze-repeats': 's', complement: 'c' });
   const from = expandSet(options.operands[0] ?? '');
   const to = expandSet(options.operands[1] ?? '');
   const isComplement = options.has('c', 'C');

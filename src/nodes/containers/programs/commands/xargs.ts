@@ -1,60 +1,105 @@
-import { MemoryLimitError, type Program, readAllBytesMax } from '../../process/process.ts';
+import type { Process, Program } from '../../process/process.ts';
+import { decodeShortText } from '../../shell/escapes.ts';
 import { linesOf } from '../input.ts';
-import { hasBusybox } from '../error-messages.ts';
+import { complainAbout, hasBusybox } from '../error-messages.ts';
 import { runCommand } from '../other-commands.ts';
-import { UsageError, optionsOf } from '../parse-options.ts';
+import { type Options, UsageError, optionsOf } from '../parse-options.ts';
 import { parseCount } from '../units.ts';
-import { type Work, doWork } from '../cpu-and-memory.ts';
-import { trimSpace } from '../../white-space.ts';
+import { type Work, doWork, giveWay } from '../cpu-and-memory.ts';
 
 /** The maximum length of a command that xargs runs. Each word counts one more character. GNU: 128 KiB. */
 const commandLengthMax = 128 * 1024;
+/** How many commands -P runs at a time. */
+const parallelMax = 64;
 
+const longNames = {
+  null: '0',
+  'no-run-if-empty': 'r',
+  verbose: 't',
+  replace: 'i',
+  'max-args': 'n',
+  'max-procs': 'P',
+  'max-lines': 'l',
+  delimiter: 'd',
+  'arg-file': 'a',
+};
+
+/** Runs each command as soon as its items have come, so that it can follow `kubectl get -w`. */
 export const xargs: Program = async (process) => {
-  const options = optionsOf(process, '+0rtI:n:P:L:d:');
-  const command = options.operands.length === 0 ? ['echo'] : options.operands;
-  const replace = options.value('I');
-  const separator = options.has('0') ? '\0' : options.value('d');
-  const items: string[] = [];
-  let length = 0;
-  const add = (item: string) => {
-    items.push(item);
-    length += item.length;
-    if (length > readAllBytesMax) throw new MemoryLimitError(readAllBytesMax);
-  };
-  for await (const line of linesOf(process, '-', separator ?? '\n')) {
-    if (separator !== undefined) add(line);
-    else if (replace !== undefined || options.has('L')) {
-      if (trimSpace(line) !== '') add(trimSpace(line));
-    } else await doWork(process, splitQuoted(line, add));
-  }
+  const options = optionsOf(process, '+0rtI:i::n:P:L:l::d:a:', longNames);
+  const slots = Math.min(parseCount(options.value('P') ?? '1', 0) || parallelMax, parallelMax);
+  const running = new Set<Promise<void>>();
   let status = 0;
-  const run = async (args: readonly string[]) => {
-    if (options.has('t')) await process.write(2, `${args.join(' ')}\n`);
-    const code = await runCommand(process, args, 'none');
-    if (code === 127) status = 127;
-    else if (code !== 0) status = 123;
-  };
-  if (replace !== undefined) for (const item of items) await run(command.map((arg) => arg.replaceAll(replace, item)));
-  else if (items.length === 0) {
-    if (!options.has('r') && !hasBusybox(process)) await run(command);
-  } else {
-    const count = parseCount(options.value('n') ?? options.value('L') ?? `${items.length}`, 1);
-    const commandLength = command.reduce((sum, word) => sum + word.length + 1, 0);
-    for (let from = 0; from < items.length; ) {
-      let to = from;
-      for (let size = commandLength; to < items.length && to - from < count; to++) {
-        size += (items[to] as string).length + 1;
-        if (to > from && size > commandLengthMax) break;
-      }
-      await run([...command, ...items.slice(from, to)]);
-      from = to;
+  let failure: unknown;
+  try {
+    for await (const args of commandsOf(process, options)) {
+      if (options.has('t')) await process.write(2, `${args.join(' ')}\n`);
+      const run: Promise<void> = runCommand(process, args, options.has('a') ? undefined : 'none')
+        .then((code) => {
+          status = Math.max(status, code === 0 || code === 127 ? code : code === 255 ? 124 : 123);
+        })
+        .catch((error: unknown) => {
+          failure = error;
+        })
+        .finally(() => running.delete(run));
+      running.add(run);
+      if (running.size >= slots) await Promise.race(running);
+      if (status > 123 || failure !== undefined) break;
     }
+  } catch (error) {
+    status = await complainAbout(process, options.value('a') ?? '-', error);
   }
+  await Promise.all(running);
+  if (failure !== undefined) throw failure;
   return status;
 };
 
-function* splitQuoted(line: string, add: (item: string) => void): Work<void> {
+async function* commandsOf(process: Process, options: Options): AsyncGenerator<readonly string[]> {
+  const command = options.operands.length === 0 ? ['echo'] : options.operands;
+  const replaced = options.value('I') ?? (options.has('i') ? options.value('i') || '{}' : undefined);
+  const limit = (text: string | undefined) => (text === undefined ? Infinity : parseCount(text || '1', 1));
+  const [itemsMax, linesMax] = [limit(options.value('n')), limit(options.value('L') ?? options.value('l'))];
+  const room = commandLengthMax - command.reduce((sum, word) => sum + word.length + 1, 0);
+  let batch = { items: [] as string[], length: 0, lines: 0 };
+  let isEmpty = true;
+  const take = () => {
+    const { items } = batch;
+    batch = { items: [], length: 0, lines: 0 };
+    return [...command, ...items];
+  };
+  for await (const items of itemsByLine(process, options, replaced !== undefined)) {
+    isEmpty = false;
+    if (replaced !== undefined) {
+      yield command.map((arg) => arg.split(replaced).join(items[0]));
+      continue;
+    }
+    for (const [index, item] of items.entries()) {
+      if (batch.items.length > 0 && batch.length + item.length + 1 > room) yield take();
+      batch.length += item.length + 1;
+      if (batch.items.push(item) >= itemsMax) yield take();
+      if (index % 1000 === 999) await giveWay(process);
+    }
+    if (++batch.lines >= linesMax && batch.items.length > 0) yield take();
+  }
+  const runsWithoutItems = isEmpty && replaced === undefined && !options.has('r') && !hasBusybox(process);
+  if (batch.items.length > 0 || runsWithoutItems) yield take();
+}
+
+/** The items of each line that has some. */
+async function* itemsByLine(
+  process: Process,
+  options: Options,
+  keepsBlanks: boolean,
+): AsyncGenerator<readonly string[]> {
+  const separator = options.has('0') ? '\0' : options.has('d') ? decodeShortText(options.value('d') ?? '') : undefined;
+  for await (const line of linesOf(process, options.value('a') ?? '-', separator || '\n')) {
+    const items = separator === undefined ? await doWork(process, splitQuoted(line, keepsBlanks)) : [line];
+    if (items.length > 0) yield items;
+  }
+}
+
+function* splitQuoted(line: string, keepsBlanks: boolean): Work<readonly string[]> {
+  const items: string[] = [];
   let item: string | undefined;
   let count = 0;
   for (const [whole, quoted, single, escaped, plain] of line.matchAll(
@@ -66,11 +111,13 @@ function* splitQuoted(line: string, add: (item: string) => void): Work<void> {
       );
     const text = quoted ?? single ?? escaped ?? plain;
     if (text !== undefined) item = (item ?? '') + text;
+    else if (item !== undefined && keepsBlanks) item += whole;
     else if (item !== undefined) {
-      add(item);
+      items.push(item);
       item = undefined;
     }
     if (++count % 1000 === 0) yield;
   }
-  if (item !== undefined) add(item);
+  if (item !== undefined) items.push(item);
+  return items;
 }

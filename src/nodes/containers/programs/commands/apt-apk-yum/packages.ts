@@ -26,6 +26,8 @@ const working = {
   'telnet busybox-extras': ['telnet'],
   'netcat-openbsd netcat netcat-traditional nmap-ncat nc': ['nc'],
   'procps procps-ng': ['ps', 'free', 'pidof', 'pgrep', 'pkill', 'uptime', 'top', 'watch', 'sysctl'],
+  coreutils: ['paste', 'comm', 'fold'],
+  'gettext-base gettext envsubst gettext-envsubst': ['envsubst'],
   psmisc: ['killall'],
   'bsdextrautils bsdmainutils util-linux': ['column'],
   'vim vim-tiny vim-minimal': ['vi', 'vim'],
@@ -65,7 +67,7 @@ const placeholders = {
 
 /** Libraries, headers, fonts, and what the lab's images have anyway. */
 const withoutEffect =
-  /^(?:lib.+|fonts?-.+|ttf-.+|.+-(?:dev|devel|headers)|ca-certificates|coreutils|tar|gzip|grep|sed|less|gcompat|locales|epel-release|apt-utils|apt-transport-https|software-properties-common|lsb-release|xz-utils|shadow)$/;
+  /^(?:lib.+|fonts?-.+|ttf-.+|.+-(?:dev|devel|headers)|ca-certificates|tar|gzip|grep|sed|less|gcompat|locales|epel-release|apt-utils|apt-transport-https|software-properties-common|lsb-release|xz-utils|shadow)$/;
 
 /** The packages that work, for messages. */
 export const workingPackages = Object.keys(working).map((names) => names.split(' ')[0]);

@@ -7,7 +7,7 @@ import { AwkRun } from './interpreter.ts';
 import { parseAwk } from './parser.ts';
 import { AwkError } from './syntax-tree.ts';
 
-/** awk with patterns, actions, fields, arrays and functions, but without getline and pipes. POSIX: awk. */
+/** awk with patterns, actions, fields, arrays and functions, but without getline. POSIX: awk. */
 export const awk: Program = async (process) => {
   const options = optionsOf(process, '+F:v:f:');
   const operands = [...options.operands];

@@ -2,6 +2,7 @@ import type { Process } from '../../../process/process.ts';
 import { countLetters } from '../../long-text.ts';
 import { type Expression as Pattern, replaceMatches } from '../../regex/expression.ts';
 import { type Work, doWork, giveWay } from '../../cpu-and-memory.ts';
+import { runCommand } from '../../other-commands.ts';
 import { formatPrintf } from '../printf.ts';
 import { splitAt } from './splitting.ts';
 import { AwkError, type Expression } from './syntax-tree.ts';
@@ -21,6 +22,8 @@ export interface Machine {
   split(text: string, separator: string): Promise<string[]>;
   pattern(source: string): Promise<Pattern>;
   flush(): Promise<void>;
+  /** Closes a file or a pipe of print. Resolves with the exit code of the pipe's command. */
+  close(name: string): Promise<number>;
 }
 
 /** One call. A function evaluates the arguments that it needs, by their index. */
@@ -63,7 +66,12 @@ export const builtinFunctions: ReadonlyMap<string, Builtin> = new Map(
     rand: ({ run }) => run.process.system.host.random.next(),
     srand: () => 0,
     systime: ({ run }) => Math.floor(run.process.system.nowMs() / 1000),
-    close: ({ run }) => run.flush().then(() => 0),
+    system: async ({ run, text }) => {
+      const command = await text(0);
+      await run.flush();
+      return runCommand(run.process, ['/bin/sh', '-c', command]);
+    },
+    close: async ({ run, text }) => run.close(await text(0)),
     fflush: ({ run }) => run.flush().then(() => 0),
   }),
 );

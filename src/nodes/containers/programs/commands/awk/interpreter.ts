@@ -5,7 +5,8 @@ import { MemoryLimitError, type Process } from '../../../process/process.ts';
 import { decodeShortText } from '../../../shell/escapes.ts';
 import { linesOf } from '../../input.ts';
 import { complainAbout } from '../../error-messages.ts';
-import { printText } from '../../output.ts';
+import { startReader } from '../../other-commands.ts';
+import { printText, writeTo } from '../../output.ts';
 import { type Expression as Pattern, compileExpression } from '../../regex/expression.ts';
 import { doWork, takeStep } from '../../cpu-and-memory.ts';
 import { formatPrintf } from '../printf.ts';
@@ -68,6 +69,9 @@ export class AwkRun implements Machine {
   private depth = 0;
   /** The exit code 2 if a file could not be read. */
   private failed = 0;
+  /** The commands that print writes to. */
+  private readonly readers = new Map<string, Process>();
+  private hasOpened = false;
   private readonly opened = new Map<string, OpenFile>();
 
   constructor(process: Process, program: AwkProgram) {
@@ -91,6 +95,7 @@ export class AwkRun implements Machine {
     let code = exit === undefined ? this.failed : toNumber(exit.value) & 255;
     const last = await this.runAll('END');
     if (last !== undefined && last.value !== '') code = toNumber(last.value) & 255;
+    for (const name of [...this.readers.keys()]) await this.close(name);
     await this.flush();
     return code;
   }
@@ -256,7 +261,7 @@ export class AwkRun implements Machine {
         else
           text = (values.length === 0 ? this.record : values.join(toText(this.get('OFS')))) + toText(this.get('ORS'));
         if (statement.target === undefined) this.output += text;
-        else await this.printTo(toText(await this.evaluate(statement.target.path)), statement.target.appends, text);
+        else await this.printTo(toText(await this.evaluate(statement.target.path)), statement.target.operator, text);
         if (this.output.length > 32 * 1024) await this.flush();
         return undefined;
       }
@@ -308,15 +313,31 @@ export class AwkRun implements Machine {
     return undefined;
   }
 
-  private async printTo(path: string, appends: boolean, text: string): Promise<void> {
+  private async printTo(path: string, operator: string, text: string): Promise<void> {
     if (path === '/dev/stderr') return this.process.write(2, text);
     let file = this.opened.get(path);
     if (file === undefined) {
-      file = openPath(this.process, path, appends ? 'append' : 'write');
+      if (operator !== '|') file = openPath(this.process, path, operator === '>>' ? 'append' : 'write');
+      else {
+        await this.flush();
+        const { input, child } = startReader(this.process, path);
+        this.readers.set(path, child);
+        file = input;
+      }
+      if (!this.hasOpened) this.process.onExit(() => this.opened.forEach((open) => void open.release()));
+      this.hasOpened = true;
       this.opened.set(path, file);
-      this.process.onExit(() => file?.release());
     }
-    await file.write(encodeText(text));
+    await writeTo(this.process, file, encodeText(text));
+  }
+
+  async close(name: string): Promise<number> {
+    await this.flush();
+    const reader = this.readers.get(name);
+    this.opened.get(name)?.release();
+    this.opened.delete(name);
+    this.readers.delete(name);
+    return reader === undefined ? 0 : this.process.block(reader.exited);
   }
 
   // --- expressions

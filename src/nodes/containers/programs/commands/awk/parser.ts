@@ -157,14 +157,14 @@ class Parser {
       const isWrapped = this.is('(') && this.closesStatement();
       if (isWrapped) this.position++;
       this.noGreater = !isWrapped;
-      const args = this.atEnd() || this.is('>', '>>') ? [] : this.commaList();
+      const args = this.atEnd() || this.is('>', '>>', '|') ? [] : this.commaList();
       this.noGreater = false;
       if (isWrapped) this.expect(')');
-      let target: { path: Expression; appends: boolean } | undefined;
-      if (this.is('>', '>>')) {
-        const appends = this.take().text === '>>';
-        target = { path: this.concatenation(), appends };
-      } else if (this.is('|')) throw new AwkError("this lab's awk has no pipes", token.line);
+      let target: { path: Expression; operator: string } | undefined;
+      if (this.is('>', '>>', '|')) {
+        const operator = this.take().text;
+        target = { path: this.concatenation(), operator };
+      }
       return { kind: 'print', isFormat: token.text === 'printf', args, target };
     }
     return { kind: 'expression', expression: this.expression() };

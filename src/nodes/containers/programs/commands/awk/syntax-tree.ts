@@ -30,7 +30,7 @@ export type Statement =
       readonly kind: 'print';
       readonly isFormat: boolean;
       readonly args: readonly Expression[];
-      readonly target: { readonly path: Expression; readonly appends: boolean } | undefined;
+      readonly target: { readonly path: Expression; readonly operator: string } | undefined;
     }
   | {
       readonly kind: 'if';

@@ -1,5 +1,6 @@
 import { encodeText } from '../../../../../base/index.ts';
 import { FileError } from '../../../files/inodes.ts';
+import { isDescriptorPath } from '../../../process/open-path.ts';
 import type { Process } from '../../../process/process.ts';
 import { readBytes } from '../../input.ts';
 import { joinChunks, partsOfBytes } from '../../long-bytes.ts';
@@ -21,7 +22,10 @@ export async function readBody(process: Process, options: Options): Promise<Body
     if (!value.startsWith('@')) return encodeText(value);
     const path = value.slice(1);
     try {
-      const bytes = path === '-' ? await readBytes(process, path) : process.system.files.readFile(process.path(path));
+      const bytes =
+        path === '-' || isDescriptorPath(path)
+          ? await readBytes(process, path)
+          : process.system.files.readFile(process.path(path));
       return keepsLines ? bytes : await doWork(process, withoutLineEnds(bytes));
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

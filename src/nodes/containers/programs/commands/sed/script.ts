@@ -119,8 +119,11 @@ export class ScriptReader {
         this.skipSpaces();
         if (this.text.startsWith('\\\n', this.position)) this.position += 2;
         else if (this.text[this.position] === '\\') this.position++;
-        return { ...base, text: this.take(/[^\n]*/y) };
+        return { ...base, text: this.appendedText() };
       }
+      case 'r':
+        this.skipSpaces();
+        return { ...base, text: this.take(/[^\n]*/y) };
       case ':':
       case 'b':
       case 't':
@@ -133,6 +136,7 @@ export class ScriptReader {
       case 'p':
       case 'P':
       case 'q':
+      case 'Q':
       case '=':
       case 'n':
       case 'N':
@@ -145,6 +149,17 @@ export class ScriptReader {
       default:
         throw new SedError(`unsupported command ${name}`);
     }
+  }
+
+  /** Reads the text of a, i and c. It goes on after a line that ends with a backslash. */
+  private appendedText(): string {
+    let text = this.take(/[^\n\\]*/y);
+    while (this.text[this.position] === '\\') {
+      const escaped = this.text[this.position + 1] ?? '';
+      this.position += 2;
+      text += (escaped === 'n' ? '\n' : escaped === 't' ? '\t' : escaped) + this.take(/[^\n\\]*/y);
+    }
+    return text;
   }
 
   /** Reads the text that a sticky pattern matches at this position. */
@@ -188,10 +203,10 @@ export class ScriptReader {
   private delimited(): readonly [string, string] {
     const delimiter = this.text[this.position++];
     if (delimiter === undefined) throw new SedError('bad substitution');
-    return [this.until(delimiter), this.until(delimiter)];
+    return [this.until(delimiter), this.until(delimiter, false)];
   }
 
-  private until(delimiter: string): string {
+  private until(delimiter: string, hasSets = true): string {
     let text = '';
     for (let inSet = false; this.text[this.position] !== delimiter || inSet; this.position++) {
       const letter = this.text[this.position];
@@ -201,7 +216,7 @@ export class ScriptReader {
         text += next === delimiter ? next : `\\${next}`;
         continue;
       }
-      if (letter === '[' && delimiter !== '[') inSet = true;
+      if (hasSets && letter === '[' && delimiter !== '[') inSet = true;
       else if (letter === ']') inSet = false;
       text += letter;
     }

@@ -1,27 +1,35 @@
 import { encodeText } from '../../../../../base/index.ts';
+import { isDescriptorPath } from '../../../process/open-path.ts';
+import { kindAt } from '../../../shell/file-names.ts';
 import { MemoryLimitError, type Process, type Program } from '../../../process/process.ts';
-import { inputsOf, linesOf, readLines } from '../../input.ts';
-import { complainAbout } from '../../error-messages.ts';
+import { inputsOf, readLines } from '../../input.ts';
 import { printText } from '../../output.ts';
 import { parseOptions } from '../../parse-options.ts';
-import { type Expression, type Match, replaceMatches } from '../../regex/expression.ts';
+import { type Expression, replaceMatches } from '../../regex/expression.ts';
 import { type Work, doWork, giveWay, takeStep } from '../../cpu-and-memory.ts';
+import { fillReplacement } from './replacement.ts';
 import { ScriptReader, type Step } from './script.ts';
 import { createSelection } from './selection.ts';
+import { createOutput, LineInput } from './streams.ts';
 
 /** The maximum length of the pattern space and of the hold space, in characters. */
 const spaceLengthMax = 16 * 1024 * 1024;
 
-/** sed with the commands s d D p P q a i c y = n N G H g h x b t T, and with addresses, ranges and blocks. */
+const longNames = {
+  expression: 'e',
+  file: 'f',
+  quiet: 'n',
+  silent: 'n',
+  'regexp-extended': 'E',
+  'in-place': 'i',
+  separate: 's',
+  unbuffered: 'u',
+  'null-data': 'z',
+};
+
+/** sed with the commands s d D p P q Q a i c r y = n N G H g h x b t T, and with addresses, ranges and blocks. */
 export const sed: Program = async (process) => {
-  const withBackup = process.args.find((arg) => /^-i./.test(arg)); // -i.bak
-  const args = process.args.slice(1).map((arg) => (arg === withBackup ? '-i' : arg));
-  const options = parseOptions(args, 'nEre:f:i', {
-    expression: 'e',
-    quiet: 'n',
-    'regexp-extended': 'E',
-    'in-place': 'i',
-  });
+  const options = parseOptions(withoutEmptySuffix(process), 'nEre:f:i::suz', longNames);
   const operands = [...options.operands];
   const scripts = [...options.values('e')];
   for (const file of options.values('f')) scripts.push((await readLines(process, [file])).lines.join('\n'));
@@ -33,50 +41,56 @@ export const sed: Program = async (process) => {
     if (process.exitCode !== undefined) throw error;
     return process.complain(`sed: ${error instanceof Error ? error.message : 'bad script'}`);
   }
-  if (!options.has('i'))
-    return edit(process, steps, inputsOf(operands), options.has('n'), (text) => printText(process, text));
+  const mode = { isQuiet: options.has('n'), end: options.has('z') ? '\0' : '\n' };
+  const print = (text: string) => printText(process, text);
+  if (!options.has('i', 's')) return edit(process, steps, inputsOf(operands), mode, print);
+  if (options.has('i') && operands.length === 0) return process.complain('sed: no input files');
   let status = 0;
-  for (const path of operands) {
+  for (const path of inputsOf(operands)) {
     const output: string[] = [];
-    status ||= await edit(process, steps, [path], options.has('n'), async (text) => void output.push(text));
-    if (status !== 0) continue;
+    const code = await edit(
+      process,
+      steps,
+      [path],
+      mode,
+      options.has('i') ? async (text) => void output.push(text) : print,
+    );
+    status ||= code;
+    if (code !== 0 || !options.has('i')) continue;
     const { files } = process.system;
-    if (withBackup !== undefined)
-      files.writeFile(process.path(path + withBackup.slice(2)), files.readFile(process.path(path)));
+    const suffix = options.value('i');
+    if (suffix) files.writeFile(process.path(path + suffix), files.readFile(process.path(path)));
     files.writeFile(process.path(path), encodeText(output.join('')));
   }
   return status;
 };
 
+/** The lab's terminal also takes macOS's `-i ''`. On Linux, the empty word would be the script or a file. */
+function withoutEmptySuffix({ args, system }: Process): readonly string[] {
+  const isSuffix = (arg: string, index: number) => arg === '' && /^-[nEr]*i$/.test(args[index - 1] ?? '');
+  return (system.spec.isLabTerminal === true ? args.filter((arg, index) => !isSuffix(arg, index)) : args).slice(1);
+}
+
 async function edit(
   process: Process,
   steps: readonly Step[],
   paths: readonly string[],
-  isQuiet: boolean,
-  print: (text: string) => Promise<void>,
+  { isQuiet, end: lineEnd }: { readonly isQuiet: boolean; readonly end: string },
+  write: (text: string) => Promise<void>,
 ): Promise<number> {
-  let status = 0;
-  let number = 0;
   let held = '';
-  const source = allLines(process, paths, (failed) => {
-    status = failed;
-  });
-  let next = await source.next();
-  const take = async () => {
-    const line = next.value as string;
-    number++;
-    next = await source.next();
-    return line;
-  };
+  const input = await LineInput.open(process, paths, lineEnd);
+  const { print, printSpace } = createOutput(input, lineEnd, write);
+  for (const step of steps) step.state = { active: step.from?.kind === 'line' && step.from.line === 0, began: 0 };
   const { use, isSelected } = createSelection(
     process,
-    () => number,
-    () => next.done === true,
+    () => input.number,
+    () => input.isAtEnd,
   );
   /** The pattern space. Undefined: the next cycle starts with a new line. */
   let space: string | undefined;
-  while (space !== undefined || next.done !== true) {
-    space ??= await take();
+  while (space !== undefined || !input.isAtEnd) {
+    space ??= await input.take();
     let prints = !isQuiet;
     let quits = false;
     let kept: string | undefined;
@@ -96,7 +110,7 @@ async function edit(
           const result: Substitution = await doWork(process, substitute(step, use(step.expression), space));
           space = result.text;
           replaced ||= result.isChanged;
-          if (result.isChanged && step.prints === true) await print(`${space}\n`);
+          if (result.isChanged && step.prints === true) await printSpace(space);
           break;
         }
         case 'y':
@@ -123,41 +137,47 @@ async function edit(
           break;
         }
         case 'p':
-          await print(`${space}\n`);
+          await printSpace(space);
           break;
         case 'P':
           await print(`${space.split('\n', 1)[0]}\n`);
           break;
         case '=':
-          await print(`${number}\n`);
+          await print(`${input.number}\n`);
           break;
         case 'q':
+        case 'Q':
+          prints &&= step.name === 'q';
           quits = true;
           at = steps.length;
           break;
         case 'a':
           after.push(step.text);
           break;
+        case 'r':
+          if (kindAt(process, step.text) !== undefined || isDescriptorPath(step.text))
+            for (const line of (await readLines(process, [step.text])).lines) after.push(line);
+          break;
         case 'i':
           await print(`${step.text}\n`);
           break;
         case 'c':
-          await print(`${step.text}\n`);
+          if (!step.state.active || step.isNegated) await print(`${step.text}\n`);
           prints = false;
           at = steps.length;
           break;
         case 'n':
-          if (next.done === true) {
+          if (input.isAtEnd) {
             at = steps.length; // GNU: the pattern space is still printed
             quits = true;
             break;
           }
-          if (!isQuiet) await print(`${space}\n`);
-          space = await take();
+          if (!isQuiet) await printSpace(space);
+          space = await input.take();
           break;
         case 'N':
-          if (next.done === true) at = steps.length;
-          else space += `\n${await take()}`;
+          if (input.isAtEnd) at = steps.length;
+          else space += `\n${await input.take()}`;
           break;
         case 'h':
           held = space;
@@ -178,13 +198,12 @@ async function edit(
           break;
       }
     }
-    if (prints) await print(`${space}\n`);
+    if (prints) await printSpace(space);
     for (const text of after) await print(`${text}\n`);
     if (quits) break;
     space = kept;
   }
-  await source.return(undefined);
-  return status;
+  return input.close();
 }
 
 interface Substitution {
@@ -205,16 +224,6 @@ function* substitute(step: Step, expression: Expression, space: string): Work<Su
   return { text, isChanged: seen >= first };
 }
 
-function fillReplacement(replacement: string, text: string, match: Match): string {
-  const group = (index: number) =>
-    match[index * 2] === undefined || match[index * 2] === -1 ? '' : text.slice(match[index * 2], match[index * 2 + 1]);
-  return replacement.replace(/\\(.)|&/gs, (whole, escape: string | undefined) => {
-    if (whole === '&') return group(0);
-    if (escape !== undefined && /\d/.test(escape)) return group(Number(escape));
-    return escape === 'n' ? '\n' : escape === 't' ? '\t' : (escape ?? '');
-  });
-}
-
 /** Replaces characters, for the command y. `texts` has the characters, a zero byte, and their replacements. */
 function* transliterate(space: string, texts: string): Work<string> {
   const [from = [], to = []] = texts.split('\0').map((letters) => [...letters]);
@@ -226,19 +235,4 @@ function* transliterate(space: string, texts: string): Work<string> {
     if (++count % 10_000 === 0) yield;
   }
   return changed;
-}
-
-async function* allLines(
-  process: Process,
-  paths: readonly string[],
-  onFailure: (status: number) => void,
-): AsyncGenerator<string, undefined> {
-  for (const path of paths) {
-    try {
-      yield* linesOf(process, path);
-    } catch (error) {
-      onFailure(await complainAbout(process, path, error));
-    }
-  }
-  return undefined;
 }

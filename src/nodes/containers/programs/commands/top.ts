@@ -1,33 +1,9 @@
-/** top and watch: they show something again and again. */
-import { formatCalendar } from '../../strftime.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { runChild } from '../../process/run-child.ts';
 import { accountNames } from '../account-names.ts';
 import { clearScreen, keysOf, screenSize } from '../full-screen.ts';
 import { printText } from '../output.ts';
 import { optionsOf } from '../parse-options.ts';
-
-/** A number of seconds from an option, as milliseconds: from 0.1 s to a day. */
-const delayMsOf = (seconds: string) => Math.min(Math.max(Number(seconds) || 0, 0.1), 86_400) * 1000;
-
-/** watch [-n SECONDS] [-t] COMMAND. */
-export const watch: Program = async (process) => {
-  const options = optionsOf(process, '+n:td', { interval: 'n', 'no-title': 't', differences: 'd' });
-  const command = options.operands.join(' ');
-  if (command === '') return process.complain('Usage: watch [-n SEC] [-t] PROG ARGS');
-  const shell = process.system.findExecutable(['/bin/sh', '-c', command], undefined, process.workingFolder);
-  if ('error' in shell) return process.complain("watch: can't execute '/bin/sh'", 127);
-  const delayMs = delayMsOf(options.value('n') ?? '2');
-  while (true) {
-    const time = formatCalendar('%F %T', process.system.nowMs());
-    const width = Math.max(0, screenSize(process).columns - time.length - 1);
-    const title = `Every ${(delayMs / 1000).toFixed(1)}s: ${command}`.slice(0, width).padEnd(width);
-    await process.print(options.has('t') ? clearScreen : `${clearScreen}${title} ${time}\n\n`);
-    const code = await runChild(process, shell);
-    if (code === 130 || code === 143) return code;
-    await process.sleep(delayMs);
-  }
-};
+import { delayMsOf } from '../units.ts';
 
 /** top [-b] [-n COUNT] [-d SECONDS]. As in procps, 100% is one processor. The key q ends it. */
 export const top: Program = async (process) => {

@@ -1,0 +1,70 @@
+// What tutorials type and only the lab's terminal has. The rest of the shell is in test/nodes/containers/shell-corpus.test.ts.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { buildParts } from '../../tools/kubectl/cluster.ts';
+
+const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-pasted-'));
+const workspace = path.join(folder, 'workspace');
+fs.mkdirSync(workspace);
+await buildParts(['shell', 'jq', 're2js', 'yaml'], path.join(folder, 'dist'));
+afterAll(() => fs.rmSync(folder, { recursive: true, maxRetries: 3 }));
+
+/** Starts `drydock shell -c`. `output` has both streams, and the exit code unless it is 0. */
+function start(script: string) {
+  const env = { DRYDOCK_LAB: path.join(folder, 'lab'), KUBECONFIG: path.join(folder, 'none') };
+  const args = [path.join(folder, 'dist', 'shell.js'), '-c', `exec 2>&1; ${script}`];
+  const child = spawn(process.execPath, args, { cwd: workspace, env });
+  let text = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
+  return { child, output: once(child, 'close').then(([code]) => (code === 0 ? text : `${text}[${code}]`)) };
+}
+
+const run = (script: string) => start(script).output;
+
+describe("The lab's terminal", () => {
+  it('runs scripts with CRLF, a byte order mark or UTF-16 like clean ones', async () => {
+    const text = '\ufeff#!/bin/bash\r\ncat <<EOF | \\\r\n  wc -c\r\n"a"\r\nEOF\r\n';
+    fs.writeFileSync(path.join(workspace, 'a.sh'), text, { mode: 0o755 });
+    fs.writeFileSync(path.join(workspace, 'b.sh'), text, 'utf16le');
+    expect(await run('./a.sh; bash a.sh; . ./a.sh; bash < a.sh; bash <(cat a.sh); bash b.sh')).toBe('4\n'.repeat(6));
+  });
+
+  it("expands aliases, and takes macOS's sed -i ''", async () => {
+    expect(await run("alias s=sed\necho a > f; s -i '' s/a/b/ f; s -i '' -e s/b/c/ f; cat f")).toBe('c\n');
+  });
+
+  it('has paste, comm, fold and envsubst', async () => {
+    const script = `seq 3 | paste -sd, -; seq 4 | paste - -; paste <(seq 1) <(seq 2); comm <(seq 2) <(seq 2 3)
+      echo 'aa bb cc' | fold -s -w 5; export A=1; echo '$A \${A} $B \${A:-x} $1' | envsubst; printf '$A $B' | envsubst '$B'`;
+    expect(await run(script)).toBe('1,2,3\n1\t2\n3\t4\n1\t1\n\t2\n1\n\t\t2\n\t3\naa \nbb cc\n1 1  ${A:-x} $1\n$A ');
+  });
+});
+
+describe('jq', () => {
+  it('has the files, variables and exit codes of its process', async () => {
+    const script = `echo '{"a":" 한 "}' > f; echo 'def m: 7;' > m.jq
+      A=5 jq -L . -j --slurpfile x <(echo 6) 'include "m"; .a, env.A, $x[0], m' f
+      jq -e .b < f; echo $?; jq . none; echo $?`;
+    expect(await run(script)).toBe(
+      ' 한 567null\n1\njq: error: Could not open file none: No such file or directory\n2\n',
+    );
+  });
+
+  it('answers each input at once, and Ctrl-C ends an endless program', async () => {
+    const { child, output } = start(`jq 'if . == 1 then . else def f: f; f end'`);
+    child.stdin.write('1\n');
+    await once(child.stdout, 'data');
+    child.stdin.write('2\n', () => child.kill('SIGINT'));
+    expect(await output).toBe('1\n[130]');
+  });
+
+  it('ends when its reader does, and when its memory is full', async () => {
+    expect(await run(`jq -n 'repeat(1)' | head -n 1; jq -n '"x" * 3e8'`)).toBe(
+      '1\njq: error: cannot allocate memory\n[134]',
+    );
+  });
+});
