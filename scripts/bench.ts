@@ -18,6 +18,7 @@ import { measureEtcd } from './bench/etcd.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
+import { measureTerminal } from './bench/terminal.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
 import { measureProcessStart } from './bench/process-start.ts';
@@ -28,7 +29,7 @@ import { root } from './root.ts';
 
 /*
  * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
- * [helm] [containers] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
+ * [terminal] [helm] [containers] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
  * but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
@@ -62,6 +63,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   etcd: () => measureEtcd(folder),
   apiserver: () => measureApiServer(folder),
   kubectl: () => measureKubectl(folder),
+  terminal: () => measureTerminal(folder),
   helm: () => measureHelm(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
   traffic: measureTraffic,

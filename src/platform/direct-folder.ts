@@ -4,7 +4,7 @@
  * Errors have a `code` such as ENOENT.
  */
 export interface DirectFolder {
-  /** Undefined if nothing exists at the path. */
+  /** Undefined if nothing exists at the path. Only this call leaves it to the caller that no link is on the way. */
   stat(path: string): DirectEntry | undefined;
   list(path: string): readonly string[];
   /** Gives fewer bytes only at the end of the file. */

@@ -19,6 +19,10 @@ describe('on each system', () => {
       args: [],
       shell: true,
     });
+    expect(callOf('npm.cmd', ['{"a":"b\\"}', '%PATH%', 'a b\\', '^'], 'win32').command).toBe(
+      'npm.cmd "{""a"":""b\\\\""}" "%%cd:~,%PATH%%cd:~,%" "a b\\\\" "^"',
+    );
+    expect(() => callOf('npm.cmd', ['a\nb'], 'win32')).toThrow('only one line');
     expect(callOf('C:\\a b\\node.exe', ['a b'], 'win32')).toMatchObject({ args: ['a b'], shell: false });
     const { command, args, shell } = callOf('printf', ['%s|', 'a b', '"c"'], 'linux');
     expect(spawnSync(command, args, { shell, encoding: 'utf8' }).stdout).toBe('a b|"c"|');

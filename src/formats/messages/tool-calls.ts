@@ -48,7 +48,7 @@ export interface ToolCalls {
   readInput(): Promise<Uint8Array | undefined>;
   writeOutput(descriptor: 1 | 2, data: string | Uint8Array): Promise<void>;
   setRawMode(isRaw: boolean): Promise<void>;
-  /** True: SIGINT and SIGTERM don't end the tool, and it is told of them. */
+  /** True: the next SIGINT or SIGTERM does not end the tool. It is told, and must ask again, which a busy tool can't. */
   catchInterrupts(catches: boolean): Promise<void>;
   /** Rejects if there is no such program. */
   run(program: ToolProgram): Promise<{ readonly exitCode: number; readonly output: string; readonly errors: string }>;

@@ -75,8 +75,10 @@ export function createRemoteMachine(start: ToolStart, send: (message: FromTool) 
     },
   };
   const receive = (message: ToTool): void => {
-    if (message.type === 'interrupt') interrupts.fire();
-    else if (message.type === 'resize') {
+    if (message.type === 'interrupt') {
+      void calls.catchInterrupts(interrupts.hasListeners);
+      interrupts.fire();
+    } else if (message.type === 'resize') {
       size = message.size;
       resizes.fire();
     } else if (message.type !== 'start') {

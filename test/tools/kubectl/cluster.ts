@@ -30,6 +30,7 @@ export async function buildProgram(): Promise<Program> {
       'workflow',
       'repo-server',
       'etcdctl',
+      'shell',
       'yaml',
       're2js',
       'bcryptjs',

@@ -45,6 +45,13 @@ function streamCalls(process: Process, onInterrupt: () => void): StreamCalls {
   process.onExit(() => {
     if (hasSetRaw && terminal !== undefined) terminal.mode = 'canonical';
   });
+  const catchInterrupts = (catches: boolean): void => {
+    const handler = () => {
+      catchInterrupts(false);
+      onInterrupt();
+    };
+    for (const signal of ['INT', 'TERM'] as const) process.handle(signal, catches ? handler : undefined);
+  };
   return {
     readInput: () => process.read(0),
     writeOutput: (descriptor, data) => process.write(descriptor, data),
@@ -52,9 +59,7 @@ function streamCalls(process: Process, onInterrupt: () => void): StreamCalls {
       hasSetRaw = isRaw;
       if (terminal !== undefined) terminal.mode = isRaw ? 'raw' : 'canonical';
     },
-    async catchInterrupts(catches) {
-      for (const signal of ['INT', 'TERM'] as const) process.handle(signal, catches ? onInterrupt : undefined);
-    },
+    catchInterrupts: async (catches) => catchInterrupts(catches),
     run: (program) => runProgram(process, program),
   };
 }

@@ -18,14 +18,20 @@ export function openDirectFolder(
   platform: NodeJS.Platform = process.platform,
 ): DirectFolder {
   const isWindows = platform === 'win32';
-  const at = (file: string) => locate(folder, additions, file, isWindows);
+  const partsOf = (file: string) => split(folder, additions, file, isWindows);
+  const at = (file: string) => locate(partsOf(file));
   const own = (file: string) => (file === '' || additions.has(file) ? fail('EBUSY') : at(file));
-  const notLink = (file: string) => (fs.lstatSync(at(file)).isSymbolicLink() ? fail('ELOOP') : at(file));
+  const notLink = (file: string) => {
+    const found = at(file);
+    return fs.lstatSync(found).isSymbolicLink() ? fail('ELOOP') : found;
+  };
   const patiently = (work: () => void) => (isWindows ? retryWhileBusy(work) : work());
   return {
     stat(file) {
       try {
-        return entryAt(at(file), isWindows);
+        // A caller asks for each part of a path in turn, and so has just seen that no link is on the way.
+        const parts = partsOf(file);
+        return entryAt(parts.length === 1 ? locate(parts) : path.join(...parts), isWindows);
       } catch (error) {
         if (['ENOENT', 'ENOTDIR', 'EINVAL'].includes(codeOf(error))) return undefined;
         throw error;
@@ -51,7 +57,7 @@ export function openDirectFolder(
     rename: (from, to) => patiently(() => fs.renameSync(own(from), own(to))),
     setMode: (file, mode) => fs.chmodSync(notLink(file), mode),
     setModified: (file, modifiedAtMs) => fs.utimesSync(notLink(file), modifiedAtMs / 1000, modifiedAtMs / 1000),
-    computerPath: (file) => path.join(...split(folder, additions, file, isWindows)),
+    computerPath: (file) => path.join(...partsOf(file)),
   };
 }
 
@@ -69,8 +75,7 @@ function split(
 }
 
 /** The computer's path. A link may have taken the place of a folder on the way since the caller looked at it. */
-function locate(folder: string, additions: ReadonlyMap<string, string>, file: string, isWindows: boolean): string {
-  const [top, ...names] = split(folder, additions, file, isWindows);
+function locate([top, ...names]: readonly [string, ...string[]]): string {
   const name = names.pop();
   if (name === undefined) return fs.existsSync(top) ? realPath(top) : top;
   const root = realPath(top);

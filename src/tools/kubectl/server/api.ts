@@ -162,7 +162,10 @@ export function createApi(
         ...options,
         query: { ...options.query, watch: true },
         endless: true,
+      }).catch((error: unknown) => {
+        if (options.signal?.aborted !== true) throw error; // Ctrl-C may come before the answer
       });
+      if (answer === undefined) return;
       let partial = '';
       const decoder = new TextDecoder();
       for await (const chunk of answer.body) {

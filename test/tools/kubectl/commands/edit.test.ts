@@ -23,7 +23,7 @@ async function edit(change: (text: string) => string, platform = 'linux', editor
     platform,
     async run(call: ProgramCall) {
       calls.push(call);
-      const path = call.args.at(-1)?.replaceAll('"', '') as string;
+      const path = call.args.at(-1) as string;
       plain.written.set(path, change(plain.written.get(path) as string));
       return { exitCode: 0, output: '', errors: '' };
     },
@@ -50,6 +50,11 @@ describe('kubectl edit', () => {
     expect({ errors, sent }).toEqual({ errors: 'Edit cancelled, no changes made.\n', sent: [] });
   });
 
+  it('keeps the lines of a value that begin with #', async () => {
+    const { sent } = await edit((text) => text.replace('x: "1"', '# a comment\n  x: |\n    # kept\n    a'));
+    expect(sent).toEqual(['{"data":{"x":"# kept\\na\\n"}}']);
+  });
+
   it('opens the file again with what is wrong', async () => {
     const seen: string[] = [];
     const { errors } = await edit((text) => {
@@ -70,7 +75,7 @@ describe('kubectl edit', () => {
     );
     expect(sent).toEqual(['{"data":{"x":"2"}}']);
     expect(calls).toEqual([
-      { command: '"C:\\Program Files\\Code\\code.cmd" --wait', args: ['"/tmp/kubectl-edit-1/configmap-a.yaml"'] },
+      { command: 'C:\\Program Files\\Code\\code.cmd', args: ['--wait', '/tmp/kubectl-edit-1/configmap-a.yaml'] },
     ]);
   });
 });

@@ -176,11 +176,12 @@ function fileName(targets: readonly LoadedTarget[]): string {
   return `${target.mapping.kind.toLowerCase()}-${target.name}`.replace(/[^\w.-]/g, '-');
 }
 
+/** An indented line that begins with `#` may be part of a value, so only the parser can leave it out. */
 const withoutComments = (text: string): string =>
   text
     .replaceAll('\r\n', '\n')
     .split('\n')
-    .filter((line) => !/^\s*#(?!!)/.test(line))
+    .filter((line) => !/^#(?!!)/.test(line))
     .join('\n');
 
 const titleOf = ({ mapping, name }: LoadedTarget): string => `${groupResource(mapping)} ${JSON.stringify(name)}`;

@@ -20,13 +20,11 @@ export async function editFile(machine: Machine, path: string): Promise<string> 
  * How to start the editor. `code --wait` is a program with an argument. A command line with quotes is run by the shell.
  */
 function callOf(editor: string, path: string, isWindows: boolean, shell: string | undefined) {
-  // On Windows a shell runs the program. It would split an unquoted path at its spaces.
-  const shown = isWindows ? `"${path}"` : path;
-  if (!/["'\\]/.test(editor)) {
-    const [command = '', ...args] = editor.split(' ').filter((word) => word !== '');
-    return { command, args: [...args, /\.exe$/i.test(command) ? path : shown] };
-  }
-  return isWindows
-    ? { command: editor, args: [/\.exe$/i.test(editor) ? path : shown] }
-    : { command: shell || '/bin/sh', args: ['-c', `${editor} ${JSON.stringify(path)}`] };
+  const hasQuotes = /["'\\]/.test(editor);
+  if (hasQuotes && !isWindows)
+    return { command: shell || '/bin/sh', args: ['-c', `${editor} ${JSON.stringify(path)}`] };
+  // On Windows the machine adds the quotes that cmd needs. A path without quotes may have spaces.
+  const words = hasQuotes && !editor.includes('"') ? [editor] : (editor.match(/"[^"]*"|[^ ]+/g) ?? []);
+  const [command = '', ...args] = words.map((word) => word.replaceAll('"', ''));
+  return { command, args: [...args, path] };
 }

@@ -1,0 +1,265 @@
+import { execFile } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, describe, expect, it } from 'vitest';
+import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
+import { isAlive } from '../../../src/platform/real/index.ts';
+import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+
+const program = await buildProgram();
+const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-terminal-')));
+const [labFolder, workspace, bin] = ['lab', '내 project', 'bin'].map((name) => path.join(folder, name)) as [
+  string,
+  string,
+  string,
+];
+for (const made of [workspace, bin]) fs.mkdirSync(made);
+const cluster = await startCluster(program, folder, ['--data-dir', labFolder]);
+const env = { PATH: bin, HOME: folder, XDG_CACHE_HOME: sharedCacheFolder };
+const place = { workspaceFolders: [workspace], kubeconfig: cluster.kubeconfig };
+const settings = { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' } as const;
+const opened: TerminalProcess[] = [];
+const onPosix = process.platform !== 'win32';
+
+async function open(start: Partial<ConstructorParameters<typeof TerminalProcess>[1]> = {}) {
+  const terminal = new TerminalProcess(program.cliPath, { settings, place, isTrusted: true, ...start }, env);
+  opened.push(terminal);
+  await terminal.next('prompt');
+  return terminal;
+}
+
+/** Puts a program on the computer's PATH. */
+function install(name: string, code: string) {
+  fs.writeFileSync(path.join(bin, name), `#!${process.execPath}\n${code}`, { mode: 0o755 });
+}
+
+afterAll(async () => {
+  await Promise.all([...opened.map((terminal) => terminal.close()), cluster.stop()]);
+  await program.remove();
+  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
+});
+
+const terminal = await open();
+
+describe("The lab's terminal", () => {
+  it('starts in the workspace, and writes its real files', async () => {
+    expect(await terminal.run('pwd; echo 안녕 > a.txt; echo more >> a.txt')).toBe('/workspaces/내-project\n');
+    expect(fs.readFileSync(path.join(workspace, 'a.txt'), 'utf8')).toBe('안녕\nmore\n');
+    expect(await terminal.run('cp a.txt .')).toBe("cp: 'a.txt' and '.' are the same file\n[1]");
+  });
+
+  it('runs the tools in pipelines, and tells the exit code', async () => {
+    const create = 'kubectl create configmap a --from-file=a.txt --dry-run=client -o yaml | kubectl apply -f -';
+    expect(await terminal.run(`${create} && sudo kubectl get cm a -o name`)).toBe('configmap/a created\nconfigmap/a\n');
+    expect(await terminal.run('kubectl apply -f none.yaml')).toBe('error: the path "none.yaml" does not exist\n[1]');
+    expect(
+      await terminal.run('etcdctl get /registry/configmaps/default/a --keys-only; helm list -q; docker ps -q'),
+    ).toBe('/registry/configmaps/default/a\n\n');
+  });
+
+  it('passes keys to a container, and ends a watch with Ctrl-C', async () => {
+    await terminal.run('kubectl run web --image=nginx; kubectl wait pod/web --for=condition=Ready');
+    const inside = terminal.run('kubectl exec -it web -- bash');
+    await terminal.shows('root@web:/# ');
+    terminal.type('exit $((6 * 7))\r');
+    expect(await inside).toMatch(/\[42\]$/);
+    const watch = terminal.run('kubectl get pods -w -o name');
+    await terminal.shows('pod/web\n');
+    terminal.type('\x03');
+    expect(await watch).toMatch(/^pod\/web\n\^C\n?(\[130\])?$/);
+  });
+
+  it('reaches a forwarded port until its job is killed, but never a pod', async () => {
+    await terminal.run('kubectl port-forward web :80 > /tmp/log & until grep -qs 127 /tmp/log; do sleep 0.05; done');
+    const get = `curl -s -o /dev/null -w '%{http_code} ' localhost:$(grep -oE -m1 '[0-9]{4,5}' /tmp/log)`;
+    expect(await terminal.run(get)).toBe('200 ');
+    await terminal.run('kill %1; wait');
+    await expect.poll(() => terminal.run(get)).toBe('000 [7]');
+    expect(await terminal.run('curl -s 10.244.1.2')).toMatch(/^10.244.1.2 is inside the cluster.*\n\[7\]$/);
+    expect(await terminal.run('curl -s web.default.svc')).toMatch(/^web.default.svc is inside the cluster.*\n\[6\]$/);
+  });
+
+  it('echoes keys and takes Ctrl-C while a tool computes without end', async () => {
+    const loops = '{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}';
+    await terminal.run(`helm create /tmp/slow; echo '${loops}' > /tmp/slow/templates/a.yaml`);
+    const rendering = terminal.run('echo begun; helm template /tmp/slow');
+    await terminal.shows('begun\n');
+    terminal.type('typed');
+    await terminal.shows('typed');
+    terminal.type('\x03');
+    expect(await rendering).toBe('begun\ntyped^C\n[130]');
+    // This one catches Ctrl-C, but never gets to it.
+    const installing = terminal.run('echo again; helm install slow /tmp/slow');
+    await terminal.shows('again\n');
+    await sleep(1000);
+    terminal.type('\x03\x03');
+    expect(await installing).toMatch(/\[130\]$/);
+  });
+
+  it('runs more tools than it has threads, one after the other', async () => {
+    expect(await terminal.run('(for i in {1..14}; do kubectl get ns default -o name & done; wait) | uniq -c')).toMatch(
+      /^ +14 namespace\/default\n$/m,
+    );
+  });
+
+  it('opens the file of kubectl edit in the window, and goes on when it is closed', async () => {
+    const editing = terminal.run('kubectl edit configmap a');
+    const { file, id = 0 } = await terminal.next('edit');
+    fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace('more\n', 'edited\n'));
+    terminal.send({ type: 'edited', id });
+    expect(await editing).toMatch(/configmap\/a edited\n$/);
+  });
+
+  it('gives docker the real folder of a bind mount, and no other', async () => {
+    expect(
+      await terminal.run('docker pull -q busybox >/dev/null; docker run --rm -v $(pwd):/d busybox cat /d/a.txt'),
+    ).toBe('안녕\nmore\n');
+    for (const flag of ['-v /:/d', `-v /etc:/d`, '--mount type=bind,src=/workspaces/..,dst=/d'])
+      expect(await terminal.run(`docker run --rm ${flag} busybox ls /d`)).toMatch(/^docker: can't mount \//);
+  });
+
+  it('moves to a lesson at the prompt, and ends the jobs of the last place', async () => {
+    const lesson = { id: 'pods', folder: fs.mkdtempSync(path.join(folder, 'lesson-')) };
+    const kubeconfig = [path.join(lesson.folder, '.own'), cluster.kubeconfig].join(path.delimiter);
+    await terminal.run('sleep 1000 &');
+    terminal.send({ type: 'enter', place: { ...place, lesson, workingFolder: lesson.folder, kubeconfig } });
+    expect(await terminal.run('pwd; echo $KUBECONFIG; pgrep sleep')).toBe(
+      '/lessons/pods\n/lessons/pods/.own:/home/learner/.kube/config\n[1]',
+    );
+    terminal.send({ type: 'enter', place });
+    expect(await terminal.run('pwd; ls /lessons')).toBe('/workspaces/내-project\n');
+  });
+});
+
+describe.runIf(onPosix)('A program of the computer', () => {
+  install(
+    'show',
+    'console.log(process.cwd(), process.argv.slice(2), process.env.MINE, process.env.KUBECONFIG); process.exitCode = 3',
+  );
+  install('upper', 'process.stdin.on("data", (text) => process.stdout.write(String(text).toUpperCase()))');
+  install(
+    'stay',
+    'process.on("SIGINT", () => console.log("ignored")); console.log(process.pid); setInterval(() => {}, 1000)',
+  );
+  install('ssh', 'console.log("started")');
+
+  it('gets real paths, exported variables and the streams, and gives its exit code', async () => {
+    const output = await terminal.run('MINE=$PWD/x show --file=$PWD/a.txt /api/v1 "a&b" | tr -s " \\n" " "');
+    expect(output).toBe(
+      `${workspace} [ '--file=${workspace}/a.txt', '/api/v1', 'a&b' ] ${workspace}/x ${cluster.kubeconfig} `,
+    );
+    expect(await terminal.run('echo abc | upper; show >/dev/null')).toBe('ABC\n[3]');
+    expect(await terminal.run('missing')).toBe('bash: missing: command not found\n[127]');
+  });
+
+  it('gets the first Ctrl-C, and is killed by the second', async () => {
+    const staying = terminal.run('stay');
+    await terminal.next('started');
+    await terminal.shows('\n');
+    const pid = Number(terminal.output());
+    terminal.type('\x03');
+    await terminal.shows('ignored');
+    terminal.type('\x03');
+    expect(await staying).toMatch(/\[130\]$/);
+    await expect.poll(() => isAlive(pid)).toBe(false);
+  });
+
+  it("is offered in the system's terminal if it needs a console", async () => {
+    const [output, offer] = await Promise.all([terminal.run('ssh "my host"'), terminal.next('console')]);
+    expect(offer).toEqual({ type: 'console', args: ['ssh', 'my host'], folder: workspace });
+    expect(output).toMatch(/^ssh: this program needs the terminal of your system.*\n\[126\]$/);
+  });
+
+  it('ends with the terminal', async () => {
+    const other = await open();
+    void other.run('stay');
+    await other.next('started');
+    await other.shows('\n');
+    const pid = Number(other.output());
+    await other.close();
+    await expect.poll(() => isAlive(pid)).toBe(false);
+  });
+
+  it('never starts in an untrusted folder, by any way, until the folder is trusted', async () => {
+    const marker = path.join(folder, 'started');
+    install('mark', `require("fs").writeFileSync(${JSON.stringify(marker)}, "")`);
+    fs.copyFileSync('/bin/ls', path.join(workspace, 'binary'));
+    const user = { exec: { apiVersion: 'client.authentication.k8s.io/v1', command: 'mark', interactiveMode: 'Never' } };
+    const contexts = [{ name: 'a', context: { cluster: 'a', user: 'a' } }];
+    const clusters = [{ name: 'a', cluster: { server: cluster.server } }];
+    fs.writeFileSync(
+      path.join(workspace, 'plugin.json'),
+      JSON.stringify({ 'current-context': 'a', contexts, clusters, users: [{ name: 'a', user }] }),
+    );
+    const untrusted = await open({ isTrusted: false });
+    for (const command of [
+      'mark',
+      'env mark',
+      'sudo mark',
+      'echo | xargs mark',
+      './binary',
+      'ssh',
+      'drydock shell -c mark',
+      'drydock workflow run',
+      'DRYDOCK_DOCKER=mark docker ps',
+      'KUBE_EDITOR=mark kubectl edit cm a',
+      'kubectl --kubeconfig plugin.json get pods',
+      `printf '#!/usr/bin/env mark' > s; chmod +x s; ./s`,
+    ])
+      expect([command, await untrusted.run(command)]).toEqual([
+        command,
+        expect.stringContaining('only in a folder that you trust'),
+      ]);
+    expect(fs.existsSync(marker)).toBe(false);
+    await untrusted.run('echo mark > ~/.bashrc');
+    expect(await terminal.run('cat ~/.bashrc')).toMatch(/No such file/);
+    untrusted.send({ type: 'trust', isTrusted: true });
+    await untrusted.run('mark');
+    expect(fs.existsSync(marker)).toBe(true);
+  });
+});
+
+describe('A second terminal', () => {
+  it('runs ~/.bashrc, and says in Korean that its lab is stopped', async () => {
+    await terminal.run('echo "alias k=kubectl; exit" > ~/.bashrc');
+    const second = await open({ settings: { ...settings, labFolder: bin, language: 'ko' } });
+    await second.shows('실습 환경이 꺼져 있습니다.');
+    expect(await second.run('k get ns default -o name')).toBe('namespace/default\n');
+  });
+});
+
+describe('drydock shell', () => {
+  const shell = (args: string[], input = '') =>
+    new Promise((resolve) => {
+      const options = {
+        cwd: workspace,
+        env: { ...env, DRYDOCK_LAB: labFolder, DRYDOCK_KUBECONFIG: cluster.kubeconfig },
+      };
+      execFile(process.execPath, [program.cliPath, 'shell', ...args], options, (error, output, errors) =>
+        resolve([error?.code ?? 0, output, errors]),
+      ).stdin?.end(input);
+    });
+
+  it('runs a command with its own streams and exit code', async () => {
+    expect(await shell(['-c', 'kubectl get ns $(cat) -o name; echo oh >&2; exit 4'], 'default')).toEqual([
+      4,
+      'namespace/default\n',
+      'oh\n',
+    ]);
+  });
+
+  it("refuses rm -rf /, and no other rm from above reaches the learner's files or the lab's", async () => {
+    const script =
+      'rm -rf /\nexec 2>/dev/null\nmkdir /data; rm -rf /data /workspaces/.. /workspaces /home ~ /*\nls -A ~/.kube\n';
+    const before = fs.readdirSync(workspace);
+    expect(await shell([], script)).toEqual([
+      0,
+      expect.stringMatching(/^config$/m),
+      "rm: it is dangerous to operate recursively on '/'\n",
+    ]);
+    expect(fs.readdirSync(workspace)).toEqual(before);
+    expect(before).toContain('a.txt');
+  });
+});

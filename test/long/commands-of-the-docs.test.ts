@@ -1,0 +1,73 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterAll, describe, expect, it } from 'vitest';
+import { TerminalProcess } from '../../scripts/bench/terminal-process.ts';
+import { root } from '../../scripts/root.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+
+/** What a reader types when a command shows this text. */
+const replies: readonly (readonly [command: RegExp, shown: string, keys: string])[] = [
+  [/^docker login/, 'Password:', 'made-up\r'],
+  [/ -it /, 'try pressing enter', 'exit\r'],
+];
+const neverEnds = /^etcdctl watch/;
+
+/** The commands of a page, with their heredocs. Blocks for those who develop Drydock are left out. */
+function commandsOf(page: string): string[] {
+  const blocks = [...fs.readFileSync(path.join(root, page), 'utf8').matchAll(/^```(?:sh|bash)\n([\s\S]*?)^```/gm)];
+  return blocks
+    .map(([, block = '']) => block)
+    .filter((block) => !/^(?:npm|npx|node) /m.test(block))
+    .flatMap((block) => block.match(/^[^#\n].*<<'?(\w+)'?\n[\s\S]*?^\1$|^[^#\n](?:.*\\\n)*.*/gm) ?? []);
+}
+
+/** The files that the pages speak of. */
+function fillWorkspace(folder: string) {
+  fs.cpSync(path.join(root, 'test', 'examples'), folder, { recursive: true });
+  fs.cpSync(path.join(root, 'lessons', 'docker-build', 'files'), folder, { recursive: true });
+  const gitops = fs.readFileSync(path.join(root, 'docs', 'fidelity', 'gitops.md'), 'utf8');
+  const [, application = ''] = /```yaml\n([\s\S]*?)```/.exec(gitops) ?? [];
+  fs.writeFileSync(path.join(folder, 'application.yaml'), application.replace('~/shop', JSON.stringify(folder)));
+  execFileSync('git', ['init', '-q', folder]);
+}
+
+describe("Every command of the docs runs in the lab's terminal as it is written", async () => {
+  const program = await buildProgram();
+  afterAll(() => program.remove());
+  const pages = fs
+    .globSync(['README*.md', 'docs/**/*.md'], { cwd: root })
+    .filter((page) => commandsOf(page).length > 0);
+
+  it('finds the pages', () => expect(pages).toEqual(expect.arrayContaining([path.join('docs', 'terminal.md')])));
+
+  it.each(pages)('%s', async (page) => {
+    const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-docs-'));
+    const [labFolder, workspace] = [path.join(folder, 'lab'), path.join(folder, 'work')];
+    fillWorkspace(workspace);
+    const cluster = await startCluster(program, folder, ['--data-dir', labFolder]);
+    const settings = { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' } as const;
+    const place = { workspaceFolders: [workspace], kubeconfig: cluster.kubeconfig };
+    const env = { PATH: process.env['PATH'], HOME: folder };
+    const terminal = new TerminalProcess(program.cliPath, { settings, place, isTrusted: true }, env);
+    terminal.on('edit', ({ id }) => terminal.send({ type: 'edited', id }));
+    try {
+      await terminal.next('prompt');
+      for (const command of commandsOf(page)) {
+        const result = terminal.run(command);
+        await terminal.next('started');
+        const [, shown, keys = ''] = replies.find(([pattern]) => pattern.test(command)) ?? [];
+        if (shown !== undefined) void terminal.shows(shown).then(() => sleep(500).then(() => terminal.type(keys)));
+        if (neverEnds.test(command)) await sleep(2000).then(() => terminal.type('\x03'));
+        const failure = neverEnds.test(command) ? /^(?![\s\S]*\[130\]$)/ : /\[\d+\]$/;
+        expect.soft(await result, command).not.toMatch(failure);
+        await sleep(3000); // a reader's pace
+      }
+    } finally {
+      await Promise.all([terminal.close(), cluster.stop()]);
+      fs.rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    }
+  });
+});

@@ -1,0 +1,62 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { afterAll, describe, expect, it } from 'vitest';
+import { type Exchange, typeKeys } from '../electron/type-keys.ts';
+import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+
+const node = findWindowsNode();
+
+describe.skipIf(node === undefined)('drydock shell on Windows (needs Wine and a Node.js for Windows)', async () => {
+  if (node === undefined) return void it('is skipped');
+  const program = await buildProgram();
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
+  const workspace = path.join(folder, '김철수 kim');
+  await mkdir(workspace);
+  const cluster = await startCluster(program, folder);
+  afterAll(async () => {
+    await cluster.stop();
+    await Promise.all([program.remove(), rm(folder, { recursive: true, force: true, maxRetries: 3 })]);
+  });
+  const onDrive = (file: string) => `Z:${file.replaceAll('/', '\\')}`;
+  const env = {
+    ...(await wineEnvironment(folder)),
+    DRYDOCK_KUBECONFIG: onDrive(cluster.kubeconfig),
+    DRYDOCK_LAB: onDrive(path.join(folder, 'lab')),
+  };
+  const play = async (dialogue: readonly Exchange[]) =>
+    stripVTControlCharacters(
+      await typeKeys(`cd '${workspace}'; wine '${node}' '${onDrive(program.cliPath)}' shell`, env, dialogue),
+    );
+
+  it('does docker login and kubectl exec -it with typed keys', async () => {
+    const screen = await play([
+      ['$', 'docker login\r'],
+      ['Username:', 'kim\r'],
+      ['Password:', 'made-up\r'],
+      ['Succeeded', 'kubectl run box --image=busybox -- sleep 1000; kubectl wait pod/box --for=condition=Ready\r'],
+      ['met', 'kubectl exec -it box -- sh\r'],
+      ['#', 'echo $((6 * 7))-$(hostname)\r'],
+      ['42-box', 'exit\r'],
+      ['$', 'exit\r'],
+    ]);
+    expect(screen).toMatch(/Login\s*Succeeded[\s\S]*42-box/);
+    expect(screen).not.toContain('made-up');
+  });
+
+  it('writes real files, and hands every argument to a .cmd file as it is', async () => {
+    // Not `%`: unlike Windows' cmd, Wine's looks for variables in the arguments a second time.
+    const words = ['{"a":"b c"}', 'a&b', 'x^y', 'a|b>c', 'end\\', 'a b\\', '한글', ''];
+    await writeFile(path.join(workspace, 'show.js'), 'console.log(JSON.stringify(process.argv.slice(2)))');
+    await writeFile(path.join(workspace, 'show.cmd'), `@"${onDrive(node)}" show.js %*\r\n`);
+    const show = `./show.cmd ${words.map((word) => `'${word}'`).join(' ')} $PWD/a > shown.json 2>&1 < /dev/null`;
+    await writeFile(path.join(workspace, 'all.sh'), `mkdir a; echo 1 > a/B; mv a/B a/b; cat a/b > moved; ${show}\n`);
+    await play([['$', './all.sh; exit\r']]);
+    expect(await readFile(path.join(workspace, 'moved'), 'utf8')).toBe('1\n');
+    expect(await readFile(path.join(workspace, 'shown.json'), 'utf8')).toBe(
+      `${JSON.stringify([...words, onDrive(path.join(workspace, 'a'))])}\n`,
+    );
+  });
+});
