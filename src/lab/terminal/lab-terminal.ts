@@ -156,6 +156,7 @@ function firstVariables(hasWindow: boolean): Map<string, string> {
     ['SHELL', '/bin/bash'],
     ['PATH', searchPath],
     ['TERM', 'xterm-256color'],
+    ['TERM_PROGRAM', hasWindow ? 'vscode' : 'drydock'],
     ['LANG', 'C.UTF-8'],
     ['EDITOR', hasWindow ? 'code --wait' : 'vi'],
   ]);

@@ -1,8 +1,9 @@
 import { messageOf, ownValue } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
-import { flag, FlagError, type Flags, parseFlags, UserFiles } from '../shared/index.ts';
+import { completeWords, flag, FlagError, type Flags, parseFlags, UserFiles } from '../shared/index.ts';
 import { allCommands } from './command-tree.ts';
 import { type CommandGroup, type Docker, type DockerCommand, DockerExit } from './docker-command.ts';
+import { completedCommand } from './docker-completion.ts';
 import { countProblem, dockerHelp, withUsage } from './docker-help.ts';
 import { type DockerMachine, EngineClient } from './engine-client.ts';
 import { runInstalledDocker } from './installed-docker.ts';
@@ -26,7 +27,9 @@ export async function runDocker(machine: DockerMachine, args: readonly string[])
   try {
     const installed = machine.environment['DRYDOCK_DOCKER'];
     if (installed && !alwaysOurs.includes(args[0] ?? '')) return await runInstalledDocker(machine, installed, args);
-    await dispatch(docker, 'docker', allCommands, args[0] === 'help' ? [...args.slice(1), '--help'] : args);
+    if (args[0] === '__complete')
+      await machine.output.write(await completeWords(completedCommand(docker.engine, allCommands), args.slice(1)));
+    else await dispatch(docker, 'docker', allCommands, args[0] === 'help' ? [...args.slice(1), '--help'] : args);
     return 0;
   } catch (error) {
     const { exitCode, message, hint } = error instanceof DockerExit ? error : new DockerExit(1, messageOf(error));

@@ -1,3 +1,4 @@
+export * from './complete-words.ts';
 export * from './flag.ts';
 export * as flag from './flag.ts';
 export * from './kubeconfig/kubeconfig.ts';

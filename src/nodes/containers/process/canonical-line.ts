@@ -3,6 +3,9 @@ import { decodeText, displayWidth, encodeText } from '../../../base/index.ts';
 /** Linux has 4,096 (N_TTY_BUF_SIZE), which cuts off a pasted certificate or token. */
 const lineBytesMax = 64 * 1024;
 
+/** To erase a tab, at most so many bytes before it are measured. */
+const measuredBytesMax = 256;
+
 const rubOut = [8, 32, 8];
 
 /** The line that a user types in a terminal's canonical mode. Each method adds what the user must see to `echo`. */
@@ -41,12 +44,14 @@ export class CanonicalLine {
     while (start > 0 && ((this.bytes[start] as number) & 0xc0) === 0x80) start--;
     const erased = this.bytes.splice(start);
     const first = erased[0] as number;
-    const width = first === 9 ? 8 - (this.widthAfterLastTab() % 8) : widthOfEcho(erased);
+    const isPlain = first >= 32 && first < 128;
+    const width = isPlain ? 1 : first === 9 ? 8 - (this.widthAfterLastTab() % 8) : widthOfEcho(erased);
     for (let column = 0; column < width; column++) echo.push(...rubOut);
   }
 
   private widthAfterLastTab(): number {
-    return widthOfEcho(this.bytes.slice(this.bytes.lastIndexOf(9) + 1));
+    const end = this.bytes.slice(-measuredBytesMax);
+    return widthOfEcho(end.slice(end.lastIndexOf(9) + 1));
   }
 }
 

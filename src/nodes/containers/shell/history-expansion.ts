@@ -13,9 +13,10 @@ export function expandHistory(line: string, history: History): string {
   if (!line.includes('!') || line.includes('\n') || line.length > expandedLineLengthMax) return line;
   let count = 0;
   return line.replace(/(?<=^|[\s;|&(])!(!|\$|-?\d+)(?=$|[\s;|&)/])/g, (whole, event: string, offset: number) => {
+    if (++count > eventsMax) return whole;
     const { current, isComment } = splitCommandLine(line.slice(0, offset));
     const isArithmetic = line.lastIndexOf('((', offset) > line.lastIndexOf('))', offset);
-    if (current.quote !== undefined || isComment || isArithmetic || ++count > eventsMax) return whole;
+    if (current.quote !== undefined || isComment || isArithmetic) return whole;
     const { entries, firstNumber } = history;
     const number = event === '!' || event === '$' ? -1 : Number(event);
     const entry = entries[number < 0 ? entries.length + number : number - firstNumber];

@@ -1,10 +1,11 @@
 import { closest, ownValue } from '../../../base/index.ts';
 import { showInvisible } from '../../../formats/index.ts';
-import { FlagError, type Flags, type Machine, parseFlags, UserFiles } from '../../shared/index.ts';
+import { completeWords, FlagError, type Flags, type Machine, parseFlags, UserFiles } from '../../shared/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { fail, hintOf, lacking } from '../errors.ts';
 import { type Call, type Command, globalFlags } from './command.ts';
 import { allCommands, findName, lackingCommands, lackingFlags } from './command-list.ts';
+import { completedCommand } from './completion.ts';
 import { createConnection } from './connect.ts';
 import { repositoryHint } from './find-chart.ts';
 import { helpText } from './help.ts';
@@ -38,6 +39,8 @@ function rememberingReads(machine: Machine, userFiles: UserFiles): Machine {
 }
 
 async function dispatch(machine: Machine, args: readonly string[]): Promise<void> {
+  if (args[0] === '__complete')
+    return machine.output.write(await completeWords(completedCommand(machine, ''), args.slice(1)));
   const print = (line: string) => machine.output.write(`${line}\n`);
   const tell = (line: string) => machine.errors.write(`${line}\n`);
   const { name, rest } = findName(args);

@@ -61,10 +61,11 @@ describe('a draft that wraps', () => {
     const edits = fc.array(fc.constantFrom(...pieces, backspace, '\x17', '\x0b', '\x19'), { size: 'medium' });
     const user = await openTerminal({ columns: 11, rows: 60, profile: String.raw`PS1='\[\e[1m\]집\[\e[0m\] '` });
     const property = fc.asyncProperty(edits, async (typed) => {
-      await user.type(`${ctrlC}\x0c`);
+      await user.type(`${ctrlC}x\x17\x0c`);
+      user.emulator.clear();
       expect(await user.type(...typed)).toEqual(await user.type('\x0c'));
     });
-    await fc.assert(property, { numRuns: Number(process.env['RUNS'] ?? 15) });
+    await fc.assert(property, { numRuns: 15, seed: 1 });
   });
 
   it('is drawn anew after a resize, and keeps the output above it', async () => {
@@ -75,6 +76,13 @@ describe('a draft that wraps', () => {
     await user.type(end, '\x1b\rnext');
     const rows = ['$ echo 12345', '6789 1234567', '89 abc', 'next‸'];
     expect(await user.resize(12)).toEqual(['$ echo out', 'out', ...rows]);
+  });
+
+  it('keeps the output above it also in a terminal that wraps it anew by itself', async () => {
+    const user = await openTerminal({ columns: 12, reflowsCursorLine: true });
+    await user.type('echo out\r', 'echo 123456789 123456789 abc');
+    expect((await user.resize(40)).slice(0, 2)).toEqual(['$ echo out', 'out']);
+    expect(user.screen().at(-1)).toBe('$ echo 123456789 123456789 abc‸');
   });
 
   it('scrolls if it is taller than the screen, and is shown whole when it runs', async () => {

@@ -27,6 +27,8 @@ interface Options {
   readonly rows?: number;
   /** A script that runs before the first prompt. */
   readonly profile?: string;
+  /** True for a terminal that is not VS Code's, and wraps the cursor's line anew after a resize. */
+  readonly reflowsCursorLine?: boolean;
 }
 
 /** The files and processes that several terminals share, in simulated time. */
@@ -41,13 +43,15 @@ export async function createComputer(isLabTerminal = true) {
 /** A user of bash, who sees it through the terminal emulator of VS Code. */
 export async function openTerminal(options: Options = {}, computer?: Awaited<ReturnType<typeof createComputer>>) {
   const { system, clock } = computer ?? (await createComputer());
-  const { columns = 40, rows = 10, profile = '' } = options;
+  const { columns = 40, rows = 10, profile = '', reflowsCursorLine = false } = options;
   const emulator = new xterm.Terminal({ cols: columns, rows, allowProposedApi: true, logLevel: 'off' });
+  emulator.options.reflowCursorLine = reflowsCursorLine;
   // The public write waits for a real timer each time.
   const core = (emulator as unknown as { _core: { writeSync(chunk: Uint8Array): void } })._core;
   const terminal = new Terminal(system, { write: async (chunk) => core.writeSync(chunk) });
   terminal.resize({ columns, rows });
   const environment = new Map(Object.entries({ HOME: '/root', PS1: '$ ', HISTFILE: '/root/.history' }));
+  if (!reflowsCursorLine) environment.set('TERM_PROGRAM', 'vscode');
   const files = terminal.openStreams();
   const process = system.createProcess({ args: ['bash'], environment, workingFolder: '/tmp', files });
   terminal.foregroundGroup = process.group;

@@ -34,6 +34,7 @@ interface Frame {
 const eraseBelow = '\x1b[J';
 /** So many characters on each side of the cursor are laid out at most, so a key takes equally long in any draft. */
 const reachMax = 16 * 1024;
+const reachMin = 2048;
 
 /** Knows what a prompt and its draft look like on the screen. Each method returns the output that changes them. */
 export class LineDisplay {
@@ -91,9 +92,10 @@ export class LineDisplay {
 
   /**
    * Follows a new size. The next `show` draws what this has erased. VS Code's terminal wraps all lines anew, except
-   * the line of the cursor.
+   * the line of the cursor. Other terminals may wrap that one too. For them it erases as little as either case needs,
+   * because a stale row does less harm than lost output.
    */
-  resize(size: ScreenSize): string {
+  resize(size: ScreenSize, isVsCode: boolean): string {
     const { glyphs, cursorIndex } = this.frame;
     const { columns, rows } = this.size;
     this.size = size;
@@ -101,6 +103,10 @@ export class LineDisplay {
     if ((columns === size.columns && rows === size.rows) || (end.row === 0 && end.column < size.columns)) return '';
     const above = glyphs.slice(0, glyphs.slice(0, cursorIndex).findLastIndex(({ source }) => source === '\n') + 1);
     let rowsUp = this.at.row - (above.at(-1)?.end.row ?? 0);
+    if (!isVsCode) {
+      const ownLine = glyphs.slice(above.length, cursorIndex).map(({ output }) => output);
+      rowsUp = Math.min(rowsUp, placeGlyphs(splitPrompt(ownLine.join('')), 0, size.columns).at(-1)?.start.row ?? 0);
+    }
     const shown = above.map(({ output }) => output).join('');
     for (const line of shown.split('\n').slice(0, -1))
       rowsUp += (placeGlyphs(splitPrompt(line), 0, size.columns).at(-1)?.start.row ?? 0) + 1;
@@ -117,7 +123,7 @@ export class LineDisplay {
 
   private layOut({ prompt, text, cursor }: LineView): Frame {
     const { columns, rows } = this.size;
-    const reach = Math.min(columns * rows, reachMax);
+    const reach = Math.min(Math.max(columns * rows, reachMin), reachMax);
     // It moves in whole steps, so that rows don't wrap anew with each key.
     const from = Math.max(0, Math.floor(cursor / reach) - 1) * reach;
     const before = [...(from === 0 ? splitPrompt(prompt) : []), ...splitText(text.slice(from, cursor))];

@@ -78,8 +78,9 @@ export class PromptOutput {
   }
 
   private draw(change: (display: LineDisplay) => string): Promise<void> {
+    const isVsCode = this.process.variable('TERM_PROGRAM') === 'vscode';
     if (this.display !== undefined && !this.isDisturbed)
-      return this.write(this.display.resize(this.size) + change(this.display));
+      return this.write(this.display.resize(this.size, isVsCode) + change(this.display));
     const { column, isRowEmpty } = this.terminal.screen;
     const start = this.isLabTerminal ? (isRowEmpty && column === 0 ? '' : '\n') + bracketedPasteOn : '';
     this.display = new LineDisplay(this.size, this.isLabTerminal ? 0 : column);
