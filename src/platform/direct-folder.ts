@@ -11,6 +11,8 @@ export interface DirectFolder {
   read(path: string, position: number, bytesMax: number): Uint8Array;
   /** The file must exist. */
   write(path: string, position: number, bytes: Uint8Array): void;
+  /** Writes at the end, also while another process does. */
+  append(path: string, bytes: Uint8Array): void;
   truncate(path: string, lengthBytes: number): void;
   createFile(path: string, mode: number): void;
   createFolder(path: string, mode: number): void;

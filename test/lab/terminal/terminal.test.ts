@@ -89,7 +89,7 @@ describe("The lab's terminal", () => {
     terminal.type('typed');
     await terminal.shows('typed');
     terminal.type('\x03');
-    expect(await rendering).toBe('begun\ntyped^C\n[130]');
+    expect(await rendering).toBe('begun\ntyped^C[130]');
     // This one catches Ctrl-C, but never gets to it.
     const installing = terminal.run('echo again; helm install slow /tmp/slow');
     await terminal.shows('again\n');
@@ -152,6 +152,12 @@ describe.runIf(onPosix)('A program of the computer', () => {
     );
     expect(await terminal.run('echo abc | upper; show >/dev/null')).toBe('ABC\n[3]');
     expect(await terminal.run('missing')).toBe('bash: missing: command not found\n[127]');
+  });
+
+  it('leaves the lines that were pasted after it to the shell', async () => {
+    terminal.type('show > /dev/null\recho $((6 * 7))\r');
+    await terminal.shows('42\n');
+    await terminal.run(':');
   });
 
   it('gets the first Ctrl-C, and is killed by the second', async () => {
@@ -222,6 +228,14 @@ describe.runIf(onPosix)('A program of the computer', () => {
 });
 
 describe('A second terminal', () => {
+  it('appends to a file while the first one does, and no line is lost', async () => {
+    const loop =
+      'touch /tmp/$0; until [ -e /tmp/one -a -e /tmp/two ]; do :; done; for i in {1..500}; do echo $i >> /tmp/both; done';
+    await terminal.run('touch /tmp/both');
+    await Promise.all([terminal.run(`bash -c '${loop}' one`), (await open()).run(`bash -c '${loop}' two`)]);
+    expect(await terminal.run('wc -l < /tmp/both')).toBe('1000\n');
+  });
+
   it('runs ~/.bashrc, and says in Korean that its lab is stopped', async () => {
     await terminal.run('echo "alias k=kubectl; exit" > ~/.bashrc');
     const second = await open({ settings: { ...settings, labFolder: bin, language: 'ko' } });

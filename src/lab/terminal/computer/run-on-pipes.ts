@@ -69,6 +69,8 @@ function start({ command, args, folder, variables }: ComputerCall): ChildProcess
 async function passInput(own: Process, child: ChildProcessWithoutNullStreams): Promise<void> {
   const input = toByteWriter(child.stdin);
   try {
+    // A pipe takes all input, whether the program reads it or not. Lines that were typed ahead are for the shell.
+    if (own.file(0)?.terminal?.hasInput === true) return;
     for (let chunk = await own.read(0); chunk !== undefined; chunk = await own.read(0)) await input.write(chunk);
   } finally {
     input.end();

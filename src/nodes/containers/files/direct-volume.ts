@@ -48,6 +48,11 @@ export class DirectVolume extends Volume {
     this.call((folder) => folder.write(pathOf(node), position, chunk));
   }
 
+  override append(node: FileNode, chunk: Uint8Array): void {
+    this.take(chunk.length);
+    this.call((folder) => folder.append(pathOf(node), chunk));
+  }
+
   override truncate(node: FileNode, lengthBytes: number): void {
     const growth = lengthBytes - node.lengthBytes;
     if (growth > 0) this.take(growth);

@@ -162,6 +162,11 @@ export class Volume {
     node.modifiedAtMs = nowMs;
   }
 
+  /** Writes at the end of a file. Throws ENOSPC. */
+  append(node: FileNode, chunk: Uint8Array, nowMs: number): void {
+    this.writeAt(node, node.lengthBytes, chunk, nowMs);
+  }
+
   /** Gives a file new content in one step, without copying it. Throws ENOSPC, and has then changed nothing. */
   replace(node: FileNode, data: Uint8Array): void {
     const growth = (data.length - node.lengthBytes) * (node.names ?? 1);

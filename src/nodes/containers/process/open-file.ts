@@ -246,9 +246,9 @@ export class FileHandle extends OpenFile {
 
   override write(chunk: Uint8Array): undefined {
     if (this.volume === undefined) throw new FileError('EBADF');
-    if (this.appends) this.position = this.node.lengthBytes;
-    this.volume.writeAt(this.node, this.position, chunk, this.nowMs());
-    this.position += chunk.length;
+    if (this.appends) this.volume.append(this.node, chunk, this.nowMs());
+    else this.volume.writeAt(this.node, this.position, chunk, this.nowMs());
+    this.position = this.appends ? this.node.lengthBytes : this.position + chunk.length;
   }
 }
 

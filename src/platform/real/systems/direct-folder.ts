@@ -47,6 +47,7 @@ export function openDirectFolder(
         for (let done = 0; done < bytes.length; )
           done += fs.writeSync(descriptor, bytes, done, bytes.length - done, position + done);
       }),
+    append: (file, bytes) => fs.appendFileSync(notLink(file), bytes),
     truncate: (file, lengthBytes) => fs.truncateSync(notLink(file), lengthBytes),
     createFile: (file, mode) => fs.closeSync(fs.openSync(at(file), 'wx', mode)),
     createFolder: (file, mode) => fs.mkdirSync(at(file), { mode }),
