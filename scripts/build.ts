@@ -128,6 +128,7 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { helm: 'src/tools/helm/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { 'container-tools': 'src/tools/in-container/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'repo-server': 'src/tools/repo-server/main.ts' }, outdir: 'dist' },

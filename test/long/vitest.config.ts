@@ -10,6 +10,7 @@ export default defineConfig({
       'test/tools/kubectl/transcripts.test.ts',
       'test/tools/docker/docker-transcripts.test.ts',
       'test/tools/workflow/scripts.test.ts',
+      'test/tools/in-container/scripts.test.ts',
     ],
     env: { LONG: '1' },
     globalSetup: ['test/generate-first.ts'],

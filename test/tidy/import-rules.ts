@@ -46,6 +46,7 @@ const parts: Readonly<Record<string, string>> = {
   'tools/docker': 'shared template api platform',
   'tools/etcdctl': 'shared etcd template api platform',
   'tools/helm': 'shared kubectl docker template api client platform',
+  'tools/in-container': 'shared helm kubectl messages platform',
   'tools/kubectl': 'shared template api client platform',
   'tools/repo-server': 'shared helm kubectl api platform',
   'tools/shared': 'messages platform',

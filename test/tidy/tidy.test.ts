@@ -22,6 +22,8 @@ const mayUseNode = [
   'src/lab/terminal/',
   'src/tools/helm/node/',
   'src/tools/repo-server/',
+  'src/tools/in-container/',
+  'src/nodes/containers/tools/',
   'src/tools/shared/node/',
   'src/tools/kubectl/main.ts',
   'src/editor/extension/',

@@ -182,6 +182,16 @@ async function serveProxy(server: string) {
   return { tunnels, url: `http://127.0.0.1:${await listen(proxy)}` };
 }
 
+it('keeps to --request-timeout while a proxy is silent', async () => {
+  const silent = http
+    .createServer()
+    .on('connect', (_, client) => void setTimeout(() => client.destroy(), 3000).unref());
+  use({ ...(await serve()).cluster, ...trusted, 'proxy-url': `http://127.0.0.1:${await listen(silent)}` });
+  expect(await runTool(runKubectl, 'get', '--raw=/api', '--context=prod', '--request-timeout=100ms')).toBe(
+    'Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while awaiting headers)\n',
+  );
+});
+
 describe('Retry-After', () => {
   it('repeats a write with its body', async () => {
     const { cluster, requests } = await serve([429, '1']);

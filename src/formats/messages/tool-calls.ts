@@ -66,6 +66,28 @@ export interface ToolCalls {
   computerPath(path: string): Promise<string | undefined>;
 }
 
+/**
+ * What a tool in a container may ask too: TCP in the container's network. Connections and listeners have numbers. An
+ * errorCode is the system's, such as ECONNREFUSED.
+ */
+export interface ToolNetworkCalls {
+  connect(host: string, port: number): Promise<{ readonly id: number } | { readonly errorCode: string }>;
+  /** Port 0 takes a free one. */
+  listen(
+    port: number,
+    loopbackOnly: boolean,
+  ): Promise<{ readonly id: number; readonly port: number } | { readonly errorCode: string }>;
+  /** Waits for the next connection of a listener. Undefined if the listener is closed. One call at a time. */
+  accept(id: number): Promise<{ readonly id: number; readonly remoteAddress: string } | undefined>;
+  /** Undefined at the end of the stream. Rejects if the connection is broken. One call at a time. */
+  receive(id: number): Promise<Uint8Array | undefined>;
+  /** Resolves when there is room for more. Rejects if the connection is broken. */
+  send(id: number, data: Uint8Array): Promise<void>;
+  endSending(id: number): Promise<void>;
+  /** Closes a connection or a listener. The other end still gets what was sent. */
+  close(id: number): Promise<void>;
+}
+
 /** What the shell's side sends. */
 export type ToTool =
   | { readonly type: 'start'; readonly start: ToolStart }
@@ -75,5 +97,10 @@ export type ToTool =
 
 /** What the tool's side sends. */
 export type FromTool =
-  | { readonly type: 'call'; readonly id: number; readonly name: keyof ToolCalls; readonly args: readonly unknown[] }
+  | {
+      readonly type: 'call';
+      readonly id: number;
+      readonly name: keyof (ToolCalls & ToolNetworkCalls);
+      readonly args: readonly unknown[];
+    }
   | { readonly type: 'exit'; readonly exitCode: number };

@@ -134,19 +134,19 @@ export function parseKubeconfigOptions(args: readonly string[]): KubeconfigOptio
   });
   if (folder === undefined || !/^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$/.test(folder))
     throw new UsageError('--folder takes the name of a Folder: small letters, digits, - and .');
-  return { folder, dataFolder: path.resolve(dataFolder ?? defaultDataFolder()) };
+  return { folder, dataFolder: path.resolve(dataFolder ?? labFolder()) };
 }
 
 /** Reads the flags after `etcd-env`. Throws UsageError. */
 export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: string; shell: string | undefined } {
   const { shell, 'data-dir': dataFolder } = parse(args, { shell: { type: 'string' }, 'data-dir': { type: 'string' } });
-  return { shell, dataFolder: path.resolve(dataFolder ?? defaultDataFolder()) };
+  return { shell, dataFolder: path.resolve(dataFolder ?? labFolder()) };
 }
 
 /** Reads the flags after `files`. Throws UsageError. */
 export function parseFilesOptions(args: readonly string[]): { dataFolder: string; text: string | undefined } {
   const { find, 'data-dir': dataFolder } = parse(args, { find: { type: 'string' }, 'data-dir': { type: 'string' } });
-  return { text: find, dataFolder: path.resolve(dataFolder ?? process.env['DRYDOCK_LAB'] ?? defaultDataFolder()) };
+  return { text: find, dataFolder: path.resolve(dataFolder ?? labFolder()) };
 }
 
 /** Reads the flags after `doctor`. Without --language, the system's language counts. Throws UsageError. */
@@ -156,7 +156,7 @@ export function parseDoctorOptions(args: readonly string[]): { dataFolder: strin
   if (language !== 'en' && language !== 'ko') throw new UsageError(`--language takes en or ko, not ${quote(language)}`);
   return {
     language,
-    dataFolder: path.resolve(values['data-dir'] ?? process.env['DRYDOCK_LAB'] ?? defaultDataFolder()),
+    dataFolder: path.resolve(values['data-dir'] ?? labFolder()),
   };
 }
 
@@ -266,4 +266,9 @@ function parseNumber(flag: string, text: string, least: number, most: number): n
 
 function quote(text: string): string {
   return JSON.stringify(text.slice(0, 80));
+}
+
+/** The folder of the lab that commands other than `up` mean without --data-dir. */
+function labFolder(): string {
+  return process.env['DRYDOCK_LAB'] || defaultDataFolder();
 }

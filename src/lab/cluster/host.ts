@@ -12,6 +12,7 @@ import {
   startHttpServer,
   verifySignature,
 } from '../../control-plane/apiserver/http/index.ts';
+import { connectError } from '../../nodes/network/index.ts';
 import { subDisk } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
@@ -63,8 +64,8 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const outerEtcd = await connectOuterEtcd(start);
   const runtime = runtimeOptions(options);
   const started = createDeferred<Cluster>();
-  const docker = await startDocker(start, runtime, started.promise);
   const https: HttpsParts = {};
+  const docker = await startDocker(start, runtime, started.promise, https);
   const cluster = await startKubernetes(start, { outerEtcd, runtime, docker, https });
   started.resolve(cluster);
   onOpen(docker.stopContainers);
@@ -133,6 +134,7 @@ async function startDocker(
   { options, onOpen, certificates }: Start,
   runtime: Foundation['runtime'],
   cluster: Promise<Cluster>,
+  https: HttpsParts,
 ): Promise<LabDocker> {
   const { world, log } = options;
   const docker = await startLabDocker({
@@ -141,6 +143,10 @@ async function startDocker(
     runtime,
     certificates,
     cluster,
+    async connectToApi() {
+      if (https.port === undefined) throw connectError('ECONNREFUSED', 'kubernetes.default.svc', 443);
+      return world.sockets.connect(https.port);
+    },
     log,
   });
   onOpen(() => docker.dispose());

@@ -53,7 +53,7 @@ export const gatewayOf = ({ subnet }: Bridge): string => (subnet === '' ? '' : f
 
 /**
  * Docker's networks. Containers reach each other if they share one, and by name if it is not the default one. They
- * reach neither the cluster nor the machine.
+ * reach neither the pods nor the machine. One whose /etc/hosts names kubernetes.default.svc reaches the API server.
  */
 export class Bridges implements Cni {
   readonly byId: KeptMap<Bridge>;
@@ -151,6 +151,7 @@ export class Bridges implements Cni {
   /** The sandbox's name is the id of a container that has joined. */
   add({ name: id, hostname, hostAliases }: Parameters<Cni['add']>[0]): PodNetwork {
     const self = this.members.get(id) ?? refuse(409, `container ${id} is not running`);
+    const apiIp = hostAliases.find(({ hostnames }) => hostnames.includes('kubernetes.default.svc'))?.ip;
     const neighbours = () =>
       [...self.endpoints].flatMap(([network, own]) =>
         this.endpointsIn(network).map((other) => ({ ...other, network, ownIp: own.ip })),
@@ -219,6 +220,8 @@ export class Bridges implements Cni {
         const [ip = ''] = await lookup(host === '::1' || host === '0.0.0.0' ? 'localhost' : host);
         onResolved?.();
         const other = reach(ip);
+        const isApi = port === 443 && ip === apiIp && self.endpoints.size > 0;
+        if (other === undefined && isApi && this.around.connectToApi !== undefined) return this.around.connectToApi();
         if (other === undefined) throw connectError('EHOSTUNREACH', ip, port);
         return this.connect(self, other.ownIp, other.member, ip, port);
       },

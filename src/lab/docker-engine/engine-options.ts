@@ -1,3 +1,4 @@
+import type { ByteDuplex } from '../../base/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
 import type { MachineFolder, World } from '../../platform/index.ts';
 import { refuse } from './docker-error.ts';
@@ -11,6 +12,8 @@ export interface EngineOptions {
   isTrusted(folders: readonly string[]): boolean;
   /** Opens a folder or file of the user for `-v`. */
   openFolder(path: string): Promise<MachineFolder>;
+  /** Connects to the API server, for a container that has `--add-host kubernetes.default.svc:IP`. */
+  connectToApi?(): Promise<ByteDuplex>;
   /** Waits in the cluster's time, which can run faster. */
   sleep(delayMs: number): Promise<void>;
   log(line: string): void;

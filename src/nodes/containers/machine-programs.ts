@@ -10,10 +10,14 @@ export function machinePrograms({ world, options }: RuntimeSpec, nodeProgram: Pr
     (await import('./postgres/postgres-program.ts')).createPostgresProgram(world, files),
   );
   const dump = lazyProgram(async () => (await import('./postgres/dump-program.ts')).createDumpProgram(world, files));
+  const tool = (name: 'kubectl' | 'helm') =>
+    lazyProgram(async () => (await import('./tools/tool-program.ts')).createToolProgram(name, world, files));
   return new Map([
     ...createNpmPrograms(files?.packages),
     ['node', nodeProgram],
     ['postgres', postgres],
     ['pg_dump', dump],
+    ['kubectl', tool('kubectl')],
+    ['helm', tool('helm')],
   ]);
 }

@@ -25,6 +25,8 @@ const notRunning = (error: unknown) =>
 /** Reads the lab's own cluster and user from KUBECONFIG. The current context does not count: lessons change it. */
 export async function findLabAccess(machine: Machine & { readonly labAccess?: LabAccess }): Promise<LabAccess> {
   if (machine.labAccess !== undefined) return machine.labAccess; // a step of a workflow has no kubeconfig
+  if (machine.isContainer === true)
+    throw new Error("a container can't reach the lab's registry. Use a chart in a folder or a .tgz file");
   const pem = (base64 = '') => decodeText(decodeBase64(base64) ?? new Uint8Array());
   const loaded = await loadKubeconfig(machine, '');
   for (const { path, config } of loaded.files) {

@@ -6,6 +6,8 @@ export * from './kubeconfig/load-kubeconfig.ts';
 export * from './lab-client.ts';
 export * from './machine.ts';
 export * from './node/http-client.ts';
+export { createAnsweringServer, listenProblem } from './node/http-server.ts';
+export * from './node/key-pair.ts';
 export * from './node/node-machine.ts';
 export { standardInput } from './node/standard-input.ts';
 export * from './parse-flags.ts';

@@ -23,6 +23,8 @@ export interface Machine {
    * computer, where that port may be anybody's.
    */
   readonly defaultServer?: string;
+  /** True in a container of the lab, where the lab's kubeconfig and its registry are out of reach. */
+  readonly isContainer?: boolean;
   /** Returns a client for one server. It connects at its first request. */
   connect(server: ServerAddress): HttpClient;
   /**

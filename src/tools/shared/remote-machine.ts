@@ -8,7 +8,7 @@ import {
   messageOf,
   toDisposable,
 } from '../../base/index.ts';
-import type { FromTool, ToolCalls, ToolStart, ToTool } from '../../formats/messages/index.ts';
+import type { FromTool, ToolCalls, ToolNetworkCalls, ToolStart, ToTool } from '../../formats/messages/index.ts';
 import type { Files, Input, Machine, Output } from './machine.ts';
 
 /** The most that a tool reads from standard input in one piece, so that `yes | kubectl apply -f -` ends. */
@@ -23,6 +23,8 @@ export type RemoteParts = Omit<
 /** One run of a tool, as the tool's side sees it. */
 export interface RemoteMachine {
   readonly parts: RemoteParts;
+  /** Only a container answers these calls. */
+  readonly network: ToolNetworkCalls;
   /** Give it all messages that follow `start`. */
   receive(message: ToTool): void;
 }
@@ -31,9 +33,9 @@ export interface RemoteMachine {
 export function createRemoteMachine(start: ToolStart, send: (message: FromTool) => void): RemoteMachine {
   const pending = new Map<number, Deferred<unknown>>();
   let lastId = 0;
-  const calls = new Proxy({} as ToolCalls, {
+  const calls = new Proxy({} as ToolCalls & ToolNetworkCalls, {
     get:
-      (_, name: keyof ToolCalls) =>
+      (_, name: keyof (ToolCalls & ToolNetworkCalls)) =>
       (...args: readonly unknown[]) => {
         const result = createDeferred<unknown>();
         pending.set(++lastId, result);
@@ -88,7 +90,7 @@ export function createRemoteMachine(start: ToolStart, send: (message: FromTool) 
       else result?.reject(new Error(message.message));
     }
   };
-  return { parts, receive };
+  return { parts, network: calls, receive };
 }
 
 function remoteInput(calls: ToolCalls, isTerminal: boolean): Input {

@@ -218,6 +218,12 @@ describe("the lab's registry", () => {
     expect(await run(`me/app@${first.digest}`)).toBe('one\n');
   });
 
+  it('suggests no latest for a repository that has none', async () => {
+    await expect(createLab().run({ image: 'registry.k8s.io/kubectl' })).rejects.toThrow(
+      /registry has: registry.k8s.io\/kubectl:v1\.36\.0, /,
+    );
+  });
+
   it('has images that all start and have all their commands', async () => {
     const lab = createLab();
     const specs = [
@@ -235,7 +241,7 @@ describe("the lab's registry", () => {
       ),
     );
     expect(missing).toEqual([]);
-    const runsNode = (name: string) => /^(?:luksa\/kubia|node$)/.test(name);
+    const runsNode = (name: string) => /^(?:luksa\/kubia|node$|alpine\/(?:helm|k8s))|\/kubectl/.test(name);
     for (const name of new Set(specs.map((spec) => spec.names[0] as string))) {
       if (runsNode(name)) continue;
       const { id, sandbox } = await lab.run({

@@ -26,6 +26,7 @@ export async function buildProgram(): Promise<Program> {
       'cli',
       'kubectl',
       'helm',
+      'container-tools',
       'docker',
       'workflow',
       'repo-server',

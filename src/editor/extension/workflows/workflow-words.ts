@@ -10,6 +10,9 @@ export const workflowMessages = [
   message('Git is not installed, or not on the PATH. Install it from {0}, and restart VS Code.'),
   message('{0} is not set, so the lab has made one up. To set it: {1}'),
   message('The lab cannot run {0}.'),
+  message(
+    'The job has no access to the cluster. To give it some, create the ServiceAccount {0}, with the rights that it needs:',
+  ),
   message('On GitHub it runs an action of this repository. Put its commands into a run step.'),
   message('On GitHub it runs that image. Use docker run in a run step.'),
   message('On GitHub it commits or pushes. Use git commit and git push in a run step.'),

@@ -100,7 +100,7 @@ export function createTags(published: PublishedVersions): Tags {
       const lines = (length: number) => [...new Set(versions.map((version) => version.split('.', length).join('.')))];
       const found = lines(1).length > shownMax ? lines(1) : lines(2);
       return [
-        'latest',
+        ...(names.has('latest') ? ['latest'] : []),
         ...found
           .slice(-shownMax)
           .reverse()

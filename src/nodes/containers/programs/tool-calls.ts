@@ -1,21 +1,30 @@
 import { createBytePipe, decodeText, encodeText, messageOf, ownValue } from '../../../base/index.ts';
-import type { FromTool, ToolCalls, ToolProgram, ToolStart, ToTool } from '../../../formats/messages/index.ts';
+import type {
+  FromTool,
+  ToolCalls,
+  ToolNetworkCalls,
+  ToolProgram,
+  ToolStart,
+  ToTool,
+} from '../../../formats/messages/index.ts';
 import { computerPathAt } from '../files/direct-volume.ts';
 import { FileError, unlessFileError } from '../files/inodes.ts';
 import { FunctionOutput, StreamInput } from '../process/open-file.ts';
 import { type Process, readAllBytesMax } from '../process/process.ts';
+import { signalNumbers } from '../process/signals.ts';
 import { removeTree } from './commands/cp-mv-rm.ts';
 import { doWork } from './cpu-and-memory.ts';
 import { joinChunks, writeInParts } from './long-bytes.ts';
 
 /**
  * Lets a process stand for a tool that runs elsewhere: sends `start`, and returns the listener for the tool's calls.
- * The tool gets exactly the files, streams and rights of the process.
+ * The tool gets exactly the files, streams and rights of the process. Without `network`, it must have one of its own.
  */
 export function serveTool(
   process: Process,
   command: Pick<ToolStart, 'args' | 'environment'>,
   send: (message: ToTool) => void,
+  network?: ToolNetworkCalls,
 ): (call: Extract<FromTool, { type: 'call' }>) => void {
   const terminals = [0, 1, 2].map((descriptor) => process.file(descriptor)?.terminal);
   const screen = terminals.find((terminal) => terminal !== undefined);
@@ -28,7 +37,7 @@ export function serveTool(
   send({ type: 'start', start: { ...command, workingFolder, processId, isTerminal, size: size() } });
   return ({ id, name, args }) => {
     if (process.exitCode !== undefined) return;
-    const call = ownValue<unknown>({ ...calls }, name) as (...args: readonly unknown[]) => Promise<unknown>;
+    const call = ownValue<unknown>({ ...calls, ...network }, name) as (...args: readonly unknown[]) => Promise<unknown>;
     const answer = (message: ToTool) => process.exitCode === undefined && send(message);
     (async () => call(...args))().then(
       (value) => answer({ type: 'result', id, value }),
@@ -50,7 +59,11 @@ function streamCalls(process: Process, onInterrupt: () => void): StreamCalls {
       catchInterrupts(false);
       onInterrupt();
     };
-    for (const signal of ['INT', 'TERM'] as const) process.handle(signal, catches ? handler : undefined);
+    for (const signal of ['INT', 'TERM'] as const) {
+      // A program in Go ends on these signals even as PID 1.
+      const end = process.pid === 1 ? () => process.finish(128 + signalNumbers[signal]) : undefined;
+      process.handle(signal, catches ? handler : end);
+    }
   };
   return {
     readInput: () => process.read(0),

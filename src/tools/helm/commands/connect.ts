@@ -52,7 +52,9 @@ export function createConnection(
       .catch((error: unknown) =>
         fail(
           `${unreachable}: ${textInside(error)}`,
-          isAboutLab(error) ? undefined : 'Is the cluster running? Start it in VS Code, or with: drydock up',
+          isAboutLab(error) || machine.isContainer === true
+            ? undefined
+            : 'Is the cluster running? Start it in VS Code, or with: drydock up',
         ),
       );
     return { ...kubectl, now: () => timeNow(machine), pause: createPause(machine, store) };

@@ -113,7 +113,7 @@ const get = (machine: Machine, path: string) => ask(machine, { method: 'GET', pa
 /** Resolves with undefined if a GET finds nothing. */
 async function ask(machine: Machine, request: HttpRequest): Promise<Uint8Array | undefined> {
   const address = await findEngine(machine).catch((error: unknown) =>
-    fail(`the lab's registry does not answer: ${messageOf(error)}`),
+    fail(`${machine.isContainer === true ? '' : "the lab's registry does not answer: "}${messageOf(error)}`),
   );
   const client = machine.connect(address);
   try {

@@ -29,6 +29,8 @@ export interface ClientConfig {
   /** 0: no limit. */
   readonly timeoutMs: number;
   readonly loaded: LoadedKubeconfig;
+  /** The file from which the token was read. The kubelet replaces a pod's token before it expires. */
+  readonly tokenFile?: string;
   /** When the credentials of a plugin expire, if it has said so. */
   readonly expiresAt?: string;
 }
@@ -71,6 +73,7 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
     ...(proxyUrl === undefined ? {} : { proxyUrl }),
     insecure: isInsecure,
   };
+  const tokenFile = flags.token === '' && (user?.tokenFile || (token === inCluster?.token && `${account}/token`));
   let bearer = token;
   let expiresAt: string | undefined;
   if (user?.exec !== undefined && token === '' && certificate === undefined) {
@@ -92,6 +95,7 @@ export async function readClientConfig(machine: Machine, flags: GlobalValues): P
     headers: { ...authorization(bearer, flags, user), ...impersonation(flags, user, context?.user ?? '') },
     timeoutMs: timeoutOf(flags['request-timeout']),
     loaded,
+    ...(tokenFile ? { tokenFile } : {}),
     ...(expiresAt === undefined ? {} : { expiresAt }),
   };
 }
@@ -191,6 +195,6 @@ async function readInCluster(machine: Machine) {
     url: `https://${host.includes(':') ? `[${host}]` : host}:${port}`,
     token: await read('token'),
     certificateAuthority: await read('ca.crt'),
-    namespace: await read('namespace'),
+    namespace: environment['POD_NAMESPACE'] || (await read('namespace')),
   };
 }

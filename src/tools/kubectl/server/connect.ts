@@ -1,7 +1,9 @@
+import { decodeTextFile } from '../../../formats/index.ts';
 import {
   connectToLab,
   createRejectingClient,
   type HttpClient,
+  type HttpRequest,
   LabUnreachable,
   type Machine,
   noLabError,
@@ -11,7 +13,25 @@ import type { ClientConfig } from '../config/client-config.ts';
 /** The HTTP client for the configured server. Without a server it dials nothing, and each request says why. */
 export function connectToServer(machine: Machine, config: ClientConfig): HttpClient {
   if (config.server.url === '') return createRejectingClient(noServerError(config));
-  return config.isLab === true ? connectToLab(machine, config.server) : machine.connect(config.server);
+  const client = config.isLab === true ? connectToLab(machine, config.server) : machine.connect(config.server);
+  return config.tokenFile === undefined ? client : withFreshToken(machine, client, config.tokenFile);
+}
+
+/**
+ * Reads the token anew for each request, so that a proxy in a sidecar outlives its first token. client-go reads it once
+ * a minute, but the lab's clock can jump.
+ */
+function withFreshToken(machine: Machine, client: HttpClient, file: string): HttpClient {
+  const read = async (): Promise<string> => decodeTextFile(await machine.files.read(file), file);
+  const renew = async (headers: HttpRequest['headers']): Promise<HttpRequest['headers']> => {
+    const token = (await read().catch(() => '')).trim();
+    return token === '' ? headers : { ...headers, authorization: `Bearer ${token}` };
+  };
+  return {
+    send: async (request) => client.send({ ...request, headers: await renew(request.headers) }),
+    openSocket: async (path, protocols, headers) => client.openSocket(path, protocols, await renew(headers)),
+    dispose: () => client.dispose(),
+  };
 }
 
 /** Says why a configuration has no server: there is no lab, or the current context leads nowhere. */

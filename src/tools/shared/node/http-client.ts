@@ -9,21 +9,26 @@ import {
   type ServerAddress,
   UpgradeRefused,
 } from '../machine.ts';
-import { findProxy, throughProxy } from './http-proxy.ts';
+import { type Dial, findProxy, throughDial, throughProxy } from './http-proxy.ts';
 import { trustedAuthorities } from './system-certificates.ts';
 import { openWebSocket } from './web-socket.ts';
 
 /** An unused connection is closed after this time, before a load balancer drops it without a word. */
 const idleMsMax = 30_000;
 
-/**
- * Sends requests over a few connections that stay open. Loads TLS only for https addresses. The environment names the
- * proxy, and the system's authorities.
- */
+/** Where a client runs. */
+export interface ClientPlace {
+  /** Names the proxy, and the system's authorities. */
+  readonly environment: Machine['environment'];
+  /** Set in a container. The client then uses neither the computer's network nor its authorities. */
+  readonly dial?: Dial;
+}
+
+/** Sends requests over a few connections that stay open. Loads TLS only for https addresses. */
 export function createHttpClient(
   server: ServerAddress,
   connections?: Agent,
-  environment: Machine['environment'] = process.env,
+  { environment, dial }: ClientPlace = { environment: process.env },
 ): HttpClient {
   const address = new URL(server.url);
   const isSecure = address.protocol === 'https:';
@@ -32,7 +37,8 @@ export function createHttpClient(
   const { ClientRequest } = process.getBuiltinModule('node:http');
   const proxy = findProxy(server.proxyUrl, address, environment);
   const ownAgent = new library.Agent({ keepAlive: true, timeout: idleMsMax });
-  const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure));
+  if (dial !== undefined) throughDial(ownAgent, dial, isSecure);
+  const agent = connections ?? (proxy === undefined ? ownAgent : throughProxy(ownAgent, proxy, isSecure, dial));
   const options: RequestOptions & import('node:tls').ConnectionOptions = {
     host: address.hostname.replace(/^\[|\]$/g, ''),
     port: address.port === '' ? (isSecure ? 443 : 80) : Number(address.port),
@@ -47,7 +53,7 @@ export function createHttpClient(
   };
   /** Reading the system's authorities takes long, so all connections share one context. Throws if a key is broken. */
   const withAuthorities = () => {
-    if (isSecure && server.certificateAuthority === undefined && server.insecure !== true)
+    if (isSecure && dial === undefined && server.certificateAuthority === undefined && server.insecure !== true)
       options.secureContext ??= process.getBuiltinModule('node:tls').createSecureContext({
         ca: trustedAuthorities({ environment, platform }),
         cert: server.clientCertificate,
@@ -72,12 +78,7 @@ export function createHttpClient(
           },
           (answer) => resolve(toAnswer(answer, server.url, signal)),
         );
-        if (timeoutMs > 0)
-          request.setTimeout(timeoutMs, () =>
-            request.destroy(
-              new ConnectionError('context deadline exceeded (Client.Timeout exceeded while awaiting headers)'),
-            ),
-          );
+        if (timeoutMs > 0) limitTime(request, timeoutMs, reject);
         request.on('error', (error: NodeJS.ErrnoException) => reject(connectionError(error, address, signal)));
         void sendBody(request, body);
       });
@@ -88,6 +89,18 @@ export function createHttpClient(
       }),
     dispose: () => agent.destroy(),
   };
+}
+
+/** Ends a request that is silent for too long, also while a proxy or a container has not given it a socket yet. */
+function limitTime(request: ClientRequest, timeoutMs: number, reject: (error: Error) => void): void {
+  const giveUp = () => {
+    const error = new ConnectionError('context deadline exceeded (Client.Timeout exceeded while awaiting headers)');
+    request.destroy(error);
+    reject(error); // without a socket, a request reports nothing
+  };
+  const dialing = setTimeout(giveUp, timeoutMs);
+  request.setTimeout(timeoutMs, giveUp);
+  for (const event of ['socket', 'error']) request.once(event, () => clearTimeout(dialing));
 }
 
 const pieceBytes = 64 * 1024;

@@ -21,19 +21,36 @@ export function findProxy(configured: string | undefined, address: URL, environm
   return URL.canParse(url) ? new URL(url) : undefined; // Go ignores a value that is no address
 }
 
-/** Lets an agent reach its servers through an HTTP proxy. */
-export function throughProxy(agent: Agent, proxy: URL, isSecure: boolean): Agent {
+/** Opens a TCP connection. Rejects with an error that has the system's code. */
+export type Dial = (host: string, port: number) => Promise<Socket>;
+
+/** Lets an agent reach its servers through an HTTP proxy. dial: how to reach the proxy, if not from this computer. */
+export function throughProxy(agent: Agent, proxy: URL, isSecure: boolean, dial?: Dial): Agent {
   if (proxy.protocol !== 'http:')
     throw new ConnectionError(
       `proxyconnect tcp: the built-in kubectl supports only http proxies, not ${proxy.protocol}//`,
     );
+  return throughDial(
+    agent,
+    (host, port) => openTunnel(proxy, `${host.includes(':') ? `[${host}]` : host}:${port}`, dial),
+    isSecure,
+  );
+}
+
+/** Lets an agent get its connections from a function. */
+export function throughDial(agent: Agent, dial: Dial, isSecure: boolean): Agent {
   type Connect = (options: ConnectionOptions, done: (error: Error | null, socket?: Socket) => void) => void;
   (agent as unknown as { createConnection: Connect }).createConnection = (options, done) => {
-    openTunnel(proxy, `${options.host}:${options.port}`).then(
+    dial(options.host ?? '', Number(options.port)).then(
       (socket) => {
         if (!isSecure) return done(null, socket);
         const { connect } = require('node:tls') as typeof import('node:tls');
-        done(null, connect({ ...options, socket }));
+        try {
+          done(null, connect({ ...options, socket }));
+        } catch (error) {
+          socket.destroy();
+          done(error as Error); // a key or a certificate is broken
+        }
       },
       (error: Error) => done(error),
     );
@@ -41,14 +58,15 @@ export function throughProxy(agent: Agent, proxy: URL, isSecure: boolean): Agent
   return agent;
 }
 
-function openTunnel(proxy: URL, target: string): Promise<Socket> {
-  const { request } = require('node:http') as typeof import('node:http');
+function openTunnel(proxy: URL, target: string, dial: Dial | undefined): Promise<Socket> {
+  const { Agent, request } = require('node:http') as typeof import('node:http');
   const { username, password, hostname, port } = proxy;
   const login = Buffer.from(`${decodeURIComponent(username)}:${decodeURIComponent(password)}`).toString('base64');
   return new Promise((resolve, reject) => {
     const connect = request({
       host: hostname.replace(/^\[|\]$/g, ''),
       port: port === '' ? 80 : Number(port),
+      ...(dial === undefined ? {} : { agent: throughDial(new Agent(), dial, false) }),
       method: 'CONNECT',
       path: target,
       headers: { host: target, ...(username === '' ? {} : { 'proxy-authorization': `Basic ${login}` }) },

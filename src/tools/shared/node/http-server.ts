@@ -1,4 +1,4 @@
-import { createServer } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { HttpAnswer, Listener, ServedRequest } from '../machine.ts';
 import { writeAndDrain } from './write-and-drain.ts';
 
@@ -8,7 +8,30 @@ export function serveHttp(
   port: number,
   answer: (request: ServedRequest) => Promise<HttpAnswer>,
 ): Promise<Listener> {
-  const server = createServer(async (request, response) => {
+  const server = createAnsweringServer(answer);
+  return new Promise((resolve, reject) => {
+    if (port < 0 || port > 65_535) return reject(new Error(`listen tcp: address ${port}: invalid port`));
+    const at = host.includes('/') ? `unix ${host}` : `tcp ${host.includes(':') ? `[${host}]` : host}:${port}`;
+    server.once('error', (error) => reject(listenProblem(error, at)));
+    const listening = () => {
+      const address = server.address();
+      resolve({
+        host,
+        port: typeof address === 'object' && address !== null ? address.port : 0,
+        dispose() {
+          server.close();
+          server.closeAllConnections();
+        },
+      });
+    };
+    if (host.includes('/')) server.listen(host, listening);
+    else server.listen(port, host, listening);
+  });
+}
+
+/** An HTTP server that does not listen yet. */
+export function createAnsweringServer(answer: (request: ServedRequest) => Promise<HttpAnswer>): Server {
+  return createServer(async (request, response) => {
     const chunks: Uint8Array[] = [];
     const gone = new AbortController();
     response.on('close', () => gone.abort());
@@ -36,24 +59,6 @@ export function serveHttp(
     } catch {
       response.destroy(); // the client has closed the connection, or the answer failed
     }
-  });
-  return new Promise((resolve, reject) => {
-    if (port < 0 || port > 65_535) return reject(new Error(`listen tcp: address ${port}: invalid port`));
-    const at = host.includes('/') ? `unix ${host}` : `tcp ${host.includes(':') ? `[${host}]` : host}:${port}`;
-    server.once('error', (error) => reject(listenProblem(error, at)));
-    const listening = () => {
-      const address = server.address();
-      resolve({
-        host,
-        port: typeof address === 'object' && address !== null ? address.port : 0,
-        dispose() {
-          server.close();
-          server.closeAllConnections();
-        },
-      });
-    };
-    if (host.includes('/')) server.listen(host, listening);
-    else server.listen(port, host, listening);
   });
 }
 

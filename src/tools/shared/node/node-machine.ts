@@ -12,6 +12,10 @@ import { inheritedInput, standardInput } from './standard-input.ts';
 import { toInput, toOutput } from './terminal.ts';
 import { writeAndDrain } from './write-and-drain.ts';
 
+/** This processor's name in Go. */
+export const goArchitecture: string =
+  ({ x64: 'amd64', ia32: '386' } as Partial<Record<string, string>>)[process.arch] ?? process.arch;
+
 /** The machine that kubectl runs on, by means of Node.js. */
 export function createNodeMachine(): Machine {
   return {
@@ -19,7 +23,7 @@ export function createNodeMachine(): Machine {
     random: realRandom,
     environment: process.env,
     platform,
-    architecture: ({ x64: 'amd64', ia32: '386' } as Partial<Record<string, string>>)[process.arch] ?? process.arch,
+    architecture: goArchitecture,
     processId: process.pid,
     homeFolder: process.env['HOME'] || homedir(),
     workingFolder: process.cwd(),

@@ -29,6 +29,8 @@ const actions: Readonly<Record<string, Action>> = {
     'version install',
     'On GitHub this starts a BuildKit builder. The lab uses its own builder.',
   ),
+  'azure/setup-kubectl': needless('version', "On GitHub this installs kubectl. The lab's runner has the built-in one."),
+  'azure/setup-helm': needless('version token', "On GitHub this installs Helm. The lab's runner has the built-in one."),
   'docker/setup-qemu-action': needless(
     'platforms',
     'On GitHub this lets a build run programs of other processors. The lab has no need for it.',
@@ -40,9 +42,7 @@ const leaveOutWords = 'To leave the step out in the lab only, give it: if: ${{ !
 
 /** Lines that explain why a script did not find a program for clusters. None for other programs. */
 export const whyMissing = (program: string): readonly string[] =>
-  ['kubectl', 'helm', 'argocd'].includes(program)
-    ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords]
-    : [];
+  program === 'argocd' ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords] : [];
 
 /** What well-known actions do on GitHub, and what to do here. */
 const lacking: readonly (readonly [names: RegExp, words: string])[] = [

@@ -17,6 +17,21 @@ export function folderEntry(name: string): TarEntry {
   return { ...fileEntry(name, '', 0o755), type: 'folder' };
 }
 
+/** What a job's container needs to use the cluster as a pod does. */
+export interface ClusterAccess {
+  readonly token: string;
+  readonly files: readonly TarEntry[];
+  readonly variables: readonly string[];
+  /** With this entry in /etc/hosts, the lab's Docker lets a container reach the API server. */
+  readonly extraHosts: readonly string[];
+}
+
+interface JobPlace {
+  readonly name: string;
+  readonly image: string;
+  readonly cluster: ClusterAccess | undefined;
+}
+
 /** The container in which the steps of one job run. It is removed when the runner ends, however that happens. */
 export class JobContainer {
   private readonly engine: EngineClient;
@@ -31,12 +46,16 @@ export class JobContainer {
   /** Starts a container from an image that the engine has. `answer` plays `git` and `docker`, and returns the exit code. */
   static async start(
     engine: EngineClient,
-    { name, image }: { readonly name: string; readonly image: string },
+    { name, image, cluster }: JobPlace,
     answer: (call: Call) => Promise<number>,
   ): Promise<JobContainer> {
     const agent = `${runnerFolder}/agent`;
     const config = { Image: image, Entrypoint: [agent], User: '0', OpenStdin: true, StdinOnce: true };
-    const body = { ...config, HostConfig: { AutoRemove: true } };
+    const body = {
+      ...config,
+      Env: cluster?.variables,
+      HostConfig: { AutoRemove: true, ExtraHosts: cluster?.extraHosts },
+    };
     const { Id } = await engine.post<{ Id: string }>('/containers/create', { name }, body);
     const container = new JobContainer(engine, Id);
     try {
@@ -45,6 +64,8 @@ export class JobContainer {
         ...['git', 'docker'].map((tool) =>
           fileEntry(`${runnerFolder}/bin/${tool}`, '#!drydock workflow-call\n', 0o755),
         ),
+        ...['kubectl', 'helm'].map((tool) => fileEntry(`${runnerFolder}/bin/${tool}`, `#!drydock ${tool}\n`, 0o755)),
+        ...(cluster?.files ?? []),
         fileEntry(`${runnerFolder}/bin/sudo`, '#!/bin/sh\nexec "$@"\n', 0o755), // steps are root already
       ]);
       const stream = await engine.hijack(`${container.path}/attach`, { stream: true, stdin: true, stdout: true });

@@ -1,6 +1,7 @@
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
+import { requestClusterAccess, serviceAccountText } from '../container/service-account.ts';
 import { stepDocker } from '../container/step-docker.ts';
 import { expand, expandTexts, type Scope } from '../file/expressions.ts';
 import type { Job } from '../file/workflow.ts';
@@ -41,7 +42,12 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
     log.say(`The steps run in a container of the lab, from the image ${image}.`);
     const ofImage = await pullImage(engine, image, log);
     const name = `workflow-${key.replace(/[^\w.-]/g, '-')}-${machine.random.uuid().slice(0, 8)}`;
-    const started: JobContainer = await JobContainer.start(engine, { name, image }, (call) =>
+    const cluster = await requestClusterAccess(run);
+    if (cluster !== undefined) {
+      run.log.hide(cluster.token);
+      log.say(serviceAccountText);
+    }
+    const started: JobContainer = await JobContainer.start(engine, { name, image, cluster }, (call) =>
       call.args[0] === 'git' ? git.run(call) : stepDocker(run, started, call, current.signal),
     );
     container = started;

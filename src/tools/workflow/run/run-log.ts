@@ -59,6 +59,8 @@ export class PartLog {
   readonly outputs = new Map<string, string>();
   /** The last program that a shell did not find. */
   missingProgram = '';
+  /** True if kubectl or helm has found no cluster, and has tried its default address. */
+  missesCluster = false;
   private readonly run: RunLog;
   private readonly part: RunPart;
   private readonly place: Pick<Annotation, 'line'>;
@@ -108,6 +110,7 @@ export class PartLog {
     this.length += line.length;
     if (isFull()) return this.annotate('warning', 'The step prints too much. The lab leaves out the rest.');
     this.missingProgram = /: ([\w-]+): (?:command )?not found$/.exec(line)?.[1] ?? this.missingProgram;
+    this.missesCluster ||= /(server |cluster unreachable: .*)localhost:8080/.test(line);
     const [, command, list = '', escaped = ''] = /^\s*::([a-z-]+)(?: (.*?))?::(.*)$/.exec(line) ?? [];
     const value = unescaped(escaped);
     const fields = new Map(

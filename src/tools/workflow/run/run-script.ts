@@ -2,6 +2,7 @@ import { ownValue } from '../../../base/index.ts';
 import { whyMissing } from '../actions/run-action.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
+import { noServiceAccountLines } from '../container/service-account.ts';
 import { expandText, type Scope } from '../file/expressions.ts';
 import type { Step } from '../file/workflow.ts';
 import type { RunningStep } from './run.ts';
@@ -35,8 +36,9 @@ export async function runScript(running: RunningStep, step: Step, scope: Scope):
   const exitCode = await container.run({ args, folder, environment, print: log.print }, signal);
   log.flush();
   await readCommandFiles(running);
-  if (exitCode !== 0)
-    throw new Error([`Process completed with exit code ${exitCode}.`, ...whyMissing(log.missingProgram)].join('\n'));
+  if (exitCode === 0) return;
+  const advice = log.missesCluster ? noServiceAccountLines : whyMissing(log.missingProgram);
+  throw new Error([`Process completed with exit code ${exitCode}.`, ...advice].join('\n'));
 }
 
 /** Takes over the variables, outputs, PATH and summary that the script has written to its command files. */

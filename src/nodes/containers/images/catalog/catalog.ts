@@ -11,6 +11,7 @@ import {
   gnuLayer,
 } from './base-layers.ts';
 import { bookImages } from './book-images.ts';
+import { clusterToolFamilies, kubectlProxyImage } from './cluster-tools.ts';
 import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
@@ -38,6 +39,7 @@ export const catalog: Catalog = {
     ...demoFamilies,
     ...databaseFamilies,
     ...monitoringFamilies,
+    ...clusterToolFamilies,
     {
       repository: 'centos',
       published: publishedVersions.centos,
@@ -102,6 +104,7 @@ export const catalog: Catalog = {
     ...demoImages,
     ...courseImages,
     ...bookImages,
+    kubectlProxyImage,
     {
       names: [
         'registry.k8s.io/e2e-test-images/busybox:1.29-4',

@@ -39,6 +39,8 @@ const working = {
   npm: ['node', 'npm', 'npx'],
   yarn: ['node', 'yarn'],
   stress: ['stress'],
+  kubectl: ['kubectl'],
+  helm: ['helm'],
   iptables: ['iptables', 'iptables-save'],
   ipvsadm: ['ipvsadm'],
   nftables: ['nft'],

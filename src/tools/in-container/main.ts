@@ -1,0 +1,28 @@
+import type { FromTool, ToolStart, ToTool } from '../../formats/messages/index.ts';
+import { encodeFrame, readFrames, toByteReader } from '../../platform/real/index.ts';
+import { runHelm } from '../helm/index.ts';
+import { runKubectl } from '../kubectl/index.ts';
+import { createRemoteMachine, type RemoteMachine } from '../shared/index.ts';
+import { createContainerMachine } from './container-machine.ts';
+
+/** Runs one command line of a container. The lab ends this process after `exit`. */
+const send = (message: FromTool): void => void process.stdout.write(encodeFrame(message));
+
+function start(message: ToolStart): RemoteMachine {
+  const [name, ...args] = message.args;
+  const remote = createRemoteMachine(message, send);
+  const run = name === 'helm' ? runHelm : runKubectl;
+  void run(createContainerMachine(remote), args).then((exitCode) => send({ type: 'exit', exitCode }));
+  return remote;
+}
+
+async function serve(): Promise<void> {
+  let remote: RemoteMachine | undefined;
+  for await (const message of readFrames(toByteReader(process.stdin)) as AsyncIterable<ToTool>) {
+    if (message.type === 'start') remote = start(message.start);
+    else remote?.receive(message);
+  }
+}
+
+// The input ends if the lab was killed.
+void serve().finally(() => process.exit(1));
