@@ -104,7 +104,15 @@ export const bundles: readonly BuildOptions[] = [
     external: ['vscode', './extension-main.js'],
     outdir: 'dist',
   },
-  { ...node, entryPoints: { 'extension-main': 'src/editor/extension/main.ts' }, external: ['vscode'], outdir: 'dist' },
+  {
+    ...node,
+    entryPoints: {
+      'extension-main': 'src/editor/extension/main.ts',
+      'extension-terminal': 'src/editor/extension/terminal/lab-pseudoterminal.ts',
+    },
+    external: ['vscode', './extension-terminal.js'],
+    outdir: 'dist',
+  },
   { ...node, entryPoints: { 'language-server': 'src/editor/language/server.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'chart-language': 'src/editor/language/chart/main.ts' }, outdir: 'dist' },
   {

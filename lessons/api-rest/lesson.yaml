@@ -2,6 +2,7 @@ id: api-rest
 minutes: 13
 namespace: api-rest
 start: [start/web.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

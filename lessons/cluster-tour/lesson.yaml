@@ -4,6 +4,7 @@ namespace: cluster-tour
 usesWholeCluster: true
 controlPlanes: 1
 start: [start/kubia.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

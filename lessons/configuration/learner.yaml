@@ -4,7 +4,9 @@ env:
   values: { colour: blue }
 change:
   values: { other: red }
-  instead: [{ run: kubectl edit configmap settings, replace: "colour: blue", with: "colour: red" }]
+  instead:
+    - { run: kubectl edit configmap settings, replace: "colour: blue", with: "colour: red" }
+    - kubectl logs deployment/shop --tail=3
 restart:
   wrong:
     - { do: [kubectl rollout status deployment/shop], meets: read }

@@ -1,6 +1,7 @@
 id: configuration
 minutes: 14
 namespace: configuration
+needsSuccess: true
 steps:
   - id: guess
     type: predict

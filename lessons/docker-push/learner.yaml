@@ -3,7 +3,9 @@ tag:
 too-early:
   sees: [ImagePull]
 login:
-  instead: [docker login -u sailor -p any, docker push postcard]
+  instead:
+    - { run: "docker login -u {{user}}", prompts: [{ at: "Password:", type: any }] }
+    - docker push postcard
   sees: [Login Succeeded, "The push refers to repository [docker.io/library/postcard]", denied]
 push:
   wrong:

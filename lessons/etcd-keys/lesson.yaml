@@ -2,6 +2,7 @@ id: etcd-keys
 minutes: 12
 namespace: bakery
 start: [start/kubia.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -2,6 +2,7 @@ id: expose
 minutes: 10
 namespace: expose
 start: [start/kubia.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

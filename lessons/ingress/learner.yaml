@@ -27,5 +27,6 @@ tls:
     - { file: files/door.yaml, replace: "# tls:\n  #   - hosts: [shop.localhost]\n  #     secretName", with: "tls:\n    - hosts: [shop.localhost]\n      secretName" }
     - kubectl apply -f files/door.yaml
     - { passed: named }
+    - { run: "curl -k https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }
     # The certificate is trusted only when the controller serves it.
     - { run: "curl --cacert keys/tls.crt https://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.1.port}}/pay", until: This is the shop }

@@ -3,6 +3,7 @@ minutes: 11
 namespace: jobs
 # The lesson changes the speed of the clock.
 usesWholeCluster: true
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -18,7 +18,7 @@ stopped:
     - kubectl expose deployment shop --name=second --port=80 --target-port=8080
     - { passed: service }
     - kubectl exec on-two -- curl -sS -m 2 shop second
-    - { run: kubectl exec on-three -- curl -sS second, until: "You've hit shop-" }
+    - { run: kubectl exec on-three -- curl -sS -m 2 shop second, until: "You've hit shop-" }
   sees: [timed out, "You've hit shop-"]
 modes:
   wrong:

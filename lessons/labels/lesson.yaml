@@ -2,6 +2,7 @@ id: labels
 minutes: 12
 namespace: labels
 start: [start/pods.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -1,6 +1,7 @@
 id: manifest
 minutes: 10
 namespace: manifest
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -3,6 +3,7 @@ minutes: 12
 # Not `monitoring`: that one belongs to the Prometheus that the dashboard installs.
 namespace: signals
 start: [start/prometheus.yaml, start/shop.yaml, start/customers.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -3,6 +3,7 @@ minutes: 9
 resources:
   - namespaces/team-a
   - namespaces/team-b
+needsSuccess: true
 steps:
   - id: guess
     type: predict

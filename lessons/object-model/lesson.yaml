@@ -2,6 +2,7 @@ id: object-model
 minutes: 10
 namespace: object-model
 start: [start/kubia.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -4,6 +4,7 @@ namespace: quorum
 usesWholeCluster: true
 controlPlanes: 1
 start: [start/shop.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -3,6 +3,7 @@ minutes: 15
 namespace: requests
 usesWholeCluster: true
 start: [start/sleepy.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

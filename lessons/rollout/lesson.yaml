@@ -2,6 +2,7 @@ id: rollout
 minutes: 12
 namespace: rollout
 start: [start/kubia.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -4,6 +4,7 @@ namespace: scheduler
 usesWholeCluster: true
 nodeLabels: [disk]
 start: [start/tenants.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

@@ -30,7 +30,7 @@ grow:
 reclaim:
   sees: [RECLAIM POLICY]
   wrong:
-    - { do: [kubectl delete pvc data --wait=false], meets: held }
+    - { do: [{ run: kubectl delete pvc data, keepsRunning: true }], meets: held }
   instead:
     - kubectl get pv
     - kubectl delete deployment notes

@@ -2,6 +2,7 @@ id: volumes
 minutes: 12
 namespace: volumes
 start: [start/notes.yaml]
+needsSuccess: true
 steps:
   - id: guess
     type: predict

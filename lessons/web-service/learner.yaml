@@ -28,5 +28,6 @@ rollback:
   instead:
     - helm upgrade shop ./files/chart --reuse-values --set tag=v9
     - { passed: broken }
+    - kubectl get pods
     - helm rollback shop
     - helm history shop

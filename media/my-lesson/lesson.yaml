@@ -3,6 +3,8 @@ minutes: 5
 # Drydock makes this namespace, and applies the files of `start` in it.
 namespace: my-lesson
 start: [start/web.yaml]
+# A command that fails in the terminal passes no `request` check.
+needsSuccess: true
 # The texts of the steps are in ko.md and en.md. One of the two is enough.
 steps:
   - id: guess

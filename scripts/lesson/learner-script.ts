@@ -11,6 +11,12 @@ export interface Edit {
 export interface Command {
   readonly run: string;
   readonly keepsRunning?: boolean;
+  readonly hasButton?: boolean;
+  /** It is a line for the program that runs. takesInput: it starts such a program. */
+  readonly isInput?: boolean;
+  readonly takesInput?: boolean;
+  /** Its prompts in order, each with the line that is typed there. */
+  readonly prompts?: readonly (readonly [prompt: string, line: string])[];
   readonly edit?: Edit | undefined;
   readonly until?: string | undefined;
   /** The id of an `ask`. The learner writes the printed word that fits it there. */
@@ -83,7 +89,19 @@ export function parseLearnerScript(source: string, { steps }: Lesson): readonly 
 function actionsAt(list: Place): readonly Action[] {
   return list.items().map((action) => {
     if (typeof action.value === 'string') return { run: action.value };
-    action.onlyHas(['run', 'file', 'replace', 'with', 'until', 'keepsRunning', 'copies', 'passed', 'speed', 'kill']);
+    action.onlyHas([
+      'run',
+      'file',
+      'replace',
+      'with',
+      'until',
+      'keepsRunning',
+      'copies',
+      'prompts',
+      'passed',
+      'speed',
+      'kill',
+    ]);
     const edit = () => ({ replace: action.at('replace').text(), with: action.at('with').text() });
     if (action.has('passed')) return { passed: action.at('passed').text() };
     if (action.has('speed')) return { speed: Number(action.at('speed').value) };
@@ -94,6 +112,10 @@ function actionsAt(list: Place): readonly Action[] {
       edit: action.has('replace') ? edit() : undefined,
       until: action.at('until').optionalText(),
       keepsRunning: action.at('keepsRunning').flag(),
+      prompts: action.at('prompts').map((prompt) => {
+        prompt.onlyHas(['at', 'type']);
+        return [prompt.at('at').text(), prompt.at('type').text()] as const;
+      }),
       copies: action.at('copies').optionalText(),
     };
   });

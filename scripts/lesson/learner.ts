@@ -10,6 +10,7 @@ import { fillIn } from '../../src/editor/lessons/fill-in.ts';
 import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
   adviceOf,
+  isInputFor,
   type Lesson,
   type LessonScene,
   type LessonSession,
@@ -42,6 +43,10 @@ export interface Desk {
   readonly client: Client;
   readonly terminal: Terminal;
   readonly folder: string;
+  /** The indexes of the open step's commands that were typed. Undefined: the script may leave out commands that a step shows. */
+  readonly typed: Set<number> | undefined;
+  /** Resolves when the sessions have heard of all commands that have ended. */
+  settled(): Promise<unknown>;
   killAndRestart(): Promise<void>;
 }
 
@@ -66,6 +71,7 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
     session.write('', 'In my own words.');
     session.compare();
   }
+  desk.typed?.clear();
   for (const wrong of script.wrong) await goWrong(desk, wrong);
 
   terminal.clear();
@@ -78,6 +84,8 @@ export async function takeStep(desk: Desk, script: StepScript): Promise<void> {
     writeAnswers(desk);
     return isDone(now);
   });
+  for (const [index, { run }] of commands.entries())
+    assert(desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);
   if (actions.some((action) => 'speed' in action)) await setSpeed(desk.client, 1);
   for (const session of sessions) {
     const { body, result, picture } = session.state.step;
@@ -148,7 +156,11 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
   const problem = () =>
     `"${command.run}" ${command.until === undefined ? 'fails' : `does not print "${command.until}"`}`;
   const attempt = async () => {
-    const { output, hasFailed } = await desk.terminal.run({ ...command, run: filled(desk.sessions[0].state) });
+    const line = filled(desk.sessions[0].state);
+    for (const [index, shown] of desk.sessions[0].state.step.commands.entries())
+      if (shown.run === line) desk.typed?.add(index);
+    const { output, hasFailed } = await desk.terminal.run({ ...command, ...inputRoleOf(desk, line), run: line });
+    await desk.settled();
     if (command.copies !== undefined) copyValue(desk, command.copies, output);
     if (command.until !== undefined) return output.includes(command.until);
     if (!hasFailed || expected.some((text) => output.includes(text))) return true;
@@ -156,6 +168,19 @@ async function run(desk: Desk, command: Command, expected: readonly string[]): P
     return false;
   };
   await until(problem, attempt, refusalMs);
+}
+
+/** Says if a line is for the program that runs, and if it starts a program that the lesson's next command is for. */
+function inputRoleOf({ sessions, terminal }: Desk, line: string): Pick<Command, 'isInput' | 'takesInput'> {
+  const { lesson, step } = sessions[0].state;
+  const all = lesson.steps.flatMap(({ commands }) => commands);
+  const command = step.commands.find(({ run }) => run === line);
+  if (command === undefined) return {};
+  const next = all[all.indexOf(command) + 1];
+  return {
+    isInput: terminal.program !== undefined && isInputFor(lesson, command, terminal.program),
+    takesInput: next !== undefined && isInputFor(lesson, next, line),
+  };
 }
 
 function copyValue({ sessions }: Desk, id: string, output: string): void {

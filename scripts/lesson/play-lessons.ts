@@ -15,16 +15,19 @@ import { createLessonReach } from '../../src/editor/extension/lessons/lesson-rea
 import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
 import { type LabSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
+import type { ShellEvent } from '../../src/formats/messages/index.ts';
 import {
   isBrokenCluster,
   type Lesson,
+  type LessonSession,
   noProgress,
   startLessonSession,
   valueAt,
 } from '../../src/editor/lessons/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
-import { type Program, startCluster } from '../../test/tools/kubectl/cluster.ts';
-import { readLessonAt } from './course.ts';
+import { buildParts, type Program, sharedCacheFolder, startCluster } from '../../test/tools/kubectl/cluster.ts';
+import { lessonsFolder, readLessonAt } from './course.ts';
+import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { type Desk, inquiryMs, takeStep, until } from './learner.ts';
 import { createTerminal, type InstalledPrograms } from './terminal.ts';
@@ -53,12 +56,16 @@ const records = [
 export interface PlayOptions extends InstalledPrograms {
   readonly program: Program;
   readonly start?: typeof startCluster;
+  /** `system`: each command is a program of the computer. Default: the lab's terminal, unless a program is named. */
+  readonly terminal?: 'lab' | 'system';
   log(line: string): void;
 }
 
 /** Plays the lessons in some folders. Resolves with a report for each that has failed. */
 export async function playLessons(folders: readonly string[], options: PlayOptions): Promise<readonly string[]> {
   const { program, start = startCluster, log } = options;
+  const isLab = (options.terminal ?? ((options.kubectl ?? options.helm) === undefined ? 'lab' : 'system')) === 'lab';
+  if (isLab) await buildParts(['shell'], path.dirname(program.cliPath));
   const onDisk = folders.filter(killsTheCluster);
   // They are taken first, so that each starts a cluster of its own.
   const waiting = [...folders.filter((source) => !onDisk.includes(source)), ...onDisk];
@@ -74,12 +81,16 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
       cluster = await start(program, home, flags); // it takes its old port again
     };
     const session = await connectSession(cluster.kubeconfig, readyMsMax, () => undefined);
+    const terminals = isLab ? await createLabTerminals(program, home) : undefined;
     let source: string | undefined = first;
     try {
       const before = await restingContents(session);
       for (; source !== undefined; source = waiting.pop()) {
         const startedMs = performance.now();
-        await playLesson(source, path.join(home, path.basename(source)), session, { ...options, killAndRestart });
+        await playLesson(source, path.join(home, path.basename(source)), session, terminals, {
+          ...options,
+          killAndRestart,
+        });
         await assertContents(session, before);
         log(`  ✔ ${path.basename(source)} (${Math.round(performance.now() - startedMs)} ms)`);
       }
@@ -88,6 +99,7 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
       log(`  ✖ ${failed.at(-1)?.replaceAll('\n', '\n      ')}`);
     } finally {
       session.dispose();
+      await terminals?.stop();
       await cluster.stop();
       await rm(home, { recursive: true, force: true, maxRetries: 3 });
     }
@@ -103,6 +115,7 @@ async function playLesson(
   source: string,
   folder: string,
   cluster: LabSession,
+  terminals: LabTerminals | undefined,
   { program: { cliPath }, killAndRestart, ...installed }: PlayOptions & Pick<Desk, 'killAndRestart'>,
 ): Promise<void> {
   const lesson = await readLessonAt(source, 'en');
@@ -112,21 +125,21 @@ async function playLesson(
   const { client, kubeconfigPath } = cluster;
   const store = new DisposableStore();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
+  const workingFolder = terminalFolderOf(lesson, folder);
+  const isOfCourse = path.dirname(source) === lessonsFolder;
+  const told: Promise<void>[] = [];
   const terminal = store.add(
-    createTerminal(
-      folder,
-      cliPath,
-      kubeconfig,
-      installed,
-      await labFolderIn(path.dirname(folder)),
-      terminalFolderOf(lesson, folder),
-    ),
+    terminals?.enter(
+      { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
+      lesson.repository || !isOfCourse, // the course has to work in folders that are not trusted, unless it needs git
+      (event) => told.push(...desk.sessions.map((one) => tellCommand(one, event))),
+    ) ?? createTerminal(folder, cliPath, kubeconfig, installed, await labFolderIn(path.dirname(folder)), workingFolder),
   );
   const scene = store.add(createLessonScene(cluster, lesson, source, { cliPath, folder, onLog: () => undefined }));
-  const open = (told: Lesson) =>
+  const open = (inLanguage: Lesson) =>
     store.add(
       startLessonSession({
-        lesson: told,
+        lesson: inLanguage,
         progress: noProgress,
         client,
         scene,
@@ -141,6 +154,8 @@ async function playLesson(
     client,
     terminal,
     folder,
+    typed: isOfCourse ? new Set() : undefined,
+    settled: () => Promise.all(told.splice(0)),
     killAndRestart,
   };
   const [session] = desk.sessions;
@@ -151,7 +166,7 @@ async function playLesson(
         assert(isBrokenCluster(lesson), '"also" is only for a broken cluster');
         await session.reset();
         await takeStep(
-          { ...desk, sessions: [session] },
+          { ...desk, sessions: [session], typed: undefined },
           { ...script, wrong: [], first: [], instead, more: [], sees: [] },
         );
       }
@@ -165,6 +180,19 @@ async function playLesson(
   } finally {
     store.dispose();
   }
+}
+
+async function createLabTerminals({ cliPath }: Program, home: string): Promise<LabTerminals> {
+  return new LabTerminals({
+    cliPath,
+    settings: { labFolder: await labFolderIn(home), ownFolder: path.join(home, 'terminal'), language: 'en' },
+    environment: { PATH: process.env['PATH'], SystemRoot: process.env['SystemRoot'], HOME: home, XDG_CACHE_HOME: sharedCacheFolder },
+  });
+}
+
+async function tellCommand(session: LessonSession, event: ShellEvent): Promise<void> {
+  if (event.type === 'started') session.commandStarted(event.command);
+  if (event.type === 'ended') await session.commandEnded(event.command, event.exitCode);
 }
 
 /** A cluster in memory keeps its certificates in a temporary folder. */

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
+import { typeKeys } from '../../test/electron/type-keys.ts';
 import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
 import type { Command } from './learner-script.ts';
 
@@ -10,12 +11,14 @@ const commandMsMax = 60_000;
 const editor = `const fs = require('fs'), file = process.argv[2], edit = JSON.parse(process.env.LEARNER_EDIT);
 fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));`;
 
-/** The scripted learner's terminals. They have no shell, so they work alike on every system. */
+/** The scripted learner's terminals. */
 export interface Terminal {
   /** All commands and their output since the last `clear`. */
   readonly transcript: string;
   /** The output alone. */
   readonly output: string;
+  /** The command that waits for lines of input, if there is one. */
+  readonly program?: string | undefined;
   clear(): void;
   /** Resolves when the command has ended, or has printed something if it keeps running. */
   run(command: Command): Promise<{ readonly output: string; readonly hasFailed: boolean }>;
@@ -30,6 +33,7 @@ export interface InstalledPrograms {
 }
 
 /**
+ * Terminals that start each command as a program of the computer, as the system's shell does.
  * cliPath: Drydock's program, which has kubectl, helm, docker and etcdctl. labFolder: where etcdctl finds the lab. It is
  * etcd's guest there, because lessons have to work in folders that are not trusted.
  */
@@ -69,7 +73,7 @@ export function createTerminal(
     clear() {
       terminal.transcript = terminal.output = '';
     },
-    run: ({ run, keepsRunning = false, edit }: Command) =>
+    run: ({ run, keepsRunning = false, edit, prompts = [] }: Command) =>
       new Promise<{ output: string; hasFailed: boolean }>((resolve, reject) => {
         const [name = '', ...words] = (run.match(/(?:"[^"]*"|\S)+/g) ?? []).map((word) => word.replaceAll('"', ''));
         terminal.transcript += `$ ${run}\n`;
@@ -79,6 +83,14 @@ export function createTerminal(
           terminal.output += text;
           terminal.transcript += text;
         };
+        if (prompts.length > 0) {
+          const line = [...(programs.get(name) ?? [name]), ...words].map((word) => `'${word}'`).join(' ');
+          const dialogue = prompts.map(([prompt, answer]) => [prompt, `${answer}\r`] as const);
+          return void typeKeys(`cd '${cwd}' && ${line}; echo "[exit $?]"`, env, dialogue).then((text) => {
+            note(text);
+            resolve({ output, hasFailed: !text.includes('[exit 0]') });
+          }, reject);
+        }
         if (!keepsRunning && (kubectl ?? helm) === undefined && canRunHere([name, ...words])) {
           setTimeout(resolve, commandMsMax, { output, hasFailed: true }).unref();
           return void runHere([name, ...words], { cwd, env }).then((ended) => {

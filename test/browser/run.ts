@@ -31,8 +31,10 @@ import { raftWalk } from './raft.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { reloadWalk } from './reload.ts';
 import { restrictedWalk } from './restricted.ts';
+import { terminalWalk } from './terminal.ts';
 import { twoWindowsWalk } from './two-windows.ts';
 import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
+import { wholeCourseWalk } from './whole-course.ts';
 import { whyFiles, whyWalk } from './why.ts';
 import { whyFilesWalk } from './why-files.ts';
 import { workflowWalk } from './workflow.ts';
@@ -69,6 +71,8 @@ const walks = {
   pasted: pastedWalk,
   doctor: checkComputerWalk,
   'open-in-browser': openInBrowserWalk,
+  terminal: terminalWalk,
+  'whole-course': wholeCourseWalk,
   'why-files': whyFilesWalk,
 };
 try {

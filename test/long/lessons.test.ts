@@ -21,6 +21,11 @@ const play = (ids: readonly string[], options: Partial<PlayOptions>) =>
     { program, log: console.log, ...options },
   );
 
+it('plays every lesson with the programs of the system’s terminal', async () => {
+  const ids = (await readLessons('en')).map(({ id }) => id);
+  expect(await play(ids, { terminal: 'system' })).toEqual([]);
+});
+
 it('plays every lesson with the real kubectl', async ({ skip }) => {
   const kubectl = findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH');
   expect(
@@ -49,7 +54,7 @@ it.each([
   ['ko', 'Dark', ['scheduler', 'access', 'real-clusters']],
   ['en', 'Light', ['pod-network', 'frozen-cluster', 'admission']],
   ['en', 'Dark', ['api-rest', 'kube-proxy', 'node-down']],
-] as const)('takes lessons in VS Code: %s, %s, %j', async (language, theme, ids) => {
+] as const)('takes lessons in VS Code on the system’s shell: %s, %s, %j', async (language, theme, ids) => {
   const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
   onTestFinished(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
   const browser = await launchChromium();
@@ -57,6 +62,7 @@ it.each([
   const settings = {
     'drydock.language': language,
     'drydock.lessonButtons': 'all',
+    'drydock.terminal': 'system', // the walk whole-course has the lab's terminal
     'workbench.colorTheme': `Default ${theme} Modern`,
   };
   const code = await startVsCode({ browser, scratch, vsix: await packageVsix() }, 'lessons', { settings });

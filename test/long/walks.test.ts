@@ -14,6 +14,7 @@ it.each([
   ['a workflow', ['test/browser/run.ts', 'workflow']],
   ['the dashboards', ['test/browser/run.ts', 'dashboard']],
   ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
+  ['the lab’s terminal, and the system’s shell', ['test/browser/run.ts', 'terminal']],
   ['an Application', ['test/browser/run.ts', 'gitops']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],

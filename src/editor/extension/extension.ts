@@ -7,6 +7,7 @@ import { commandIds } from './command-ids.ts';
 import type { LessonEntry } from './lessons/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
 import { looksLikeManifest } from './manifests/looks-like-manifest.ts';
+import { isFailedKubectl, offeredKey } from './terminal/failed-kubectl.ts';
 import type { TreeEntry } from './tree/tree-entry.ts';
 import { welcomedKey } from './welcome/welcomed-key.ts';
 
@@ -105,6 +106,12 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     }),
     vscode.window.registerTerminalProfileProvider('drydock.terminal', {
       provideTerminalProfile: () => load().terminal.profile(),
+    }),
+    vscode.window.registerTerminalProfileProvider('drydock.systemTerminal', {
+      provideTerminalProfile: () => load().terminal.profile('system'),
+    }),
+    vscode.window.onDidEndTerminalShellExecution((event) => {
+      if (isFailedKubectl(event) && context.globalState.get(offeredKey) !== true) void load().offerTerminal();
     }),
     restoreWith('drydock.course', 'course'),
     restoreWith('drydock.dashboard', 'dashboards'),

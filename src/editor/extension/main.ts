@@ -17,6 +17,7 @@ import { createParts, type Parts, type Registered } from './parts.ts';
 import { onSettingChange, readSettings } from './settings.ts';
 import { tellOfLab, tellOfOtherCluster } from './status-bar/cluster-notices.ts';
 import { createStatusBar } from './status-bar/status-bar.ts';
+import { offerTerminal } from './terminal/terminal-offer.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
 import { initialiseLanguage, t } from './ui/l10n.ts';
 import { sayProblems } from './ui/translate-health.ts';
@@ -48,6 +49,8 @@ export interface DrydockApi {
 export interface Main extends Parts {
   answerQuestionsWith: DrydockApi['answerQuestionsWith'];
   startLanguage(): void;
+  /** Offers the Drydock terminal after kubectl has failed in another one. */
+  offerTerminal(): Promise<void>;
   /** Starts the cluster if it is not running. Shows errors to the user. */
   autoStart(): void;
   run(id: CommandId, args: readonly unknown[]): Promise<unknown>;
@@ -74,6 +77,7 @@ export function createMain(registered: Registered): Main {
       hasLenses = true;
       void language.start().catch((error: unknown) => log.error(messageOf(error)));
     },
+    offerTerminal: () => offerTerminal(registered.context.globalState),
     autoStart: () => void (chosen.other ?? report(ready)),
     run: (id, args) => report(async () => commands[id](args)),
   };

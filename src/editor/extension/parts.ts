@@ -24,7 +24,7 @@ import { pickObject } from './objects/pick-object.ts';
 import { createForwards } from './objects/port-forward-menu.ts';
 import { createChosenCluster } from './other-cluster/chosen-cluster.ts';
 import { readSettings } from './settings.ts';
-import { createUserTerminal } from './terminal/user-terminal.ts';
+import { Terminals } from './terminal/terminals.ts';
 import { createClusterTree } from './tree/cluster-tree.ts';
 import type { TreeEntry } from './tree/tree-entry.ts';
 import { initialiseLanguage, t } from './ui/l10n.ts';
@@ -145,7 +145,7 @@ function createActions(core: Core) {
 /** The terminal, the trees, the graph and dashboards. */
 function createViews(parts: Core & Actions) {
   const { registered, context, keep, log, cluster, chosen, language, reasons } = parts;
-  const terminal = keep(createUserTerminal(context, cluster, log));
+  const terminal = keep(new Terminals(context, cluster, log));
   const clusterTree = keep(createClusterTree(chosen, reasons, registered.clusterChanged));
   const library = keep(createLessonLibrary(context, log));
   const lessonTree = keep(createLessonTree(library, registered.lessonsChanged));

@@ -16,6 +16,8 @@ export interface Settings {
   /** Whether the lab may fetch packages and versions of Node.js. */
   readonly downloads: boolean;
   readonly language: 'auto' | 'en' | 'ko';
+  /** `lab`: the lab's terminal. `system`: the system's shell. `auto`: the lab's, unless the user wants their own tools. */
+  readonly terminal: 'auto' | 'lab' | 'system';
   /** The kubectl for terminals: `path` is the user's own, `builtin` ours, and `auto` the user's if it exists. */
   readonly kubectl: 'auto' | 'builtin' | 'path';
   /** The docker for terminals: `installed` is the user's own. Both use the lab's engine. */
@@ -49,6 +51,7 @@ export function readSettings(): Settings {
     binPacking: oneOf('binPacking', [false, true]),
     downloads: oneOf('downloads', [true, false]),
     language: oneOf('language', ['auto', 'en', 'ko']),
+    terminal: oneOf('terminal', ['auto', 'lab', 'system']),
     kubectl: oneOf('kubectl', ['auto', 'builtin', 'path']),
     docker: oneOf('docker', ['builtin', 'installed']),
     lessonButtons: oneOf('lessonButtons', ['known', 'all']),

@@ -5,7 +5,7 @@ import {
   type Pod,
   type RequestTrace,
 } from '../../kubernetes/api/index.ts';
-import type { LessonKind, LessonResource } from './lesson-check.ts';
+import type { LessonCheck, LessonKind, LessonResource } from './lesson-check.ts';
 
 /** What checks can ask about the cluster. All answers are known already, so that checks send no requests. */
 export interface ClusterView {
@@ -15,6 +15,8 @@ export interface ClusterView {
   logLines(podUid: string): readonly string[];
   /** The latest requests to the API server that a check asks for, oldest first. */
   requests(checkId: string): readonly RequestTrace[];
+  /** True while a command runs whose exit code decides about a check. */
+  awaitsExitCode?(check: LessonCheck): boolean;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
   /** What the learner has written for a check. */

@@ -83,6 +83,13 @@ export function renewBaseline(
     : { ...baseline, logLines: { ...baseline.logLines, ...Object.fromEntries(counts) } };
 }
 
+/** Adds requests that a `request` check must not count, because their command has failed. */
+export function withFailedRequests(baseline: Baseline, checkId: string, requestKeys: readonly string[]): Baseline {
+  const [latest = '', ...failed] = baseline.seen[checkId] ?? [];
+  const added = requestKeys.slice(requestKeys.indexOf(latest) + 1);
+  return { ...baseline, seen: { ...baseline.seen, [checkId]: [latest, ...new Set([...failed, ...added])] } };
+}
+
 /** False while a check waits for an earlier one. */
 export function isDue({ after }: LessonCheck, results: ReadonlyMap<string, CheckResult>): boolean {
   return after === undefined || results.get(after)?.passed === true;
@@ -129,7 +136,7 @@ export function evaluateCheck(check: LessonCheck, view: ClusterView, baseline: B
       return restarted ? passed : missing('No container has been restarted in its pod yet.');
     }
     case 'request':
-      return evaluateRequest(check, view, seen[0] ?? '');
+      return evaluateRequest(check, view, seen);
     case 'packet':
       return packetsOf(view, check.namespace, check.labelSelector).some((uid) => !seen.includes(uid))
         ? passed
@@ -290,12 +297,13 @@ function evaluateOrder(check: CheckOf<'order'>, view: ClusterView, seen: readonl
   return missing('The event “{0}” comes next. {1} of {2} are there.', next, found, check.reasons.length);
 }
 
-function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, latest: string): CheckResult {
+function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, seen: readonly string[]): CheckResult {
+  const [latest = '', ...failed] = seen;
   const requests = view.requests(check.id);
   const selector = (text: string | undefined) => text?.replaceAll(' ', '');
   const found = requests
     .slice(requests.findLastIndex((request) => requestKey(request) === latest) + 1)
-    .some(
+    .filter(
       ({ spec, status }) =>
         (check.labelSelector === undefined || selector(check.labelSelector) === selector(spec.labelSelector)) &&
         (check.code === undefined || check.code === status.code),
@@ -303,7 +311,11 @@ function evaluateRequest(check: CheckOf<'request'>, view: ClusterView, latest: s
   const wanted = [check.command || check.verb, check.resource, check.labelSelector].filter(
     (part) => part !== undefined,
   );
-  return found ? passed : missing('The cluster has seen no such request yet: {0}', wanted.join(' '));
+  const counts = found.some((request) => !failed.includes(requestKey(request)));
+  if (counts && view.awaitsExitCode?.(check) !== true) return passed;
+  return found.length > 0 && !counts
+    ? missing('The command has failed. Read its message in the terminal, and try again.')
+    : missing('The cluster has seen no such request yet: {0}', wanted.join(' '));
 }
 
 function countReadyEndpoints(view: ClusterView, namespace: string, service: string): number {

@@ -26,6 +26,7 @@ export {
   mergeProgress,
   parseProgressFile,
 } from './progress.ts';
+export { isInputFor } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
 export { withRecall } from './recap.ts';
 export {

@@ -112,6 +112,8 @@ export interface RequestCheck {
   readonly command: string | undefined;
   /** The HTTP status code of the answer. */
   readonly code: number | undefined;
+  /** The request counts even if its command fails. */
+  readonly mayFail: boolean;
 }
 
 /** An address answers. from: a pod with this label asks. Default: this machine asks. */
@@ -142,7 +144,7 @@ export interface AnswerCheck {
 
 /** What existed when a step began. With it, checks can look for what is new. */
 export interface Baseline {
-  /** The names of things, by check id: pods, events, restarts, or the latest request. */
+  /** The names of things, by check id: pods, events, restarts, or the latest request and those of failed commands. */
   readonly seen: Readonly<Record<string, readonly string[]>>;
   /** The number of matching log lines, by check id. */
   readonly logLines: Readonly<Record<string, number>>;

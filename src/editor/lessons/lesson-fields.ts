@@ -14,6 +14,7 @@ export const fields = {
     'nodeLabels',
     'secondCluster',
     'repository',
+    'needsSuccess',
     'steps',
   ],
   steps: [
@@ -38,7 +39,7 @@ export const fields = {
   ],
   questions: ['id', 'options', 'right'],
   ask: ['id', 'pattern'],
-  commands: ['run', 'shown', 'hasButton', 'keepsRunning'],
+  commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
   objects: ['id', 'namespace', 'object', 'new', 'gone'],
   request: requestFields,
 } as const;

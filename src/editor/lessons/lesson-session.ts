@@ -2,13 +2,14 @@ import { type Disposable, DisposableStore, Emitter, type Listen } from '../../ba
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { Client, Informer } from '../../kubernetes/client/index.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { evaluateStep, isDue, renewBaseline, takeBaseline } from './evaluate-step.ts';
+import { evaluateStep, isDue, renewBaseline, takeBaseline, withFailedRequests } from './evaluate-step.ts';
+import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
-import { createInquiry, type LessonReach, needsInquiry } from './poll-checks.ts';
+import { createInquiry, type LessonReach, listRequests, needsInquiry } from './poll-checks.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
-import type { Baseline, CheckResult, LessonKind } from './lesson-check.ts';
+import type { Baseline, CheckResult, LessonCheck, LessonKind } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type Lesson, type LessonStep } from './lesson.ts';
-import { followCommands, withCommands } from './own-commands.ts';
+import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
 import { isLessonDone, isStepDone, keyOf, mayOpen, personalLesson, shownStepOf } from './step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
@@ -66,6 +67,9 @@ export interface LessonSession extends Disposable {
   compare(): void;
   revealHint(): void;
   writeNote(text: string): void;
+  /** Call these for each command of a terminal, if its shell tells them. See ExitCodeTracker. */
+  commandStarted(command: string): void;
+  commandEnded(command: string, exitCode: number | undefined): Promise<void>;
   /** Goes to the next step. Does nothing if this one is not done. */
   next(): void;
   /** Opens a step. All steps before it have to be done. */
@@ -101,6 +105,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   let inquiryTimer: Disposable | undefined;
 
   const view: ClusterView = {
+    awaitsExitCode: (check) => exitCodes.isAwaited(check),
     list: (kind, namespace) => watched.list(kind, namespace),
     logLines: (uid) => inquiry.logLines(uid),
     requests: (checkId) => inquiry.requests(checkId),
@@ -108,6 +113,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     written: (checkId) => progress.texts[keyOf(shownStepOf(lesson, progress), checkId)],
   };
   const state = (): LessonState => ({ lesson, progress, step: shownStepOf(lesson, progress), results, scene });
+  const exitCodes = store.add(trackExitCodes(options, state, (next) => store.isDisposed || change(next), evaluateSoon));
 
   function evaluateSoon(): void {
     scheduled ??= options.schedule(0, () => {
@@ -209,6 +215,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     compare: () => change(withCompared(progress, state().step)),
     revealHint: () => change(withNextHint(progress, state().step)),
     writeNote: (note) => keep({ ...progress, note }),
+    commandStarted: exitCodes.start,
+    commandEnded: exitCodes.end,
     next() {
       const { step } = state();
       const following = lesson.steps[lesson.steps.indexOf(step) + 1];
@@ -249,6 +257,34 @@ function advance(
   if (!isStepDone(step, progress, results)) return { progress, results };
   const doneSteps = [...progress.doneSteps, step.id];
   return { progress: { ...progress, shownStep: step.id, doneSteps, baseline: undefined }, results: new Map() };
+}
+
+/** Connects a tracker of exit codes to a session. */
+function trackExitCodes(
+  { client, schedule }: LessonSessionOptions,
+  state: () => LessonState,
+  change: (progress: LessonProgress) => void,
+  onSettled: () => void,
+): ExitCodeTracker {
+  return createExitCodeTracker({
+    checks: () => (state().lesson.needsSuccess ? openChecks(state()).filter(needsSuccess) : []),
+    listRequests: async (check) => (await listRequests(client, check)).map(requestKey),
+    discount: (check, keys) => change(withoutRequests(state(), check, keys)),
+    onSettled,
+    schedule,
+  });
+}
+
+/** The checks of the shown step that have not passed. */
+function openChecks({ step, progress, results }: LessonState): readonly LessonCheck[] {
+  return progress.doneSteps.includes(step.id) ? [] : step.checks.filter(({ id }) => results.get(id)?.passed !== true);
+}
+
+/** The progress in which a check does not count some requests. The same progress if its step is no longer open. */
+function withoutRequests({ step, progress }: LessonState, check: LessonCheck, keys: readonly string[]): LessonProgress {
+  const { baseline } = progress;
+  if (baseline?.stepId !== step.id || !step.checks.some(({ id }) => id === check.id)) return progress;
+  return { ...progress, baseline: { ...baseline, value: withFailedRequests(baseline.value, check.id, keys) } };
 }
 
 /** True if some steps that use the cluster are done, and others are not. */

@@ -22,6 +22,8 @@ export interface Lesson {
   readonly secondCluster: string | undefined;
   /** The folder `files` is a git repository, terminals open in it, and the cluster has the kind Application. */
   readonly repository: boolean;
+  /** A kubectl command that fails in the terminal passes no `request` check. */
+  readonly needsSuccess: boolean;
   readonly steps: readonly LessonStep[];
   /** Other objects that the lesson can create. A reset deletes them, too. */
   readonly resources: readonly LessonResource[];
@@ -133,6 +135,8 @@ export interface LessonCommand {
   readonly hasButton: boolean;
   /** True: the command runs until the learner stops it, so it gets its own terminal. */
   readonly keepsRunning: boolean;
+  /** True: it is a line for the program that an earlier command has started. Undefined: see isInputFor. */
+  readonly isInput?: boolean;
 }
 
 /** Everything that a step asks the cluster. */

@@ -14,7 +14,17 @@ type Goal = LessonCheck extends infer Check
   : never;
 
 /** The fields of a check's `request`. */
-export const requestFields = ['user', 'verb', 'resource', 'namespace', 'name', 'labelSelector', 'command', 'code'];
+export const requestFields = [
+  'user',
+  'verb',
+  'resource',
+  'namespace',
+  'name',
+  'labelSelector',
+  'command',
+  'code',
+  'mayFail',
+];
 /** A check may ask for a page so many times in a row. */
 const timesMax = 50;
 
@@ -110,6 +120,7 @@ const kinds: { readonly [K in Kind]: { readonly fields: readonly string[]; read(
         labelSelector: request.at('labelSelector').optionalText(),
         command: request.at('command').value === '' ? '' : request.at('command').optionalText(),
         code: request.has('code') ? Number(numberAt(request.at('code'))) : undefined,
+        mayFail: request.at('mayFail').flag(),
       };
     },
   },

@@ -70,6 +70,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
       ? structure.at('secondCluster').like(plainName, 'harbour')
       : undefined,
     repository: structure.at('repository').flag(),
+    needsSuccess: structure.at('needsSuccess').flag(),
     resources: structure.at('resources').map(parseOwnResource),
     steps,
   };
@@ -269,5 +270,6 @@ function parseCommand(place: Place): LessonCommand {
     shown: place.at('shown').value === '' ? '' : (place.at('shown').optionalText() ?? place.at('run').text()),
     hasButton: place.at('hasButton').value === true,
     keepsRunning: place.at('keepsRunning').value === true,
+    ...(place.has('isInput') ? { isInput: place.at('isInput').flag() } : {}),
   };
 }

@@ -81,18 +81,8 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
       page = await readPage(check, view);
     return page;
   };
-  const readRequests = async (check: CheckOf<'request'>) => {
-    const { user, verb, resource, inNamespace: namespace, name, command } = check;
-    const fieldSelector = Object.entries({ user, verb, resource, namespace, name, command })
-      .flatMap(([field, value]) => (value === undefined ? [] : `spec.${field}=${value}`))
-      .join();
-    const { items } = await client.resource(resourceRefs.RequestTrace).list({ fieldSelector });
-    // The editor tries manifests while they are typed. The learner has not sent those requests.
-    requests.set(
-      check.id,
-      items.filter(({ spec }) => spec.dryRun !== true || spec.command !== undefined),
-    );
-  };
+  const readRequests = async (check: CheckOf<'request'>) =>
+    void requests.set(check.id, await listRequests(client, check));
   const mayAccess = async ({ user, verb, resource, namespace }: CheckOf<'access'>) => {
     const review: NewObject<SubjectAccessReview> = {
       apiVersion: 'authorization.k8s.io/v1',
@@ -134,6 +124,17 @@ export function createInquiry(client: Client, reach: LessonReach): Inquiry {
     requests: (checkId) => requests.get(checkId) ?? [],
     answer: (checkId) => answers.get(checkId),
   };
+}
+
+/** The requests that the API server remembers and that have the fields of a check, oldest first. */
+export async function listRequests(client: Client, check: CheckOf<'request'>): Promise<readonly RequestTrace[]> {
+  const { user, verb, resource, inNamespace: namespace, name, command } = check;
+  const fieldSelector = Object.entries({ user, verb, resource, namespace, name, command })
+    .flatMap(([field, value]) => (value === undefined ? [] : `spec.${field}=${value}`))
+    .join();
+  const { items } = await client.resource(resourceRefs.RequestTrace).list({ fieldSelector });
+  // The editor tries manifests while they are typed. The learner has not sent those requests.
+  return items.filter(({ spec }) => spec.dryRun !== true || spec.command !== undefined);
 }
 
 /** The groups that the API server gives to a user with this name. */

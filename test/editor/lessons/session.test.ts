@@ -155,3 +155,21 @@ it('keeps the outage of a lesson about control planes, and heals etcd for any ot
   expect((await open('first-app')).session.state.scene).toBe('set');
   expect(await status()).toMatchObject({ replicas: 3, hasQuorum: true });
 });
+
+it('does not count a command that has failed, also after a reload', { timeout }, async () => {
+  const first = await open('labels', { ...noProgress, doneSteps: ['guess'] });
+  await expect.poll(() => first.session.state.results.size, { timeout }).toBeGreaterThan(0);
+  const type = async ({ session, run }: typeof first, command: string, exitCode: number) => {
+    session.commandStarted(command);
+    await run(command);
+    await session.commandEnded(command, exitCode);
+  };
+  const failed = { text: 'The command has failed. Read its message in the terminal, and try again.', values: [] };
+  await type(first, 'kubectl get pods -l app=kubia -o jsonpath={.items[99]}', 1);
+  await expect.poll(() => first.session.state.results.get('selected')?.missing, { timeout }).toEqual(failed);
+  first.session.dispose();
+  const second = await open('labels', first.session.state.progress);
+  await expect.poll(() => second.session.state.results.get('selected')?.missing, { timeout }).toEqual(failed);
+  await type(second, 'kubectl get pods -l app=kubia', 0);
+  await expect.poll(() => second.session.state.results.get('selected')?.missing, { timeout }).toBeUndefined();
+});

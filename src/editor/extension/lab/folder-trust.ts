@@ -42,11 +42,17 @@ export async function windowKubeconfig(
   const { name } = windowFolder();
   await noteTrust(admin.client);
   if (vscode.workspace.isTrusted) return admin.kubeconfigPath;
-  const file = path.join(path.dirname(admin.kubeconfigPath), 'folders', `${name}.kubeconfig`);
+  const file = windowKubeconfigPath(admin.kubeconfigPath);
   if (await leadsTo(file, admin.credentials)) return file;
   await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
   await writeFile(file, await credentialsOf(name), { mode: 0o600 });
   return file;
+}
+
+/** Where windowKubeconfig keeps this window's kubeconfig. The file may not exist yet. */
+export function windowKubeconfigPath(adminPath: string): string {
+  if (vscode.workspace.isTrusted) return adminPath;
+  return path.join(path.dirname(adminPath), 'folders', `${windowFolder().name}.kubeconfig`);
 }
 
 /** True if this kubeconfig from an earlier start still leads to the cluster. */

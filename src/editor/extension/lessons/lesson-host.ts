@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import { DisposableStore, messageOf, toDisposable } from '../../../base/index.ts';
 import {
   isBrokenCluster,
+  isInputFor,
   isLessonDone,
   type Lesson,
   type LessonProgress,
@@ -25,9 +26,10 @@ import type { LanguageService } from '../language/language-service.ts';
 import type { Dashboards } from '../monitoring/dashboard-panel.ts';
 import { readSettings } from '../settings.ts';
 import { trustQuestionNotice } from '../terminal/trust-question.ts';
-import type { UserTerminal } from '../terminal/user-terminal.ts';
+import type { CommandEvent } from '../terminal/terminal-tab.ts';
+import type { Terminals } from '../terminal/terminals.ts';
 import { columnBeside } from '../ui/editor-column.ts';
-import { currentLanguage } from '../ui/l10n.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
@@ -48,7 +50,7 @@ import { makeRoom, mayStartOver } from './start-over.ts';
 /** The parts of the extension that a lesson uses. */
 export interface LessonTools extends PanelTools, Workplace {
   readonly trust: MissingTrust;
-  readonly terminal: UserTerminal;
+  readonly terminal: Terminals;
   readonly graph: GraphPanel;
   readonly dashboards: Dashboards;
   readonly reasons: Reasons;
@@ -93,9 +95,7 @@ export class LessonHost {
       vscode.workspace.onDidGrantWorkspaceTrust(() => this.show()),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
-      vscode.window.onDidEndTerminalShellExecution(({ execution, exitCode }) => {
-        if (exitCode === 0 && panel.visible && isDoneWithFile(execution.commandLine.value)) this.uncover();
-      }),
+      tools.terminal.onCommand((event) => this.noteCommand(event)),
       toDisposable(() => {
         graph.point(pointNowhere);
         this.hide(undefined, []);
@@ -126,9 +126,25 @@ export class LessonHost {
       this.tools.library.keepProgress(lesson.id, session.state.progress);
       await this.tools.library.folderOf(lesson, true);
       await terminalPlaceOf(this.tools, this.lesson); // a terminal that is open needs its kubeconfig again
+      await this.bringTerminal();
     } catch (error) {
       this.fail(error);
     }
+  }
+
+  /** Moves the terminal of earlier lessons here, because the learner may type into it without asking for it. */
+  private async bringTerminal(): Promise<void> {
+    const { lesson, tools } = this;
+    if (!tools.terminal.hasCompanion) return;
+    if (this.state().progress.isCleanedUp) return tools.terminal.leaveOtherLessons(undefined);
+    const place = await terminalPlaceOf(tools, lesson);
+    if (lesson === this.lesson) tools.terminal.follow(place);
+  }
+
+  private noteCommand(event: CommandEvent): void {
+    if (event.type === 'started') return this.session?.commandStarted(event.command);
+    void this.session?.commandEnded(event.command, event.exitCode);
+    if (event.exitCode === 0 && this.panel.visible && isDoneWithFile(event.command)) this.uncover();
   }
 
   private fail(error: unknown): void {
@@ -172,10 +188,11 @@ export class LessonHost {
         this.show();
         if (progress === kept || (!vscode.window.state.focused && isBehind())) return;
         // Its terminal still points to the namespace that is now gone.
-        if (progress.isCleanedUp && !kept.isCleanedUp) terminal.closeOtherLessons(undefined);
+        if (progress.isCleanedUp && !kept.isCleanedUp) terminal.leaveOtherLessons(undefined);
         library.keepProgress(lesson.id, progress);
         kept = progress;
       });
+      this.bringTerminal().catch((error: unknown) => this.fail(error));
     }
     this.show();
   }
@@ -250,10 +267,11 @@ export class LessonHost {
       case 'runCommand':
         return this.type(message.command);
       case 'openTerminal':
-        // Types nothing, but warns if kubectl there may use another cluster.
-        return terminal.type('', false, await terminalPlaceOf(this.tools, lesson));
+        return terminal.openChecked(await terminalPlaceOf(this.tools, lesson));
       case 'openSecondTerminal':
-        return terminal.type('', false, await terminalPlaceOf(this.tools, lesson, `${lesson.title} 2`));
+        return terminal.openChecked(
+          await terminalPlaceOf(this.tools, lesson, { name: `${lesson.title} 2`, role: 'second' }),
+        );
       case 'openCourse':
         return void vscode.commands.executeCommand('drydock.openCourse');
       case 'openRecord':
@@ -313,11 +331,18 @@ export class LessonHost {
 
   /** Runs a command in a terminal. Accepts only commands that the shown step offers to run. */
   private async type(text: string): Promise<void> {
-    const command = this.state().step.commands.find(({ run }) => run === text);
+    const { lesson, step } = this.state();
+    const { terminal } = this.tools;
+    const command = step.commands.find(({ run }) => run === text);
     if (command === undefined) throw new ProtocolError('the step has no such command');
-    const name = command.keepsRunning ? command.run.split(' ').slice(0, 2).join(' ') : this.lesson.title;
     await saveLessonFiles(this.tools, this.lesson);
+    if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;
+    if (command.isInput === true)
+      return void vscode.window.showWarningMessage(
+        t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
+      );
     if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command
-    await this.tools.terminal.type(text, true, await terminalPlaceOf(this.tools, this.lesson, name));
+    const own = { name: text.split(' ').slice(0, 2).join(' '), role: 'program' } as const;
+    await terminal.run(text, await terminalPlaceOf(this.tools, this.lesson, command.keepsRunning ? own : undefined));
   }
 }

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../base/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
-import type { TerminalPlace } from '../terminal/user-terminal.ts';
+import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { lessonColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel } from '../ui/panel.ts';
@@ -21,7 +21,7 @@ export interface LessonPanel extends Disposable {
   column(): vscode.ViewColumn | undefined;
   restore(panel: vscode.WebviewPanel): Promise<void>;
   close(): void;
-  /** The terminal of the lesson in sight, if that has a namespace of its own. */
+  /** The terminal of the lesson in sight, if that has a namespace of its own and the lab is not stopped. */
   terminalPlace(): Promise<TerminalPlace | undefined>;
   /** Call this when the lessons have changed, or their language. */
   retell(): Promise<void>;
@@ -49,7 +49,7 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
       const lesson = await find(lessonId);
       if (lesson === undefined) return void vscode.window.showErrorMessage(t('There is no lesson {0}.', lessonId));
       await context.workspaceState.update(openLessonKey, lessonId);
-      terminal.closeOtherLessons(lessonId);
+      terminal.leaveOtherLessons(lessonId);
       if (host === undefined) return adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
       host.panel.reveal();
       const before = host.lesson;
@@ -63,7 +63,9 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
       else adopt(restorePanel(tools, panel), lesson);
     },
     terminalPlace: async () =>
-      host?.panel.visible && host.lesson.namespace !== 'default' ? terminalPlaceOf(tools, host.lesson) : undefined,
+      host?.panel.visible && host.lesson.namespace !== 'default' && cluster.state !== 'stopped'
+        ? terminalPlaceOf(tools, host.lesson)
+        : undefined,
     column: () => host?.panel.viewColumn,
     close,
     async retell() {

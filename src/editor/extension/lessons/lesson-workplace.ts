@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { Lesson } from '../../lessons/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
-import type { TerminalPlace } from '../terminal/user-terminal.ts';
+import type { TerminalPlace } from '../terminal/terminal-tab.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
 import { lessonKubeconfig, terminalFolderOf } from './lesson-files.ts';
 import type { LessonLibrary } from './lesson-library.ts';
@@ -18,12 +18,12 @@ export interface Workplace {
 export async function terminalPlaceOf(
   { cluster, library }: Workplace,
   lesson: Lesson,
-  name = lesson.title,
+  which: Pick<TerminalPlace, 'name' | 'role'> = { name: lesson.title },
 ): Promise<TerminalPlace> {
   const folder = await library.folderOf(lesson);
   const { kubeconfigPath } = await cluster.start();
   const kubeconfig = await lessonKubeconfig(folder, lesson.namespace, kubeconfigPath);
-  return { name, lessonId: lesson.id, folder: terminalFolderOf(lesson, folder), kubeconfig };
+  return { ...which, lesson: { id: lesson.id, folder }, folder: terminalFolderOf(lesson, folder), kubeconfig };
 }
 
 /** Saves the learner's changes to the lesson's files, so that a command reads what the editor shows. */

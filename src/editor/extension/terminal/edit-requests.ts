@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type Socket } from 'node:net';
-import * as vscode from 'vscode';
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import { system } from '../../../platform/real/systems/index.ts';
+import { openForEditing } from './edit-file.ts';
 
 /** Opens the files that `kubectl edit` wants to edit. The requests come from kubectl-editor.ts. */
 export interface EditRequests extends Disposable {
@@ -14,11 +14,11 @@ export interface EditRequests extends Disposable {
 export function createEditRequests(log: (line: string) => void): EditRequests {
   const name = `drydock-${randomBytes(8).toString('hex')}`;
   const socket = system.socketPath(name);
-  const waiting = new Map<string, Socket>();
+  const waiting = new Set<Socket>();
   const open = async (file: string, connection: Socket) => {
-    const uri = vscode.Uri.file(file);
-    waiting.set(uri.toString(), connection);
-    await vscode.window.showTextDocument(uri, { preview: false });
+    waiting.add(connection);
+    await openForEditing(file, true).finally(() => waiting.delete(connection));
+    connection.end();
   };
   const server = createServer((connection) => {
     let line = '';
@@ -35,26 +35,11 @@ export function createEditRequests(log: (line: string) => void): EditRequests {
   });
   server.on('error', (error) => log(`kubectl edit: ${error.message}`));
   server.listen(socket);
-  const tabs = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
-    for (const { input } of closed) {
-      if (!(input instanceof vscode.TabInputText)) continue;
-      const key = input.uri.toString();
-      if (isOpen(key)) continue;
-      waiting.get(key)?.end();
-      waiting.delete(key);
-    }
-  });
   return {
     socket,
     dispose() {
-      tabs.dispose();
       server.close();
-      for (const connection of waiting.values()) connection.destroy();
+      for (const connection of waiting) connection.destroy();
     },
   };
 }
-
-const isOpen = (uri: string) =>
-  vscode.window.tabGroups.all.some((group) =>
-    group.tabs.some(({ input }) => input instanceof vscode.TabInputText && input.uri.toString() === uri),
-  );

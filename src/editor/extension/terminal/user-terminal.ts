@@ -11,48 +11,18 @@ import { findPlaces } from '../lab/window-lab.ts';
 import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
+import { CommandQueue } from './command-queue.ts';
 import { createEditRequests, type EditRequests } from './edit-requests.ts';
 import { findProgram } from './find-program.ts';
 import { writeTerminalFiles } from './terminal-files.ts';
 import { terminalShell } from './terminal-shell.ts';
+import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 
 /** The user's own shell, in which kubectl is always available and uses the lab's cluster. */
 export interface UserTerminal extends Disposable {
-  /** Shows the terminal of a place. Opens a new one if needed. */
-  open(place?: TerminalPlace): Promise<vscode.Terminal>;
-  /**
-   * Types text into the terminal. With `run`, also executes it. If kubectl might use another cluster, types nothing and
-   * tells the user why.
-   */
-  type(text: string, run: boolean, place?: TerminalPlace): Promise<void>;
-  /** Closes the terminals of all lessons but this one, if any. A command there would go to the wrong namespace. */
-  closeOtherLessons(lessonId: string | undefined): void;
+  /** Opens a new terminal. plain: its shell does not read the user's profile. */
+  open(place: TerminalPlace, plain?: boolean): Promise<TerminalTab>;
   profile(): Promise<vscode.TerminalProfile>;
-}
-
-/** Identifies one of several terminals by its name. */
-export interface TerminalPlace {
-  readonly name: string;
-  /** Only the terminal of a lesson has `lessonId` and `folder`. */
-  readonly lessonId?: string;
-  readonly folder?: string;
-  /** The value of KUBECONFIG there. Default: the lab's kubeconfig. */
-  readonly kubeconfig?: string;
-}
-
-const usual: TerminalPlace = { name: 'Drydock' };
-
-/** Two lessons may have terminals of the same name, but each has its own namespace. */
-const keyOf = ({ name, kubeconfig = '' }: TerminalPlace) => `${name} ${kubeconfig}`;
-
-interface Opened {
-  readonly terminal: vscode.Terminal;
-  readonly lessonId: string | undefined;
-  /** Resolves to true when the shell reports that `kubectl` is ours, and to false if it does not do so in time. */
-  readonly isOurs: Promise<boolean>;
-  /** What we typed last, and what is running now, if VS Code knows it. */
-  typed?: string;
-  running?: string | undefined;
 }
 
 /** Creates the manager of terminals. Opening a terminal also starts the cluster. */
@@ -61,7 +31,6 @@ export function createUserTerminal(
   cluster: Cluster,
   log: vscode.LogOutputChannel,
 ): UserTerminal {
-  const terminals = new Map<string, Opened>();
   const disposables = new DisposableStore();
   const bin = path.join(context.globalStorageUri.fsPath, 'terminal', 'bin');
   let edits: EditRequests | undefined;
@@ -117,66 +86,32 @@ export function createUserTerminal(
     };
     return { options, readyFile };
   };
-  const openNew = async (place: TerminalPlace, plain = false): Promise<Opened> => {
-    const { options, readyFile } = await start(place, plain);
-    const terminal = vscode.window.createTerminal(options);
-    // VS Code may first ask whether the user trusts the folder.
-    const isOurs = Promise.resolve(terminal.processId).then(() => appears(readyFile));
-    const opened: Opened = { terminal, isOurs, lessonId: place.lessonId };
-    terminals.set(keyOf(place), opened);
-    terminal.show();
-    return opened;
-  };
-  const open = async (place: TerminalPlace): Promise<Opened> => {
-    const known = terminals.get(keyOf(place));
-    // If the learner has started a program there, such as ssh, it would receive the text.
-    const isTaken = known?.running !== undefined && known.running !== known.typed;
-    if (known === undefined || known.terminal.exitStatus !== undefined || isTaken) return openNew(place);
-    known.terminal.show();
-    return known;
-  };
-  const openedAs = (terminal: vscode.Terminal) => [...terminals.values()].find((known) => known.terminal === terminal);
-  disposables.add(
-    vscode.window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
-      const known = openedAs(terminal);
-      if (known !== undefined) known.running = execution.commandLine.value;
-    }),
-  );
-  disposables.add(
-    vscode.window.onDidEndTerminalShellExecution(({ terminal }) => {
-      const known = openedAs(terminal);
-      if (known !== undefined) known.running = undefined;
-    }),
-  );
-  const typeInto = (opened: Opened, text: string, run: boolean) => {
-    if (run) opened.typed = text;
-    opened.terminal.sendText(text, run);
-  };
   return {
-    open: async (place = usual) => (await open(place)).terminal,
-    async type(text, run, place = usual) {
-      const opened = await open(place);
-      if (await opened.isOurs) return typeInto(opened, text, run);
-      const plain = t('Use a Plain Shell');
-      const choice = await vscode.window.showWarningMessage(
-        t('Not run: the settings of your shell may send kubectl to another cluster. A plain shell does not read them.'),
-        plain,
-      );
-      if (choice !== plain) return;
-      opened.terminal.dispose();
-      const other = await openNew(place, true);
-      if (!(await other.isOurs)) throw new Error(t('The terminal does not answer.'));
-      typeInto(other, text, run);
-    },
-    closeOtherLessons(lessonId) {
-      for (const [name, known] of terminals) {
-        if (known.lessonId === undefined || known.lessonId === lessonId) continue;
-        known.terminal.dispose();
-        terminals.delete(name);
-      }
+    async open(place, plain = false) {
+      const { options, readyFile } = await start(place, plain);
+      const terminal = vscode.window.createTerminal(options);
+      let unfollowed: string | undefined;
+      const queue: CommandQueue = new CommandQueue(({ text, runs }) => {
+        terminal.sendText(text, runs);
+        // Without shell integration, nothing tells when the command ends.
+        unfollowed = terminal.shellIntegration === undefined ? text : undefined;
+        if (unfollowed !== undefined) queueMicrotask(() => queue.onPrompt());
+      });
+      // VS Code may first ask whether the user trusts the folder.
+      const isOurs = Promise.resolve(terminal.processId).then(() => appears(readyFile));
+      void isOurs.then(() => queue.running === undefined && queue.onPrompt());
+      return {
+        kind: 'system',
+        terminal,
+        place,
+        queue,
+        isOurs,
+        lastCommand: () => queue.running ?? unfollowed,
+        sendInput: (line) => terminal.sendText(line),
+      };
     },
     async profile() {
-      const { options, readyFile } = await start(usual, false);
+      const { options, readyFile } = await start(workspacePlace, false);
       void appears(readyFile);
       return new vscode.TerminalProfile(options);
     },
@@ -185,8 +120,8 @@ export function createUserTerminal(
 }
 
 /** Lessons quote what the built-in programs print, and other versions have other commands and flags. */
-const ownUnlessInLesson = async (name: string, { lessonId }: TerminalPlace) =>
-  lessonId === undefined ? findProgram(name, process.env['PATH'] ?? '') : undefined;
+const ownUnlessInLesson = async (name: string, { lesson }: TerminalPlace) =>
+  lesson === undefined ? findProgram(name, process.env['PATH'] ?? '') : undefined;
 
 /** The path of the user's kubectl for terminals. Undefined: they use the built-in one. */
 async function chosenKubectl(): Promise<string | undefined> {

@@ -1,42 +1,121 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type * as vscode from 'vscode';
 import { root } from '../../../../scripts/root.ts';
 import { terminalPlaceOf } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
-import { createUserTerminal } from '../../../../src/editor/extension/terminal/user-terminal.ts';
+import { Terminals } from '../../../../src/editor/extension/terminal/terminals.ts';
+
+const { settings, listeners, opened } = vi.hoisted(() => ({
+  settings: new Map<string, string>(),
+  listeners: new Map<string, (event: unknown) => void>(),
+  opened: [] as { readonly creationOptions: vscode.TerminalOptions; readonly typed: string[]; isClosed: boolean }[],
+}));
 
 vi.mock('vscode', () => {
-  const listen = () => ({ dispose: () => undefined });
+  const listen = (name: string) => (listener: (event: unknown) => void) => {
+    listeners.set(name, listener);
+    return { dispose: () => undefined };
+  };
   return {
     ThemeIcon: class {},
     env: { shell: '/bin/sh' },
     l10n: { t: (text: string) => text },
     window: {
-      createTerminal: () => ({ processId: new Promise(() => undefined), show: () => undefined, dispose: vi.fn() }),
-      onDidStartTerminalShellExecution: listen,
-      onDidEndTerminalShellExecution: listen,
-      tabGroups: { onDidChangeTabs: listen },
+      createTerminal(creationOptions: vscode.TerminalOptions) {
+        writeFileSync(creationOptions.env?.['DRYDOCK_READY'] ?? '', '');
+        const terminal = {
+          creationOptions,
+          typed: [] as string[],
+          isClosed: false,
+          shellIntegration: {},
+          show: () => undefined,
+          sendText: (text: string) => terminal.typed.push(text),
+          dispose: () => Object.assign(terminal, { isClosed: true }),
+        };
+        opened.push(terminal);
+        return terminal;
+      },
+      onDidCloseTerminal: listen('close'),
+      onDidStartTerminalShellExecution: listen('start'),
+      onDidEndTerminalShellExecution: listen('end'),
     },
-    workspace: { getConfiguration: () => new Map() },
+    workspace: {
+      getConfiguration: () => settings,
+      onDidChangeWorkspaceFolders: listen('folders'),
+      onDidGrantWorkspaceTrust: listen('trust'),
+    },
   };
 });
 
-it('closes the terminal of a lesson with a repository only when another lesson is opened', async () => {
+/** Terminals on the system's shell, in a lesson with a repository. */
+async function setUp(setting: readonly [string, string] = ['terminal', 'system']) {
   const folder = mkdtempSync(path.join(tmpdir(), 'drydock-terminal-'));
+  settings.clear();
+  settings.set('kubectl', 'builtin').set(...setting);
+  opened.length = 0;
   const session = { kubeconfigPath: path.join(root, 'package.json'), credentials: { server: '' } };
-  const cluster = { start: async () => session } as never;
+  const cluster = { start: async () => session, onDidChange: () => ({ dispose: () => undefined }) } as never;
   const context = { extensionPath: root, globalStorageUri: { fsPath: folder } };
-  const terminals = createUserTerminal(context as never, cluster, {} as never);
+  const terminals = new Terminals(context as never, cluster, {} as never);
   onTestFinished(() => {
     terminals.dispose();
+    vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });
   });
   const library = { folderOf: async () => folder } as never;
   const lesson = { id: 'gitops', title: 'GitOps', namespace: 'gitops', repository: true } as never;
-  const terminal = await terminals.open(await terminalPlaceOf({ cluster, library }, lesson));
-  terminals.closeOtherLessons('gitops');
-  expect(terminal.dispose).not.toHaveBeenCalled();
-  terminals.closeOtherLessons('pods');
-  expect(terminal.dispose).toHaveBeenCalled();
+  return { terminals, folder, place: await terminalPlaceOf({ cluster, library }, lesson) };
+}
+
+const tell = (name: 'start' | 'end', value: string, exitCode?: number) =>
+  listeners.get(name)?.({ terminal: opened[0], execution: { commandLine: { value } }, exitCode });
+const typed = () => opened.map((terminal) => terminal.typed);
+
+it('closes the terminal of a lesson with a repository only when another lesson is opened', async () => {
+  const { terminals, place } = await setUp();
+  await terminals.openChecked(place);
+  terminals.leaveOtherLessons('gitops');
+  expect(opened[0]?.isClosed).toBe(false);
+  terminals.leaveOtherLessons('pods');
+  expect(opened[0]?.isClosed).toBe(true);
+});
+
+it('keeps a button’s command from the password prompt of the one before it, and tells each exit code', async () => {
+  const { terminals, place } = await setUp();
+  const events: unknown[] = [];
+  terminals.onCommand((event) => events.push(event));
+  await terminals.run('docker login', place);
+  tell('start', 'docker login');
+  void terminals.run('docker push', place);
+  await new Promise((resolve) => setTimeout(resolve, 20));
+  expect(typed()).toEqual([['docker login']]);
+  tell('end', 'docker login', 1);
+  expect(typed()).toEqual([['docker login', 'docker push']]);
+  expect(events).toEqual([
+    { type: 'started', command: 'docker login' },
+    { type: 'ended', command: 'docker login', exitCode: 1 },
+  ]);
+});
+
+it('takes another terminal while the learner’s own program runs, and starts a watch only once', async () => {
+  const { terminals, place } = await setUp();
+  await terminals.openChecked(place);
+  tell('start', 'vi notes');
+  await terminals.run('kubectl get pods', place);
+  const own = { ...place, name: 'kubectl proxy', role: 'program' } as const;
+  await Promise.all([terminals.run('kubectl proxy', own), terminals.run('kubectl proxy', own)]);
+  expect(typed()).toEqual([[], ['kubectl get pods'], ['kubectl proxy']]);
+});
+
+it.skipIf(process.platform === 'win32').each([
+  ['kubectl', 'path', 'DRYDOCK_KUBECTL'],
+  ['docker', 'installed', 'DRYDOCK_DOCKER'],
+])('gives the system’s shell to a user who has set drydock.%s to %s', async (name, value, variable) => {
+  const { terminals, folder } = await setUp([name, value]);
+  writeFileSync(path.join(folder, name), readFileSync(path.join(root, 'LICENSE')), { mode: 0o755 });
+  vi.stubEnv('PATH', folder);
+  await terminals.open();
+  expect(opened[0]?.creationOptions.env?.[variable]).toBe(path.join(folder, name));
 });

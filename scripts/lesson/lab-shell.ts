@@ -1,0 +1,122 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { stripVTControlCharacters } from 'node:util';
+import { type ShellProcess, startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
+import type { ShellEvent, ShellPlace, ShellSettings } from '../../src/formats/messages/index.ts';
+import type { Command } from './learner-script.ts';
+
+/** Wide enough that no table is cut. */
+const size = { columns: 250, rows: 50 };
+
+/** Where the scripted learner's shells run. */
+export interface LabShellOptions {
+  readonly cliPath: string;
+  readonly settings: ShellSettings;
+  readonly environment: NodeJS.ProcessEnv;
+}
+
+/** One command at a shell, from its first key to the next prompt. */
+export interface ShellRun {
+  readonly command: Command;
+  /** What it has printed, as plain text. */
+  readonly output: string;
+  /** Undefined until it has ended. */
+  readonly exitCode: number | undefined;
+}
+
+/** A command that was typed. raw: its output with control sequences. answered: how many prompts have got their keys. */
+interface Typed {
+  readonly command: Command;
+  raw: string;
+  answered: number;
+  hasStarted: boolean;
+  exitCode?: number;
+}
+
+/** The process of one lab terminal, used with keys as a learner uses it. */
+export class LabShell {
+  /** The latest command. */
+  run: ShellRun | undefined;
+  /** True while the shell waits for a command. */
+  isAtPrompt = false;
+  /** Why the process has ended. */
+  crash: string | undefined;
+  private readonly process: ShellProcess;
+  private readonly onCommand: (event: ShellEvent) => void;
+  private current: Typed | undefined;
+
+  /** onCommand gets the events `started` and `ended`. */
+  constructor(options: LabShellOptions, place: ShellPlace, isTrusted: boolean, onCommand: (event: ShellEvent) => void) {
+    this.onCommand = onCommand;
+    const onCrash = (reason: string) => {
+      this.crash = reason;
+    };
+    this.process = startShellProcess({
+      ...options,
+      onEvent: (event) => this.receive(event),
+      onBadMessage: onCrash,
+      onEnd: ({ reason, errors }) => onCrash(`the terminal has ended (${reason}) ${errors}`),
+    });
+    this.process.send({ type: 'start', settings: options.settings, place, size, isTrusted });
+  }
+
+  /** Moves the shell to the next lesson. */
+  enter(place: ShellPlace, isTrusted: boolean): void {
+    this.process.send({ type: 'trust', isTrusted });
+    this.process.send({ type: 'enter', place });
+  }
+
+  /** Types a command and Enter, or presses its button. The shell must be at its prompt. */
+  type(command: Command): ShellRun {
+    const current: Typed = { command, raw: '', answered: 0, hasStarted: false };
+    this.current = current;
+    this.isAtPrompt = false;
+    if (command.hasButton === true) this.process.send({ type: 'command', text: command.run, runs: true });
+    else this.sendLine(command.run);
+    this.run = {
+      command,
+      get output() {
+        return current.hasStarted ? plain(current.raw) : ''; // until then, it is the echo of the command
+      },
+      get exitCode() {
+        return current.exitCode;
+      },
+    };
+    return this.run;
+  }
+
+  /** Types a line and Enter, whatever runs. */
+  sendLine(line: string): void {
+    this.process.send({ type: 'keys', text: `${line.trimEnd().replaceAll('\n', '\r')}\r` });
+  }
+
+  stop(): Promise<void> {
+    return this.process.stop();
+  }
+
+  private receive(event: ShellEvent): void {
+    const { current } = this;
+    if (event.type === 'prompt') this.isAtPrompt = true;
+    if (current === undefined || current.exitCode !== undefined) return;
+    if (event.type === 'started' || event.type === 'ended') this.onCommand(event);
+    if (event.type === 'started') Object.assign(current, { hasStarted: true, raw: '' });
+    else if (event.type === 'ended') current.exitCode = event.exitCode;
+    else if (event.type === 'output') {
+      current.raw += event.text;
+      this.answerPrompt(current);
+    } else if (event.type === 'edit') this.edit(event.file, event.id, current.command);
+  }
+
+  private answerPrompt(current: Typed): void {
+    const [prompt, answer] = current.command.prompts?.[current.answered] ?? [];
+    if (prompt === undefined || !current.hasStarted || !plain(current.raw).trimEnd().endsWith(prompt)) return;
+    current.answered++;
+    this.sendLine(answer ?? '');
+  }
+
+  private edit(file: string, id: number | undefined, { edit }: Command): void {
+    if (edit !== undefined) writeFileSync(file, readFileSync(file, 'utf8').replaceAll(edit.replace, edit.with));
+    if (id !== undefined) this.process.send({ type: 'edited', id });
+  }
+}
+
+const plain = (text: string): string => stripVTControlCharacters(text).replaceAll(/\r+\n?/g, '\n');

@@ -1,0 +1,95 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ShellEvent, ShellPlace } from '../../src/formats/messages/index.ts';
+import { LabShell, type LabShellOptions, type ShellRun } from './lab-shell.ts';
+import type { Command } from './learner-script.ts';
+import { until } from './learner.ts';
+import type { Terminal } from './terminal.ts';
+
+/** A learner needs a moment between two commands. Scripts count on controllers having worked meanwhile. */
+const pauseMs = 150;
+/** A program that gets a line has so long to answer it. */
+const answerMs = 500;
+const lookMs = 5;
+
+/** The scripted learner's lab terminals. As in a window, one goes along from lesson to lesson. */
+export class LabTerminals {
+  private readonly options: LabShellOptions;
+  private main: LabShell | undefined;
+  private onCommand: ((event: ShellEvent) => void) | undefined;
+
+  constructor(options: LabShellOptions) {
+    this.options = options;
+  }
+
+  /** The terminals of one lesson. Dispose of them before the next call. onCommand gets `started` and `ended`. */
+  enter(place: ShellPlace, isTrusted: boolean, onCommand: (event: ShellEvent) => void): Terminal {
+    this.onCommand = onCommand;
+    const open = () => new LabShell(this.options, place, isTrusted, (event) => this.onCommand?.(event));
+    this.main?.enter(place, isTrusted);
+    this.main ??= open();
+    let shells = [this.main];
+    let runs: ShellRun[] = [];
+    /** A command that keeps running goes on printing after `clear`. Only the new part counts. */
+    let cleared = new Map<ShellRun, number>();
+    const textOf = (run: ShellRun) => run.output.slice(cleared.get(run) ?? 0);
+    const busy = () => shells.find((shell) => !shell.isAtPrompt && shell.run?.command.takesInput === true);
+    return {
+      get transcript() {
+        return runs.map((run) => `$ ${run.command.run}\n${textOf(run)}`).join('');
+      },
+      get output() {
+        return runs.map(textOf).join('');
+      },
+      get program() {
+        return busy()?.run?.command.run;
+      },
+      clear() {
+        runs = runs.filter(({ exitCode }) => exitCode === undefined);
+        cleared = new Map(runs.map((run) => [run, run.output.length]));
+      },
+      async run(command) {
+        await sleep(pauseMs);
+        const receiver = command.isInput === true ? busy() : undefined;
+        if (receiver !== undefined) return sendInput(receiver, command);
+        const shell = shells.find(({ run }) => run === undefined || run.exitCode !== undefined) ?? open();
+        shells = [...new Set([...shells, shell])];
+        await waitAt(shell, 'the terminal shows no prompt', () => shell.isAtPrompt);
+        const run = shell.type(command);
+        runs.push(run);
+        await waitAt(shell, `"${command.run}" does not end`, () => run.exitCode !== undefined || isUnderWay(run));
+        return { output: run.output, hasFailed: (run.exitCode ?? 0) !== 0 };
+      },
+      dispose: () => {
+        if (shells.length === 0) return;
+        this.main = shells.find(({ isAtPrompt }) => isAtPrompt);
+        for (const shell of shells.splice(0)) if (shell !== this.main) void shell.stop();
+      },
+    };
+  }
+
+  /** Resolves when the last terminal has ended. */
+  async stop(): Promise<void> {
+    await this.main?.stop();
+  }
+}
+
+/** `etcdctl watch` prints nothing until a key changes. */
+function isUnderWay({ command, output }: ShellRun): boolean {
+  if (command.keepsRunning !== true && command.takesInput !== true) return false;
+  return command.run.startsWith('etcdctl ') || output !== '';
+}
+
+async function sendInput(shell: LabShell, { run }: Command): ReturnType<Terminal['run']> {
+  const before = shell.run?.output.length;
+  shell.sendLine(run);
+  await sleep(answerMs);
+  return { output: shell.run?.output.slice(before) ?? '', hasFailed: false };
+}
+
+function waitAt(shell: LabShell, problem: string, holds: () => boolean): Promise<void> {
+  const holdsOrThrows = () => {
+    if (shell.crash !== undefined) throw new Error(shell.crash);
+    return holds();
+  };
+  return until(() => problem, holdsOrThrows, lookMs);
+}

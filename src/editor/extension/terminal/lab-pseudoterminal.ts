@@ -1,0 +1,169 @@
+/** The lab's terminal as VS Code sees it. This file is a bundle of its own, which is loaded for the first terminal. */
+import * as vscode from 'vscode';
+import { messageOf } from '../../../base/index.ts';
+import type { ShellEvent, ShellPlace, ShellSettings, ShellSize } from '../../../formats/messages/index.ts';
+import { CommandQueue } from './command-queue.ts';
+import { type ShellEnd, type ShellProcess, startShellProcess } from './shell-process.ts';
+import type { CommandEvent } from './terminal-tab.ts';
+
+/** Undoes what a full-screen program may have left: the other screen, a hidden cursor, colours, bracketed paste. */
+const resetModes = '\x1b7\x1b[?1049l\x1b[r\x1b8\x1b[?25h\x1b[0m\x1b[?2004l\x1b[?1l';
+/** For a terminal that VS Code has not laid out yet. */
+const defaultSize: ShellSize = { columns: 80, rows: 24 };
+
+/** What a lab terminal needs of its window. */
+export interface LabTerminalWindow {
+  readonly cliPath: string;
+  readonly environment: NodeJS.ProcessEnv;
+  readonly log: Pick<vscode.LogOutputChannel, 'error'>;
+  settings(): ShellSettings;
+  /** The window's translator, which knows the language of the settings. */
+  t(message: string, ...values: readonly string[]): string;
+  onCommand(event: CommandEvent): void;
+  /** Opens a file. With `waits`, resolves only when the user has closed it. */
+  edit(file: string, waits: boolean): Promise<void>;
+  openConsole(args: readonly string[], folder: string, kubeconfig: string): Promise<void>;
+}
+
+/** Passes keys and output between VS Code and the process of a shell. It outlives the process, and can start another. */
+export class LabPseudoterminal implements vscode.Pseudoterminal {
+  private readonly written = new vscode.EventEmitter<string>();
+  private readonly closed = new vscode.EventEmitter<number>();
+  private readonly renamed = new vscode.EventEmitter<string>();
+  readonly onDidWrite = this.written.event;
+  readonly onDidClose = this.closed.event;
+  readonly onDidChangeName = this.renamed.event;
+  readonly queue = new CommandQueue((command) => this.shell?.send({ type: 'command', ...command }));
+
+  private readonly window: LabTerminalWindow;
+  private readonly notice: string | undefined;
+  private place: ShellPlace;
+  private size = defaultSize;
+  private shell: ShellProcess | undefined;
+  /** `new`: VS Code has not opened it yet. `dead`: its process has crashed. */
+  private state: 'new' | 'open' | 'dead' | 'closed' = 'new';
+
+  /** notice: a line that stands above the shell's greeting. */
+  constructor(window: LabTerminalWindow, place: ShellPlace, notice?: string) {
+    this.window = window;
+    this.place = place;
+    this.notice = notice;
+  }
+
+  /** VS Code calls this after its question about trust. */
+  open(size: vscode.TerminalDimensions | undefined): void {
+    if (this.state !== 'new') return;
+    if (size !== undefined) this.setDimensions(size);
+    if (this.notice !== undefined) this.say(this.notice);
+    this.startShell();
+  }
+
+  close(): void {
+    this.state = 'closed';
+    this.stopShell();
+  }
+
+  handleInput(text: string): void {
+    if (this.state !== 'dead') this.shell?.send({ type: 'keys', text });
+    else if (text.includes('\r')) this.revive();
+  }
+
+  setDimensions({ columns, rows }: vscode.TerminalDimensions): void {
+    this.size = { columns, rows };
+    this.shell?.send({ type: 'resize', size: this.size });
+  }
+
+  /** Starts a new shell if the last one has crashed. */
+  revive(): void {
+    if (this.state === 'dead') this.startShell();
+  }
+
+  /** Moves the shell at its next prompt. With `endsProgram`, a shell that runs a program is replaced at once. */
+  enter(place: ShellPlace, endsProgram: boolean): void {
+    if (JSON.stringify(place) === JSON.stringify(this.place)) return;
+    this.place = place;
+    if (!endsProgram || this.queue.running === undefined) return this.shell?.send({ type: 'enter', place });
+    // Ctrl-C would not end vi, or a shell in a container.
+    this.stopShell();
+    this.written.fire(`${resetModes}\r\n`);
+    this.startShell();
+  }
+
+  rename(name: string): void {
+    this.renamed.fire(name);
+  }
+
+  /** Tells the shell that the user has trusted the folder. */
+  grantTrust(): void {
+    this.shell?.send({ type: 'trust', isTrusted: true });
+  }
+
+  private startShell(): void {
+    const { window, place, size } = this;
+    this.state = 'open';
+    this.shell = startShellProcess({
+      cliPath: window.cliPath,
+      environment: window.environment,
+      onEvent: (event) => this.receive(event),
+      onBadMessage: (reason) => window.log.error(`terminal: ignored a message: ${reason}`),
+      onEnd: (end) => this.end(end),
+    });
+    this.shell.send({ type: 'start', settings: window.settings(), place, size, isTrusted: vscode.workspace.isTrusted });
+  }
+
+  private stopShell(): void {
+    const command = this.queue.running;
+    if (command !== undefined) this.window.onCommand({ type: 'ended', command, exitCode: undefined });
+    void this.shell?.stop();
+    this.shell = undefined;
+    this.queue.reset();
+  }
+
+  private receive(event: ShellEvent): void {
+    switch (event.type) {
+      case 'output':
+        return this.written.fire(event.text);
+      case 'prompt':
+        return this.queue.onPrompt();
+      case 'started':
+        this.queue.onStart(event.command);
+        return this.window.onCommand(event);
+      case 'ended':
+        return this.window.onCommand(event);
+      case 'edit':
+        return void this.edit(event.file, event.id);
+      case 'console':
+        if (!vscode.workspace.isTrusted) return this.window.log.error('terminal: an untrusted folder gets no console');
+        return void this.window
+          .openConsole(event.args, event.folder, this.place.kubeconfig)
+          .catch((error: unknown) => this.complain(error));
+    }
+  }
+
+  private async edit(file: string, id: number | undefined): Promise<void> {
+    const { shell } = this;
+    await this.window.edit(file, id !== undefined).catch((error: unknown) => this.complain(error));
+    if (id !== undefined) shell?.send({ type: 'edited', id }); // also after an error, or the command would wait for ever
+  }
+
+  private end({ exitCode, reason, errors }: ShellEnd): void {
+    const { t, log } = this.window;
+    this.stopShell();
+    // `exit` and Ctrl-D end with the last command's code. VS Code would report any other than 0 as a crash.
+    if (exitCode !== undefined && errors === '') return this.closed.fire(0);
+    this.state = 'dead';
+    log.error(`terminal: the shell ended unexpectedly (${reason})\n${errors}`);
+    this.written.fire(`${resetModes}\r\n`);
+    this.say(t('The shell stopped unexpectedly ({0}). Press Enter to start a new one.', reason));
+  }
+
+  private complain(error: unknown): void {
+    this.written.fire('\r\n');
+    this.say(messageOf(error));
+  }
+
+  /** Writes a line of our own. It may quote a file's name, so control characters are taken out. */
+  private say(line: string): void {
+    this.written.fire(`\x1b[33m${line.replaceAll(/\p{Cc}/gu, ' ')}\x1b[0m\r\n`);
+  }
+}

@@ -1,0 +1,138 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import type { ShellPlace } from '../../../formats/messages/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import { childEnvironment } from '../lab/cluster-process.ts';
+import { windowKubeconfigPath } from '../lab/folder-trust.ts';
+import { findPlaces } from '../lab/window-lab.ts';
+import { readSettings } from '../settings.ts';
+import { currentLanguage, t } from '../ui/l10n.ts';
+import { reach } from '../welcome/walkthrough.ts';
+import { openForEditing } from './edit-file.ts';
+import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
+import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
+
+/** A terminal waits so long for the lab to start, and then for its answer. After that it opens without the lab. */
+const startMsMax = 10_000;
+const answerMsMax = 2000;
+
+/** What lab terminals need of the extension. */
+export interface LabTerminalsOptions extends Pick<LabTerminalWindow, 'onCommand' | 'openConsole'> {
+  readonly context: vscode.ExtensionContext;
+  readonly cluster: Cluster;
+  readonly log: vscode.LogOutputChannel;
+}
+
+/** Opens the lab's terminals, and keeps them up to date with the window's trust, folders and cluster. */
+export interface LabTerminals extends Disposable {
+  open(place: TerminalPlace): Promise<TerminalTab>;
+  profile(): Promise<vscode.TerminalProfile>;
+}
+
+/** Creates the manager. A new terminal starts the lab, unless the user has stopped it or turned that off. */
+export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
+  const { context, cluster, log } = options;
+  const disposables = new DisposableStore();
+  const places = new Map<LabPseudoterminal, TerminalPlace>();
+
+  const toShellPlace = ({ lesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
+    workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
+      uri.scheme === 'file' ? uri.fsPath : [],
+    ),
+    ...(lesson === undefined ? {} : { lesson }),
+    ...(folder === undefined ? {} : { workingFolder: folder }),
+    kubeconfig:
+      kubeconfig ?? cluster.session?.kubeconfigPath ?? windowKubeconfigPath(findPlaces(context, log).kubeconfigPath),
+  });
+  const create = async (place: TerminalPlace) => {
+    const notice = await prepareLab(options);
+    const file = './extension-terminal.js'; // the bundler must not follow this name
+    const bundle = require(file) as typeof import('./lab-pseudoterminal.ts');
+    const pty = new bundle.LabPseudoterminal(describeWindow(options), toShellPlace(place), notice);
+    places.set(pty, place);
+    reach('hasTerminal');
+    return { name: place.name, pty, iconPath: new vscode.ThemeIcon('server'), isTransient: true };
+  };
+  const refresh = () => {
+    for (const [pty, place] of places) pty.enter(toShellPlace(place), false);
+  };
+  for (const listener of [
+    vscode.workspace.onDidChangeWorkspaceFolders(refresh),
+    cluster.onDidChange(({ state }) => state === 'running' && refresh()), // its kubeconfig may be another one now
+    vscode.workspace.onDidGrantWorkspaceTrust(() => {
+      for (const pty of places.keys()) pty.grantTrust();
+    }),
+    vscode.window.onDidCloseTerminal(({ creationOptions }) => {
+      if ('pty' in creationOptions) places.delete(creationOptions.pty as LabPseudoterminal);
+    }),
+  ])
+    disposables.add(listener);
+
+  return {
+    async open(first) {
+      const terminalOptions = await create(first);
+      const { pty } = terminalOptions;
+      return {
+        kind: 'lab',
+        terminal: vscode.window.createTerminal(terminalOptions),
+        get place() {
+          return places.get(pty) ?? first;
+        },
+        queue: pty.queue,
+        isOurs: Promise.resolve(true),
+        lastCommand: () => pty.queue.running,
+        sendInput: (line) => pty.handleInput(`${line}\r`),
+        moveTo(place) {
+          const isOtherLesson = place.lesson?.id !== places.get(pty)?.lesson?.id;
+          places.set(pty, place);
+          pty.rename(place.name);
+          pty.enter(toShellPlace(place), isOtherLesson);
+          pty.revive();
+        },
+      };
+    },
+    profile: async () => new vscode.TerminalProfile(await create(workspacePlace)),
+    dispose() {
+      disposables.dispose();
+      for (const pty of places.keys()) pty.close();
+    },
+  };
+}
+
+function describeWindow({ context, log, onCommand, openConsole }: LabTerminalsOptions): LabTerminalWindow {
+  return {
+    cliPath: findPlaces(context, log).cliPath,
+    environment: childEnvironment(),
+    log,
+    settings: () => ({
+      labFolder: findPlaces(context, log).dataDir,
+      ownFolder: path.join(context.globalStorageUri.fsPath, 'terminal', 'own'),
+      language: currentLanguage().language,
+    }),
+    t,
+    onCommand,
+    edit: openForEditing,
+    openConsole,
+  };
+}
+
+/** Starts the lab if that is wanted. Returns a sentence for the terminal if the lab runs but does not answer. */
+async function prepareLab({ context, cluster, log }: LabTerminalsOptions): Promise<string | undefined> {
+  const mayStart = readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark);
+  if (mayStart || cluster.state === 'starting') {
+    const started = cluster.start().catch((error: unknown) => log.error(messageOf(error)));
+    await Promise.race([started, realClock.sleep(startMsMax)]);
+  }
+  if (cluster.state === 'stopped' || cluster.state === 'stopping') return undefined; // the shell says so
+  // An error is an answer too, such as that of a cluster without a quorum.
+  const answered = cluster.session?.transport.get('/version').then(
+    () => true,
+    () => true,
+  );
+  return (await Promise.race([answered, realClock.sleep(answerMsMax)])) === true
+    ? undefined
+    : t('The cluster does not answer. If this lasts, run “Drydock: Restart Cluster” from the Command Palette.');
+}

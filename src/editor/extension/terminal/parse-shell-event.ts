@@ -1,0 +1,49 @@
+import path from 'node:path';
+import {
+  type Fields,
+  parseCount,
+  parseMessage,
+  parseText,
+  ProtocolError,
+  type ShellEvent,
+} from '../../../formats/messages/index.ts';
+
+const events = {
+  output: { text: parseLongText },
+  prompt: {},
+  started: { command: parseLongText },
+  ended: { command: parseLongText, exitCode: parseCount },
+  edit: {
+    file: parseAbsolutePath,
+    id: (fields: Fields) => (fields['id'] === undefined ? undefined : parseCount(fields, 'id')),
+  },
+  console: { args: parseWords, folder: parseAbsolutePath },
+};
+
+/** Checks a message from the process of a lab terminal. Throws ProtocolError. */
+export function parseShellEvent(message: unknown): ShellEvent {
+  const event = parseMessage(events, message);
+  if (event.type !== 'edit') return event;
+  const { id, ...rest } = event;
+  return id === undefined ? rest : { ...rest, id };
+}
+
+/** Output and pasted commands may be longer than what parseText accepts. */
+function parseLongText(fields: Fields, name: string): string {
+  const value = fields[name];
+  if (typeof value !== 'string') throw new ProtocolError(`${name} must be a string`);
+  return value;
+}
+
+function parseAbsolutePath(fields: Fields, name: string): string {
+  const value = parseText(fields, name);
+  if (!path.isAbsolute(value)) throw new ProtocolError(`${name} must be an absolute path`);
+  return value;
+}
+
+function parseWords(fields: Fields, name: string): readonly string[] {
+  const value = fields[name];
+  if (!Array.isArray(value) || value.length === 0 || value.some((word) => typeof word !== 'string'))
+    throw new ProtocolError(`${name} must be a list of one or more strings`);
+  return value;
+}

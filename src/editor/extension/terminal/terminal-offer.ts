@@ -1,0 +1,13 @@
+import * as vscode from 'vscode';
+import { t } from '../ui/l10n.ts';
+import { offeredKey } from './failed-kubectl.ts';
+
+/** Offers the Drydock terminal, and remembers that it did: users of real clusters see kubectl fail often. */
+export async function offerTerminal(memory: vscode.Memento): Promise<void> {
+  await memory.update(offeredKey, true);
+  const choice = await vscode.window.showInformationMessage(
+    t('kubectl failed in this terminal, which does not use the Drydock cluster. The Drydock terminal does.'),
+    t('Open Drydock Terminal'),
+  );
+  if (choice !== undefined) await vscode.commands.executeCommand('drydock.openTerminal');
+}

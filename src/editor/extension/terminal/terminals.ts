@@ -1,0 +1,216 @@
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { createTurns, type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
+import type { Cluster } from '../lab/cluster-lifecycle.ts';
+import { readSettings } from '../settings.ts';
+import { t } from '../ui/l10n.ts';
+import { withoutLinks } from '../ui/without-links.ts';
+import type { QueuedCommand } from './command-queue.ts';
+import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
+import { quoteCommand, syntaxOf } from './quote-command.ts';
+import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
+import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
+
+/** A button's command waits so long for the one before it. Then the user is offered another terminal. */
+const patienceMs = 5000;
+
+/** The Drydock terminals of a window. It chooses the terminal for a command, and never types into a running program. */
+export class Terminals implements Disposable {
+  private readonly disposables = new DisposableStore();
+  private readonly commands = this.disposables.add(new Emitter<CommandEvent>());
+  /** The commands of the lab's terminals, and of all others that have VS Code's shell integration. */
+  readonly onCommand: Listen<CommandEvent> = this.commands.event;
+  private readonly lab: LabTerminals;
+  private readonly system: UserTerminal;
+  /** Two quick clicks must not open two terminals. */
+  private readonly mutex = createTurns();
+  /** The newest comes first. */
+  private tabs: readonly TerminalTab[] = [];
+  /** The lab's terminal that goes along from lesson to lesson, because VS Code asks for trust for each new one. */
+  private companion: TerminalTab | undefined;
+
+  constructor(context: vscode.ExtensionContext, cluster: Cluster, log: vscode.LogOutputChannel) {
+    const { window } = vscode;
+    const tabOf = (terminal: vscode.Terminal) => this.tabs.find((tab) => tab.terminal === terminal);
+    this.system = this.disposables.add(createUserTerminal(context, cluster, log));
+    this.lab = this.disposables.add(
+      createLabTerminals({
+        context,
+        cluster,
+        log,
+        onCommand: (event) => this.commands.fire(event),
+        openConsole: (args, folder, kubeconfig) => this.openConsole(args, folder, kubeconfig),
+      }),
+    );
+    for (const listener of [
+      window.onDidCloseTerminal((terminal) => this.forget(terminal)),
+      window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
+        if ('pty' in terminal.creationOptions) return;
+        tabOf(terminal)?.queue.onStart(execution.commandLine.value);
+        this.commands.fire({ type: 'started', command: execution.commandLine.value });
+      }),
+      window.onDidEndTerminalShellExecution(({ terminal, execution, exitCode }) => {
+        if ('pty' in terminal.creationOptions) return;
+        this.commands.fire({ type: 'ended', command: execution.commandLine.value, exitCode });
+        tabOf(terminal)?.queue.onPrompt();
+      }),
+    ])
+      this.disposables.add(listener);
+  }
+
+  /** Shows a terminal at a place. Opens a new one if there is none, or if the user runs a program in it. */
+  async open(place: TerminalPlace = workspacePlace): Promise<vscode.Terminal> {
+    return (await this.acquire(place, ({ queue }) => !queue.isTaken)).terminal;
+  }
+
+  /** Like `open`, but warns if kubectl there may use another cluster. */
+  async openChecked(place: TerminalPlace): Promise<void> {
+    await this.ensureOurs(await this.acquire(place, ({ queue }) => !queue.isTaken));
+  }
+
+  /** Runs a command at a prompt. It waits for the commands of earlier buttons, and avoids the user's own programs. */
+  async run(text: string, place: TerminalPlace): Promise<void> {
+    const isProgram = place.role === 'program';
+    const tab = await this.ensureOurs(
+      await this.acquire(place, ({ queue }) =>
+        isProgram ? [undefined, text].includes(queue.running) : !queue.isTaken,
+      ),
+    );
+    if (tab === undefined || (isProgram && tab.queue.running === text)) return;
+    const command = { text, runs: true };
+    tab.queue.add(command);
+    if (tab.queue.has(command)) await this.offerOtherTerminal(tab, command);
+  }
+
+  /** Sends a line to a program of a lesson, if `isFor` accepts the command that runs. Returns false if there is none. */
+  sendInput(line: string, lessonId: string, isFor: (running: string) => boolean): boolean {
+    const tab = this.tabs.find(({ place, lastCommand }) => {
+      const running = lastCommand();
+      return place.lesson?.id === lessonId && running !== undefined && isFor(running);
+    });
+    tab?.terminal.show();
+    tab?.sendInput(line);
+    return tab !== undefined;
+  }
+
+  /** Closes the terminals of all lessons but this one, if any. A command there would go to the wrong namespace. */
+  leaveOtherLessons(lessonId: string | undefined): void {
+    for (const tab of this.tabs) {
+      if (tab.place.lesson === undefined || tab.place.lesson.id === lessonId) continue;
+      if (tab !== this.companion) this.close(tab);
+      else if (lessonId === undefined) tab.moveTo?.(workspacePlace);
+    }
+  }
+
+  /** True if there is a terminal that `follow` would move. */
+  get hasCompanion(): boolean {
+    return this.companion !== undefined;
+  }
+
+  /** Moves the terminal of earlier lessons to a lesson's place. It does not show it. */
+  follow(place: TerminalPlace): void {
+    this.companion?.moveTo?.(place);
+  }
+
+  /** For VS Code's list of profiles. Default: the kind of terminal that the settings choose. */
+  profile(kind: TerminalTab['kind'] = chosenKind()): Promise<vscode.TerminalProfile> {
+    return this[kind].profile();
+  }
+
+  dispose(): void {
+    this.disposables.dispose();
+  }
+
+  /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */
+  private acquire(place: TerminalPlace, isFree: (tab: TerminalTab) => boolean): Promise<TerminalTab> {
+    return this.mutex(async () => {
+      const kind = chosenKind();
+      const free = this.tabs.filter((tab) => tab.kind === kind && tab.terminal.exitStatus === undefined && isFree(tab));
+      const here = free.filter((tab) => isSameLesson(tab.place, place));
+      const isMain = place.role === undefined;
+      const isMovable = (tab: TerminalTab) =>
+        tab.moveTo !== undefined && tab.queue.running === undefined && (tab === this.companion || !tab.place.lesson);
+      const known =
+        here.find(
+          (tab) => tab.place.role === place.role && (place.role !== 'program' || tab.place.name === place.name),
+        ) ??
+        (isMain ? here.find((tab) => tab.place.role === 'second') : undefined) ??
+        (isMain && place.lesson !== undefined ? free.find(isMovable) : undefined);
+      if (known !== undefined) known.moveTo?.(known.place.role === place.role ? place : known.place);
+      const tab = known ?? this.add(await this[kind].open(place));
+      if (tab.kind === 'lab' && tab.place.role === undefined && place.lesson !== undefined) this.companion = tab;
+      tab.terminal.show();
+      return tab;
+    });
+  }
+
+  /** Returns the terminal if its kubectl is certainly the lab's. Otherwise offers a plain shell in its place. */
+  private async ensureOurs(tab: TerminalTab): Promise<TerminalTab | undefined> {
+    if (await tab.isOurs) return tab;
+    const plain = t('Use a Plain Shell');
+    const choice = await vscode.window.showWarningMessage(
+      t('Not run: the settings of your shell may send kubectl to another cluster. A plain shell does not read them.'),
+      plain,
+    );
+    if (choice !== plain) return undefined;
+    this.close(tab);
+    const other = this.add(await this.system.open(tab.place, true));
+    other.terminal.show();
+    if (!(await other.isOurs)) throw new Error(t('The terminal does not answer.'));
+    return other;
+  }
+
+  private async offerOtherTerminal({ queue, place }: TerminalTab, command: QueuedCommand): Promise<void> {
+    await realClock.sleep(patienceMs);
+    if (!queue.has(command) || queue.running === undefined) return;
+    const choice = await vscode.window.showInformationMessage(
+      withoutLinks(t('“{0}” runs when “{1}” has ended.', command.text, queue.running.slice(0, 200))),
+      t('Run in Another Terminal'),
+    );
+    if (choice === undefined || !queue.withdraw(command)) return;
+    const other = await this.ensureOurs(await this.acquire(place, (tab) => tab.queue.running === undefined));
+    other?.queue.add(command);
+  }
+
+  /** Types a command that needs a console into a new terminal on the system's shell. The user presses Enter. */
+  private async openConsole(args: readonly string[], folder: string, kubeconfig: string): Promise<void> {
+    const place: TerminalPlace = { name: path.basename(args[0] ?? ''), folder, kubeconfig, role: 'program' };
+    const opened = this.add(await this.system.open(place));
+    opened.terminal.show();
+    const tab = await this.ensureOurs(opened);
+    if (tab === undefined) return;
+    const { shellPath = vscode.env.shell } = tab.terminal.creationOptions as vscode.TerminalOptions;
+    const text = quoteCommand(args, syntaxOf(shellPath));
+    if (text === undefined)
+      throw new Error(t('The command has characters that can’t be typed for you. Type it there.'));
+    tab.queue.add({ text, runs: false });
+  }
+
+  private add(tab: TerminalTab): TerminalTab {
+    this.tabs = [tab, ...this.tabs];
+    return tab;
+  }
+
+  private close({ terminal }: TerminalTab): void {
+    terminal.dispose();
+    this.forget(terminal);
+  }
+
+  private forget(terminal: vscode.Terminal): void {
+    this.tabs.find((tab) => tab.terminal === terminal)?.queue.reset();
+    this.tabs = this.tabs.filter((tab) => tab.terminal !== terminal);
+    if (this.companion?.terminal === terminal) this.companion = undefined;
+  }
+}
+
+/** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */
+function chosenKind(): TerminalTab['kind'] {
+  const { terminal, kubectl, docker } = readSettings();
+  if (terminal !== 'auto') return terminal;
+  return kubectl === 'path' || docker === 'installed' ? 'system' : 'lab';
+}
+
+/** The lab's terminal can take another kubeconfig, but a shell of the system keeps its first one. */
+const isSameLesson = (a: TerminalPlace, b: TerminalPlace): boolean =>
+  a.lesson?.id === b.lesson?.id && a.kubeconfig === b.kubeconfig;

@@ -1,0 +1,61 @@
+import type { JSHandle, Page } from 'playwright-core';
+import { until } from '../../scripts/lesson/learner.ts';
+
+/** What the walks use of xterm.js, which VS Code leaves on a terminal's element for its own tests. */
+export interface Xterm {
+  clear(): void;
+  readonly buffer: {
+    readonly active: {
+      readonly length: number;
+      getLine(index: number): { readonly isWrapped: boolean; translateToString(trims: boolean): string } | undefined;
+    };
+  };
+}
+
+const active = '.terminal-wrapper.active';
+
+/** All text of a terminal, also what has scrolled away. Wrapped lines are joined. */
+export function readXterm(xterm: JSHandle<Xterm>): Promise<string> {
+  return xterm.evaluate(({ buffer: { active: buffer } }) => {
+    const lines = Array.from({ length: buffer.length }, (_, index) => buffer.getLine(index));
+    const texts = lines.map((line, index) =>
+      lines[index + 1]?.isWrapped ? line?.translateToString(false) : `${line?.translateToString(true)}\n`,
+    );
+    return texts.join('').trimEnd();
+  });
+}
+
+/** True if a terminal's text ends with the lab's prompt. */
+export const endsWithPrompt = (text: string): boolean => /\S \$$/.test(text);
+
+/** Uses the terminal that is in sight. */
+export function terminalOf(page: Page) {
+  const element = page.locator(`${active}:visible`).first();
+  const xterm = (): Promise<JSHandle<Xterm>> =>
+    element.evaluateHandle((wrapper) => (wrapper as unknown as { readonly xterm: Xterm }).xterm);
+  const text = async (): Promise<string> => readXterm(await xterm());
+  const focus = (): Promise<void> => element.locator('textarea').focus();
+  const waitFor = async (what: string, holds: (text: string) => boolean): Promise<void> => {
+    let last = '';
+    const look = async () => {
+      last = await text();
+      return holds(last);
+    };
+    await until(() => `the terminal does not show ${what}:\n${last.slice(-400)}`, look, 100);
+  };
+  return {
+    xterm,
+    text,
+    focus,
+    isOpen: (): Promise<boolean> => element.isVisible(),
+    shows: (wanted: string | RegExp): Promise<void> =>
+      waitFor(String(wanted), (all) => (typeof wanted === 'string' ? all.includes(wanted) : wanted.test(all))),
+    prompt: (): Promise<void> => waitFor('a prompt', endsWithPrompt),
+    /** Enters a line at once, as an input method does, and presses Enter. */
+    async enter(line: string): Promise<void> {
+      await focus();
+      await page.keyboard.insertText(line);
+      await page.keyboard.press('Enter');
+    },
+  };
+}

@@ -1,0 +1,118 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Frame, JSHandle, Page } from 'playwright-core';
+import { closeTab, runCommand } from '../../scripts/browser.ts';
+import type { Command } from '../../scripts/lesson/learner-script.ts';
+import { until } from '../../scripts/lesson/learner.ts';
+import type { Terminal } from '../../scripts/lesson/terminal.ts';
+import { endsWithPrompt, readXterm, terminalOf, type Xterm } from './terminal-parts.ts';
+
+const lookMs = 100;
+
+/** A command that was entered. `xterm` is kept while it runs. */
+interface Entered {
+  readonly line: string;
+  output: string;
+  xterm: JSHandle<Xterm> | undefined;
+}
+
+/** The scripted learner's hands in a window: it presses a command's button if the lesson has one, and else types it. */
+export class WindowTerminal implements Terminal {
+  private readonly page: Page;
+  private readonly panel: Frame;
+  private readonly tmpFolder: string;
+  private readonly beforeCommand: () => Promise<void>;
+  private readonly watcher = setInterval(() => void this.readRunning().catch(() => undefined), 5 * lookMs);
+  private entered: Entered[] = [];
+
+  /** tmpFolder: where the terminal keeps /tmp. beforeCommand: resolves when the lesson's page is up to date. */
+  constructor(page: Page, panel: Frame, tmpFolder: string, beforeCommand: () => Promise<void>) {
+    this.page = page;
+    this.panel = panel;
+    this.tmpFolder = tmpFolder;
+    this.beforeCommand = beforeCommand;
+  }
+
+  get transcript(): string {
+    return this.entered.map(({ line, output }) => `$ ${line}\n${output}`).join('');
+  }
+
+  get output(): string {
+    return this.entered.map(({ output }) => output).join('');
+  }
+
+  clear(): void {
+    this.entered = this.entered.filter(({ xterm }) => xterm !== undefined);
+  }
+
+  async run(command: Command): ReturnType<Terminal['run']> {
+    const terminal = terminalOf(this.page);
+    await this.beforeCommand();
+    const button = this.panel.getByRole('button', { name: command.run }).first();
+    if (await button.isVisible()) await button.click();
+    else {
+      await this.showFreeTerminal();
+      await terminal.enter(command.run);
+    }
+    await terminal.shows(`$ ${command.run}`);
+    const xterm = await terminal.xterm();
+    const entered: Entered = { line: command.run, output: '', xterm };
+    this.entered.push(entered);
+    for (const [prompt, line] of command.prompts ?? []) {
+      await terminal.shows(prompt);
+      await terminal.enter(line);
+    }
+    if (command.edit !== undefined) await this.edit(command.edit.replace, command.edit.with);
+    let hasEnded = false;
+    const isFarEnough = async () => {
+      hasEnded = await read(entered);
+      return (
+        hasEnded || (command.keepsRunning === true && (entered.output !== '' || command.run.startsWith('etcdctl ')))
+      );
+    };
+    await until(() => `"${command.run}" does not end`, isFarEnough, lookMs);
+    if (!hasEnded) return { output: entered.output, hasFailed: false };
+    entered.xterm = undefined;
+    await terminal.enter('echo "[$?]"');
+    await terminal.shows(/\n\[\d+\]\n.* \$$/);
+    const hasFailed = !/\n\[0\]\n.*$/.test(await terminal.text());
+    await xterm.evaluate((one) => one.clear()); // so that the next command is the only one there
+    return { output: entered.output, hasFailed };
+  }
+
+  dispose(): void {
+    clearInterval(this.watcher);
+  }
+
+  private async readRunning(): Promise<void> {
+    for (const entered of this.entered) if (entered.xterm !== undefined) await read(entered);
+  }
+
+  private async showFreeTerminal(): Promise<void> {
+    const terminal = terminalOf(this.page);
+    if ((await terminal.isOpen()) && endsWithPrompt(await terminal.text())) return;
+    const button = this.panel.locator('.command ~ .row button').first();
+    if (await button.isVisible()) await button.click();
+    else await runCommand(this.page, 'Drydock: Open Drydock Terminal');
+    await terminal.prompt();
+  }
+
+  /** Changes the file that `kubectl edit` has opened, and closes it. */
+  private async edit(before: string, after: string): Promise<void> {
+    await this.page.locator('.tab.active', { hasText: 'kubectl-edit' }).waitFor();
+    for (const name of readdirSync(this.tmpFolder).filter((one) => one.startsWith('kubectl-edit'))) {
+      const file = path.join(this.tmpFolder, name);
+      writeFileSync(file, readFileSync(file, 'utf8').replaceAll(before, after));
+    }
+    await closeTab(this.page, 'kubectl-edit');
+  }
+}
+
+/** Reads what a command has printed so far. Resolves to true if the prompt is back. */
+async function read(entered: Entered): Promise<boolean> {
+  if (entered.xterm === undefined) return true;
+  const text = await readXterm(entered.xterm);
+  const at = text.lastIndexOf(`$ ${entered.line}`);
+  if (at >= 0) entered.output = text.slice(at + entered.line.length + 3);
+  return endsWithPrompt(text);
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { readLessons } from '../../../scripts/lesson/course.ts';
+import { toDisposable } from '../../../src/base/index.ts';
+import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/exit-codes.ts';
+import { isInputFor, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
+
+const lessonWith = (commands: readonly unknown[], request: object = { command: 'kubectl top pod' }): Lesson =>
+  parseLesson(
+    JSON.stringify({ id: 'a', minutes: 5, steps: [{ id: 'a', type: 'do', commands, checks: [{ id: 'a', request }] }] }),
+    '# A\n\nA.\n\n## a: A\n\nA.\n\n- check a: A\n',
+  );
+
+describe('the exit code of a command', () => {
+  const track = (request: object) => {
+    const checks = lessonWith([], request).steps.flatMap((step) => step.checks);
+    const state = { requests: ['1'], discounted: [] as string[], timers: [] as (() => void)[] };
+    const tracker = createExitCodeTracker({
+      checks: () => checks.filter(needsSuccess),
+      listRequests: async () => state.requests,
+      discount: (_, keys) => state.discounted.push(...keys),
+      onSettled: () => undefined,
+      schedule(_, run) {
+        state.timers.push(run);
+        return toDisposable(() => undefined);
+      },
+    });
+    return { tracker, state, isAwaited: () => checks.some(tracker.isAwaited) };
+  };
+  const top = { command: 'kubectl top pod' };
+
+  it.each([
+    [top, 'kubectl top pods', 1, false],
+    [top, 'k -n shop top pods', 1, false],
+    [top, 'clear; kubectl top pods -l "a|b"', 1, false],
+    [top, 'kubectl top pods', 0, true],
+    [top, 'kubectl top pods', 130, true],
+    [top, 'kubectl top pods', undefined, true],
+    [top, 'kubectl top pods | grep nothing', 1, true],
+    [top, 'kubectl get nothing', 1, true],
+    [{ ...top, mayFail: true }, 'kubectl top pods', 1, true],
+    [{ command: 'kubectl get', code: 403 }, 'kubectl get pods', 1, true],
+    [{ user: 'intern' }, 'kubectl get pods', 1, true],
+    [{ command: 'kubectl diff' }, 'kubectl diff -f a.yaml', 1, true],
+    [{ command: 'kubectl diff' }, 'kubectl diff -f a.yaml', 2, false],
+  ])('for %j, “%s” with %s counts: %s', async (request, command, exitCode, counts) => {
+    const { tracker, state, isAwaited } = track(request);
+    tracker.start(command);
+    await tracker.end(command, exitCode);
+    expect([state.discounted, isAwaited()]).toEqual([counts ? [] : ['1'], false]);
+  });
+  it('does not take back what an earlier command has done', async () => {
+    const { tracker, state } = track(top);
+    await tracker.end('kubectl top pods', 0);
+    state.requests = ['1', '2'];
+    await tracker.end('kubectl top pods', 1);
+    expect(state.discounted).toEqual(['2']);
+  });
+  it('is not awaited for ever', () => {
+    const { tracker, state, isAwaited } = track({ command: 'kubectl get' });
+    tracker.start('kubectl get pods -w');
+    expect(isAwaited()).toBe(true);
+    for (const run of state.timers) run();
+    expect(isAwaited()).toBe(false);
+  });
+  it('matters in each lesson of the course that checks a command', async () => {
+    const lessons = await readLessons('en');
+    const lax = lessons.filter((one) => !one.needsSuccess && one.steps.some(({ checks }) => checks.some(needsSuccess)));
+    expect(lax.map(({ id }) => id)).toEqual([]);
+  });
+});
+
+it.each([
+  ['kubectl exec -it web -- sh', 'ls /', undefined, true],
+  ['kubectl exec web -i -t -- sh', 'exit', undefined, true],
+  ['docker run --rm -ti alpine', 'cat /etc/os-release', undefined, true],
+  ['kubectl exec -it web -- sh', 'kubectl get pods', undefined, false],
+  ['kubectl exec -it web -- sh', 'curl localhost', 'kubectl exec -it web -- bash', false],
+  ['kubectl exec web -- grep -i a log', 'ls', undefined, false],
+  ['kubectl get pods -w', 'curl localhost', undefined, false],
+  ['kubectl port-forward web 8080', 'curl localhost:8080', undefined, false],
+  ['docker login -u me', 'curl localhost', undefined, false],
+  ['kubectl exec -it web -- sh', { run: 'kubectl get pods', isInput: true }, undefined, true],
+  ['kubectl exec -it web -- sh', { run: 'curl localhost', isInput: false }, undefined, false],
+])('after “%s”, the button %j goes to the program (running instead: %s): %s', (first, second, running, isInput) => {
+  const lesson = lessonWith([first, second]);
+  const answers = lesson.steps.flatMap(({ commands }) =>
+    commands.map((one) => isInputFor(lesson, one, running ?? first)),
+  );
+  expect(answers).toEqual([false, isInput]);
+});
