@@ -5,7 +5,7 @@ import type { Frame, Page } from 'playwright-core';
 import { closeTab, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { goOn, openLesson } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
 
 /** A teacher's lesson as a release could run it: its second and third buttons type into the container's shell. */
 const teacherFiles = {
@@ -58,6 +58,7 @@ export async function terminalWalk(walk: Walk): Promise<void> {
     const page = await code.open(workspace);
     await page.setViewportSize({ width: 1366, height: 768 });
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
     await closeWelcome(page);
     await inWorkspace(page, workspace, walk.step);
     await inLessons(page, walk.step);

@@ -52,6 +52,7 @@ export async function wholeCourseWalk(walk: Walk): Promise<void> {
 async function takeLessons({ scratch, step }: Walk, code: VsCode, waiting: string[]): Promise<void> {
   const page = await code.open(path.join(scratch, 'work'));
   await page.setViewportSize({ width: 1366, height: 768 });
+  await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
   await closeWelcome(page);
   const done: string[] = [];
   for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
@@ -104,6 +105,7 @@ async function takeLesson(page: Page, lab: string, lesson: Lesson): Promise<void
       own.next();
     }
     store.dispose();
+    await panel.locator('.note').scrollIntoViewIfNeeded();
     await panel.locator('[data-focus=clean]').click();
     await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });
     await terminalOf(page).shows(/\bwork \$$/); // the terminal stays, and leaves the lesson

@@ -142,9 +142,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
 
   async function inquire(): Promise<void> {
     const asking = inquiry;
-    // Only a page costs the learner's app something. All else is always asked, because baselines need it.
-    const checks = allChecksOf(state().step).filter((check) => check.kind !== 'http' || isDue(check, results));
-    await Promise.all([asking.ask(checks, view), noteCommands()]);
+    await Promise.all([asking.ask(checksToAsk(state()), view), noteCommands()]);
     if (store.isDisposed || asking !== inquiry) return;
     hasAsked = true;
     inquiryTimer = options.schedule(inquiryPeriodMs, () => {
@@ -193,10 +191,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       await watched.follow(lesson, (kind) => options.scene.informerOf(kind), evaluateSoon);
       if (turn !== sceneTurn) return;
       newCommands = isBrokenCluster(lesson) ? followCommands(options.client) : undefined;
-      const isOther = (progress.sceneId ?? sceneId) !== sceneId;
-      scene = isOther && isHalfBuilt(lesson, progress) ? 'lost' : 'set';
-      if (scene === 'set' && progress.sceneId !== sceneId)
-        progress = { ...progress, sceneId, baseline: isOther ? undefined : progress.baseline };
+      ({ scene, progress } = enterScene(lesson, progress, sceneId));
     } catch (error) {
       if (turn !== sceneTurn) return;
       scene = error instanceof Error ? error : new Error(String(error));
@@ -275,6 +270,11 @@ function trackExitCodes(
   });
 }
 
+/** Only a page costs the learner's app something. All else is always asked, because baselines need it. */
+function checksToAsk({ step, results }: LessonState): readonly LessonCheck[] {
+  return allChecksOf(step).filter((check) => check.kind !== 'http' || isDue(check, results));
+}
+
 /** The checks of the shown step that have not passed. */
 function openChecks({ step, progress, results }: LessonState): readonly LessonCheck[] {
   return progress.doneSteps.includes(step.id) ? [] : step.checks.filter(({ id }) => results.get(id)?.passed !== true);
@@ -285,6 +285,18 @@ function withoutRequests({ step, progress }: LessonState, check: LessonCheck, ke
   const { baseline } = progress;
   if (baseline?.stepId !== step.id || !step.checks.some(({ id }) => id === check.id)) return progress;
   return { ...progress, baseline: { ...baseline, value: withFailedRequests(baseline.value, check.id, keys) } };
+}
+
+/** What becomes of the progress when the scene with this id is set. */
+function enterScene(
+  lesson: Lesson,
+  progress: LessonProgress,
+  sceneId: string,
+): Pick<LessonState, 'scene' | 'progress'> {
+  const isOther = (progress.sceneId ?? sceneId) !== sceneId;
+  if (isOther && isHalfBuilt(lesson, progress)) return { scene: 'lost', progress };
+  if (progress.sceneId === sceneId) return { scene: 'set', progress };
+  return { scene: 'set', progress: { ...progress, sceneId, baseline: isOther ? undefined : progress.baseline } };
 }
 
 /** True if some steps that use the cluster are done, and others are not. */
