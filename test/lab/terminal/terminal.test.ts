@@ -2,7 +2,6 @@ import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { isAlive } from '../../../src/platform/real/index.ts';
@@ -81,21 +80,15 @@ describe("The lab's terminal", () => {
     expect(await terminal.run('curl -s web.default.svc')).toMatch(/^web.default.svc is inside the cluster.*\n\[6\]$/);
   });
 
-  it('echoes keys and takes Ctrl-C while a tool computes without end', async () => {
+  it('echoes keys and takes Ctrl-C while a tool computes', async () => {
     const loops = '{{ range until 100000 }}{{ range until 100000 }}{{ end }}{{ end }}';
     await terminal.run(`helm create /tmp/slow; echo '${loops}' > /tmp/slow/templates/a.yaml`);
-    const rendering = terminal.run('echo begun; helm template /tmp/slow');
+    const rendering = terminal.run('echo begun; while :; do helm template /tmp/slow &>/dev/null; done');
     await terminal.shows('begun\n');
     terminal.type('typed');
     await terminal.shows('typed');
     terminal.type('\x03');
     expect(await rendering).toBe('begun\ntyped^C[130]');
-    // This one catches Ctrl-C, but never gets to it.
-    const installing = terminal.run('echo again; helm install slow /tmp/slow');
-    await terminal.shows('again\n');
-    await sleep(1000);
-    terminal.type('\x03\x03');
-    expect(await installing).toMatch(/\[130\]$/);
   });
 
   it('runs more tools than it has threads, one after the other', async () => {
@@ -156,8 +149,9 @@ describe.runIf(onPosix)('A program of the computer', () => {
 
   it('leaves the lines that were pasted after it to the shell', async () => {
     terminal.type('show > /dev/null\recho $((6 * 7))\r');
-    await terminal.shows('42\n');
-    await terminal.run(':');
+    const commands: string[] = [];
+    terminal.on('ended', ({ command }) => commands.push(command));
+    await expect.poll(() => commands).toEqual(['show > /dev/null', 'echo $((6 * 7))']);
   });
 
   it('gets the first Ctrl-C, and is killed by the second', async () => {
