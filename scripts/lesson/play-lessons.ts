@@ -186,7 +186,13 @@ async function createLabTerminals({ cliPath }: Program, home: string): Promise<L
   return new LabTerminals({
     cliPath,
     settings: { labFolder: await labFolderIn(home), ownFolder: path.join(home, 'terminal'), language: 'en' },
-    environment: { PATH: process.env['PATH'], SystemRoot: process.env['SystemRoot'], HOME: home, XDG_CACHE_HOME: sharedCacheFolder },
+    environment: {
+      PATH: process.env['PATH'],
+      SystemRoot: process.env['SystemRoot'],
+      HOME: home,
+      XDG_CACHE_HOME: sharedCacheFolder,
+      ELECTRON_RUN_AS_NODE: '1',
+    },
   });
 }
 

@@ -10,11 +10,10 @@ import { terminalShell } from '../../src/editor/extension/terminal/terminal-shel
 import { writeStandIn } from '../electron/stand-in.ts';
 import { type Exchange, typeKeys } from '../electron/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
-import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
 
 describe.runIf(process.platform === 'linux')("the tools in the system's terminal, on Electron", async () => {
   const program = await buildProgram();
-  await buildParts(['shell'], path.dirname(program.cliPath));
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
   const lab = path.join(folder, 'lab');
   const cluster = await startCluster(program, folder, ['--data-dir', lab]);

@@ -12,7 +12,7 @@ import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster
 
 const program = await buildProgram();
 const programs = path.dirname(program.cliPath);
-await buildParts(['doctor', 'shell'], programs);
+await buildParts(['doctor'], programs);
 afterAll(program.remove);
 
 /** A home folder with a stand-in, and `drydock` on it. */
@@ -61,7 +61,7 @@ describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Elect
     );
   });
 
-  it('runs PostgreSQL with --allow-addons, and says so once in the log', async () => {
+  it("runs PostgreSQL and a container's kubectl with --allow-addons, and says so once in the log", async () => {
     await buildParts(['postgres/postgres-engine'], path.join(programs, 'postgres'));
     await copyPostgresFiles(path.join(programs, 'postgres'));
     const { drydock, up } = await computerWith();
@@ -72,6 +72,8 @@ describe.skipIf(process.platform === 'win32')('Drydock on the stand-in for Elect
       .poll(() => drydock('kubectl exec db -- psql -U postgres -Atc', 'select 6 * 7'), patiently)
       .toBe('42\n');
     expect(await drydock('kubectl logs kubia')).toBe('Kubia server starting...\n');
+    await drydock('kubectl run tools --image=bitnami/kubectl --command -- kubectl version --client');
+    await expect.poll(() => drydock('kubectl logs tools'), patiently).toMatch(/^Client Version: /);
     expect(cluster.log().match(/confined less than usual/g)).toHaveLength(1);
   });
 
