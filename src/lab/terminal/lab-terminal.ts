@@ -51,6 +51,8 @@ export class LabTerminal implements TerminalContext {
   private readonly ownFolder: string;
   private place: ShellPlace;
   private folders: TerminalFolders | undefined;
+  /** The process groups that were started outside of lessons. */
+  private ownGroups: ReadonlySet<number> = new Set();
   private main: Process | undefined;
   private shell: Shell | undefined;
   private interactive: InteractiveShell | undefined;
@@ -65,7 +67,10 @@ export class LabTerminal implements TerminalContext {
     this.ownFolder = path.join(settings.ownFolder, isTrusted ? 'trusted' : 'untrusted');
     this.variables = firstVariables(window !== undefined);
     this.tools = new ToolPool(this);
-    const notify = (text: string) => void this.terminal.write(encodeText(`${text}\n`));
+    const notify = (text: string): void =>
+      this.interactive === undefined
+        ? void this.terminal.write(encodeText(`${text}\n`))
+        : this.interactive.printAbove(text);
     this.system = createSystem(this, this.mounts, terminalPrograms(this, this.tools), notify);
     this.terminal = new Terminal(this.system, screen);
     this.mount(place);
@@ -89,7 +94,8 @@ export class LabTerminal implements TerminalContext {
         const holder = await lockHolder(this.settings.labFolder);
         const lines = [this.texts.greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
         await process.write(2, `\x1b[2m${lines.join('\n')}\x1b[0m\n`);
-        await runProfile(shell);
+        // All untrusted folders share one home, and any of them may be trusted while its shell runs.
+        if (this.isTrusted) await runProfile(shell);
         return this.interactive.run();
       },
       [],
@@ -104,14 +110,10 @@ export class LabTerminal implements TerminalContext {
     this.interactive?.changeAtPrompt(() => {
       const { process } = shell;
       const isOther = place.lesson?.id !== this.place.lesson?.id || place.kubeconfig !== this.place.kubeconfig;
-      // A job of the last lesson would keep its port, and use the wrong namespace.
-      if (isOther) for (const other of this.system.processes) if (other !== process) other.signal('KILL');
+      if (isOther) this.endJobsOfLesson(shell);
       const before = this.folders?.workingFolder;
       const { workingFolder, kubeconfig } = this.mount(place);
-      if (isOther) {
-        shell.jobs = [];
-        shell.variables.set('KUBECONFIG', { value: kubeconfig, isExported: true, isReadOnly: false });
-      }
+      if (isOther) shell.variables.set('KUBECONFIG', { value: kubeconfig, isExported: true, isReadOnly: false });
       if (!isOther && workingFolder === before && this.system.files.find(process.workingFolder) !== undefined) return;
       process.workingFolder = workingFolder;
       shell.variables.set('PWD', { value: workingFolder, isExported: true, isReadOnly: false });
@@ -126,6 +128,15 @@ export class LabTerminal implements TerminalContext {
   /** Sends a signal to the shell and to the commands that it waits for. */
   signal(name: SignalName): void {
     if (this.main !== undefined) this.system.signalGroup(this.main.group, name);
+  }
+
+  /** They would keep their ports, and use the wrong namespace. Jobs from before the lesson go on. */
+  private endJobsOfLesson(shell: Shell): void {
+    const { processes } = this.system;
+    if (this.place.lesson === undefined) this.ownGroups = new Set(processes.map(({ group }) => group));
+    const ended = processes.filter((other) => other !== shell.process && !this.ownGroups.has(other.group));
+    shell.jobs = shell.jobs.filter(({ process }) => !ended.includes(process));
+    for (const other of ended) other.signal('KILL');
   }
 
   private mount(place: ShellPlace): TerminalFolders {

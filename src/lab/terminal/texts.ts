@@ -22,6 +22,8 @@ const en = {
     `${showInvisible(name)}: this program needs the terminal of your system. The command is ready there: press Enter.`,
   insideCluster: (host: string) =>
     `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
+  notOnComputer: (name: string, folder: string) =>
+    `${showInvisible(name)}: ${showInvisible(folder)} is not on your computer, so this program can't run there. Go to one of your folders, or to ~.`,
   editing: 'Waiting for you to save and close the file in VS Code …',
   onlyInMemory: (file: string) =>
     `${showInvisible(file)}: VS Code can open only the files in /workspaces, /lessons, /tmp and ~. Use vi for this one.`,
@@ -53,6 +55,8 @@ const ko: Texts = {
     `${showInvisible(name)}: 이 프로그램은 시스템 터미널이 필요합니다. 그곳에 명령을 입력해 두었으니 Enter를 누르세요.`,
   insideCluster: (host) =>
     `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
+  notOnComputer: (name, folder) =>
+    `${showInvisible(name)}: 현재 폴더(${showInvisible(folder)})는 컴퓨터에 실제로 있는 폴더가 아니어서 이 프로그램을 실행할 수 없습니다. 작업 폴더나 ~로 이동하세요.`,
   editing: 'VS Code에서 파일을 저장하고 닫을 때까지 기다립니다 …',
   onlyInMemory: (file) =>
     `${showInvisible(file)}: VS Code는 /workspaces, /lessons, /tmp, ~ 안의 파일만 열 수 있습니다. 이 파일은 vi로 여세요.`,

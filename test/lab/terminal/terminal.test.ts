@@ -113,16 +113,19 @@ describe("The lab's terminal", () => {
       expect(await terminal.run(`docker run --rm ${flag} busybox ls /d`)).toMatch(/^docker: can't mount \//);
   });
 
-  it('moves to a lesson at the prompt, and ends the jobs of the last place', async () => {
+  it("moves to a lesson at the prompt, and ends the lesson's jobs when it leaves", async () => {
     const lesson = { id: 'pods', folder: fs.mkdtempSync(path.join(folder, 'lesson-')) };
     const kubeconfig = [path.join(lesson.folder, '.own'), cluster.kubeconfig].join(path.delimiter);
     await terminal.run('sleep 1000 &');
     terminal.send({ type: 'enter', place: { ...place, lesson, workingFolder: lesson.folder, kubeconfig } });
-    expect(await terminal.run('pwd; echo $KUBECONFIG; pgrep sleep')).toBe(
-      '/lessons/pods\n/lessons/pods/.own:/home/learner/.kube/config\n[1]',
+    await terminal.run('sleep 2000 &');
+    expect(await terminal.run('pwd; echo $KUBECONFIG')).toBe(
+      '/lessons/pods\n/lessons/pods/.own:/home/learner/.kube/config\n',
     );
     terminal.send({ type: 'enter', place });
-    expect(await terminal.run('pwd; ls /lessons')).toBe('/workspaces/내-project\n');
+    expect(await terminal.run("pwd; ls /lessons; ps aux | grep -o 'sleep [12]000$'")).toBe(
+      '/workspaces/내-project\nsleep 1000\n',
+    );
   });
 });
 
@@ -144,6 +147,8 @@ describe.runIf(onPosix)('A program of the computer', () => {
       `${workspace} [ '--file=${workspace}/a.txt', '/api/v1', 'a&b' ] ${workspace}/x ${cluster.kubeconfig} `,
     );
     expect(await terminal.run('echo abc | upper; show >/dev/null')).toBe('ABC\n[3]');
+    expect(await terminal.run('ln -s a.txt link; show $PWD/link')).toContain(`'${workspace}/link'`);
+    expect(await terminal.run('(cd ..; show)')).toMatch(/^show: \/workspaces is not on your computer.*\n\[126\]$/);
     expect(await terminal.run('missing')).toBe('bash: missing: command not found\n[127]');
   });
 
@@ -213,7 +218,8 @@ describe.runIf(onPosix)('A program of the computer', () => {
         expect.stringContaining('only in a folder that you trust'),
       ]);
     expect(fs.existsSync(marker)).toBe(false);
-    await untrusted.run('echo mark > ~/.bashrc');
+    await untrusted.run('echo FROM=another-folder > ~/.bashrc');
+    expect(await (await open({ isTrusted: false })).run('echo "[$FROM]"')).toBe('[]\n');
     expect(await terminal.run('cat ~/.bashrc')).toMatch(/No such file/);
     untrusted.send({ type: 'trust', isTrusted: true });
     await untrusted.run('mark');
@@ -235,6 +241,42 @@ describe('A second terminal', () => {
     const second = await open({ settings: { ...settings, labFolder: bin, language: 'ko' } });
     await second.shows('실습 환경이 꺼져 있습니다.');
     expect(await second.run('k get ns default -o name')).toBe('namespace/default\n');
+  });
+});
+
+describe("Commands on the learner's real files", () => {
+  const inNewFolder = (commands: string) => terminal.run(`(cd $(mktemp -d); ${commands})`);
+
+  it.each([
+    ['CP949', '\\307\\321 x\\n'],
+    ['UTF-16', '\\377\\376x\\0\\n\\0'],
+    ['UTF-8 with a byte order mark', '\\357\\273\\277한 x\\n'],
+    ['a cut-off letter', 'x\\n\\355\\225'],
+  ])('keep the other bytes of a file in %s', async (_, bytes) => {
+    const expected = `printf '${bytes.replace('x', 'y')}' > expected`;
+    expect(await inNewFolder(`printf '${bytes}' > f; ${expected}; sed -i s/x/y/ f; cmp f expected`)).toBe('');
+  });
+
+  it('keep bytes that are not UTF-8 in filters, also between two reads', async () => {
+    const make = `{ printf '%16383s' a; printf '한\\307\\321\\n'; } > f`;
+    expect(await inNewFolder(`${make}; sort f -o g; cmp f g; awk 1 f | cmp - f; grep -ac 한 f`)).toBe('1\n');
+  });
+
+  it.each([
+    ['ln -sf /etc/hosts f', 'a link that is refused'],
+    ['ln -f g f', 'a hard link'],
+    ['ln -s /etc/hosts /link; cp -P /link f', 'the copy of a link that is refused'],
+    ['echo junk > f.gz; gunzip f.gz', 'an archive'],
+  ])('keep a file from `%s`, which would replace it by %s', async (command) => {
+    expect(await inNewFolder(`echo kept | tee g > f; { ${command}; } 2>/dev/null || cat f`)).toBe('kept\n');
+  });
+
+  it('keep a file that mv finds under two paths', async () => {
+    fs.mkdirSync(path.join(workspace, 'inner'));
+    fs.writeFileSync(path.join(workspace, 'inner', 'f'), 'kept\n');
+    terminal.send({ type: 'enter', place: { ...place, workspaceFolders: [workspace, path.join(workspace, 'inner')] } });
+    expect(await terminal.run('mv inner/f ../inner/ 2>/dev/null || cat inner/f')).toBe('kept\n');
+    terminal.send({ type: 'enter', place });
   });
 });
 
@@ -260,7 +302,7 @@ describe('drydock shell', () => {
 
   it("refuses rm -rf /, and no other rm from above reaches the learner's files or the lab's", async () => {
     const script =
-      'rm -rf /\nexec 2>/dev/null\nmkdir /data; rm -rf /data /workspaces/.. /workspaces /home ~ /*\nls -A ~/.kube\n';
+      'rm -rf /\nexec 2>/dev/null\nmkdir /data; rm -rf /data /workspaces/.. /workspaces /workspaces/* ../* $PWD /home ~ /*\nls -A ~/.kube\n';
     const before = fs.readdirSync(workspace);
     expect(await shell([], script)).toEqual([
       0,

@@ -172,6 +172,15 @@ describe('A folder of the computer as a volume', () => {
     expect(fs.readFileSync(path.join(outside, 'secret'), 'utf8')).toBe('new');
   });
 
+  it('counts a file that a rename replaces as freed', () => {
+    const { files } = setUp();
+    for (let round = 0; round < 3; round++) {
+      files.writeFile('/w/new', encodeText('text'));
+      files.rename('/w/new', '/w/file');
+    }
+    expect(files.get('/w').volume.usedBytes).toBe(4);
+  });
+
   it('refuses to grow by more than 1 GiB, and to read a huge file in one piece', () => {
     const { files, real } = setUp();
     const { node, volume } = files.open('/w/big', { write: true, create: true });

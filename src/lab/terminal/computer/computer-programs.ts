@@ -4,6 +4,7 @@ import {
   computerPathAt,
   createGeneratedFolder,
   type FolderNode,
+  folderName,
   type Process,
   type Program,
   toNode,
@@ -83,10 +84,12 @@ function runFile(context: TerminalContext, process: Process, command: string | u
   const [name = '', ...args] = process.args;
   if (!context.isTrusted) return process.complain(context.texts.untrusted(name), 126);
   if (command === undefined) return process.complain(`${name}: command not found`, 127);
+  const folder = computerPathAt(process.system.files, process.workingFolder);
+  if (folder === undefined) return process.complain(context.texts.notOnComputer(name, process.workingFolder), 126);
   return runOnPipes(process, {
     command,
     args: args.map((arg) => computerArgument(process, arg)),
-    folder: computerWorkingFolder(process),
+    folder,
     variables: variablesFor(context, process, true),
   });
 }
@@ -99,7 +102,10 @@ function computerWorkingFolder({ system, workingFolder }: Process): string {
 function computerArgument({ system: { files } }: Process, arg: string): string {
   const [, before = '', file] = /^(-[\w-]+=)?(\/.*)$/.exec(arg) ?? [];
   if (file === undefined || (/\s/.test(file) && unlessFileError(() => files.find(file)) === undefined)) return arg;
-  const own = computerPathAt(files, file);
+  // A program such as `git rm` means a link itself, and not its target.
+  const isLink = unlessFileError(() => files.find(file, false))?.node.kind === 'link';
+  const folder = isLink ? computerPathAt(files, folderName(file)) : undefined;
+  const own = folder === undefined ? computerPathAt(files, file) : path.join(folder, baseName(file));
   return own === undefined ? arg : before + own + (file.endsWith('/') ? path.sep : '');
 }
 

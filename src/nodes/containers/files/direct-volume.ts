@@ -40,8 +40,13 @@ export class DirectVolume extends Volume {
     });
   }
 
-  override readonly move = (from: FolderNode, oldName: string, to: FolderNode, newName: string): void =>
+  override readonly move = (from: FolderNode, oldName: string, to: FolderNode, newName: string): void => {
+    const replaced = this.call((folder) => folder.stat(pathIn(to, newName)));
     this.call((folder) => folder.rename(pathIn(from, oldName), pathIn(to, newName)));
+    if (replaced?.kind !== 'file') return;
+    this.give(replaced.sizeBytes);
+    this.forgetNode();
+  };
 
   override writeAt(node: FileNode, position: number, chunk: Uint8Array): void {
     this.take(Math.max(0, position + chunk.length - node.lengthBytes));

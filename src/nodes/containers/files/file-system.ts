@@ -176,6 +176,18 @@ export class FileSystem {
     });
   }
 
+  /** Lets `make` create a link at a path that may be in use. If the link is refused, what was there stays. */
+  replaceByLink(path: string, make: (path: string) => void): void {
+    const old = this.find(path, false);
+    if (old?.volume.move !== undefined) {
+      const trial = joinPath(folderName(old.path), `.link-${this.nowMs()}`);
+      make(trial);
+      this.remove(trial);
+    }
+    if (old !== undefined) this.remove(path);
+    make(path);
+  }
+
   /** Removes a file, a link or an empty folder. */
   remove(path: string): void {
     const steps = walkTo(this, path, false);

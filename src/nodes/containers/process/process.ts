@@ -8,6 +8,7 @@ import {
 } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
 import { resolvePath } from '../files/path.ts';
+import { encodeOutput } from './byte-text.ts';
 import type { OpenFile } from './open-file.ts';
 import { type SignalName, endsProcess, signalNumbers } from './signals.ts';
 import type { System } from './system.ts';
@@ -392,16 +393,4 @@ class BrokenPipeError extends Error {
 function resolveFrom(folder: string, path: string): string {
   // only the file system can resolve `..`, because it knows the links
   return path.includes('..') ? `${folder === '/' ? '' : folder}/${path}` : resolvePath(folder, path);
-}
-
-/**
- * Encodes text as UTF-8. A single surrogate from U+DC80 to U+DCFF becomes one byte: this is how strings hold escapes
- * such as \377.
- */
-function encodeOutput(text: string): Uint8Array {
-  if (!/[\udc80-\udcff]/u.test(text)) return encodeText(text);
-  const parts = text
-    .split(/([\udc80-\udcff])/u)
-    .map((part) => (/^[\udc80-\udcff]$/u.test(part) ? new Uint8Array([part.charCodeAt(0) & 255]) : encodeText(part)));
-  return concatBytes(parts);
 }

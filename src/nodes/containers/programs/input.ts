@@ -1,4 +1,5 @@
 import { FileError } from '../files/inodes.ts';
+import { InputDecoder } from '../process/byte-text.ts';
 import type { OpenFile } from '../process/open-file.ts';
 import { openPath } from '../process/open-path.ts';
 import { MemoryLimitError, type Process, readAllBytesMax } from '../process/process.ts';
@@ -68,11 +69,11 @@ export async function* linePartsOf(
   end = '\n',
   onOpenEnd?: () => void,
 ): AsyncGenerator<readonly string[]> {
-  const decoder = new TextDecoder();
+  const decoder = new InputDecoder();
   let begun: string[] = [];
   let begunLength = 0;
   for await (const chunk of chunksOf(process, path)) {
-    const lines = decoder.decode(chunk, { stream: true }).split(end);
+    const lines = decoder.decode(chunk).split(end);
     const last = lines.pop() ?? '';
     if (lines.length > 0) {
       if (begun.length > 0) lines[0] = await joinLine(process, [...begun, lines[0] as string]);
@@ -89,6 +90,8 @@ export async function* linePartsOf(
     begunLength += last.length;
     if (begunLength > lineLengthMax) throw new MemoryLimitError(lineLengthMax);
   }
+  const rest = decoder.end();
+  if (rest !== '') begun.push(rest);
   if (begun.length === 0) return;
   onOpenEnd?.();
   yield [await joinLine(process, begun)];

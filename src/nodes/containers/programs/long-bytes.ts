@@ -25,7 +25,8 @@ export function* partsOfBytes(bytes: Uint8Array): Generator<Uint8Array> {
 export function* writeInParts({ system }: Process, path: string, bytes: Uint8Array, mode: number): Work<void> {
   const { node, volume } = system.files.open(path, { write: true, create: true, truncate: true, mode });
   if (node.kind !== 'file') return;
-  volume.truncate(node, bytes.length, system.nowMs());
+  // This saves growing step by step. On the computer's disk, a copy that is interrupted would then look complete.
+  if (node.readAt === undefined) volume.truncate(node, bytes.length, system.nowMs());
   for (const part of partsOfBytes(bytes)) {
     volume.writeAt(node, part.byteOffset - bytes.byteOffset, part, system.nowMs());
     yield;

@@ -1,3 +1,5 @@
+import { fileBytes } from '../files/inodes.ts';
+import { encodeOutput } from '../process/byte-text.ts';
 import type { OpenFile } from '../process/open-file.ts';
 import { openPath } from '../process/open-path.ts';
 import type { Process } from '../process/process.ts';
@@ -73,4 +75,13 @@ export async function writeTo(process: Process, file: OpenFile | undefined, chun
 /** True if `--color[=WHEN]` asks for colours on this standard output. Undefined: the option was not given. */
 export function wantsColor(process: Process, when: string | undefined): boolean {
   return when === 'always' || ((when === '' || when === 'auto') && process.file(1)?.terminal !== undefined);
+}
+
+/** Replaces the text of a file. If it had a byte order mark, which reading drops, it keeps it. Throws FileError. */
+export function rewriteFile(process: Process, path: string, text: string): void {
+  const { files } = process.system;
+  const node = files.find(process.path(path))?.node;
+  const [a, b, c] = node?.kind === 'file' ? (node.readAt?.(0, 3) ?? fileBytes(node)) : [];
+  const mark = a === 0xef && b === 0xbb && c === 0xbf ? '\uFEFF' : '';
+  files.writeFile(process.path(path), encodeOutput(mark + text));
 }

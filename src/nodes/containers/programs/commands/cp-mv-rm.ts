@@ -63,6 +63,8 @@ export const mv: Program = async (process) => {
     } catch (error) {
       if (!(error instanceof FileError) || error.code !== 'EXDEV') throw error;
       const there = files.find(to, false)?.node;
+      if (isSameNode(there, files.get(from, false).node) && process.system.spec.isLabTerminal)
+        throw new FileError('EEXIST'); // a folder may be mounted twice
       if (there?.kind === 'folder' && there.entries.size > 0) throw new FileError('ENOTEMPTY');
       await copyTree(process, from, to, true);
       await removeTree(process, from);
@@ -172,8 +174,7 @@ async function copyTree(
   const { node, path } = files.get(from, false);
   if (mayWrite !== undefined && !(await mayWrite(to, node.kind === 'folder'))) return;
   if (node.kind === 'link') {
-    if (files.find(to, false) !== undefined) files.remove(to);
-    files.makeLink(node.target, to);
+    files.replaceByLink(to, (at) => files.makeLink(node.target, at));
   } else if (node.kind === 'folder') {
     if (`${to}/`.startsWith(`${path}/`)) throw new FileError('EINVAL');
     if (files.find(to) === undefined) files.makeFolder(to, node.mode & 0o7777 & ~0o1000);
@@ -197,13 +198,12 @@ export async function removeTree(
   const pause = process.step();
   if (pause !== undefined) await pause;
   const { node, path: found } = files.get(path, false);
+  // `rm -rf /*` and `rm -rf ../*` must not reach the learner's own files.
+  if (process.system.spec.isLabTerminal && files.mounts.has(found)) throw new FileError('EBUSY');
   if (node.kind === 'folder') {
     if (ask !== undefined && !(await ask(`descend into directory '${shown}'`))) return;
-    for (const name of files.list(path)) {
-      // `rm -rf /*` and `rm -rf ..` must not reach the learner's own files.
-      if (process.system.spec.isLabTerminal && files.mounts.has(joinPath(found, name))) throw new FileError('EBUSY');
+    for (const name of files.list(path))
       await removeTree(process, joinPath(path, name), ask, joinPath(shown, name), isVerbose);
-    }
   }
   if (ask !== undefined && !(await ask(`remove ${node.kind === 'folder' ? 'directory ' : ''}'${shown}'`))) return;
   files.remove(path);

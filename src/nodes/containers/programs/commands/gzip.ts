@@ -1,7 +1,7 @@
 import { openPath } from '../../process/open-path.ts';
 import type { Process, Program } from '../../process/process.ts';
 import { chunksOf, inputsOf } from '../input.ts';
-import { complainAbout } from '../error-messages.ts';
+import { complainAbout, hasBusybox } from '../error-messages.ts';
 import { writeTo } from '../output.ts';
 import { optionsOf, programName } from '../parse-options.ts';
 import { GzipError, recoded } from '../zlib.ts';
@@ -24,11 +24,19 @@ export const gzip: Program = async (process) => {
       status = await process.complain(`${name}: ${path}: unknown suffix`);
       continue;
     }
+    const target = mode === 'compress' ? `${path}.gz` : unzippedName(path);
+    if (path !== '-' && !toStdout && !options.has('f') && process.system.files.find(process.path(target), false)) {
+      const [text, code] = hasBusybox(process)
+        ? [`can't open '${target}': File exists`, 1]
+        : [`${target} already exists; not overwritten`, 2];
+      status = await process.complain(`${name}: ${text}`, code);
+      continue;
+    }
     try {
       const chunks = recoded(process, chunksOf(process, path), mode);
       if (options.has('t')) for await (const _ of chunks);
       else if (path === '-' || toStdout) for await (const chunk of chunks) await process.write(1, chunk);
-      else await writeFile(process, mode === 'compress' ? `${path}.gz` : unzippedName(path), chunks);
+      else await writeFile(process, target, chunks);
       if (path !== '-' && !toStdout && !options.has('k')) process.system.files.remove(process.path(path));
     } catch (error) {
       if (error instanceof GzipError) status = await process.complain(`${name}: invalid magic`);
@@ -44,6 +52,9 @@ async function writeFile(process: Process, path: string, chunks: AsyncIterable<U
   const file = openPath(process, path, 'write');
   try {
     for await (const chunk of chunks) await writeTo(process, file, chunk);
+  } catch (error) {
+    process.system.files.remove(process.path(path)); // or it would keep the next try from running
+    throw error;
   } finally {
     file.release();
   }

@@ -13,9 +13,10 @@ export const ln: Program = async (process) => {
     const { files } = process.system;
     let path = process.path(given);
     if (files.find(path, !options.has('n'))?.node.kind === 'folder') path = joinPath(path, baseName(target));
-    if (options.has('f') && files.find(path, false) !== undefined) files.remove(path);
-    if (options.has('s')) files.makeLink(target, path);
-    else files.makeHardLink(process.path(target), path);
+    const make = (at: string) =>
+      options.has('s') ? files.makeLink(target, at) : files.makeHardLink(process.path(target), at);
+    if (options.has('f')) files.replaceByLink(path, make);
+    else make(path);
     if (options.has('v')) await printText(process, `'${given}' ${options.has('s') ? '->' : '=>'} '${target}'\n`);
   });
 };

@@ -1,8 +1,7 @@
-import { encodeText } from '../../../../base/index.ts';
 import type { Program } from '../../process/process.ts';
 import { readLines } from '../input.ts';
 import { numberLengthMax } from '../long-text.ts';
-import { printLines } from '../output.ts';
+import { printLines, rewriteFile } from '../output.ts';
 import { type Options, optionsOf } from '../parse-options.ts';
 import { type Work, doWork } from '../cpu-and-memory.ts';
 import { trimSpaceStart } from '../../white-space.ts';
@@ -63,7 +62,7 @@ export const sort: Program = async (process) => {
     : rows;
   const target = options.value('o');
   if (target === undefined) await printLines(process, linesOfRows(kept));
-  else process.system.files.writeFile(process.path(target), encodeText(kept.map(({ line }) => `${line}\n`).join('')));
+  else rewriteFile(process, target, kept.map(({ line }) => `${line}\n`).join(''));
   return status;
 };
 

@@ -190,8 +190,7 @@ async function extract(process: Process, options: TarArguments): Promise<number>
       files.makeFolders(folderName(path));
       const existing = files.find(path, false);
       if (flag === '2') {
-        if (existing !== undefined) files.remove(path);
-        files.makeLink(target, path);
+        files.replaceByLink(path, (at) => files.makeLink(target, at));
         continue;
       }
       if (existing !== undefined && existing.node.kind === 'link') files.remove(path);

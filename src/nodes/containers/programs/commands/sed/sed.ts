@@ -1,9 +1,8 @@
-import { encodeText } from '../../../../../base/index.ts';
 import { isDescriptorPath } from '../../../process/open-path.ts';
 import { kindAt } from '../../../shell/file-names.ts';
 import { MemoryLimitError, type Process, type Program } from '../../../process/process.ts';
 import { inputsOf, readLines } from '../../input.ts';
-import { printText } from '../../output.ts';
+import { printText, rewriteFile } from '../../output.ts';
 import { parseOptions } from '../../parse-options.ts';
 import { type Expression, replaceMatches } from '../../regex/expression.ts';
 import { type Work, doWork, giveWay, takeStep } from '../../cpu-and-memory.ts';
@@ -60,7 +59,7 @@ export const sed: Program = async (process) => {
     const { files } = process.system;
     const suffix = options.value('i');
     if (suffix) files.writeFile(process.path(path + suffix), files.readFile(process.path(path)));
-    files.writeFile(process.path(path), encodeText(output.join('')));
+    rewriteFile(process, path, output.join(''));
   }
   return status;
 };

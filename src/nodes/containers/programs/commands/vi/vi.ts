@@ -1,4 +1,6 @@
-import { decodeText, displayWidth, encodeText } from '../../../../../base/index.ts';
+import { encodeOutput, InputDecoder } from '../../../process/byte-text.ts';
+import { rewriteFile } from '../../output.ts';
+import { displayWidth } from '../../../../../base/index.ts';
 import { FileError } from '../../../files/inodes.ts';
 import type { Process, Program } from '../../../process/process.ts';
 import { giveWay } from '../../cpu-and-memory.ts';
@@ -17,7 +19,8 @@ export const vi: Program = async (process) => {
   const isNew = name === '' || files.find(process.path(name)) === undefined;
   const bytes = isNew ? new Uint8Array() : files.readFile(process.path(name));
   if (bytes.length > viLengthMax) return process.complain(`vi: ${name} is too long for this lab's vi`);
-  const session = new Session(process, name, decodeText(bytes));
+  const decoder = new InputDecoder();
+  const session = new Session(process, name, decoder.decode(bytes) + decoder.end());
   await process.print(`\x1b[?1049h${session.screen()}`);
   for await (const key of keysOf(process)) {
     if (session.press(key)) break;
@@ -84,9 +87,9 @@ class Session {
 
   private save(name: string): boolean {
     const { process, editor } = this;
-    const bytes = encodeText(editor.text.whole);
+    const bytes = encodeOutput(editor.text.whole);
     try {
-      process.system.files.writeFile(process.path(name), bytes);
+      rewriteFile(process, name, editor.text.whole);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
       editor.status = name === '' ? 'No current filename' : `'${name}' ${error.message}`;
