@@ -1,8 +1,9 @@
 /** Returns the value of an alias, or undefined if the name is not to be expanded. */
 export type AliasLookup = (name: string) => string | undefined;
 
-/** How many characters aliases may add to one command. */
-const expandedLengthMax = 256 * 1024;
+/** How many characters aliases may add to one command. A short one counts as `aliasLengthMin`. */
+const expandedLengthMax = 64 * 1024;
+const aliasLengthMin = 64;
 
 /** The aliases that one parse is expanding. The lexers of nested substitutions share it. POSIX: 2.3.1. */
 export class AliasExpansion {
@@ -24,7 +25,7 @@ export class AliasExpansion {
     const value = this.active.has(name) ? undefined : this.lookup?.(name);
     if (value === undefined) return undefined;
     this.active.add(name);
-    this.length += value.length + 1;
+    this.length += Math.max(value.length, aliasLengthMin);
     return value;
   }
 

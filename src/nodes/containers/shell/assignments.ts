@@ -10,6 +10,8 @@ import type { Shell } from './shell.ts';
 export async function assign(shell: Shell, { name, append, value, subscript, items }: Assignment): Promise<void> {
   if (items !== undefined) return assignItems(shell, name, items, append);
   const text = await expandValue(shell, value);
+  const adds = append && shell.variables.get(name)?.isInteger === true;
+  if (adds) return shell.set(name, `${name}+(${text || 0})`);
   if (subscript === undefined) return shell.set(name, append ? (shell.parameter(name) ?? '') + text : text);
   const array = shell.array(name);
   const key = shell.keyOf(array, await expandText(shell, subscript));

@@ -11,6 +11,9 @@ export class ShellError extends Error {
   }
 }
 
+/** A word can't be expanded. bash drops the rest of the line and goes on; other shells end. */
+export class ExpansionError extends ShellError {}
+
 /** Thrown by `exit` to end the whole shell. */
 export class ShellExit extends Error {
   readonly status: number;

@@ -6,7 +6,7 @@ import { type Work, doWork, giveWay } from '../programs/cpu-and-memory.ts';
 import type { ParameterOperation, Word, WordPart } from './ast.ts';
 import { declarationCommands, toAssignment } from './assignment-words.ts';
 import { expandBraces, wordsMax } from './brace-expansion.ts';
-import { ShellError } from './errors.ts';
+import { ExpansionError, ShellError } from './errors.ts';
 import { expandFileNames } from './file-names.ts';
 import { escapePattern, matchAtEdge, toExpressionSource } from './glob-pattern.ts';
 import { substituteProcess } from './process-substitution.ts';
@@ -109,7 +109,7 @@ async function addFields(shell: Shell, word: Word, fields: string[]): Promise<vo
       : [];
     if (names.length === 0) {
       const field = pieces.map(({ text }) => text).join('');
-      if (isPattern && shell.shellOptions.has('failglob')) throw new ShellError(`no match: ${field}`, 1);
+      if (isPattern && shell.shellOptions.has('failglob')) throw new ExpansionError(`no match: ${field}`, 1);
       if (!isPattern || !shell.shellOptions.has('nullglob')) fields.push(field);
     }
     for (const name of names) fields.push(name);
@@ -193,7 +193,7 @@ async function substitute(shell: Shell, word: Word, isSingle: boolean): Promise<
       segments.push({ text: await shell.captureOutput(part.body), quoted: part.quoted, splits: true });
     } else if (part.kind === 'invalid') {
       throw shell.flavor === 'bash'
-        ? new ShellError(`${part.source}: bad substitution`, 1)
+        ? new ExpansionError(`${part.source}: bad substitution`, 1)
         : new ShellError('bad substitution');
     } else if (part.kind === 'process') {
       segments.push({ text: substituteProcess(shell, part), quoted: true, splits: false });

@@ -1,5 +1,6 @@
 /** Job specs such as %1, by which `kill` and `wait` name background jobs. POSIX: Job Control Job ID. */
 import type { Process } from '../process/process.ts';
+import { describeCommand } from './job-status.ts';
 import type { Job, ShellState } from './shell-state.ts';
 
 /** Finds the job of %N, %%, %+, %-, %PREFIX or %?TEXT. */
@@ -8,18 +9,18 @@ export function findJob({ jobs }: Pick<ShellState, 'jobs'>, spec: string): Job |
   if (name === '' || name === '%' || name === '+') return jobs.at(-1);
   if (name === '-') return jobs.at(-2) ?? jobs.at(-1);
   if (/^\d+$/.test(name)) return jobs.find(({ number }) => number === Number(name));
-  return jobs.findLast(({ process }) => {
-    const command = process.args.join(' ');
+  return jobs.findLast((job) => {
+    const command = describeCommand(job.command);
     return name.startsWith('?') ? command.includes(name.slice(1)) : command.startsWith(name);
   });
 }
 
-/** The running processes of a job: its own and their descendants, such as the stages of a pipeline. */
+/** The running processes of a job, such as the stages of a pipeline. Children come first, because a parent may end them. */
 export function processesOf({ process: leader }: Job): readonly Process[] {
   const members = new Set([leader]);
   // The table lists a parent before its children.
   for (const process of leader.system.processes)
     if (process.group === leader.pid || (process.parent !== undefined && members.has(process.parent)))
       members.add(process);
-  return [...members].filter(({ exitCode }) => exitCode === undefined);
+  return [...members].filter(({ exitCode }) => exitCode === undefined).reverse();
 }

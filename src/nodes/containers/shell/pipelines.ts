@@ -8,7 +8,7 @@ import { giveWay } from '../programs/cpu-and-memory.ts';
 import type { Command, Word } from './ast.ts';
 import { expandWords } from './expand.ts';
 import { replaceProcess } from './external-commands.ts';
-import { redirect } from './redirections.ts';
+import { tryRedirect } from './redirections.ts';
 import type { Shell } from './shell.ts';
 
 /** Runs commands that are joined by |, and waits for all of them. */
@@ -97,6 +97,6 @@ async function runLast(shell: Shell, command: Command): Promise<void> {
       if (quoted.push({ parts: [{ kind: 'text', text, quoted: true }] }) % 1000 === 0) await giveWay(shell.process);
     return shell.run({ ...command, words: quoted }); // the words are expanded already
   }
-  for (const redirection of command.redirections) await redirect(shell, redirection);
+  for (const redirection of command.redirections) if (!(await tryRedirect(shell, redirection))) return undefined;
   return replaceProcess(shell, args);
 }

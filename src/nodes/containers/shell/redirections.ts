@@ -21,22 +21,28 @@ export async function withRedirections(
       saved.push([redirection.descriptor, shell.process.file(redirection.descriptor)?.retain()]);
       if (redirection.kind === 'write-both' || redirection.kind === 'append-both')
         saved.push([2, shell.process.file(2)?.retain()]);
-      try {
-        await redirect(shell, redirection);
-      } catch (error) {
-        if (!(error instanceof FileError) && !(error instanceof ShellError)) throw error;
-        await shell.complain(
-          error instanceof ShellError
-            ? error.message
-            : cannotOpen(shell, redirection, await expandText(shell, redirection.target), error.message),
-        );
-        shell.status = shell.flavor === 'dash' ? 2 : 1;
-        return await shell.checkError();
-      }
+      if (!(await tryRedirect(shell, redirection))) return await shell.checkError();
     }
     return await run();
   } finally {
     for (const [descriptor, file] of saved.reverse()) shell.process.setFile(descriptor, file);
+  }
+}
+
+/** Like redirect, but reports a failure, sets the status, and returns false. */
+export async function tryRedirect(shell: Shell, redirection: Redirection): Promise<boolean> {
+  try {
+    await redirect(shell, redirection);
+    return true;
+  } catch (error) {
+    if (!(error instanceof FileError) && !(error instanceof ShellError)) throw error;
+    await shell.complain(
+      error instanceof ShellError
+        ? error.message
+        : cannotOpen(shell, redirection, await expandText(shell, redirection.target), error.message),
+    );
+    shell.status = shell.flavor === 'dash' ? 2 : 1;
+    return false;
   }
 }
 

@@ -5,7 +5,7 @@ import type { AliasLookup } from './alias-expansion.ts';
 import { ArithmeticError, evaluateArithmetic } from './arithmetic.ts';
 import { createArray, indexedArray, nextIndex, type ShellArray } from './arrays.ts';
 import type { Command } from './ast.ts';
-import { ShellError, type ShellFlavor } from './errors.ts';
+import { ExpansionError, ShellError, type ShellFlavor } from './errors.ts';
 import { valueLengthMax } from './expand.ts';
 import type { History } from './history.ts';
 import type { Builtin } from './shell.ts';
@@ -32,6 +32,8 @@ export interface Variable {
   value: string | undefined;
   /** Set if the variable is an array. It has no value then. */
   readonly array?: ShellArray;
+  /** After `declare -i`, a value that is assigned is arithmetic. */
+  isInteger?: boolean;
   isExported: boolean;
   isReadOnly: boolean;
 }
@@ -182,7 +184,7 @@ export class ShellState {
       return;
     }
     if (variable.isReadOnly) throw this.readOnlyError(name);
-    variable.value = value;
+    variable.value = variable.isInteger === true ? String(this.evaluate(value)) : value;
     variable.isExported ||= this.options.has('a');
   }
 
@@ -302,7 +304,7 @@ export class ShellState {
         set: (name, value) => this.set(name, value),
       });
     } catch (error) {
-      if (error instanceof ArithmeticError) throw new ShellError(error.message, this.flavor === 'bash' ? 1 : 2);
+      if (error instanceof ArithmeticError) throw new ExpansionError(error.message, this.flavor === 'bash' ? 1 : 2);
       throw error;
     } finally {
       this.evaluationDepth--;

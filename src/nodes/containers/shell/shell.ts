@@ -6,7 +6,7 @@ import type { SignalName } from '../process/signals.ts';
 import { takeStep } from '../programs/cpu-and-memory.ts';
 import type { Command, List } from './ast.ts';
 import { runAndOr, runCompound } from './compound-commands.ts';
-import { ShellError, ShellExit, ShellInterrupt, ShellJump } from './errors.ts';
+import { ExpansionError, ShellError, ShellExit, ShellInterrupt, ShellJump } from './errors.ts';
 import { valueLengthMax } from './expand.ts';
 import { guardLimit } from './external-commands.ts';
 import { ShellSyntaxError } from './lexer.ts';
@@ -54,7 +54,16 @@ export class Shell extends ShellState {
   /** Parses and runs a script in this shell. Throws ShellSyntaxError. */
   async runText(text: string): Promise<void> {
     for (const list of parseLines(text, this.findAlias))
-      if (!this.options.has('n') || this.isInteractive) await this.runList(list);
+      if (!this.options.has('n') || this.isInteractive) await this.runLine(list);
+  }
+
+  private async runLine(list: List): Promise<void> {
+    try {
+      await this.runList(list);
+    } catch (error) {
+      if (!(error instanceof ExpansionError) || this.flavor !== 'bash' || this.options.has('e')) throw error;
+      await this.report(error);
+    }
   }
 
   async runList(list: List): Promise<void> {

@@ -74,7 +74,7 @@ export function shownKubeconfig({ clusters, contexts, users, extensions, ...conf
   return {
     kind: 'Config',
     apiVersion: 'v1',
-    preferences: config.preferences ?? {},
+    ...(Object.keys(config.preferences ?? {}).length > 0 && { preferences: config.preferences }),
     clusters: orNull(clusters),
     users: orNull(users),
     contexts: orNull(contexts),

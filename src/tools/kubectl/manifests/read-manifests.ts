@@ -1,7 +1,7 @@
 import { jsonKind, messageOf } from '../../../base/index.ts';
 import { decodeGo, type Mark, readManifestDocuments, toCompactJson, YamlError } from '../../../formats/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
-import { CommandError } from '../errors.ts';
+import { throwErrors, CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { buildKustomization } from '../kustomize/build.ts';
 import { decodeUserText, readUserText } from '../../shared/index.ts';
@@ -35,13 +35,21 @@ export async function findSources(kubectl: Kubectl, sources: ManifestSources): P
   if (kustomize !== '' && filenames.length > 0) throw new CommandError('only one of -f or -k can be specified');
   if (kustomize !== '' && recursive) throw new CommandError("the -k flag can't be used with -f or -R");
   const found: ManifestSource[] = [];
+  const errors: unknown[] = [];
   for (const name of filenames) {
     if (name === '-')
       found.push({ name: 'STDIN', read: async () => decodeUserText(machine, await input.readAll(), 'STDIN') });
     else if (/^https?:\/\//.test(name))
       found.push({ name, read: async () => decodeUserText(machine, await download(machine, name), name) });
-    else for (const path of await expandPattern(kubectl, name)) found.push(...(await inPath(path)));
+    else {
+      try {
+        for (const path of await expandPattern(kubectl, name)) found.push(...(await inPath(path)));
+      } catch (error) {
+        errors.push(error);
+      }
+    }
   }
+  throwErrors(errors);
   if (kustomize !== '') found.push({ name: kustomize, read: () => buildKustomization(kubectl.machine, kustomize) });
   return found;
 

@@ -41,7 +41,7 @@ const maps = new Set([
 const containers = new Set(['containers', 'initContainers', 'ephemeralContainers']);
 
 /**
- * An object as kubectl prints it after reading it into its Go types: kind comes first, and `creationTimestamp: null`,
+ * An object as kubectl prints it after reading it into its Go types: kind comes first, and
  * `resources: {}` and `status: {}` are added. Commands that print objects unchanged don't need this.
  */
 export function asTyped<T extends KubernetesObject>(object: T): T {
@@ -77,7 +77,7 @@ const withMetadata = ({ metadata, ...rest }: Fields): Fields => ({
 });
 
 function typedMetadata(metadata: Fields): Fields {
-  const fields = typedFields({ ...metadata, creationTimestamp: metadata['creationTimestamp'] ?? null });
+  const fields = typedFields({ ...metadata, creationTimestamp: metadata['creationTimestamp'] ?? undefined }); // no null since 1.34
   const names = [...metadataFields, ...Object.keys(fields).filter((name) => !metadataFields.includes(name))];
   return Object.fromEntries(names.filter((name) => fields[name] !== undefined).map((name) => [name, fields[name]]));
 }

@@ -12,7 +12,6 @@ async function kubectl(args: readonly string[], options: FakeMachineOptions = {}
 const deployment = `apiVersion: apps/v1
 kind: Deployment
 metadata:
-  creationTimestamp: null
   labels:
     app: web
   name: web
@@ -24,7 +23,6 @@ spec:
   strategy: {}
   template:
     metadata:
-      creationTimestamp: null
       labels:
         app: web
     spec:

@@ -1,8 +1,9 @@
 import { type Digest, createMd5, createSha256 } from '../../../../platform/index.ts';
 import type { Process, Program } from '../../process/process.ts';
-import { chunksOf, forEachInput, inputsOf, linesOf } from '../input.ts';
+import { complainAbout } from '../error-messages.ts';
+import { chunksOf, forEachInput, linesOf } from '../input.ts';
 import { printText } from '../output.ts';
-import { optionsOf, programName } from '../parse-options.ts';
+import { type Options, UsageError, optionsOf, programName } from '../parse-options.ts';
 
 export const md5sum = digestProgram(createMd5);
 
@@ -10,28 +11,40 @@ export const sha256sum = digestProgram(createSha256);
 
 function digestProgram(create: () => Digest): Program {
   return (process) => {
-    const options = optionsOf(process, 'csbtw', { check: 'c' });
-    if (options.has('c')) return checkSums(process, options.operands, create);
+    const options = optionsOf(process, 'csbtw', { check: 'c', status: 's', quiet: '' });
+    if (options.has('c')) return checkSums(process, options, create);
     return forEachInput(process, options.operands, async (path) =>
       printText(process, `${await digestOf(process, path, create())}  ${path}\n`),
     );
   };
 }
 
-async function checkSums(process: Process, lists: readonly string[], create: () => Digest): Promise<number> {
+async function checkSums(process: Process, options: Options, create: () => Digest): Promise<number> {
+  const name = programName(process);
+  const isSilent = options.has('s');
   let failed = 0;
-  for (const list of inputsOf(lists)) {
+  const status = await forEachInput(process, options.operands, async (list) => {
+    let checked = 0;
     for await (const line of linesOf(process, list)) {
-      const match = /^([0-9a-f]+) [ *](.+)$/.exec(line);
-      if (match === null) continue;
-      const isSame = (await digestOf(process, match[2] as string, create())) === match[1];
+      const [, sum, path] = /^([0-9a-fA-F]{32,64}) [ *]?(.+)$/.exec(line) ?? [];
+      if (sum === undefined || path === undefined) continue;
+      checked++;
+      const found = await digestOf(process, path, create()).catch((error: unknown) =>
+        complainAbout(process, path, error),
+      );
+      const isSame = found === sum.toLowerCase();
       if (!isSame) failed++;
-      await printText(process, `${match[2]}: ${isSame ? 'OK' : 'FAILED'}\n`);
+      if (isSilent || (isSame && options.has('quiet'))) continue;
+      await printText(
+        process,
+        `${path}: ${isSame ? 'OK' : typeof found === 'string' ? 'FAILED' : 'FAILED open or read'}\n`,
+      );
     }
-  }
-  return failed === 0
-    ? 0
-    : process.complain(`${programName(process)}: WARNING: ${failed} of the computed checksums did NOT match`);
+    if (checked === 0)
+      throw new UsageError(`${list === '-' ? "'standard input'" : list}: no properly formatted checksum lines found`);
+  });
+  if (failed === 0) return status;
+  return isSilent ? 1 : process.complain(`${name}: WARNING: ${failed} of the computed checksums did NOT match`);
 }
 
 async function digestOf(process: Process, path: string, digest: Digest): Promise<string> {

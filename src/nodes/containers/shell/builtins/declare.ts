@@ -2,10 +2,11 @@ import { printText } from '../../programs/output.ts';
 import { createArray } from '../arrays.ts';
 import type { Builtin, Shell } from '../shell.ts';
 
-/** declare, typeset and local, with the options -a, -A, -g, -r, -x, -p and -F. Others have no effect. */
+/** declare, typeset and local, with the options -a, -A, -g, -i, -r, -x, -p and -F. */
 export const declare: Builtin = async (shell, [command, ...args]) => {
   const flags = args.filter((arg) => arg.startsWith('-')).join('');
   const operands = args.filter((arg) => !/^[-+]/.test(arg));
+  if (/[nlu]/.test(flags)) return shell.complain(`${command}: the lab's shell has no -n, -l or -u`, 2);
   if (/[fF]/.test(flags)) return showFunctions(shell, operands, flags);
   if (flags.includes('p')) return showVariables(shell, operands);
   for (const operand of operands) {
@@ -24,6 +25,14 @@ export const declare: Builtin = async (shell, [command, ...args]) => {
       });
     if (/[aA]/.test(flags) && shell.variables.get(name)?.array === undefined)
       shell.setArray(name, createArray(flags.includes('A'), shell.array(name).items));
+    if (flags.includes('i'))
+      shell.variables.set(name, {
+        value: undefined,
+        isExported: false,
+        isReadOnly: false,
+        ...shell.variables.get(name),
+        isInteger: true,
+      });
     if (equals >= 0) shell.set(name, operand.slice(equals + 1));
     if (flags.includes('x')) shell.mark(name, 'exported');
     if (flags.includes('r')) shell.mark(name, 'read-only');
@@ -57,7 +66,10 @@ export function declarationOf(shell: Shell, name: string): string | undefined {
   if (variable === undefined) return undefined;
   const { array, value, isExported, isReadOnly } = variable;
   const flags =
-    (array === undefined ? '' : array.isAssociative ? 'A' : 'a') + (isReadOnly ? 'r' : '') + (isExported ? 'x' : '');
+    (array === undefined ? '' : array.isAssociative ? 'A' : 'a') +
+    (variable.isInteger === true ? 'i' : '') +
+    (isReadOnly ? 'r' : '') +
+    (isExported ? 'x' : '');
   const start = `declare -${flags || '-'} ${name}`;
   if (array === undefined) return value === undefined ? start : `${start}=${doubleQuoted(value)}`;
   const items = [...array.items].map(

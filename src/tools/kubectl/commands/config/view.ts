@@ -28,7 +28,11 @@ export const view = command({
     if (flags.minify) config = minified(config, flags.context);
     if (flags.flatten) config = await flattened(kubectl, config);
     else if (!flags.raw) config = redacted(config);
-    const print = await resultPrinter(kubectl, { ...flags, output: flags.output || 'yaml' }, { keepsOrder: true });
+    const print = await resultPrinter(
+      kubectl,
+      { ...flags, output: flags.output || (flags.template === '' ? 'yaml' : '') },
+      { keepsOrder: true },
+    );
     await print(shownKubeconfig(config), '');
   },
 });

@@ -39,7 +39,7 @@ export const token = command({
     const body = {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
-      metadata: { creationTimestamp: null },
+      metadata: {},
       spec,
       status: { token: '', expirationTimestamp: null },
     };
