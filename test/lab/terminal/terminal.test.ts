@@ -271,6 +271,33 @@ describe("Commands on the learner's real files", () => {
     expect(await inNewFolder(`echo kept | tee g > f; { ${command}; } 2>/dev/null || cat f`)).toBe('kept\n');
   });
 
+  it('keep bytes that are not UTF-8 in tr, in $(…) and in read', async () => {
+    const copies = ['tr -d z < f', 'echo "$(cat f)"', '{ read -r line; echo "$line"; } < f'];
+    expect(
+      await inNewFolder(`printf '\\307\\321\\n' > f; ${copies.map((copy) => `${copy} | cmp - f`).join('; ')}`),
+    ).toBe('');
+  });
+
+  it('let sed -i replace a file in one step, with its mode', async () => {
+    const file = path.join(workspace, 'script');
+    fs.writeFileSync(file, 'a\n', { mode: 0o755 });
+    fs.linkSync(file, `${file}.before`);
+    expect(await terminal.run('sed -i s/a/b/ script; cat script script.before; sed -i s/zzz// ~/.kube/config')).toBe(
+      'b\na\n',
+    );
+    expect(fs.statSync(file).mode).toBe(fs.statSync(`${file}.before`).mode);
+  });
+
+  it.each([
+    ['echo a > f; cat f >> f', 'cat: f: input file is output file\n[1]'],
+    ['touch a b; find . -type f -exec echo {} +; find . -exec false {} +', './a ./b\n[1]'],
+    [`bash -c 'x=$(head -c 2000000 /dev/zero)'`, 'bash: out of memory: a program may hold 1 MiB\n[137]'],
+  ])('%s', async (command, output) => expect(await inNewFolder(command)).toBe(output));
+
+  it.runIf(onPosix)('show no control character of a name on the screen', async () => {
+    expect(await inNewFolder(`touch $'a\\e[31mb'; ls; ls -l | wc -l`)).toBe('a?[31mb\n2\n');
+  });
+
   it('keep a file that mv finds under two paths', async () => {
     fs.mkdirSync(path.join(workspace, 'inner'));
     fs.writeFileSync(path.join(workspace, 'inner', 'f'), 'kept\n');

@@ -69,3 +69,9 @@ function codePointAt(bytes: Uint8Array, at: number, length: number): number | un
   const isTooSmall = point < (length === 2 ? 0x80 : length === 3 ? 0x800 : 0x10000);
   return isTooSmall || point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff) ? undefined : point;
 }
+
+/** Like InputDecoder, for a whole input. */
+export function decodeInput(bytes: Uint8Array): string {
+  const decoder = new InputDecoder();
+  return decoder.decode(bytes) + decoder.end();
+}

@@ -210,7 +210,7 @@ const fileReadBytesMax = 64 * 1024;
 
 /** An open regular file with its position. */
 export class FileHandle extends OpenFile {
-  private readonly node: FileNode;
+  readonly node: FileNode;
   private readonly volume: Volume | undefined;
   private readonly appends: boolean;
   private readonly nowMs: () => number;

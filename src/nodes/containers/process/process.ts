@@ -355,7 +355,7 @@ export class Process {
   private fail(error: unknown): void {
     if (error instanceof ProcessKilled) this.finish(137);
     else if (error instanceof BrokenPipeError) this.finish(1);
-    else if (error instanceof MemoryLimitError) {
+    else if (error instanceof MemoryLimitError && this.system.spec.isLabTerminal !== true) {
       this.system.noteOutOfMemory(this);
       this.finish(137);
     } else {
@@ -366,7 +366,7 @@ export class Process {
       } catch {
         // standard error is closed, so the error can't be shown
       }
-      this.finish(1);
+      this.finish(error instanceof MemoryLimitError ? 137 : 1);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { InputDecoder } from '../process/byte-text.ts';
 import { createBytePipe } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
 import { type OpenFile, StreamInput, StreamOutput } from '../process/open-file.ts';
@@ -115,7 +116,7 @@ export class Shell extends ShellState {
     const input = new StreamInput(pipe.reader);
     const chunks: string[] = [];
     let size = 0;
-    const decoder = new TextDecoder();
+    const decoder = new InputDecoder();
     while (true) {
       const pending = input.read();
       const chunk = await this.process.block(pending.chunk, () => pending.cancel());
@@ -124,13 +125,13 @@ export class Shell extends ShellState {
       if (size > valueLengthMax) throw new MemoryLimitError(valueLengthMax);
       const pause = takeStep(this.process);
       if (pause !== undefined) await pause;
-      chunks.push(decoder.decode(chunk, { stream: true }));
+      chunks.push(decoder.decode(chunk));
     }
     input.release();
     this.substitutionStatus = await this.process.block(child.exited);
     this.throwIfInterrupted();
     if (this.flavor === 'bash') this.status = this.substitutionStatus;
-    const text = chunks.join('').replaceAll('\0', '');
+    const text = (chunks.join('') + decoder.end()).replaceAll('\0', '');
     let end = text.length;
     while (text[end - 1] === '\n') end--;
     return text.slice(0, end);

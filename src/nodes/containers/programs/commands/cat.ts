@@ -1,3 +1,6 @@
+import { isSameNode, unlessFileError } from '../../files/inodes.ts';
+import { FileHandle } from '../../process/open-file.ts';
+import { hasBusybox } from '../error-messages.ts';
 import type { Program } from '../../process/process.ts';
 import { chunksOf, forEachInput } from '../input.ts';
 import { type Options, optionsOf } from '../parse-options.ts';
@@ -17,6 +20,17 @@ const [tab, newline] = [9, 10];
 export const cat: Program = (process) => {
   const options = optionsOf(process, 'nbeAsvtTuE', longNames);
   const format = options.has(...'nbeAsvtTE') ? createFormatter(options) : (chunk: Uint8Array) => chunk;
+  const output = process.file(1);
+  const isOutput = (path: string) => {
+    const node =
+      output instanceof FileHandle
+        ? unlessFileError(() => process.system.files.find(process.path(path)))?.node
+        : undefined;
+    return node?.kind === 'file' && node.lengthBytes > 0 && isSameNode(node, (output as FileHandle).node);
+  };
+  // The file would grow until the disk is full. Only busybox lets it.
+  const endless = hasBusybox(process) ? undefined : options.operands.find(isOutput);
+  if (endless !== undefined) return process.complain(`cat: ${endless}: input file is output file`);
   return forEachInput(process, options.operands, async (path) => {
     for await (const chunk of chunksOf(process, path)) await process.write(1, format(chunk));
   });

@@ -1,6 +1,6 @@
+import { decodeInput } from '../../process/byte-text.ts';
 import {
   decodeExactText,
-  decodeText,
   type Hunk,
   hunksOf,
   type LineRange,
@@ -202,7 +202,7 @@ function colored(hunk: string): string {
 /** A last line without its end gets diff's note. So it differs from the same line with an end. */
 async function linesOf(process: Process, bytes: Uint8Array): Promise<readonly string[]> {
   await takeStep(process);
-  const lines = decodeText(bytes).split('\n', linesMax + 2);
+  const lines = decodeInput(bytes).split('\n', linesMax + 2);
   const last = lines.pop();
   return last ? [...lines, `${last}\n\\ No newline at end of file`] : lines;
 }

@@ -12,6 +12,7 @@ import { PatternError } from '../regex/posix.ts';
 import { doWork, takeStep } from '../cpu-and-memory.ts';
 
 const findWordsMax = 500;
+const batchPathsMax = 500;
 
 interface Visited {
   readonly path: string;
@@ -50,7 +51,8 @@ export const find: Program = async (process) => {
       status = await process.complain(`find: ${root}: ${error.message}`);
     }
   }
-  return status;
+  for (const flush of search.flushes) await flush();
+  return search.hasFailed ? 1 : status;
 };
 
 /** Reads find's expression, and uses up its words. Throws UsageError. */
@@ -59,6 +61,9 @@ class Search {
   depthMax = Infinity;
   hasAction = false;
   deletes = false;
+  hasFailed = false;
+  /** Each runs a command for the files that it has collected. */
+  readonly flushes: (() => Promise<void>)[] = [];
   private regexType: string;
   private readonly process: Process;
   private readonly words: string[];
@@ -108,14 +113,30 @@ class Search {
           return true;
         };
       case '-exec': {
-        const command = words.splice(0, words.findIndex((word) => word === ';' || word === '+') + 1).slice(0, -1);
+        const command = words.splice(0, words.findIndex((word) => word === ';' || word === '+') + 1);
+        const isBatch = command.pop() === '+' && command.at(-1) === '{}';
         if (command.length === 0) throw new UsageError('-exec requires an argument');
+        if (isBatch) return this.batch(command.slice(0, -1));
         const commandFor = (path: string) => command.map((word) => word.split('{}').join(path));
         return async ({ path }) => (await runCommand(process, commandFor(path))) === 0;
       }
       default:
         return this.withValue(name, words.shift() ?? '');
     }
+  }
+
+  /** `-exec … {} +` runs its command once for many files. */
+  private batch(command: readonly string[]): Test {
+    const paths: string[] = [];
+    const flush = async () => {
+      if (paths.length > 0 && (await runCommand(this.process, [...command, ...paths.splice(0)])) !== 0)
+        this.hasFailed = true;
+    };
+    this.flushes.push(flush);
+    return async ({ path }) => {
+      if (paths.push(path) >= batchPathsMax) await flush();
+      return true;
+    };
   }
 
   private async withValue(name: string, value: string): Promise<Test> {

@@ -61,7 +61,7 @@ export const ls: Program = async (process) => {
       const pause = giveWay(process);
       if (pause !== undefined) await pause;
     }
-    if (showsNames) await printText(process, `${isFirst ? '' : '\n'}${path}:\n`);
+    if (showsNames) await printText(process, `${isFirst ? '' : '\n'}${forScreen(process, path)}:\n`);
     isFirst = false;
     await printEntries(process, entries, options, true);
     if (options.has('R'))
@@ -82,7 +82,7 @@ async function printEntries(process: Process, entries: Entry[], options: Options
     return printLong(process, entries, options);
   }
   if (entries.length === 0) return;
-  const names = entries.map(({ name, node }) => name + markOf(node, options));
+  const names = entries.map(({ name, node }) => forScreen(process, name) + markOf(node, options));
   const terminal = options.has('1') ? undefined : process.file(1)?.terminal;
   await printText(process, `${(terminal === undefined ? names : inColumns(names, terminal.columns)).join('\n')}\n`);
 }
@@ -105,9 +105,16 @@ async function printLong(process: Process, entries: readonly Entry[], options: O
     const owner = `${user.padEnd(userWidth)} ${group.padEnd(groupWidth)}`;
     const time = formatCalendar('%b %e %H:%M', modifiedAt(node));
     const shown = name + markOf(node, options) + (node.kind === 'link' ? ` -> ${node.target}` : '');
-    await printText(process, `${modeText(node)}${gap}${links} ${owner} ${size.padStart(width)} ${time} ${shown}\n`);
+    await printText(
+      process,
+      `${modeText(node)}${gap}${links} ${owner} ${size.padStart(width)} ${time} ${forScreen(process, shown)}\n`,
+    );
   }
 }
+
+/** A control character in a name would act on the terminal. */
+const forScreen = (process: Process, name: string): string =>
+  process.file(1)?.terminal === undefined ? name : name.replace(/\p{Cc}/gu, '?');
 
 /** What -F and -p put after a name. */
 function markOf(node: FileSystemNode, options: Options): string {

@@ -1,3 +1,4 @@
+import { InputDecoder } from '../../process/byte-text.ts';
 import type { Program } from '../../process/process.ts';
 import { chunksOf } from '../input.ts';
 import { printText } from '../output.ts';
@@ -23,19 +24,21 @@ export const tr: Program = async (process) => {
     return deletes ? '' : to.length === 0 ? letter : isComplement ? last : (known as string);
   };
   const squeezesOthers = options.has('s') && isComplement && to.length === 0 && !deletes;
-  const decoder = new TextDecoder();
+  const decoder = new InputDecoder();
   let previous = '';
-  for await (const chunk of chunksOf(process, '-')) {
+  const translate = (text: string): Promise<void> => {
     let out = '';
-    for (const letter of decoder.decode(chunk, { stream: true })) {
+    for (const letter of text) {
       const next = mapped(letter);
       if (next === '') continue;
       if (next === previous && squeezed.has(next) !== squeezesOthers) continue;
       previous = next;
       out += next;
     }
-    await printText(process, out);
-  }
+    return printText(process, out);
+  };
+  for await (const chunk of chunksOf(process, '-')) await translate(decoder.decode(chunk));
+  await translate(decoder.end());
   return 0;
 };
 

@@ -1,4 +1,4 @@
-import { decodeText } from '../../../../base/index.ts';
+import { decodeInput } from '../../process/byte-text.ts';
 import { parseCount } from '../../programs/units.ts';
 import { indexedArray } from '../arrays.ts';
 import { wordsMax } from '../brace-expansion.ts';
@@ -9,7 +9,7 @@ import { withBuiltinOptions } from './builtin-options.ts';
 export const mapfile = withBuiltinOptions('+td:n:s:u:', async (shell, options) => {
   const number = (letter: string) => parseCount(options.value(letter) ?? '0', 0);
   const delimiter = (options.value('d') ?? '\n')[0] ?? '\0';
-  const text = decodeText(await shell.process.readAll(number('u'), valueLengthMax));
+  const text = decodeInput(await shell.process.readAll(number('u'), valueLengthMax));
   const lines = text.split(delimiter, wordsMax);
   const last = lines.pop();
   const items = options.has('t') || delimiter === '\0' ? lines : lines.map((line) => line + delimiter);

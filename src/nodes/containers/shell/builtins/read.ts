@@ -1,4 +1,4 @@
-import { decodeText } from '../../../../base/index.ts';
+import { decodeInput } from '../../process/byte-text.ts';
 import type { Process } from '../../process/process.ts';
 import { withTimeout } from '../../programs/with-timeout.ts';
 import { indexedArray } from '../arrays.ts';
@@ -60,7 +60,7 @@ async function readLine(process: Process, options: Reading) {
   const file = process.file(options.descriptor);
   if (file === undefined) throw new ShellError('read: Bad file descriptor', 1);
   const untilMs = options.timeoutMs === undefined ? undefined : process.system.nowMs() + options.timeoutMs;
-  const done = (outcome: 'whole' | 'ended' | 'late') => ({ text: decodeText(new Uint8Array(bytes)), outcome });
+  const done = (outcome: 'whole' | 'ended' | 'late') => ({ text: decodeInput(new Uint8Array(bytes)), outcome });
   while (true) {
     const pause = process.step();
     if (pause !== undefined) await pause;

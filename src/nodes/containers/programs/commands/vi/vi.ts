@@ -1,4 +1,4 @@
-import { encodeOutput, InputDecoder } from '../../../process/byte-text.ts';
+import { encodeOutput, decodeInput } from '../../../process/byte-text.ts';
 import { rewriteFile } from '../../output.ts';
 import { displayWidth } from '../../../../../base/index.ts';
 import { FileError } from '../../../files/inodes.ts';
@@ -19,8 +19,7 @@ export const vi: Program = async (process) => {
   const isNew = name === '' || files.find(process.path(name)) === undefined;
   const bytes = isNew ? new Uint8Array() : files.readFile(process.path(name));
   if (bytes.length > viLengthMax) return process.complain(`vi: ${name} is too long for this lab's vi`);
-  const decoder = new InputDecoder();
-  const session = new Session(process, name, decoder.decode(bytes) + decoder.end());
+  const session = new Session(process, name, decodeInput(bytes));
   await process.print(`\x1b[?1049h${session.screen()}`);
   for await (const key of keysOf(process)) {
     if (session.press(key)) break;
