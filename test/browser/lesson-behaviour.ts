@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { LessonHostMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
 
@@ -101,5 +101,31 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
     '<svg><text class="quiet">Pod</text></svg>',
     'a picture has only shapes, and words of one language',
   );
+
+  const steps = ['first', 'last'].map((id) => ({ id, title: id, isDone: true, isOpen: true }));
+  const nextLesson = { id: 'b', title: 'A lesson whose title needs a line of its own in the footer' };
+  const last = { ...step, id: 'last', isDone: true, result, missing: [] };
+  await post({
+    type: 'lesson',
+    lesson: { id: 'a', title: 'A lesson', steps, step: last, nextLesson, isCleanedUp: false, note: '' },
+  });
+  await assertSteadyFooter(page);
   await page.context().close();
+}
+
+/** The result just fits above a footer of one line, but then the button's longer text needs a second one. */
+async function assertSteadyFooter(page: Page): Promise<void> {
+  await page.locator('[data-focus=clean]').waitFor();
+  await page.evaluate('document.querySelector("h1").scrollIntoView({ block: "end" })');
+  const text = await page.locator('.result').boundingBox();
+  await page.setViewportSize({ ...viewport, height: Math.ceil((text?.y ?? 0) + (text?.height ?? 0)) + 65 });
+  const heights = await page.evaluate(`(async () => {
+    const heights = [];
+    while (heights.length < 10) {
+      await new Promise(requestAnimationFrame);
+      heights.push(document.querySelector('footer').offsetHeight);
+    }
+    return new Set(heights.slice(4)).size;
+  })()`);
+  assert.equal(heights, 1, 'the footer does not flicker');
 }

@@ -89,12 +89,14 @@ async function inWorkspace(page: Page, workspace: string, step: Step): Promise<v
   });
   await step('kubectl edit and code open files in the editor', async () => {
     await terminal.enter('kubectl edit configmap greeting');
-    await page.locator('.view-line', { hasText: '안녕하세요' }).click();
+    await page.locator('.view-line', { hasText: '안녕하세요' }).first().click();
     await page.keyboard.press('End');
     await page.keyboard.type('!');
+    await page.locator('.view-line', { hasText: '안녕하세요!' }).waitFor();
     await page.keyboard.press('Control+S');
+    await picture('90-terminal-edit');
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
-    await closeTab(page, 'kubectl-edit');
+    await closeTab(page, 'configmap-greeting.yaml');
     await terminal.shows('configmap/greeting edited');
     await terminal.enter('code 메모.txt');
     await closeTab(page, '메모.txt');
@@ -190,8 +192,8 @@ async function onSystemShell(page: Page, { home, lab }: { home: string; lab: str
     await page.locator('.terminal-wrapper').first().waitFor({ state: 'detached' });
   };
   await step('a program that needs a console is typed into the system’s shell', async () => {
-    await terminal.enter(`man "it's here"`);
-    await terminal.shows(/[$#] man 'it'\\''s here'$/);
+    await terminal.enter(`sudo apt "it's here"`);
+    await terminal.shows(/[$#] sudo apt 'it'\\''s here'$/);
     await closeAll();
   });
   await step('a kubectl that fails in an ordinary terminal brings one offer', async () => {

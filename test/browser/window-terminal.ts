@@ -99,12 +99,17 @@ export class WindowTerminal implements Terminal {
 
   /** Changes the file that `kubectl edit` has opened, and closes it. */
   private async edit(before: string, after: string): Promise<void> {
-    await this.page.locator('.tab.active', { hasText: 'kubectl-edit' }).waitFor();
-    for (const name of readdirSync(this.tmpFolder).filter((one) => one.startsWith('kubectl-edit'))) {
-      const file = path.join(this.tmpFolder, name);
-      writeFileSync(file, readFileSync(file, 'utf8').replaceAll(before, after));
-    }
-    await closeTab(this.page, 'kubectl-edit');
+    const find = () =>
+      readdirSync(this.tmpFolder, { recursive: true, encoding: 'utf8' }).find((name) => name.endsWith('.yaml'));
+    await until(
+      () => 'kubectl edit writes no file',
+      () => find() !== undefined,
+      lookMs,
+    );
+    const file = path.join(this.tmpFolder, find() ?? '');
+    await this.page.locator('.tab.active', { hasText: path.basename(file) }).waitFor();
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(before, after));
+    await closeTab(this.page, path.basename(file));
   }
 }
 

@@ -164,6 +164,9 @@ function pointBelow(): void {
   const next = buttons.querySelector<HTMLElement>('[data-label]');
   if (more === null || next === null || lesson === undefined) return;
   const hasMore = nextBelow() !== undefined;
+  // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
+  const row = next.parentElement;
+  if (hasMore && row !== null) row.style.minHeight = `${row.offsetHeight}px`;
   more.hidden = !hasMore || lesson.step.isDone;
   const label = hasMore && lesson.step.isDone ? translate('Read on ↓') : (next.dataset['label'] ?? '');
   if (next.textContent !== label) next.textContent = label;
