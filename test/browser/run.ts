@@ -32,6 +32,7 @@ import { takeRaftPictures } from './raft-pictures.ts';
 import { reloadWalk } from './reload.ts';
 import { restrictedWalk } from './restricted.ts';
 import { terminalWalk } from './terminal.ts';
+import { terminalProfilesWalk } from './terminal-profiles.ts';
 import { twoWindowsWalk } from './two-windows.ts';
 import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
 import { wholeCourseWalk } from './whole-course.ts';
@@ -72,6 +73,7 @@ const walks = {
   doctor: checkComputerWalk,
   'open-in-browser': openInBrowserWalk,
   terminal: terminalWalk,
+  'terminal-profiles': terminalProfilesWalk,
   'whole-course': wholeCourseWalk,
   'why-files': whyFilesWalk,
 };

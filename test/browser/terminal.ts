@@ -62,7 +62,7 @@ export async function terminalWalk(walk: Walk): Promise<void> {
     await closeWelcome(page);
     await inWorkspace(page, workspace, walk.step);
     await inLessons(page, walk.step);
-    await onSystemShell(page, { home, lab: code.lab }, walk.step);
+    await onSystemShell(page, walk.step);
   } finally {
     await code.stop();
   }
@@ -183,7 +183,7 @@ async function inLessons(page: Page, step: Step): Promise<void> {
   });
 }
 
-async function onSystemShell(page: Page, { home, lab }: { home: string; lab: string }, step: Step): Promise<void> {
+async function onSystemShell(page: Page, step: Step): Promise<void> {
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const anyPrompt = /[$#]$/;
@@ -208,31 +208,5 @@ async function onSystemShell(page: Page, { home, lab }: { home: string; lab: str
     await terminal.shows('Drydock');
     await toast('kubectl이 실패했습니다').waitFor({ state: 'detached' });
     await closeAll();
-  });
-  await step('each kind of terminal has a profile', async () => {
-    for (const [profile, prompt] of [
-      ['Drydock (kubectl)', /수업 \$$/],
-      ['Drydock (system shell)', /@.*[$#]$/],
-    ] as const) {
-      await runCommand(page, 'Terminal: Create New Terminal (With Profile)');
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: profile }).click();
-      await terminal.shows(prompt);
-      await terminal.enter('kubectl get nodes');
-      await terminal.shows('node-3');
-      await closeAll();
-    }
-  });
-  await step('on the system’s shell, a command is not run where it might reach another cluster', async () => {
-    writeFileSync(path.join(home, '.bashrc'), 'PROMPT_COMMAND=\n'); // what keeps our kubectl first is gone
-    writeFileSync(
-      path.join(lab, '..', '..', '..', '..', 'Machine', 'settings.json'),
-      '{ "drydock.terminal": "system" }',
-    );
-    await page.waitForTimeout(3000);
-    await press(await webviewWith(page, '.command'), 'echo "after-');
-    await toast('실행하지 않았습니다').waitFor();
-    await picture('46-not-run');
-    await toast('실행하지 않았습니다').locator('.monaco-button').click();
-    await terminal.shows('after-42');
   });
 }

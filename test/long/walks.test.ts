@@ -15,6 +15,7 @@ it.each([
   ['the dashboards', ['test/browser/run.ts', 'dashboard']],
   ['the lesson on monitoring', ['test/browser/run.ts', 'monitoring']],
   ['the lab’s terminal, and the system’s shell', ['test/browser/run.ts', 'terminal']],
+  ['the terminal’s trust, profiles and setting', ['test/browser/run.ts', 'terminal-profiles']],
   ['an Application', ['test/browser/run.ts', 'gitops']],
   ['a folder that is not trusted', ['test/browser/run.ts', 'restricted']],
   ['two windows with one lab', ['test/browser/run.ts', 'windows']],

@@ -40,7 +40,9 @@ export function findObject(
   }
   const isNew = ({ metadata }: KubernetesObject) => !before.includes(`${metadata.uid}/${metadata.name}`);
   const fitting = wanted.which === 'new' ? objects.filter(isNew) : objects;
-  const object = fitting.find(({ metadata }) => metadata.uid === known?.uid) ?? fitting[0];
+  // By name, because the caches of two windows have their objects in different orders.
+  const [first] = fitting.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+  const object = fitting.find(({ metadata }) => metadata.uid === known?.uid) ?? first;
   if (object === undefined) return known;
   const { name, namespace, uid } = object.metadata;
   const values = wanted.paths.flatMap((path) => {

@@ -43,6 +43,9 @@ describe('a text names the learner’s own objects', () => {
     expect(findObject(wanted('new'), viewOf(pod('stays')), before, undefined)).toBeUndefined();
   });
 
+  it('names the same pod in every window', () =>
+    expect(findObject(wanted('any'), viewOf(pod('b'), pod('a')), [], undefined)?.name).toBe('a'));
+
   it('keeps what it has found, also when it is gone', () => {
     const found = findObject(wanted('any'), viewOf(pod('web')), [], undefined);
     expect(findObject(wanted('any'), viewOf(), [], found)).toEqual(found);

@@ -25,6 +25,8 @@ export class Terminals implements Disposable {
   private readonly system: UserTerminal;
   /** Two quick clicks must not open two terminals. */
   private readonly mutex = createTurns();
+  /** The options that profiles have handed to VS Code. */
+  private readonly profileOptions = new WeakSet<object>();
   /** The newest comes first. */
   private tabs: readonly TerminalTab[] = [];
   /** The lab's terminal that goes along from lesson to lesson, because VS Code asks for trust for each new one. */
@@ -44,6 +46,8 @@ export class Terminals implements Disposable {
       }),
     );
     for (const listener of [
+      // VS Code does not wait for a profile's terminal, and so gives the focus to the one before it.
+      window.onDidOpenTerminal((terminal) => this.profileOptions.has(terminal.creationOptions) && terminal.show()),
       window.onDidCloseTerminal((terminal) => this.forget(terminal)),
       window.onDidStartTerminalShellExecution(({ terminal, execution }) => {
         if ('pty' in terminal.creationOptions) return;
@@ -114,8 +118,10 @@ export class Terminals implements Disposable {
   }
 
   /** For VS Code's list of profiles. Default: the kind of terminal that the settings choose. */
-  profile(kind: TerminalTab['kind'] = chosenKind()): Promise<vscode.TerminalProfile> {
-    return this[kind].profile();
+  async profile(kind: TerminalTab['kind'] = chosenKind()): Promise<vscode.TerminalProfile> {
+    const profile = await this[kind].profile();
+    this.profileOptions.add(profile.options);
+    return profile;
   }
 
   dispose(): void {

@@ -37,6 +37,7 @@ vi.mock('vscode', () => {
         opened.push(terminal);
         return terminal;
       },
+      onDidOpenTerminal: listen('open'),
       onDidCloseTerminal: listen('close'),
       onDidStartTerminalShellExecution: listen('start'),
       onDidEndTerminalShellExecution: listen('end'),

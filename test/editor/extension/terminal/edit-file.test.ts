@@ -1,0 +1,39 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import { openForEditing } from '../../../../src/editor/extension/terminal/edit-file.ts';
+
+const editor = vi.hoisted(() => ({
+  document: { isDirty: true, isClosed: false },
+  closeTab: undefined as (() => void) | undefined,
+}));
+
+vi.mock('vscode', () => {
+  class TabInputText {
+    readonly uri = 'the file';
+  }
+  return {
+    TabInputText,
+    Uri: { file: () => 'the file' },
+    window: {
+      showTextDocument: async () => editor,
+      tabGroups: {
+        all: [],
+        onDidChangeTabs(listener: (event: unknown) => void) {
+          editor.closeTab = () => listener({ closed: [{ input: new TabInputText() }] });
+          return { dispose: () => undefined };
+        },
+      },
+    },
+  };
+});
+
+it('lets kubectl edit read its file only after a save that outlasts the tab', async () => {
+  const done = vi.fn();
+  const editing = openForEditing(import.meta.filename, true).then(done);
+  await expect.poll(() => editor.closeTab).toBeDefined();
+  editor.closeTab?.();
+  await sleep(50);
+  expect(done).not.toHaveBeenCalled();
+  editor.document.isDirty = false;
+  await editing;
+});
