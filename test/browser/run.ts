@@ -271,9 +271,9 @@ async function walk(page: Page): Promise<void> {
     await page.locator('.xterm.focus .xterm-rows', { hasText: 'node-3' }).waitFor();
     await picture('11-terminal');
     await page.keyboard.type('kubectl edit node node-3\n');
-    await page.locator('.tab.active', { hasText: 'edit' }).waitFor();
+    await page.locator('.tab.active', { hasText: 'node-3.yaml' }).waitFor();
     await page.locator('.view-line', { hasText: 'Please edit the object below' }).waitFor();
-    await closeTab(page, 'edit');
+    await closeTab(page, 'node-3.yaml');
     await page.locator('.xterm-rows', { hasText: 'Edit cancelled, no changes made.' }).first().waitFor();
     await page.locator('.terminal-wrapper.active .xterm').first().click();
     await page.keyboard.type(
