@@ -93,10 +93,10 @@ async function inWorkspace(page: Page, workspace: string, step: Step): Promise<v
     await page.keyboard.press('End');
     await page.keyboard.type('!');
     await page.locator('.view-line', { hasText: '안녕하세요!' }).waitFor();
-    await page.keyboard.press('Control+S');
+    const lens = page.locator('.codelens-decoration a', { hasText: '저장하고 닫기' });
+    await lens.waitFor();
     await picture('90-terminal-edit');
-    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
-    await closeTab(page, 'configmap-greeting.yaml');
+    await lens.click();
     await terminal.shows('configmap/greeting edited');
     await terminal.enter('code 메모.txt');
     await closeTab(page, '메모.txt');
@@ -136,6 +136,7 @@ async function inLessons(page: Page, step: Step): Promise<void> {
   const count = () => page.locator('.terminal-wrapper').count();
   await step('a lesson takes the terminal, and a command that fails does not count', async () => {
     const lesson = await openLesson(page, '무엇을 볼 것인가');
+    await terminal.shows(/monitoring \$$/); // before any button is pressed
     await lesson.locator('.option').first().click();
     await goOn(lesson);
     await page.waitForTimeout(2000);

@@ -93,7 +93,7 @@ export class LabTerminal implements TerminalContext {
         this.tools.warmUp();
         const holder = await lockHolder(this.settings.labFolder);
         const lines = [this.texts.greeting, ...(holder !== undefined && isAlive(holder) ? [] : [this.texts.stopped])];
-        await process.write(2, `\x1b[2m${lines.join('\n')}\x1b[0m\n`);
+        await process.write(2, `${lines.join('\n')}\n`);
         // All untrusted folders share one home, and any of them may be trusted while its shell runs.
         if (this.isTrusted) await runProfile(shell);
         return this.interactive.run();

@@ -21,6 +21,7 @@ import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
 import type { TerminalContext } from './context.ts';
 import { learner } from './folders.ts';
+import { missingCommandHint } from './missing-command.ts';
 import { commandsLayer, computerBin } from './programs.ts';
 
 const hostname = 'drydock';
@@ -82,6 +83,7 @@ export function createSystem(
       imageRoot,
       mountPaths: [''],
       isLabTerminal: true,
+      missingCommandHint: (name) => missingCommandHint(context.texts, name, files.list('/usr/bin')),
       nativeProgram: (file, firstLine) => nativeProgram(context, file, firstLine),
     },
   );

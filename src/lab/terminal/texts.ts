@@ -24,6 +24,11 @@ const en = {
     `${showInvisible(host)} is inside the cluster, and this terminal is outside. Use kubectl port-forward, or kubectl exec in a pod.`,
   notOnComputer: (name: string, folder: string) =>
     `${showInvisible(name)}: ${showInvisible(folder)} is not on your computer, so this program can't run there. Go to one of your folders, or to ~.`,
+  promptSign: (sign: string) => `hint: "${sign}" is only the prompt of the example. Leave it out.`,
+  koreanKeyboard: 'hint: the keyboard is set to Korean. Switch it to English.',
+  pastedCharacter: (name: string) =>
+    `hint: "${name}" has a special character from a web page. Type the command yourself.`,
+  tryInstead: (command: string) => `hint: try this instead: ${command}`,
   editing: 'Waiting for you to save and close the file in VS Code …',
   onlyInMemory: (file: string) =>
     `${showInvisible(file)}: VS Code can open only the files in /workspaces, /lessons, /tmp and ~. Use vi for this one.`,
@@ -57,6 +62,10 @@ const ko: Texts = {
     `${showInvisible(host)}: 클러스터 안의 주소인데, 이 터미널은 클러스터 밖에 있습니다. kubectl port-forward를 쓰거나 kubectl exec으로 파드 안에서 접속하세요.`,
   notOnComputer: (name, folder) =>
     `${showInvisible(name)}: 현재 폴더(${showInvisible(folder)})는 컴퓨터에 실제로 있는 폴더가 아니어서 이 프로그램을 실행할 수 없습니다. 작업 폴더나 ~로 이동하세요.`,
+  promptSign: (sign) => `힌트: 맨 앞의 "${sign}" 기호는 예제의 프롬프트입니다. 빼고 입력하세요.`,
+  koreanKeyboard: '힌트: 한글 입력 상태입니다. 한/영 키를 누른 뒤 다시 입력하세요.',
+  pastedCharacter: (name) => `힌트: "${name}" 안에 웹 페이지에서 따라온 특수 문자가 있습니다. 명령을 직접 입력하세요.`,
+  tryInstead: (command) => `힌트: 대신 이렇게 입력해 보세요: ${command}`,
   editing: 'VS Code에서 파일을 저장하고 닫을 때까지 기다립니다 …',
   onlyInMemory: (file) =>
     `${showInvisible(file)}: VS Code는 /workspaces, /lessons, /tmp, ~ 안의 파일만 열 수 있습니다. 이 파일은 vi로 여세요.`,

@@ -49,6 +49,17 @@ describe("The lab's terminal", () => {
     expect(await terminal.run('cp a.txt .')).toBe("cp: 'a.txt' and '.' are the same file\n[1]");
   });
 
+  it.each([
+    ['$ kubectl get pods', '"$" is only the prompt'],
+    ['kubectl\u00a0get pods', 'special character from a web page'],
+    ['ㅣㄴ', 'keyboard is set to Korean'],
+    ['dokcer ps', 'instead: docker'],
+    ['cls', 'instead: clear'],
+    ['nano a.yaml', 'instead: code'],
+  ])('gives a hint for %s', async (command, hint) => {
+    expect((await terminal.run(command)).split('\n').slice(1)).toEqual([expect.stringContaining(hint), '[127]']);
+  });
+
   it('runs the tools in pipelines, and tells the exit code', async () => {
     const create = 'kubectl create configmap a --from-file=a.txt --dry-run=client -o yaml | kubectl apply -f -';
     expect(await terminal.run(`${create} && sudo kubectl get cm a -o name`)).toBe('configmap/a created\nconfigmap/a\n');

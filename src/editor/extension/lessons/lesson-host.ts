@@ -132,10 +132,10 @@ export class LessonHost {
     }
   }
 
-  /** Moves the terminal of earlier lessons here, because the learner may type into it without asking for it. */
+  /** Moves an open lab terminal here, because the learner may type into it without asking for it. */
   private async bringTerminal(): Promise<void> {
     const { lesson, tools } = this;
-    if (!tools.terminal.hasCompanion) return;
+    if (!tools.terminal.canFollow) return;
     if (this.state().progress.isCleanedUp) return tools.terminal.leaveOtherLessons(undefined);
     const place = await terminalPlaceOf(tools, lesson);
     if (lesson === this.lesson) tools.terminal.follow(place);

@@ -81,6 +81,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
         async provideCodeLenses(document, token) {
           // These documents are live objects already.
           if (document.uri.scheme === 'drydock' || document.uri.scheme === 'drydock-text') return [];
+          if (/\/kubectl-edit-[^/]+\/[^/]+$/.test(document.uri.path)) return [saveAndCloseLens()];
           const manifests = await language.headers(document);
           if (token.isCancellationRequested) return [];
           const states = statesOf({ uri: document.uri, manifests });
@@ -108,6 +109,17 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
     ),
   );
   return disposables;
+}
+
+/** `kubectl edit` sends its file when the tab closes. An Apply before that would conflict with it. */
+function saveAndCloseLens(): vscode.CodeLens {
+  const commands = ['workbench.action.files.save', 'workbench.action.closeActiveEditor'];
+  const title = t('Save and Close, so that kubectl sends the changes');
+  return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
+    title,
+    command: 'runCommands',
+    arguments: [{ commands }],
+  });
 }
 
 /** What the lenses say about the live object of a manifest. */

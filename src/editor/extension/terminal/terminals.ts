@@ -108,12 +108,13 @@ export class Terminals implements Disposable {
   }
 
   /** True if there is a terminal that `follow` would move. */
-  get hasCompanion(): boolean {
-    return this.companion !== undefined;
+  get canFollow(): boolean {
+    return this.follower !== undefined;
   }
 
-  /** Moves the terminal of earlier lessons to a lesson's place. It does not show it. */
+  /** Moves the terminal of earlier lessons, or else an idle one, to a lesson's place. It does not show it. */
   follow(place: TerminalPlace): void {
+    this.companion = this.follower;
     this.companion?.moveTo?.(place);
   }
 
@@ -126,6 +127,12 @@ export class Terminals implements Disposable {
 
   dispose(): void {
     this.disposables.dispose();
+  }
+
+  private get follower(): TerminalTab | undefined {
+    const isIdle = ({ kind, place, queue }: TerminalTab) =>
+      kind === 'lab' && place.lesson === undefined && place.role === undefined && queue.running === undefined;
+    return this.companion ?? this.tabs.find(isIdle);
   }
 
   /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */

@@ -89,6 +89,8 @@ export interface SystemSpec {
   readonly mountPaths: readonly string[];
   /** True if this is no container, but the lab's terminal on the learner's computer. */
   readonly isLabTerminal?: boolean;
+  /** A line for a person at the prompt who has typed a command that does not exist. */
+  readonly missingCommandHint?: (name: string) => string | undefined;
   /** What runs an executable file without `#!`, if it is a program for the computer. */
   readonly nativeProgram?: (path: string, firstLine: string) => Program | undefined;
 }

@@ -59,7 +59,9 @@ async function findProgram(shell: Shell, args: readonly string[]): Promise<Execu
   if (!('error' in found)) return isTooLong(args) ? shell.complain(`${name}: Argument list too long`, 126) : found;
   if (found.error === 'exec format error') return name.includes('/') ? name : (shell.findInPath(name) ?? name);
   const [status, ashText, bashText] = refusals[found.error];
-  return shell.complain(`${name}: ${shell.flavor === 'bash' ? bashText : ashText}`, status);
+  const isTypo = found.error === 'not found' && shell.isInteractive;
+  const hint = isTypo ? shell.process.system.spec.missingCommandHint?.(name) : undefined;
+  return shell.complain(`${name}: ${shell.flavor === 'bash' ? bashText : ashText}${hint ? `\n${hint}` : ''}`, status);
 }
 
 /** For each reason: the exit status, the words of ash and dash, and the words of bash. */
