@@ -98,7 +98,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
   await step('without a quorum, the editor says so and still shows the pods, also in a new window', async () => {
     await stopLeader();
     await status('no quorum').waitFor();
-    await graph.locator('.tabs .tab', { hasText: 'Cluster' }).click();
+    await graph.locator('.tabs .tab', { hasText: 'Apps' }).click();
     await graph.locator('.planes .member.dark').nth(1).waitFor();
     assert.equal(await graph.locator('.pod.ready').count(), 4);
     await picture('52-no-quorum');

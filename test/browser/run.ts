@@ -210,7 +210,7 @@ async function walk(page: Page): Promise<void> {
     await graph.locator('.stop', { hasText: 'The scheduler picks' }).waitFor();
     await graph.locator('.stop', { hasText: 'Ready' }).waitFor();
     await picture('07-request');
-    await graph.locator('.tab', { hasText: 'Cluster' }).click();
+    await graph.locator('.tab', { hasText: 'Apps' }).click();
     await graph.locator('[role=slider]').focus();
     await page.keyboard.press('Home');
     await graph.locator('.past', { hasText: 'the earliest moment that is still known' }).waitFor();

@@ -1,5 +1,5 @@
 import { Census } from '../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
+import type { GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { showState } from '../shared/cluster-state.ts';
 import { addStyles, button, element } from '../shared/dom.ts';
@@ -7,16 +7,17 @@ import { onThemeChange } from '../shared/theme.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { applicationStyles, showApplications } from './applications.ts';
 import { showDocker } from './docker-view.ts';
+import { createLazyView, type LazyView } from './lazy-view.ts';
 import { showFaults, showFirstSteps, showTrust } from './notices.ts';
 import { createPacket } from './packet/packet.ts';
-import type { PanelContext, PanelPart, ShownPast } from './panel-part.ts';
+import type { PanelPart, ShownPast, ViewContext } from './panel-part.ts';
 import { createPlanes } from './raft/control-planes.ts';
 import { createRaft, type RaftPart } from './raft/raft.ts';
 import { createRequest } from './request/request.ts';
 import { forgetInk } from './rows/cells.ts';
 import { Stage } from './stage.ts';
 import { graphStyles } from './styles.ts';
-import { createTabs, type View } from './tabs.ts';
+import { createTabs } from './tabs.ts';
 import { createTimeLine } from './time-line/time-line.ts';
 
 performance.mark('script'); // for benchmarks, together with the mark 'picture'
@@ -24,7 +25,7 @@ addStyles(graphStyles + applicationStyles);
 const post = openChannel<GraphHostMessage, GraphPanelMessage>(onMessage);
 
 const live = new Census();
-const stage = new Stage(live, post, () => showView('raft'));
+const stage = new Stage(live, post, () => showView('etcd'));
 const notice = element('div', { class: 'notice', role: 'status', hidden: true });
 const trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
@@ -37,6 +38,10 @@ let isGuided = false;
 let parts: readonly PanelPart[] = [];
 let request: PanelPart;
 let raft: RaftPart | undefined;
+let objects: LazyView | undefined;
+let inside: LazyView | undefined;
+let currentView: GraphView = 'apps';
+let shownPast: { readonly census: Census; readonly revision: string } | undefined;
 
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
@@ -44,19 +49,27 @@ function build(): void {
   for (const box of [faults, docker, applications]) delete box.dataset['shown'];
   showOwnApplications();
   showFirstSteps(stage.empty, isGuided, post);
-  const context: PanelContext = {
+  const context: ViewContext = {
     post,
     show: showView,
     showPast,
     showPacket: (packet) => stage.showPacket(packet),
     uidOfPod: (pod) => live.uidOf(pod),
+    census: () => shownPast?.census ?? live,
+    pastRevision: () => shownPast?.revision,
   };
   stage.showPacket(undefined);
   request = createRequest(context);
-  raft?.setOpen(false);
+  for (const view of [raft, objects, inside]) view?.setOpen(false);
+  objects = createLazyView(
+    'objects',
+    context,
+    async () => (await import('./objects/objects-view.tsx')).createObjectsView,
+  );
+  inside = createLazyView('inside', context, async () => (await import('./inside/inside-view.tsx')).createInsideView);
   raft = createRaft(context);
   const planes = createPlanes(context);
-  parts = [planes, request, raft, createPacket(context), createTimeLine(context)];
+  parts = [planes, objects, inside, request, raft, createPacket(context), createTimeLine(context)];
   const { tools, grid, list, announcer } = stage;
   const below = parts.filter((part) => part !== planes).map(({ root }) => root);
   document.body.replaceChildren(
@@ -74,7 +87,7 @@ function build(): void {
     ...below,
     announcer.root,
   );
-  showView('cluster');
+  showView(currentView);
 }
 
 function onMessage(message: GraphHostMessage): void {
@@ -118,8 +131,11 @@ function onMessage(message: GraphHostMessage): void {
       ({ isGuided } = message);
       showFirstSteps(stage.empty, isGuided, post);
       break;
+    case 'showView':
+      showView(message.view);
+      break;
     case 'select':
-      if (message.ref?.kind === 'RaftMember') showView('raft');
+      if (message.ref?.kind === 'RaftMember') showView('etcd');
       else stage.wanted = message.ref;
       break;
     case 'point':
@@ -140,13 +156,17 @@ function showOwnApplications(): void {
   showApplications(applications, own, post);
 }
 
-function showView(view: View): void {
+function showView(view: GraphView): void {
   const hadFocus = document.activeElement?.matches('.tabs *, .planes *') === true;
+  currentView = view;
+  document.body.dataset['shows'] = view;
   const tabs = createTabs(view, showView);
   stage.tools.setTabs(tabs);
   if (hadFocus) tabs.find((tab) => tab.ariaPressed === 'true')?.focus();
-  raft?.setOpen(view === 'raft');
-  stage.grid.hidden = view !== 'cluster';
+  raft?.setOpen(view === 'etcd');
+  objects?.setOpen(view === 'objects');
+  inside?.setOpen(view === 'inside');
+  stage.grid.hidden = view !== 'apps';
   stage.list.root.hidden = true;
   request.root.hidden = view !== 'request';
 }
@@ -161,7 +181,9 @@ function showPast(shown: ShownPast | undefined): void {
     button('link', translate('Back to now'), () => shown?.back()),
     button('link', translate('Restore to here…'), () => shown?.restore()),
   );
+  shownPast = shown && census && { census, revision: shown.revision };
   stage.showPast(census);
+  for (const view of [objects, inside]) view?.showPast();
 }
 
 document.addEventListener('keydown', (event) => {

@@ -1,13 +1,12 @@
-import type { GraphItem } from '../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphPanelMessage } from '../../src/editor/protocol/index.ts';
+import type { Census, GraphItem } from '../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
 import type { ShownPacket } from './scene.ts';
-import type { View } from './tabs.ts';
 
 /** What a part of the panel gets. */
 export interface PanelContext {
   post(message: GraphPanelMessage): void;
   /** Opens a tab. */
-  show(view: View): void;
+  show(view: GraphView): void;
   /**
    * Shows other objects instead of the cluster as it is now, e.g. from the past, with one sentence above them. Nothing
    * can be changed then. undefined goes back to now.
@@ -21,6 +20,7 @@ export interface PanelContext {
 
 /** Objects from the past. */
 export interface ShownPast {
+  readonly revision: string;
   readonly items: readonly GraphItem[];
   readonly sentence: string;
   /** The user wants to go back to now. */
@@ -37,3 +37,22 @@ export interface PanelPart {
   /** Gets keys that the graph does not use: `,`, `.`, space and Escape. Returns true if it has used the key. */
   key?(key: string): boolean;
 }
+
+/** What the views *Objects* and *Inside* get. */
+export interface ViewContext extends PanelContext {
+  /** The objects of the moment that the time line shows. Messages of the type `objects` have changed it already. */
+  census(): Census;
+  /** The revision that the time line shows. Undefined: now. */
+  pastRevision(): string | undefined;
+}
+
+/** A view that fills its tab. */
+export interface ViewPart extends Omit<PanelPart, 'root'> {
+  /** A closed view asks for nothing and draws nothing. */
+  setOpen(isOpen: boolean): void;
+  /** The time line shows another moment, or now again. */
+  showPast(): void;
+}
+
+/** Creates a view, closed, in an empty element. */
+export type ViewFactory = (root: HTMLElement, context: ViewContext) => ViewPart;

@@ -28,8 +28,9 @@ button[disabled] { opacity: .45; cursor: default; }
 .tab[aria-pressed=true] { color: inherit; background: var(--vscode-toolbar-activeBackground, var(--vscode-list-inactiveSelectionBackground)); outline: 1px solid var(--vscode-contrastBorder, transparent); }
 .tools .summary { margin-left: 4px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
 /* Requests, etcd and packets can be followed only in the lab. */
-.other-cluster .tabs, .other-cluster .follow-packet { display: none; }
-body:not(.narrow) .tab .short, .narrow .tab .long { display: none; }
+.other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
+.view { display: flex; flex-direction: column; flex: 1; min-height: 0; }
+body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space), .docker, .applications) { display: none; }
 .narrow .tabs .tab { padding: 0 6px; }
 .tools .problems { color: var(--red); font-weight: 600; padding: 2px 6px; border-radius: 3px; }
 .tools .space { flex: 1; }

@@ -1,22 +1,22 @@
-import { element } from '../shared/dom.ts';
+import { type GraphView, graphViews } from '../../src/editor/protocol/index.ts';
+import { button } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 
-/** What the panel can show. */
-export type View = 'cluster' | 'request' | 'raft';
-
 /** Makes the tabs of the panel. They stand in its tools. */
-export function createTabs(current: View, show: (view: View) => void): readonly HTMLElement[] {
-  const titles: Readonly<Record<View, string>> = {
-    cluster: translate('Cluster'),
-    request: translate('Follow a request'),
-    raft: 'etcd',
+export function createTabs(current: GraphView, show: (view: GraphView) => void): readonly HTMLElement[] {
+  const texts: Readonly<Record<GraphView, readonly [name: string, purpose: string]>> = {
+    apps: [translate('Apps'), translate('Which pods run on which node')],
+    objects: [translate('Objects'), translate('Who owns, selects and uses what')],
+    inside: [translate('Inside'), translate('The parts of the cluster, and what they do')],
+    request: [translate('Request'), translate('What one request set off, step by step')],
+    etcd: ['etcd', translate('The members of etcd')],
   };
-  return (['cluster', 'request', 'raft'] as const).map((view) =>
-    element(
-      'button',
-      { class: 'tab', 'aria-pressed': String(view === current), onclick: () => show(view) },
-      element('span', { class: 'long' }, titles[view]),
-      element('span', { class: 'short' }, view === 'request' ? translate('Request') : titles[view]),
-    ),
-  );
+  return graphViews.map((view) => {
+    const [name, title] = texts[view];
+    return button('tab', name, () => show(view), {
+      'aria-pressed': String(view === current),
+      'data-view': view,
+      title,
+    });
+  });
 }

@@ -95,6 +95,10 @@ export interface GraphChoices {
   }[];
 }
 
+/** The tabs of the graph. */
+export const graphViews = ['apps', 'objects', 'inside', 'request', 'etcd'] as const;
+export type GraphView = (typeof graphViews)[number];
+
 /** What a lesson's text speaks of. */
 export interface GraphPoint {
   readonly type: 'point';
@@ -106,6 +110,8 @@ export interface GraphPoint {
   readonly lit?: number;
   /** The objects that the step checks. The graph keeps the row of the first one in sight. */
   readonly checked?: readonly ObjectRef[];
+  /** The object that the step is about. Views make it stand out, and keep it in sight. */
+  readonly about?: ObjectRef;
   /** True while the learner has to find out which component is stopped. */
   readonly hidesFaults?: boolean;
   /** The lesson is about metrics, so pods show their CPU use. */
@@ -142,6 +148,8 @@ export type GraphHostMessage =
   | { readonly type: 'select'; readonly ref: ObjectRef | undefined }
   /** Says if the welcome page or a lesson guides the user. An empty graph then offers no first steps of its own. */
   | { readonly type: 'guided'; readonly isGuided: boolean }
+  /** Opens a tab. */
+  | { readonly type: 'showView'; readonly view: GraphView }
   /** Show the tab with the story of this request. */
   | { readonly type: 'showStory'; readonly revision: string }
   /** The cluster was restored. The past that the user has looked at is the present now. */
@@ -189,6 +197,8 @@ const fromPanel = {
   restore: { revision: parseRevision },
   /** The user wants to follow the request that led to a revision. */
   follow: { revision: parseRevision },
+  /** The user wants to save a view as a file. */
+  savePicture: { view: oneOf('objects', 'inside'), svg: parseSvg },
   /** The user wants to see an object as it was. */
   openPast: { object: parsePastObject },
 };
@@ -198,6 +208,16 @@ export type GraphPanelMessage = MessageOf<typeof fromPanel>;
 
 /** Checks a message from the graph panel. Throws ProtocolError. */
 export const parseGraphPanelMessage = (message: unknown): GraphPanelMessage => parseMessage(fromPanel, message);
+
+/** Bounds the memory that one message takes in the extension host. */
+const svgLengthMax = 32 * 1024 * 1024;
+
+/** Reads the text of a picture. Throws ProtocolError. */
+export function parseSvg(fields: Fields, name: string): string {
+  const svg = fields[name];
+  if (typeof svg === 'string' && svg.length <= svgLengthMax) return svg;
+  throw new ProtocolError(`${name} must be a string of at most ${svgLengthMax} characters`);
+}
 
 function parseSpeed(fields: Fields, name: string): number {
   const speed = parseCount(fields, name);

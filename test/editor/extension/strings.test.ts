@@ -7,7 +7,7 @@ import { commandIds } from '../../../src/editor/extension/command-ids.ts';
 const readJson = (file: string) => JSON.parse(readFileSync(path.join(root, file), 'utf8')) as Record<string, unknown>;
 const files = (folder: string): string[] =>
   readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
+    .filter((file) => /\.tsx?$/.test(file))
     .map((file) => path.join(folder, file));
 
 /** English texts that code hands to a translating function: a literal in the first place. */
@@ -31,7 +31,7 @@ describe('what users read', () => {
     ...textsIn('src/editor/dashboard', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/traces', /\bmessage\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('src/editor/language', /\btranslate\(\s*'((?:\\'|[^'])*)'/g),
-    ...textsIn('webview', /\btranslate\('((?:\\'|[^'])*)'/g),
+    ...textsIn('webview', /\btranslate\(\s*'((?:\\'|[^'])*)'/g),
     ...textsIn('webview', /\blabel: '((?:\\'|[^'])*)'/g),
   ]);
 

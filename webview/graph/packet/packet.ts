@@ -58,7 +58,7 @@ export function createPacket(context: PanelContext): PanelPart {
     const head = headOf(next, stepper.root, context, close);
     root.replaceChildren(head, element('ol', { 'aria-label': translate('Stops of the packet') }, ...items));
     root.hidden = false;
-    context.show('cluster');
+    context.show('apps');
     if (isStill()) goTo(items.length - 1);
     else play(0);
     head.focus({ preventScroll: true }); // a screen reader then tells the result

@@ -28,7 +28,7 @@ export function createPlanes({ post, show }: PanelContext): PanelPart {
         ...members.map((member) =>
           element(
             'button',
-            { class: `member ${lookOf(member)}`, title: translate('Show etcd and Raft'), onclick: () => show('raft') },
+            { class: `member ${lookOf(member)}`, title: translate('Show etcd and Raft'), onclick: () => show('etcd') },
             `${member.name} `,
             element('span', { class: 'role' }, roleWord(member)),
           ),

@@ -114,6 +114,7 @@ export function createTimeLine(context: PanelContext): PanelPart {
           return context.post({ type: 'look', revision: awaited });
         awaited = undefined;
         context.showPast({
+          revision: message.revision,
           items: past,
           sentence: message.problem ?? sentenceOf(chosen),
           back: () => look(undefined),

@@ -34,6 +34,7 @@ import { readPast, readPastObject, readStory, sendMoments } from './graph-time-l
 import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
 import { feedFromWatches } from './graph-watches.ts';
+import { savePicture } from './save-picture.ts';
 
 /** The parts of the extension that the graph shows or uses. */
 export interface GraphTools extends PanelTools, Reporter {
@@ -197,6 +198,8 @@ export class GraphHost {
         return this.ifRunning(async (session) => this.post(await findChoices(session, message.ref)));
       case 'choose':
         return this.ifRunning((session) => choose(session, message.ref, message.id));
+      case 'savePicture':
+        return report(() => savePicture(message.view, message.svg));
       case 'watchCpu':
         return this.followCpu(message.isOn);
       case 'watchRaft':

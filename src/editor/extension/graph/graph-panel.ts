@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import type { ObjectRef, PacketTrace } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
-import type { GraphPoint } from '../../protocol/index.ts';
+import type { GraphPoint, GraphView } from '../../protocol/index.ts';
 import { columnBeside } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel, uncoverPanel } from '../ui/panel.ts';
@@ -21,6 +21,8 @@ export interface GraphPanel extends Disposable {
   guide(page: 'welcome' | 'lesson', isThere: boolean): void;
   /** Shows what a lesson's text speaks of. Does not open the panel. */
   point(point: GraphPoint): void;
+  /** Opens a tab of the panel, if the panel is open. */
+  showView(view: GraphView): void;
   /** Brings an open panel to the front, unless it would cover this column. */
   uncover(besides: vscode.ViewColumn | undefined): void;
   /** Opens the panel with the story of a request. revision: what the request wrote. */
@@ -71,6 +73,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       pointed = point;
       host?.post(point);
     },
+    showView: (view) => host?.postWhenReady({ type: 'showView', view }),
     uncover: (besides) => uncoverPanel(host?.panel, besides),
     follow(revision) {
       reveal();

@@ -1,0 +1,8 @@
+import { render } from 'preact';
+import type { ViewContext, ViewPart } from '../panel-part.ts';
+
+/** Creates the tab *Objects*. */
+export function createObjectsView(root: HTMLElement, context: ViewContext): ViewPart {
+  const draw = (): void => render(<p>{context.census().apps.length}</p>, root);
+  return { receive: draw, setOpen: draw, showPast: draw };
+}
