@@ -10,7 +10,7 @@ export function createLazyView(name: string, context: ViewContext, load: () => P
   const root = element('section', { class: `view ${name}-view`, hidden: true });
   const latest = new Map<string, GraphHostMessage>();
   let view: ViewPart | undefined;
-  let loading: Promise<void> | undefined;
+  let wasOpened = false;
   const start = (create: ViewFactory): void => {
     view = create(root, context);
     for (const message of latest.values()) view.receive(message);
@@ -29,7 +29,8 @@ export function createLazyView(name: string, context: ViewContext, load: () => P
       if (isOpen !== root.hidden) return;
       root.hidden = !isOpen;
       view?.setOpen(isOpen);
-      if (isOpen) loading ??= load().then(start);
+      if (!wasOpened) void load().then(start);
+      wasOpened = true;
     },
   };
 }
