@@ -16,7 +16,8 @@ export class TerminalProcess extends EventEmitter {
     this.child = fork(cliPath, ['shell', '--window'], { env, execArgv: [] });
     this.child.on('message', (event: ShellEvent) => {
       if (event.type === 'started') this.text = '';
-      if (event.type === 'output') this.text = (this.text + event.text).slice(-1_000_000);
+      if (event.type === 'output') this.text += event.text;
+      if (this.text.length > 2_000_000) this.text = this.text.slice(-1_000_000);
       this.emit(event.type, event);
     });
     this.send({ type: 'start', size: { columns: 200, rows: 50 }, ...start });

@@ -8,8 +8,8 @@ import { TerminalProcess } from './terminal-process.ts';
 
 const rounds = 21;
 const keyCount = 200;
-/** No other text on the screen has this letter. */
-const key = 'Ж';
+/** No other text on the screen has Korean letters. */
+const firstKey = '가'.charCodeAt(0);
 
 /** Measures the lab's terminal at its channel to the window. What VS Code needs to draw is not included. */
 export async function measureTerminal(folder: string): Promise<Row[]> {
@@ -40,8 +40,14 @@ export async function measureTerminal(folder: string): Promise<Row[]> {
         'ms',
         real,
       ),
-      costRow('lab terminal: echo of a key, 99th percentile', idle, 'ms'),
-      costRow('lab terminal: the same while a pod floods its log there; floor: without that', flooded, 'ms', idle),
+      ...[50, 99].map((percent) =>
+        costRow(
+          `lab terminal: echo of a key while a pod floods its log there, p${percent}; floor: without the flood`,
+          percentile(flooded, percent),
+          'ms',
+          percentile(idle, percent),
+        ),
+      ),
     ];
   } finally {
     await terminal.close();
@@ -73,9 +79,11 @@ async function getPods(terminal: TerminalProcess, env: NodeJS.ProcessEnv): Promi
   return [middleOf(ours), hasReal ? middleOf(real) : null];
 }
 
-async function echoes(terminal: TerminalProcess): Promise<number> {
+async function echoes(terminal: TerminalProcess): Promise<number[]> {
   const samples: number[] = [];
   for (let count = 0; count < keyCount; count++) {
+    // Each key is another letter, so an earlier echo can't be taken for this one.
+    const key = String.fromCharCode(firstKey + count);
     await timed(async () => {
       const echoed = new Promise<void>((resolve) =>
         terminal.on('output', ({ text }) => text.includes(key) && resolve()),
@@ -87,8 +95,11 @@ async function echoes(terminal: TerminalProcess): Promise<number> {
     terminal.type('\x7f');
     await sleep(20);
   }
-  return samples.toSorted((a, b) => a - b)[Math.floor(keyCount * 0.99) - 1] as number;
+  return samples;
 }
+
+const percentile = (samples: readonly number[], percent: number): number =>
+  samples.toSorted((a, b) => a - b)[Math.ceil((samples.length * percent) / 100) - 1] as number;
 
 async function timed<T>(work: () => Promise<T>, samples: number[]): Promise<T> {
   const startedMs = performance.now();

@@ -5,8 +5,8 @@ import type { Clock } from '../../platform/index.ts';
 const bytesPerMs = 2048;
 /** A writer waits only if the screen is behind by more than this, so short output is never late. */
 const behindMsMax = 8;
-/** A write of at most so many bytes is an echo or a prompt. It does not wait for a flood. */
-const echoBytesMax = 16;
+/** Writes up to this size are paced apart from larger ones, so that a prompt never waits for a flood's large write. */
+const smallBytesMax = 2048;
 
 /** Passes a terminal's output on as text. It joins small writes, and slows down a program that writes without end. */
 export class PacedScreen implements Pick<ByteWriter, 'write'> {
@@ -15,8 +15,8 @@ export class PacedScreen implements Pick<ByteWriter, 'write'> {
   private readonly decoder = new TextDecoder();
   private text = '';
   private flushing: Disposable | undefined;
-  /** When the screen will have drawn all that was written. */
-  private drawnAtMs = 0;
+  /** When the screen will have drawn all writes of each size. */
+  private readonly drawnAtMs = { small: 0, large: 0 };
 
   constructor(clock: Clock, show: (text: string) => void) {
     this.clock = clock;
@@ -27,9 +27,10 @@ export class PacedScreen implements Pick<ByteWriter, 'write'> {
     this.text += this.decoder.decode(chunk, { stream: true });
     this.flushing ??= this.clock.schedule(0, () => this.flush());
     const nowMs = this.clock.elapsedMs();
-    this.drawnAtMs = Math.max(this.drawnAtMs, nowMs) + chunk.length / bytesPerMs;
-    const waitMs = this.drawnAtMs - nowMs - behindMsMax;
-    if (waitMs > 0 && chunk.length > echoBytesMax) await this.clock.sleep(waitMs);
+    const size = chunk.length <= smallBytesMax ? 'small' : 'large';
+    this.drawnAtMs[size] = Math.max(this.drawnAtMs[size], nowMs) + chunk.length / bytesPerMs;
+    const waitMs = this.drawnAtMs[size] - nowMs - behindMsMax;
+    if (waitMs > 0) await this.clock.sleep(waitMs);
   }
 
   /** Passes on all text now. */
