@@ -8,6 +8,7 @@ import { setLanguage, translate } from '../shared/translate.ts';
 import { applicationStyles, showApplications } from './applications.ts';
 import { showDocker } from './docker-view.ts';
 import { createLazyView, type LazyView } from './lazy-view.ts';
+import { followLesson } from './lesson-tab.ts';
 import { showFaults, showFirstSteps, showTrust } from './notices.ts';
 import { createPacket } from './packet/packet.ts';
 import type { PanelPart, ShownPast, ViewContext } from './panel-part.ts';
@@ -42,6 +43,13 @@ let objects: LazyView | undefined;
 let inside: LazyView | undefined;
 let currentView: GraphView = 'apps';
 let shownPast: { readonly census: Census; readonly revision: string } | undefined;
+const tellLesson = followLesson({
+  post,
+  open(view) {
+    for (const part of parts) part.reset?.();
+    showView(view);
+  },
+});
 
 /** Builds the page. Called when the language is known, and again if it changes. */
 function build(): void {
@@ -147,6 +155,7 @@ function onMessage(message: GraphHostMessage): void {
   }
   if (message.type === 'objects' || message.type === 'point') showOwnApplications();
   for (const part of parts) part.receive(message);
+  tellLesson(message);
   stage.requestFrame();
 }
 

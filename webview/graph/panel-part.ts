@@ -36,6 +36,8 @@ export interface PanelPart {
   receive(message: GraphHostMessage): void;
   /** Gets keys that the graph does not use: `,`, `.`, space and Escape. Returns true if it has used the key. */
   key?(key: string): boolean;
+  /** A lesson opens a tab. The part takes back what would cover it: the past, or a packet. */
+  reset?(): void;
 }
 
 /** What the views *Objects* and *Inside* get. */

@@ -1,6 +1,7 @@
 export * from './fixes/change-fields.ts';
 export * from './completion/completion.ts';
 export * from './checks/diagnostics.ts';
+export { isLiveFile } from './checks/live-file.ts';
 export * from './documents/document.ts';
 export * from './hover.ts';
 export * from './documents/locate-field.ts';

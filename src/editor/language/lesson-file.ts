@@ -1,7 +1,7 @@
 /** Help for those who write a lesson.yaml. */
 import { isMap, isPair, isScalar, parseDocument, visit } from 'yaml';
 import { messageOf } from '../../base/index.ts';
-import { fieldsAt, LessonError, type LessonFolder, readLesson, stepTypes } from '../lessons/index.ts';
+import { fieldsAt, LessonError, type LessonFolder, readLesson, stepTypes, stepViews } from '../lessons/index.ts';
 import type { Completion } from './completion/completion.ts';
 import type { Problem } from './problem.ts';
 
@@ -32,7 +32,7 @@ export async function lessonProblems(text: string, folder: LessonFolder): Promis
   return [...problems.values()];
 }
 
-/** The fields that can be written at an offset, also within `{ }`, or the types of a step. */
+/** The fields that can be written at an offset, also within `{ }`, or the types and views of a step. */
 export function completeLesson(text: string, offset: number): readonly Completion[] {
   if (text.length > lengthMax) return [];
   let start = offset;
@@ -50,6 +50,7 @@ export function completeLesson(text: string, offset: number): readonly Completio
     }));
   const before = text.slice(text.lastIndexOf('\n', start - 1) + 1, start).trim();
   if (/\btype:$/.test(before)) return offer(stepTypes, 'value', '');
+  if (/\bview:$/.test(before)) return offer(stepViews, 'value', '');
   if (!/(^|[-{,])$/.test(before)) return [];
 
   const suffix = colon === undefined ? ': ' : '';

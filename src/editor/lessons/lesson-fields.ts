@@ -30,6 +30,8 @@ export const fields = {
     'keeps',
     'mistakes',
     'objects',
+    'view',
+    'about',
     'picture',
     'guess',
     'leavesRiddle',
@@ -41,6 +43,7 @@ export const fields = {
   ask: ['id', 'pattern'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
   objects: ['id', 'namespace', 'object', 'new', 'gone'],
+  about: ['object', 'namespace'],
   request: requestFields,
 } as const;
 

@@ -68,6 +68,10 @@ export interface LessonStep {
   readonly today: string | undefined;
   /** A predict step shows its picture at once, all others with the result. */
   readonly picture: LessonPicture | undefined;
+  /** The tab of the graph that opens when the step begins. Undefined: that of the step before. */
+  readonly view: StepView | undefined;
+  /** The object that stands out in the graph. */
+  readonly about: LessonSubject | undefined;
   /** The ids of the concepts in concepts.yaml that this step teaches. */
   readonly covers: readonly string[];
   /** An answer in other words. The learner sees it after writing one. */
@@ -81,6 +85,14 @@ export interface LessonStep {
   /** The id of this step in the old, long lesson `first-app`. Its progress is carried over. */
   readonly was: string | undefined;
 }
+
+/** The tabs of the graph that a step can open. */
+export const stepViews = ['apps', 'objects', 'inside', 'request', 'etcd'] as const;
+export type StepView = (typeof stepViews)[number];
+
+/** The id of a LessonObject, or an object by its name. */
+export type LessonSubject =
+  string | { readonly resource: LessonResource; readonly name: string; readonly namespace: string };
 
 export interface LessonPicture {
   readonly svg: string;

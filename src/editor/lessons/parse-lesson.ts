@@ -17,6 +17,7 @@ import {
 } from './lesson.ts';
 import { parseCheck, resourceAt } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
+import { parseSubject, parseView } from './parse-stage.ts';
 import { parsePlaces, type Place } from './place.ts';
 
 /** A name that can be a folder and a namespace. */
@@ -138,6 +139,7 @@ function parseStep(
   const checksAt = (line: 'check' | 'keep' | 'mistake') =>
     place.at(`${line}s`).map((check) => parseCheck(check, namespace, (name) => textOf(check)(`${line} ${name}`)));
   const commands = place.at('commands').map(parseCommand);
+  const objects = place.at('objects').map((object) => parseObject(object, namespace, told));
   const step: LessonStep = {
     id,
     type,
@@ -153,7 +155,9 @@ function parseStep(
     checks: checksAt('check'),
     keeps: checksAt('keep'),
     mistakes: checksAt('mistake'),
-    objects: place.at('objects').map((object) => parseObject(object, namespace, told)),
+    objects,
+    view: parseView(place.at('view')),
+    about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),
     hints: hintsOf(section, commands),
     result: section.result,
     today: section.today,

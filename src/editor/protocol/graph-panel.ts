@@ -112,6 +112,10 @@ export interface GraphPoint {
   readonly checked?: readonly ObjectRef[];
   /** The object that the step is about. Views make it stand out, and keep it in sight. */
   readonly about?: ObjectRef;
+  /** The tab that the lesson wants. It is opened once for each `turn`, so the learner can then choose another. */
+  readonly tab?: { readonly view: GraphView; readonly turn: string };
+  /** The PacketTrace whose way the step shows. */
+  readonly packet?: ObjectRef;
   /** True while the learner has to find out which component is stopped. */
   readonly hidesFaults?: boolean;
   /** The lesson is about metrics, so pods show their CPU use. */
@@ -183,6 +187,8 @@ const fromPanel = {
   askPacket: { ref: parseOptionalRef },
   /** The user wants to know which way the packet that is shown would take now. */
   askPacketAgain: {},
+  /** The panel wants the way of a lesson's PacketTrace. */
+  readPacket: { ref: parseObjectRef },
   /** The panel wants GraphCpu from now on, or no longer. */
   watchCpu: { isOn: parseFlag },
   /** The user has opened or closed the Raft view. */

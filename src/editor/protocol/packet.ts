@@ -21,6 +21,8 @@ export interface GraphPacket {
   readonly hasArrived: boolean;
   /** False: it was only asked for. */
   readonly isSent: boolean;
+  /** A lesson shows it while the learner may be typing, so the focus stays where it is. */
+  readonly keepsFocus?: boolean;
   readonly from: PacketEnd;
   readonly to: PacketEnd;
   /** Whom it was for at the end. */

@@ -170,6 +170,8 @@ describe('checks', () => {
     mistakes: [],
     today: undefined,
     picture: undefined,
+    view: undefined,
+    about: undefined,
     covers: [],
   });
   /** What a check says: nothing if it passes, and else the sentence. */

@@ -61,7 +61,7 @@ export function createPacket(context: PanelContext): PanelPart {
     context.show('apps');
     if (isStill()) goTo(items.length - 1);
     else play(0);
-    head.focus({ preventScroll: true }); // a screen reader then tells the result
+    if (next.keepsFocus !== true) head.focus({ preventScroll: true }); // a screen reader then tells the result
   };
   root.addEventListener('keydown', (event) => {
     const at = items.findIndex((item) => item.contains(event.target as Node));
@@ -82,6 +82,7 @@ export function createPacket(context: PanelContext): PanelPart {
         close();
       }
     },
+    reset: close,
     key(key) {
       if (key !== 'Escape' || way === undefined) return false;
       close();

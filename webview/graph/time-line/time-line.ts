@@ -125,6 +125,10 @@ export function createTimeLine(context: PanelContext): PanelPart {
         });
       } else if (message.type === 'restored') look(undefined);
     },
+    reset() {
+      stop();
+      if (chosen !== undefined) look(undefined);
+    },
     key(key) {
       if (root.hidden) return false;
       if (key === ',' || key === '.') {

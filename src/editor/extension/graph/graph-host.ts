@@ -29,7 +29,7 @@ import { abilitiesOf, actOnObject, choose, findChoices } from './graph-actions.t
 import { sendCpu } from './graph-cpu.ts';
 import { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
-import { askForPacket, toGraphPacket } from './graph-packet.ts';
+import { askForPacket, readPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-time-line.ts';
 import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
@@ -115,9 +115,9 @@ export class GraphHost {
     else this.waiting.set(message.type, message);
   }
 
-  showPacket(trace: PacketTrace): void {
+  showPacket(trace: PacketTrace, keepsFocus = false): void {
     this.packet = trace;
-    this.postWhenReady(toGraphPacket(trace, t));
+    this.postWhenReady({ ...toGraphPacket(trace, t), keepsFocus });
   }
 
   /** Sends all texts and objects again. */
@@ -193,6 +193,11 @@ export class GraphHost {
       case 'askPacketAgain':
         return this.ifRunning(async ({ client }) => {
           if (this.packet !== undefined) this.showPacket(await askForPacket(client, this.packet.spec));
+        });
+      case 'readPacket':
+        return this.ifRunning(async ({ client }) => {
+          const trace = await readPacket(client, message.ref);
+          if (trace !== undefined) this.showPacket(trace, true);
         });
       case 'askChoices':
         return this.ifRunning(async (session) => this.post(await findChoices(session, message.ref)));

@@ -1,5 +1,5 @@
-import { type PacketTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
-import type { Client } from '../../../kubernetes/client/index.ts';
+import { type ObjectRef, type PacketTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
+import { type Client, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { GraphPacket } from '../../protocol/index.ts';
 import { tellPacket } from '../../traces/index.ts';
 import { say, type Translate } from '../ui/translate-health.ts';
@@ -8,6 +8,11 @@ import { say, type Translate } from '../ui/translate-health.ts';
 export function askForPacket(client: Client, spec: PacketTrace['spec']): Promise<PacketTrace> {
   const question = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'PacketTrace', metadata: {}, spec };
   return client.resource(resourceRefs.PacketTrace).create(question);
+}
+
+/** Reads a trace. Undefined if the cluster has forgotten it. */
+export function readPacket(client: Client, { name }: ObjectRef): Promise<PacketTrace | undefined> {
+  return unlessGone(client.resource(resourceRefs.PacketTrace).get({ name }));
 }
 
 /** `client → web:80` */

@@ -62,7 +62,7 @@ export function createLanguageService(
   let started: Promise<LanguageClient> | undefined;
   let customKinds: readonly CustomKind[] = [];
   let riddle: Riddle | undefined;
-  const help = createEditorHelp((uri, { code }) => !givesAnswer(riddle, uri.path, code));
+  const help = createEditorHelp((uri, { code }) => !givesAnswer(riddle, uri.toString(), code));
 
   const start = (): Promise<LanguageClient> => {
     started ??= (async () => {

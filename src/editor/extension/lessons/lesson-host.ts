@@ -32,7 +32,7 @@ import { columnBeside } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
-import { checkedObjects, pointAt, pointNowhere, refOfFound } from './lesson-pointer.ts';
+import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from './lesson-pointer.ts';
 import { createLessonReach } from './lesson-reach.ts';
 import { SceneError } from './lesson-scene.ts';
 import { toLessonView } from './lesson-view.ts';
@@ -44,7 +44,7 @@ import {
   terminalPlaceOf,
   type Workplace,
 } from './lesson-workplace.ts';
-import { keptDownBy, type Riddle, riddleOf } from './riddle.ts';
+import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 
 /** The parts of the extension that a lesson uses. */
@@ -224,14 +224,15 @@ export class LessonHost {
     this.shown = shown;
     this.page.post({ type: 'lesson', lesson: view });
     this.point(view.step);
-    const { step } = this.state();
-    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step));
+    const { step, progress } = this.state();
+    const scope = isLessonDone(this.lesson, progress) ? undefined : scopeOf(this.lesson);
+    if (view.obstacle?.button === undefined) this.hide(riddleOf(this.lesson, view.step, step), keptDownBy(step), scope);
     else this.hide(undefined, []);
   }
 
   /** Keeps the open step's answer out of all views and the editor. Hides the repairs of the nodes in keptDown. */
-  private hide(riddle: Riddle | undefined, keptDown: readonly string[]): void {
-    this.tools.reasons.hide(riddle, keptDown);
+  private hide(riddle: Riddle | undefined, keptDown: readonly string[], scope?: LessonScope): void {
+    this.tools.reasons.hide(riddle, keptDown, scope);
     this.tools.language.hide(riddle);
   }
 
@@ -243,7 +244,15 @@ export class LessonHost {
     const hidesFaults = isBrokenCluster(lesson) && riddleOf(lesson, step, this.state().step) !== undefined;
     const point = pointAt(step, lesson.namespace, this.pointed, refOf);
     const checked = checkedObjects(this.state().step.checks, session?.discovery);
-    this.tools.graph.point({ ...point, checked, hidesFaults, showsCpu: this.usesMetrics(), lesson: lesson.id });
+    const staged = stageOf(this.state(), this.pointed, session?.discovery);
+    this.tools.graph.point({
+      ...point,
+      ...staged,
+      checked,
+      hidesFaults,
+      showsCpu: this.usesMetrics(),
+      lesson: lesson.id,
+    });
   }
 
   private begin(): void {

@@ -1,5 +1,5 @@
 import { apiVersionOf, type ObjectRef } from '../../../kubernetes/api/index.ts';
-import type { FoundObject, LessonCheck } from '../../lessons/index.ts';
+import type { FoundObject, LessonCheck, LessonState, LessonSubject } from '../../lessons/index.ts';
 import type { GraphPoint, LessonStepView } from '../../protocol/index.ts';
 import { type Discovery, findResource } from '../connection/discovery.ts';
 
@@ -40,6 +40,36 @@ export function pointAt(
     ...(lit === undefined ? {} : { lit }),
     namespace,
   };
+}
+
+/**
+ * The tab of the shown step, and the object that it is about. While the learner points at an object in the text
+ * (`pointed`), that one takes its place.
+ */
+export function stageOf(
+  { lesson, step, progress }: Pick<LessonState, 'lesson' | 'step' | 'progress'>,
+  pointed: string | undefined,
+  discovery: Pick<Discovery, 'resources'> | undefined,
+): Pick<GraphPoint, 'tab' | 'about' | 'packet'> {
+  const sofar = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === step.id) + 1);
+  const view = sofar.findLast((each) => each.view !== undefined)?.view ?? 'apps';
+  const namesViews = lesson.steps.some((each) => each.view !== undefined);
+  const tab = { view, turn: namesViews ? `${lesson.id}/${step.id}` : lesson.id };
+  const refOf = (subject: LessonSubject) =>
+    typeof subject === 'string' ? refOfFound(progress.found[subject], discovery) : refOfNamed(subject, discovery);
+  const own = step.about === undefined ? undefined : refOf(step.about);
+  const isPacket = own?.kind === 'PacketTrace';
+  const about = (pointed === undefined ? undefined : refOf(pointed)) ?? (isPacket ? undefined : own);
+  return { tab, ...(about && { about }), ...(isPacket && { packet: own }) };
+}
+
+function refOfNamed(
+  { resource, name, namespace }: Exclude<LessonSubject, string>,
+  discovery: Pick<Discovery, 'resources'> | undefined,
+): ObjectRef | undefined {
+  const served = discovery && findResource(discovery, resource);
+  if (served === undefined) return undefined;
+  return { apiVersion: apiVersionOf(served), kind: served.kind, ...(served.namespaced && { namespace }), name };
 }
 
 /** The objects that checks name. Those that they find by a label are left out, and so are those of a second cluster. */

@@ -1,15 +1,26 @@
 import { message, type Reason } from '../../../kubernetes/health/index.ts';
+import { isLiveFile } from '../../language/index.ts';
 import type { Lesson, LessonStep } from '../../lessons/index.ts';
 import type { LessonStepView } from '../../protocol/index.ts';
 
-/** The objects with a mistake that the learner looks for. */
-export interface Riddle {
+/** The objects of a lesson. */
+interface OwnObjects {
   /** All objects in these namespaces. */
   readonly namespaces: readonly string[];
   /** The objects with these names in the namespace `default`. */
   readonly names: readonly string[];
-  /** The id of the lesson, if the mistake may be in one of its files. */
-  readonly filesOf?: string;
+}
+
+/** What a lesson is in charge of while the learner takes it. */
+export interface LessonScope extends OwnObjects {
+  /** The lesson may stop parts of the cluster on purpose. */
+  readonly hasFaults: boolean;
+}
+
+/** The objects with a mistake that the learner looks for. */
+export interface Riddle extends OwnObjects {
+  /** The id of the lesson. The mistake may be in one of its files. */
+  readonly filesOf: string;
   /** The lesson has not asked for the mistake yet: a later step does. */
   readonly isForLater?: true;
 }
@@ -19,13 +30,22 @@ export interface Riddle {
  * the next step is kept all the time.
  */
 export function riddleOf(
-  { id, namespace, resources }: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
+  lesson: Pick<Lesson, 'id' | 'namespace' | 'resources'>,
   { type, isDone, hints, questions }: Pick<LessonStepView, 'type' | 'isDone' | 'hints' | 'questions'>,
   { leavesRiddle, hasNoRiddle }: Pick<LessonStep, 'leavesRiddle' | 'hasNoRiddle'>,
 ): Riddle | undefined {
   const asksForCause = type === 'repair' || ((type === 'do' || type === 'observe') && questions.length > 0);
   const isPosed = asksForCause && !hasNoRiddle && !isDone && hints.length === 0;
   if (!leavesRiddle && !isPosed) return undefined;
+  return { ...ownObjectsOf(lesson), filesOf: lesson.id, ...(isPosed ? {} : { isForLater: true }) };
+}
+
+/** The scope of a lesson. */
+export function scopeOf(lesson: Pick<Lesson, 'namespace' | 'resources' | 'usesWholeCluster'>): LessonScope {
+  return { ...ownObjectsOf(lesson), hasFaults: lesson.usesWholeCluster };
+}
+
+function ownObjectsOf({ namespace, resources }: Pick<Lesson, 'namespace' | 'resources'>): OwnObjects {
   const named = (isNamespace: boolean) =>
     resources.flatMap(({ resource, name }) =>
       name !== undefined && (resource === 'namespaces') === isNamespace ? [name] : [],
@@ -33,18 +53,33 @@ export function riddleOf(
   return {
     namespaces: [...(namespace === 'default' ? [] : [namespace]), ...named(true)],
     names: named(false),
-    ...(type === 'repair' ? { filesOf: id } : {}),
-    ...(isPosed ? {} : { isForLater: true }),
   };
+}
+
+function isAbout({ object, writtenAs = object }: Reason, { namespaces, names }: OwnObjects): boolean {
+  const { namespace = 'default' } = object;
+  if (namespaces.includes(namespace)) return true;
+  return namespace === 'default' && [object.name, writtenAs.name].some((name) => names.includes(name));
+}
+
+/**
+ * The reason without the buttons that change a lesson's objects. A fix knows nothing of the lesson: it would skip what
+ * a step teaches, undo a step, or break what a later one needs.
+ */
+export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
+  if (!isAbout(reason, scope)) return reason;
+  const fixes = reason.fixes.filter(
+    ({ kind }) => kind !== 'change' && kind !== 'create' && !(kind === 'endFaults' && scope.hasFaults),
+  );
+  if (reason.id !== 'image-tag') return { ...reason, fixes };
+  // These name the most similar version, which is only a guess. Lessons go back to the last good one.
+  const { more: _more, proof: _proof, ...rest } = reason;
+  return { ...rest, fixes };
 }
 
 /** The reason without its cause and its way out, if that would solve the riddle. */
 export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
-  const { object, writtenAs = object, fixes } = reason;
-  const isAsked =
-    riddle.namespaces.includes(object.namespace ?? 'default') ||
-    ((object.namespace ?? 'default') === 'default' &&
-      [object.name, writtenAs.name].some((name) => riddle.names.includes(name)));
+  const isAsked = isAbout(reason, riddle);
   if (isAsked && reason.id === 'claim-waits') {
     const { more: _, ...rest } = reason;
     return { ...rest, short: message('no volume yet') };
@@ -60,7 +95,7 @@ export function withoutAnswer(reason: Reason, riddle: Riddle): Reason {
       : message('The lesson asks you to find out what. It has hints.'),
     short: message('something is wrong'),
     // Of a manifest that was refused, the learner can still open the file or forget it.
-    fixes: fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),
+    fixes: reason.fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),
   };
 }
 
@@ -94,7 +129,8 @@ export function withoutRepair(reason: Reason, keptDown: readonly string[]): Reas
 /** Problems of meaning. Wrong YAML and misspelt fields are always shown, because the learner types them, too. */
 const answerCodes: ReadonlySet<unknown> = new Set(['rule', 'selects-nothing', 'not-there', 'same-name', 'rejected']);
 
-/** True if the editor would solve the riddle by showing a problem with this code. path: of the file's URI. */
-export function givesAnswer(riddle: Riddle | undefined, path: string, code: unknown): boolean {
-  return riddle?.filesOf !== undefined && path.includes(`/lessons/${riddle.filesOf}/`) && answerCodes.has(code);
+/** True if the editor would solve the riddle by showing a problem with this code in a lesson's file or a live object. */
+export function givesAnswer(riddle: Riddle | undefined, uri: string, code: unknown): boolean {
+  if (riddle === undefined || !answerCodes.has(code)) return false;
+  return uri.includes(`/lessons/${riddle.filesOf}/`) || isLiveFile(uri);
 }

@@ -5,7 +5,7 @@ import { realClock } from '../../../platform/real/index.ts';
 import { followApplications } from '../argo-cd/follow-applications.ts';
 import { podPath, type ClusterSession, isWhole } from '../connection/session.ts';
 import type { ControlPlanes } from '../lab/control-planes.ts';
-import { type Riddle, withoutAnswer, withoutRepair } from '../lessons/riddle.ts';
+import { type LessonScope, type Riddle, withoutAnswer, withoutRepair, withoutShortCut } from '../lessons/riddle.ts';
 import type { RefusedManifests } from '../manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { createReasonKeeper, type ReasonKeeper } from './reason-keeper.ts';
@@ -26,9 +26,9 @@ export interface Reasons extends Disposable {
   isRunning(fix: Fix): boolean;
   /**
    * From now on, all parts say that something is wrong with the objects of the riddle, but not what. Without a riddle
-   * they say it all. They offer no repair for what is in keptDown.
+   * they say it all. They offer no repair for what is in keptDown, and no change of the objects in scope.
    */
-  hide(riddle: Riddle | undefined, keptDown: readonly string[]): void;
+  hide(riddle: Riddle | undefined, keptDown: readonly string[], scope?: LessonScope): void;
 }
 
 /** The reasons are first looked for so long after the cluster is running, because its start comes first. */
@@ -53,13 +53,17 @@ export function createReasons(
   let byObject: ReadonlyMap<string, Reason> = new Map();
   let riddle: Riddle | undefined;
   let keptDown: readonly string[] = [];
+  let scope: LessonScope | undefined;
   let members = planes.reason;
 
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    return all.map((reason) => withoutRepair(riddle === undefined ? reason : withoutAnswer(reason, riddle), keptDown));
+    return all.map((reason) => {
+      const told = riddle === undefined ? reason : withoutAnswer(reason, riddle);
+      return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
+    });
   };
   const tell = () => {
     const reasons = current().toReversed(); // of several reasons of an object, the first one counts
@@ -121,8 +125,9 @@ export function createReasons(
     apply: fixes.apply,
     isRunning: fixes.isRunning,
     hide(...next) {
-      if (JSON.stringify(next) === JSON.stringify([riddle, keptDown])) return;
-      [riddle, keptDown] = next;
+      const before = JSON.stringify([riddle, keptDown, scope]);
+      [riddle, keptDown, scope] = next;
+      if (JSON.stringify([riddle, keptDown, scope]) === before) return;
       if (byObject.size > 0) tell();
     },
     dispose() {

@@ -4,8 +4,10 @@ import {
   givesAnswer,
   keptDownBy,
   riddleOf,
+  scopeOf,
   withoutAnswer,
   withoutRepair,
+  withoutShortCut,
 } from '../../../../src/editor/extension/lessons/riddle.ts';
 import { message, quorumReason, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { membersWith } from '../../graph/members.ts';
@@ -26,7 +28,7 @@ const reason: Reason = {
 };
 
 describe('while a lesson asks the learner to find a mistake', () => {
-  const riddle = riddleOf(shop, step, plain) ?? { namespaces: [], names: [] };
+  const riddle = riddleOf(shop, step, plain) ?? expect.fail();
 
   it('the object is marked, but nothing says why or offers to mend it', () =>
     expect(withoutAnswer(reason, riddle)).toEqual({
@@ -40,11 +42,30 @@ describe('while a lesson asks the learner to find a mistake', () => {
     }));
 
   it('the editor marks only mistakes of spelling in the files of the lesson', () => {
-    const file = '/storage/lessons/shop/files/shop.yaml';
+    const file = 'file:///storage/lessons/shop/files/shop.yaml';
     expect(givesAnswer(riddle, file, 'selects-nothing')).toBe(true);
     expect(givesAnswer(riddle, file, 'unknown-field')).toBe(false);
-    expect(givesAnswer(riddle, '/work/shop.yaml', 'selects-nothing')).toBe(false);
+    expect(givesAnswer(riddle, 'file:///work/shop.yaml', 'selects-nothing')).toBe(false);
     expect(givesAnswer(undefined, file, 'selects-nothing')).toBe(false);
+  });
+
+  it.each([
+    'file:///tmp/kubectl-edit-a1/kubectl-edit-b2.yaml',
+    'file:///c%3A/Temp/kubectl.exe-edit-123.yaml',
+    'drydock:/quiet-shop/services/shop.yaml',
+  ])('nor does it tell the answer in an object that is open as %s', (uri) => {
+    expect(givesAnswer(riddle, uri, 'selects-nothing')).toBe(true);
+    expect(givesAnswer(riddle, uri, 'yaml-syntax')).toBe(false);
+  });
+
+  it.each([
+    ['nothing', 'door.yaml'],
+    ['path', 'api.yaml'],
+  ])('nor in the file of a step that asks for a cause or leaves one (ingress: %s)', async (id, file) => {
+    const lesson = (await readLessons('en')).find((each) => each.id === 'ingress') ?? expect.fail();
+    const asking = lesson.steps.find((each) => each.id === id) ?? expect.fail();
+    const posed = riddleOf(lesson, { ...step, type: asking.type }, asking);
+    expect(givesAnswer(posed, `file:///storage/lessons/ingress/files/${file}`, 'not-there')).toBe(true);
   });
 
   it('a claim does not say what it waits for, and stays no problem', () => {
@@ -81,6 +102,31 @@ describe('while a lesson asks the learner to find a mistake', () => {
       riddleOf(shop, { ...step, type: 'do' }, plain),
       riddleOf(shop, step, { ...plain, hasNoRiddle: true }),
     ]).toEqual([undefined, undefined, undefined, undefined]));
+});
+
+describe('while a lesson leads the way', () => {
+  const scope = scopeOf({ namespace: 'quiet-shop', resources: [], usesWholeCluster: false });
+  const describing = { kind: 'open', what: 'description', title: message('Describe'), object: service } as const;
+  const creating = { kind: 'create', title: message('Create'), manifest: {} } as const;
+  const starting = { kind: 'endFaults', title: message('Start it again'), names: ['stop'] } as const;
+  const told = { ...reason, fixes: [...reason.fixes, creating, starting, describing] };
+
+  it('the cause is told, but no button changes its objects in another way than the lesson', () =>
+    expect(withoutShortCut(told, scope)).toEqual({ ...reason, fixes: [starting, describing] }));
+
+  it('no button ends a fault, if faults are part of the lesson', () =>
+    expect(withoutShortCut(told, { ...scope, hasFaults: true }).fixes).toEqual([describing]));
+
+  it('nothing suggests another version where the lesson goes back to the last one', () => {
+    const guess = { id: 'image-tag', more: message('Did you mean {0}?', 'luksa/kubia:v4') };
+    const proof = { label: message('image'), parts: [{ text: 'luksa/kubia:v4' }] };
+    expect(JSON.stringify(withoutShortCut({ ...told, ...guess, proof }, scope))).not.toContain('v4');
+  });
+
+  it('objects elsewhere keep their buttons', () => {
+    const other = { ...told, object: { ...service, namespace: 'default' } };
+    expect(withoutShortCut(other, scope)).toBe(other);
+  });
 });
 
 describe('while a step needs a node to be down', () => {
