@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { commandIds } from './command-ids.ts';
+import { ownLayoutKey } from './lessons/layout-key.ts';
 import type { LessonEntry } from './lessons/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
 import { looksLikeManifest } from './manifests/looks-like-manifest.ts';
@@ -130,6 +131,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
   setTimeout(() => {
     if (vscode.workspace.textDocuments.some(isYaml)) load().startLanguage();
     look(vscode.window.activeTextEditor);
+    if (context.workspaceState.get(ownLayoutKey) !== undefined) load(); // it gives the layout back after the lesson
     if (autoStart() === 'always') load().autoStart();
     if (context.globalState.get(welcomedKey) === true)
       void vscode.commands.executeCommand('setContext', welcomedKey, true);

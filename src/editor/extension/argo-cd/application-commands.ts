@@ -9,6 +9,7 @@ import type { ClusterSession } from '../connection/session.ts';
 import { afterAsking } from '../other-cluster/confirm.ts';
 import type { Parts } from '../parts.ts';
 import { agrees, ask } from '../ui/ask.ts';
+import { firstTextColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { diffTexts } from './application-diff.ts';
@@ -51,7 +52,7 @@ async function showDiff(texts: Texts, application: Application): Promise<unknown
   if (application.status?.sync?.status !== 'OutOfSync')
     return void vscode.window.showInformationMessage(t('{0} has no differences to show.', name));
   const sides = [texts.show(`${name} (${t('in the cluster')}).yaml`, live), texts.show(`${name} (Git).yaml`, desired)];
-  const options = { preview: true, viewColumn: vscode.ViewColumn.One };
+  const options = { preview: true, viewColumn: firstTextColumn() };
   return vscode.commands.executeCommand('vscode.diff', ...sides, t('{0}: in the cluster ↔ in Git', name), options);
 }
 

@@ -19,6 +19,7 @@ import type { LessonLibrary } from '../lessons/lesson-library.ts';
 import type { ObjectActions } from '../objects/object-actions.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import type { Choice } from '../other-cluster/connection.ts';
+import { firstTextColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, type Page, type PanelTools } from '../ui/panel.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
@@ -250,7 +251,7 @@ export class GraphHost {
     const object = await readPastObject(session, wanted);
     if (object === undefined) return;
     const uri = texts.show(`${wanted.name}-${wanted.revision}.yaml`, await language.yamlOf(object));
-    await vscode.window.showTextDocument(uri, { preview: true, viewColumn: vscode.ViewColumn.One });
+    await vscode.window.showTextDocument(uri, { preview: true, viewColumn: firstTextColumn() });
   }
 
   private sendState(message: string | undefined): void {

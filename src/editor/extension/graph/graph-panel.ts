@@ -14,6 +14,8 @@ export interface GraphPanel extends Disposable {
   show(ref?: ObjectRef, preserveFocus?: boolean): void;
   /** Opens, shows or moves the panel so that it does not cover this column. The focus stays. */
   showBeside(column: vscode.ViewColumn | undefined): void;
+  /** Opens, shows or moves the panel in this column. The focus stays. */
+  showIn(column: vscode.ViewColumn): void;
   /**
    * Call this when the welcome page or a lesson is opened or closed. Beside such a page, an empty graph shows no
    * buttons to begin with. These pages work in the lab, so opening one chooses the lab.
@@ -61,6 +63,10 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       // A panel that is moved becomes a preview, which the next file would replace.
       if (column !== undefined && host?.panel.viewColumn === column) host.panel.dispose();
       reveal(columnBeside(column), true);
+    },
+    showIn(column) {
+      if (host?.panel.viewColumn !== column) host?.panel.dispose();
+      reveal(column, true);
     },
     guide(page, isThere) {
       if (isThere) {

@@ -7,7 +7,6 @@ import {
   parseCoursePanelMessage,
 } from '../../protocol/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
-import type { GraphPanel } from '../graph/graph-panel.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
@@ -25,12 +24,11 @@ export interface CoursePanel extends Disposable {
 
 export interface CourseTools extends PanelTools, Workplace, Reporter {
   readonly lessonPanel: LessonPanel;
-  readonly graph: GraphPanel;
 }
 
 /** Creates the panel's manager. No panel is open yet. */
 export function createCoursePanel(tools: CourseTools): CoursePanel {
-  const { cluster, library, lessonPanel, graph, report } = tools;
+  const { cluster, library, lessonPanel, report } = tools;
   let current: Page<CourseHostMessage> | undefined;
   /** The page to turn to when the panel is ready. */
   let wanted: CoursePage | undefined;
@@ -48,8 +46,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'ready':
         return show(wanted);
       case 'openLesson':
-        await lessonPanel.open(message.lessonId, current?.panel.viewColumn);
-        return graph.showBeside(lessonPanel.column()); // the lesson's texts speak of it
+        return lessonPanel.open(message.lessonId);
       case 'print':
         return printRecords((await view()).records);
       case 'export':

@@ -51,7 +51,7 @@ export async function importProgress(library: LessonLibrary, lessonPanel: Lesson
     (await vscode.workspace.fs.stat(uri)).size > fileBytesMax ? undefined : parseProgressFile(await readUserText(uri));
   if (imported === undefined)
     throw new Error(t('This file has no progress of Drydock. Choose a file that “Export…” has saved.'));
-  lessonPanel.close(); // it would write its own progress over the new one
+  await lessonPanel.close(); // it would write its own progress over the new one
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const { id } of known)
     library.keepProgress(id, mergeProgress(library.progressOf(id), imported.get(id) ?? noProgress));
@@ -68,7 +68,7 @@ export async function resetProgress(library: LessonLibrary, lessonPanel: LessonP
     yes: t('Start over'),
   });
   if (!isWanted) return;
-  lessonPanel.close();
+  await lessonPanel.close();
   const begun = library.allProgress();
   // Those that may have stopped a part of the cluster come first: until then, nothing can be deleted.
   const lessons = (await library.lessons())

@@ -55,8 +55,8 @@ export function lessonCommands({ context, chosen, graph, library, lessonPanel, c
       const id = await createWorkspaceLesson(context.extensionPath, [...taken, ...library.allProgress().keys()]);
       if (id === undefined) return;
       library.forget();
-      lessonPanel.close();
-      await lessonPanel.open(id, vscode.ViewColumn.Two); // beside its file
+      await lessonPanel.close();
+      await lessonPanel.preview(id);
     },
     'drydock.resetLesson': async ([entry]) => {
       const lessonId =

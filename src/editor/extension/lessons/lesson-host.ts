@@ -46,6 +46,7 @@ import {
 } from './lesson-workplace.ts';
 import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
+import type { WindowLayout } from './window-layout.ts';
 
 /** The parts of the extension that a lesson uses. */
 export interface LessonTools extends PanelTools, Workplace {
@@ -55,6 +56,7 @@ export interface LessonTools extends PanelTools, Workplace {
   readonly dashboards: Dashboards;
   readonly reasons: Reasons;
   readonly language: LanguageService;
+  readonly layout: WindowLayout;
 }
 
 /** What the learner has done and written, as a text to compare. */
@@ -132,13 +134,19 @@ export class LessonHost {
     }
   }
 
-  /** Moves an open lab terminal here, because the learner may type into it without asking for it. */
+  /**
+   * Moves an open lab terminal here, because the learner may type into it without asking for it. Opens one below the
+   * graph, unless VS Code would ask for trust first.
+   */
   private async bringTerminal(): Promise<void> {
     const { lesson, tools } = this;
-    if (!tools.terminal.canFollow) return;
+    const prepares = tools.layout.isArranged && (tools.terminal.canFollow || vscode.workspace.isTrusted);
+    if (!tools.terminal.canFollow && !prepares) return;
     if (this.state().progress.isCleanedUp) return tools.terminal.leaveOtherLessons(undefined);
     const place = await terminalPlaceOf(tools, lesson);
-    if (lesson === this.lesson) tools.terminal.follow(place);
+    if (lesson !== this.lesson || this.page.disposables.isDisposed) return;
+    tools.terminal.follow(place);
+    if (prepares) await tools.terminal.prepare(place);
   }
 
   private noteCommand(event: CommandEvent): void {
@@ -291,6 +299,7 @@ export class LessonHost {
         if (this.session !== undefined) return this.session.writeNote(message.text);
         return library.keepProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
       case 'openFile':
+        await this.tools.layout.makeRoomAboveTerminal();
         return openLessonFile(this.tools, lesson, message, columnBeside(panel.viewColumn));
       case 'choose':
         return this.session?.choose(message.question, message.option);
@@ -315,7 +324,9 @@ export class LessonHost {
         return void vscode.commands.executeCommand('drydock.openLesson', message.lessonId);
       case 'showObject': {
         const ref = refOfFound(this.state().progress.found[message.object], cluster.session?.discovery);
-        return ref && graph.show(ref);
+        if (ref === undefined) return;
+        await this.tools.layout.makeRoomAboveTerminal();
+        return graph.show(ref);
       }
       case 'point':
         this.pointed = message.object;

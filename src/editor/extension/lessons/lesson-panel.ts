@@ -1,26 +1,27 @@
 import * as vscode from 'vscode';
-import type { Disposable } from '../../../base/index.ts';
+import { createTurns, type Disposable } from '../../../base/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import type { TerminalPlace } from '../terminal/terminal-tab.ts';
-import { lessonColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { createPanel, restorePanel } from '../ui/panel.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { LessonHost, type LessonTools } from './lesson-host.ts';
 import { closeLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from './start-over.ts';
+import { WindowLayout } from './window-layout.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
 
 /** The lesson panel. It shows one lesson at a time, and checks the cluster while it is open. */
 export interface LessonPanel extends Disposable {
-  /** Opens a lesson in a column. Default: beside the graph, or else beside the user's editor. */
-  open(lessonId: string, column?: vscode.ViewColumn): Promise<void>;
-  /** Where the panel is, if it is open. */
-  column(): vscode.ViewColumn | undefined;
+  /** Opens a lesson with the graph beside it, and arranges the window for them. */
+  open(lessonId: string): Promise<void>;
+  /** Opens a lesson for its author: in the second column, beside its file. The window keeps its layout. */
+  preview(lessonId: string): Promise<void>;
   restore(panel: vscode.WebviewPanel): Promise<void>;
-  close(): void;
+  /** Resolves when the user's layout is back. The lesson ends at once. */
+  close(): Promise<void>;
   /** The terminal of the lesson in sight, if that has a namespace of its own and the lab is not stopped. */
   terminalPlace(): Promise<TerminalPlace | undefined>;
   /** Call this when the lessons have changed, or their language. */
@@ -29,7 +30,11 @@ export interface LessonPanel extends Disposable {
 }
 
 /** Creates the panel's manager. No panel is open yet. Opening one starts the cluster. */
-export function createLessonPanel(tools: LessonTools): LessonPanel {
+export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPanel {
+  const layout = new WindowLayout(parts);
+  const tools = { ...parts, layout };
+  /** Two quick clicks must not open two panels. */
+  const mutex = createTurns();
   const { context, cluster, library, terminal, graph } = tools;
   let host: LessonHost | undefined;
 
@@ -44,19 +49,30 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
   };
   const find = async (lessonId: string | undefined) => (await library.lessons()).find(({ id }) => id === lessonId);
   const close = () => host?.panel.dispose();
+  const create = (lesson: Lesson, column: vscode.ViewColumn) =>
+    adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
+  /** Shows a lesson in the open panel. Without one, it calls `createFor`. */
+  const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
+    const lesson = await find(lessonId);
+    if (lesson === undefined) return void vscode.window.showErrorMessage(t('There is no lesson {0}.', lessonId));
+    await context.workspaceState.update(openLessonKey, lessonId);
+    terminal.leaveOtherLessons(lessonId);
+    if (host === undefined) return createFor(lesson);
+    const { panel, lesson: before } = host;
+    panel.reveal();
+    if (lesson.id !== before.id) host.change(lesson);
+    await layout.makeRoomAboveTerminal();
+    graph.showBeside(panel.viewColumn); // the lesson's texts speak of it
+    if (lesson.id !== before.id) await closeLessonFiles(tools, before);
+  };
+  const createArranged = async (lesson: Lesson) => {
+    if (await layout.arrange(() => create(lesson, vscode.ViewColumn.One))) return;
+    create(lesson, vscode.ViewColumn.One);
+    graph.showBeside(vscode.ViewColumn.One);
+  };
   return {
-    async open(lessonId, column = lessonColumn()) {
-      const lesson = await find(lessonId);
-      if (lesson === undefined) return void vscode.window.showErrorMessage(t('There is no lesson {0}.', lessonId));
-      await context.workspaceState.update(openLessonKey, lessonId);
-      terminal.leaveOtherLessons(lessonId);
-      if (host === undefined) return adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
-      host.panel.reveal();
-      const before = host.lesson;
-      if (lesson.id === before.id) return;
-      host.change(lesson);
-      await closeLessonFiles(tools, before);
-    },
+    open: (lessonId) => mutex(() => show(lessonId, createArranged)),
+    preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
     async restore(panel) {
       const lesson = await find(context.workspaceState.get<string>(openLessonKey));
       if (lesson === undefined || host !== undefined) panel.dispose();
@@ -66,8 +82,10 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
       host?.panel.visible && host.lesson.namespace !== 'default' && cluster.state !== 'stopped'
         ? terminalPlaceOf(tools, host.lesson)
         : undefined,
-    column: () => host?.panel.viewColumn,
-    close,
+    async close() {
+      close();
+      await layout.giveBackNow();
+    },
     async retell() {
       const lesson = await find(host?.lesson.id);
       if (lesson !== undefined && lesson !== host?.lesson) host?.change(lesson);
@@ -78,6 +96,9 @@ export function createLessonPanel(tools: LessonTools): LessonPanel {
       await cluster.start();
       return host?.lesson.id === lessonId ? host.reset() : forgetLesson(tools, lesson);
     },
-    dispose: close,
+    dispose() {
+      layout.dispose(); // first, because a reload must not end the lesson's layout
+      close();
+    },
   };
 }

@@ -81,7 +81,8 @@ export function createObjectActions(
       const target = await pickContainer(session, ref, container);
       if (target === undefined) return;
       const notice = trustQuestionNotice();
-      if (notice === undefined || (await agrees({ message: notice, yes: t('Shell') }))) openShell(session, target);
+      if (notice === undefined || (await agrees({ message: notice, yes: t('Shell') })))
+        await openShell(session, target);
     },
     showFiles: (session, ref) =>
       session.asOneAction(

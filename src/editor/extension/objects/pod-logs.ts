@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../base/index.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
+import { createTerminal } from '../terminal/terminal-dock.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
@@ -19,7 +20,7 @@ export const terminalName = ({ other }: ClusterSession, { pod, container }: PodC
 
 /** Shows a container's log and follows it. A terminal needs trust, so in other folders the log is a text. */
 export async function openLogs(session: ClusterSession, target: PodContainer, texts: Texts): Promise<void> {
-  if (vscode.workspace.isTrusted) openInTerminal(session, target);
+  if (vscode.workspace.isTrusted) await openInTerminal(session, target);
   else await openAsText(session, target, texts);
 }
 
@@ -36,10 +37,10 @@ function followLog(
   });
 }
 
-function openInTerminal(session: ClusterSession, target: PodContainer): void {
+async function openInTerminal(session: ClusterSession, target: PodContainer): Promise<void> {
   const write = new vscode.EventEmitter<string>();
   let stream: Disposable | undefined;
-  const terminal = vscode.window.createTerminal({
+  const terminal = await createTerminal({
     name: t('Logs: {0}', terminalName(session, target)),
     iconPath: new vscode.ThemeIcon('output'),
     pty: {

@@ -2,12 +2,13 @@ import * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
 import { type ExecChannel, openExec } from '../connection/exec-channel.ts';
 import { podPath, type ClusterSession } from '../connection/session.ts';
+import { createTerminal } from '../terminal/terminal-dock.ts';
 import { t } from '../ui/l10n.ts';
 import type { PodContainer } from './pick-pod.ts';
 import { dim, terminalName } from './pod-logs.ts';
 
 /** Opens a terminal with a shell in a container. */
-export function openShell(session: ClusterSession, target: PodContainer): void {
+export async function openShell(session: ClusterSession, target: PodContainer): Promise<void> {
   const write = new vscode.EventEmitter<string>();
   const close = new vscode.EventEmitter<number | void>();
   const decoder = new TextDecoder();
@@ -56,7 +57,7 @@ export function openShell(session: ClusterSession, target: PodContainer): void {
       close.dispose();
     },
   };
-  const terminal = vscode.window.createTerminal({
+  const terminal = await createTerminal({
     name: t('Shell: {0}', terminalName(session, target)),
     iconPath: new vscode.ThemeIcon('terminal'),
     pty,

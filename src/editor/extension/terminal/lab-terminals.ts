@@ -13,6 +13,7 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { reach } from '../welcome/walkthrough.ts';
 import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
+import { createTerminal } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 
 /** A terminal waits so long for the lab to start, and then for its answer. After that it opens without the lab. */
@@ -77,7 +78,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
       const { pty } = terminalOptions;
       return {
         kind: 'lab',
-        terminal: vscode.window.createTerminal(terminalOptions),
+        terminal: await createTerminal(terminalOptions),
         get place() {
           return places.get(pty) ?? first;
         },

@@ -9,6 +9,7 @@ import { withoutLinks } from '../ui/without-links.ts';
 import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
+import { dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
 
@@ -118,6 +119,11 @@ export class Terminals implements Disposable {
     this.companion?.moveTo?.(place);
   }
 
+  /** Puts a terminal for a lesson below the graph, and leaves the focus where it is. */
+  async prepare(place: TerminalPlace): Promise<void> {
+    await this.acquire(place, () => true, false);
+  }
+
   /** For VS Code's list of profiles. Default: the kind of terminal that the settings choose. */
   async profile(kind: TerminalTab['kind'] = chosenKind()): Promise<vscode.TerminalProfile> {
     const profile = await this[kind].profile();
@@ -136,7 +142,7 @@ export class Terminals implements Disposable {
   }
 
   /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */
-  private acquire(place: TerminalPlace, isFree: (tab: TerminalTab) => boolean): Promise<TerminalTab> {
+  private acquire(place: TerminalPlace, isFree: (tab: TerminalTab) => boolean, shows = true): Promise<TerminalTab> {
     return this.mutex(async () => {
       const kind = chosenKind();
       const free = this.tabs.filter((tab) => tab.kind === kind && tab.terminal.exitStatus === undefined && isFree(tab));
@@ -153,7 +159,8 @@ export class Terminals implements Disposable {
       if (known !== undefined) known.moveTo?.(known.place.role === place.role ? place : known.place);
       const tab = known ?? this.add(await this[kind].open(place));
       if (tab.kind === 'lab' && tab.place.role === undefined && place.lesson !== undefined) this.companion = tab;
-      tab.terminal.show();
+      if (known !== undefined) await dockTerminal(tab.terminal);
+      if (shows) tab.terminal.show();
       return tab;
     });
   }

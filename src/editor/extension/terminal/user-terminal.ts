@@ -14,6 +14,7 @@ import { reach } from '../welcome/walkthrough.ts';
 import { CommandQueue } from './command-queue.ts';
 import { createEditRequests, type EditRequests } from './edit-requests.ts';
 import { findProgram } from './find-program.ts';
+import { createTerminal } from './terminal-dock.ts';
 import { writeTerminalFiles } from './terminal-files.ts';
 import { terminalShell } from './terminal-shell.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
@@ -89,7 +90,7 @@ export function createUserTerminal(
   return {
     async open(place, plain = false) {
       const { options, readyFile } = await start(place, plain);
-      const terminal = vscode.window.createTerminal(options);
+      const terminal = await createTerminal(options);
       let unfollowed: string | undefined;
       const queue: CommandQueue = new CommandQueue(({ text, runs }) => {
         terminal.sendText(text, runs);

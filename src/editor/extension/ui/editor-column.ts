@@ -1,24 +1,25 @@
 import * as vscode from 'vscode';
 
+/** How long VS Code may take to report a change of its tabs. */
+const tabsMsMax = 2000;
+
 /**
- * Finds a column for a text: the first group without a panel, or else a second column. A third would be too narrow.
- * So if all groups show panels, the text covers one. It covers the graph only if the others show a lesson.
+ * Finds a column for a text: the first group without a panel or a terminal, or else a second column. A third would be
+ * too narrow. So if all groups show panels, the text covers one. It covers the graph only if the others show a lesson
+ * or a terminal.
  */
 export function editorColumn(): vscode.ViewColumn {
   const { activeTabGroup, all } = vscode.window.tabGroups;
-  if (!showsPanel(activeTabGroup)) return vscode.ViewColumn.Active;
-  if (all.length === 1) return vscode.ViewColumn.Beside;
-  const free = all.filter((group) => !showsPanel(group, 'drydock.lesson'));
-  const best = free.find((group) => !showsPanel(group)) ?? free.find((group) => !showsPanel(group, 'drydock.graph'));
+  if (!showsPanel(activeTabGroup) && !showsTerminal(activeTabGroup)) return vscode.ViewColumn.Active;
+  const free = all.filter((group) => !showsPanel(group, 'lesson') && !showsTerminal(group));
+  if (all.length === 1 || free.length === 0) return vscode.ViewColumn.Beside;
+  const best = free.find((group) => !showsPanel(group)) ?? free.find((group) => !showsPanel(group, 'graph'));
   return (best ?? free[0] ?? activeTabGroup).viewColumn;
 }
 
-/** Finds a column for a lesson: beside the graph if that is in sight, and otherwise beside the user's editor. */
-export function lessonColumn(): vscode.ViewColumn {
-  return (graphColumn() ?? vscode.ViewColumn.One) === vscode.ViewColumn.One
-    ? vscode.ViewColumn.Beside
-    : vscode.ViewColumn.One;
-}
+/** The first column, unless a text there would cover a lesson. */
+export const firstTextColumn = (): vscode.ViewColumn =>
+  columnInSight('lesson') === vscode.ViewColumn.One ? editorColumn() : vscode.ViewColumn.One;
 
 /** The column for what has to be seen together with a lesson in this one. */
 export const columnBeside = (column: vscode.ViewColumn | undefined): vscode.ViewColumn =>
@@ -26,13 +27,42 @@ export const columnBeside = (column: vscode.ViewColumn | undefined): vscode.View
 
 /** Finds a column for dashboards: that of the graph, so that a lesson stays in sight, or else beside the user's editor. */
 export function dashboardColumn(): vscode.ViewColumn {
+  if (columnInSight('lesson') !== undefined) return columnInSight('graph') ?? editorColumn();
   const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;
-  return graphColumn() ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
+  return columnInSight('graph') ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
 }
 
-const graphColumn = (): vscode.ViewColumn | undefined =>
-  vscode.window.tabGroups.all.find((group) => showsPanel(group, 'drydock.graph'))?.viewColumn;
+/** Where the tab of one of our panels is, in sight or not. */
+export const columnOfPanel = (name: string): vscode.ViewColumn | undefined =>
+  vscode.window.tabGroups.all.find(({ tabs }) => tabs.some((tab) => isPanelTab(tab, name)))?.viewColumn;
 
-/** Without a viewType, any panel counts. VS Code puts a prefix before it. */
-const showsPanel = ({ activeTab }: vscode.TabGroup, viewType = ''): boolean =>
-  activeTab?.input instanceof vscode.TabInputWebview && activeTab.input.viewType.endsWith(viewType);
+/** True for the tab of our panel with this name. Without a name, any webview counts. VS Code adds a prefix to its type. */
+export const isPanelTab = (tab: vscode.Tab | undefined, name?: string): boolean =>
+  tab?.input instanceof vscode.TabInputWebview &&
+  (name === undefined || tab.input.viewType.endsWith(`drydock.${name}`));
+
+/** True for a terminal in the editor area. */
+export const isTerminalTab = (tab: vscode.Tab | undefined): boolean => tab?.input instanceof vscode.TabInputTerminal;
+
+/** Resolves when the tabs are as `holds` wants them, or after two seconds. */
+export function untilTabs(holds: () => boolean): Promise<void> {
+  const { tabGroups } = vscode.window;
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      for (const listener of listeners) listener.dispose();
+      resolve();
+    };
+    const look = () => holds() && end();
+    const timer = setTimeout(end, tabsMsMax);
+    const listeners = [tabGroups.onDidChangeTabs(look), tabGroups.onDidChangeTabGroups(look)];
+    look();
+  });
+}
+
+const columnInSight = (name: string): vscode.ViewColumn | undefined =>
+  vscode.window.tabGroups.all.find((group) => showsPanel(group, name))?.viewColumn;
+
+const showsPanel = ({ activeTab }: vscode.TabGroup, name?: string): boolean => isPanelTab(activeTab, name);
+
+const showsTerminal = ({ activeTab }: vscode.TabGroup): boolean => isTerminalTab(activeTab);

@@ -77,7 +77,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       case 'next':
       case 'skipDocker':
         await skipDocker(message.type === 'skipDocker');
-        await lessonPanel.open(message.type === 'next' ? 'why-containers' : firstLesson, vscode.ViewColumn.One);
+        await lessonPanel.open(message.type === 'next' ? 'why-containers' : firstLesson);
         return panel.dispose();
       case 'setLanguage':
         return vscode.workspace

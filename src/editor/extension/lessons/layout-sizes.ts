@@ -1,0 +1,65 @@
+/** A group of editors, or a row or column of them. Sizes are in pixels, along the axis of the parent. */
+export interface LayoutGroup {
+  readonly size?: number;
+  readonly groups?: readonly LayoutGroup[];
+}
+
+/** What `vscode.getEditorLayout` returns and `vscode.setEditorLayout` takes. Orientation 0: columns, 1: rows. */
+export interface EditorLayout {
+  readonly orientation: number;
+  readonly groups: readonly LayoutGroup[];
+}
+
+/** The size of the editor area, in pixels. */
+export interface Area {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** In a narrower editor area, the side bars give way to a lesson. */
+export const areaWidthMin = 1280;
+
+const lessonShare = 0.385;
+const lessonWidthMin = 400;
+/** A lesson's text is at most 560 px wide. */
+const lessonWidthMax = 610;
+const terminalShare = 0.28;
+const terminalRowsMin = 9;
+/** The terminal's tab and margins. */
+const terminalFramePx = 48;
+
+/** Any layout that shows both the width and the height of the editor area to `areaOf`. */
+export const probeLayout: EditorLayout = {
+  orientation: 0,
+  groups: [{ size: 0.4 }, { size: 0.6, groups: [{ size: 0.7 }, { size: 0.3 }] }],
+};
+
+/** The number of editor groups. */
+export const countGroups = ({ groups }: LayoutGroup): number =>
+  groups === undefined ? 1 : groups.reduce((count, group) => count + countGroups(group), 0);
+
+/** The area that a layout of columns fills. Its height is 0 unless the last column has rows. */
+export function areaOf({ groups }: EditorLayout): Area {
+  const sum = (parts: readonly LayoutGroup[] = []) => parts.reduce((total, { size = 0 }) => total + size, 0);
+  return { width: sum(groups), height: sum(groups.at(-1)?.groups) };
+}
+
+/** The width of a lesson in an editor area of this width. */
+export const lessonWidthIn = (width: number): number =>
+  Math.round(Math.min(Math.max(width * lessonShare, lessonWidthMin), lessonWidthMax, width / 2));
+
+/** The lesson on the left, and the graph above the terminal on the right. rowPx: the height of a terminal's row. */
+export function lessonLayout({ width, height }: Area, rowPx: number, lesson = lessonWidthIn(width)): EditorLayout {
+  const wanted = Math.max(height * terminalShare, terminalRowsMin * rowPx + terminalFramePx);
+  const terminal = Math.round(Math.min(wanted, height / 2));
+  return {
+    orientation: 0,
+    groups: [{ size: lesson }, { size: width - lesson, groups: [{ size: height - terminal }, { size: terminal }] }],
+  };
+}
+
+/** The same columns without their rows. */
+export const withoutRows = ({ orientation, groups }: EditorLayout): EditorLayout => ({
+  orientation,
+  groups: groups.map(({ size = 0 }) => ({ size })),
+});

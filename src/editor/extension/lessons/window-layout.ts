@@ -1,0 +1,212 @@
+import * as vscode from 'vscode';
+import { createTurns, type Disposable, DisposableStore, messageOf } from '../../../base/index.ts';
+import type { GraphPanel } from '../graph/graph-panel.ts';
+import { dockTerminalsIn, undockTerminals } from '../terminal/terminal-dock.ts';
+import { columnOfPanel, isPanelTab, isTerminalTab, untilTabs } from '../ui/editor-column.ts';
+import type { PanelTools } from '../ui/panel.ts';
+import { ownLayoutKey } from './layout-key.ts';
+import {
+  areaOf,
+  areaWidthMin,
+  countGroups,
+  type EditorLayout,
+  lessonLayout,
+  probeLayout,
+  withoutRows,
+} from './layout-sizes.ts';
+
+/** The parts around the editor area. None of these commands writes a setting. */
+const bars = {
+  panel: { close: 'workbench.action.closePanel', toggle: 'workbench.action.togglePanel' },
+  secondary: { close: 'workbench.action.closeAuxiliaryBar', toggle: 'workbench.action.toggleAuxiliaryBar' },
+  primary: { close: 'workbench.action.closeSidebar', toggle: 'workbench.action.toggleSidebarVisibility' },
+} as const;
+type Bar = keyof typeof bars;
+
+/** The window as it was before the lesson. */
+interface OwnLayout {
+  readonly editors: EditorLayout;
+  /** The bars that were closed for the lesson. */
+  readonly closed: readonly Bar[];
+  readonly graphColumn: vscode.ViewColumn | undefined;
+}
+
+const { One, Two, Three } = vscode.ViewColumn;
+const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
+const getLayout = () => vscode.commands.executeCommand<EditorLayout>('vscode.getEditorLayout');
+const setLayout = (layout: EditorLayout) => run('vscode.setEditorLayout', layout);
+
+/**
+ * Gives a lesson the window's full height, with the graph above the terminals beside it. The user's editors stay in
+ * their groups, behind ours. When the lesson's tab is gone, the user's layout comes back, also after a reload.
+ */
+export class WindowLayout implements Disposable {
+  private readonly tools: PanelTools & { readonly graph: GraphPanel };
+  private readonly disposables = new DisposableStore();
+  private readonly mutex = createTurns();
+  /** The terminal that the user's panel showed. */
+  private ownTerminal: vscode.Terminal | undefined;
+
+  constructor(tools: WindowLayout['tools']) {
+    this.tools = tools;
+    this.disposables.add(dockTerminalsIn(() => this.mutex(() => this.makeRoomForTerminal())));
+    this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
+    this.check();
+  }
+
+  /** True while a lesson has the window. */
+  get isArranged(): boolean {
+    return this.own !== undefined;
+  }
+
+  /**
+   * Arranges the window, and calls `open`, which must open the lesson in the first column. Resolves to false, and does
+   * neither, if the user has more groups than a lesson needs or a floating window: merging them could not be undone.
+   */
+  arrange(open: () => void): Promise<boolean> {
+    return this.mutex(async () => {
+      await closeTabs('lesson');
+      await this.giveBack();
+      const editors = await getLayout();
+      const count = countGroups(editors);
+      if (count > 3 || count !== vscode.window.tabGroups.all.length) return false;
+      const graphColumn = columnOfPanel('graph');
+      this.ownTerminal = vscode.window.activeTerminal;
+      await setLayout(probeLayout);
+      await this.keep({ editors, graphColumn, closed: await closeBars() });
+      open();
+      if (graphColumn !== Two) await closeTabs('graph');
+      this.tools.graph.showIn(Two);
+      await untilTabs(() => columnOfPanel('lesson') === One && columnOfPanel('graph') === Two);
+      // A group that held only the graph has closed meanwhile.
+      await setLayout(probeLayout);
+      const layout = lessonLayout(areaOf(await getLayout()), terminalRowPx());
+      await setLayout(vscode.window.tabGroups.all[2]?.tabs.length ? layout : withoutRows(layout));
+      // VS Code opens no file in a locked group, so none covers the lesson.
+      await run('workbench.action.focusFirstEditorGroup');
+      await run('workbench.action.lockEditorGroup');
+      return true;
+    });
+  }
+
+  /** Call this before the graph or a file is shown. If the learner has closed their group, it is made again. */
+  makeRoomAboveTerminal(): Promise<void> {
+    return this.mutex(async () => {
+      const { all } = vscode.window.tabGroups;
+      if (!this.isInPlace || all.length !== 2 || !all[1]?.tabs.every(isTerminalTab)) return;
+      await run('workbench.action.focusSecondEditorGroup');
+      await run('workbench.action.newGroupAbove');
+      await this.splitRightSide();
+      await run('workbench.action.focusFirstEditorGroup');
+    });
+  }
+
+  /** Gives the user's layout back without waiting for VS Code to report that the lesson's tab has closed. */
+  giveBackNow(): Promise<void> {
+    return this.mutex(() => this.giveBack());
+  }
+
+  dispose(): void {
+    this.disposables.dispose();
+  }
+
+  private get own(): OwnLayout | undefined {
+    return this.tools.context.workspaceState.get<OwnLayout>(ownLayoutKey);
+  }
+
+  /** False if the learner has dragged the lesson elsewhere. Then the groups are theirs to arrange. */
+  private get isInPlace(): boolean {
+    return this.isArranged && columnOfPanel('lesson') === One;
+  }
+
+  private async keep(own: OwnLayout | undefined): Promise<void> {
+    await this.tools.context.workspaceState.update(ownLayoutKey, own);
+  }
+
+  /** Returns the column for a terminal. Undefined: it belongs in the panel. */
+  private async makeRoomForTerminal(): Promise<vscode.ViewColumn | undefined> {
+    if (!this.isInPlace) return undefined;
+    const { all } = vscode.window.tabGroups;
+    const known = all.findLast(({ viewColumn, tabs }) => viewColumn !== One && tabs.some(isTerminalTab));
+    if (known !== undefined) return known.viewColumn;
+    if (all.length === 1) {
+      await setLayout(withoutRows(lessonLayout(areaOf(await getLayout()), 0)));
+      return Two;
+    }
+    if (all.length > 2) return all.at(-1)?.viewColumn;
+    await this.splitRightSide();
+    return Three;
+  }
+
+  /** Gives the right side its two rows. The lesson keeps its width, which the learner may have changed. */
+  private async splitRightSide(): Promise<void> {
+    const { orientation, groups } = await getLayout();
+    const lesson = orientation === 0 ? groups[0]?.size : undefined;
+    await setLayout(
+      orientation === 0 && groups.length === 2
+        ? { orientation, groups: [{ ...groups[0] }, { ...probeLayout.groups[1], size: groups[1]?.size ?? 0 }] }
+        : probeLayout,
+    );
+    await setLayout(lessonLayout(areaOf(await getLayout()), terminalRowPx(), lesson));
+  }
+
+  /** Watches the tab and not the panel: after a reload, a tab that was never shown closes without an event of its own. */
+  private check(): void {
+    if (!this.isArranged) return;
+    this.mutex(async () => columnOfPanel('lesson') === undefined && this.giveBack()).catch((error: unknown) =>
+      this.tools.log.error(messageOf(error)),
+    );
+  }
+
+  private async giveBack(): Promise<void> {
+    const { own, tools } = this;
+    if (own === undefined) return;
+    await this.keep(undefined);
+    await run('workbench.action.focusFirstEditorGroup');
+    await run('workbench.action.unlockEditorGroup');
+    if (own.graphColumn === undefined) await closeTabs('graph');
+    const hasMoved = await undockTerminals();
+    if (hasMoved && this.ownTerminal?.exitStatus === undefined) this.ownTerminal?.show(true);
+    if (hasMoved) await run(bars.panel.close);
+    for (const bar of own.closed) {
+      await run(bars[bar].close); // the learner may have opened it
+      await run(bars[bar].toggle);
+    }
+    // With fewer groups than before, such as without the welcome page, the old layout would have an empty one.
+    const filled = vscode.window.tabGroups.all.filter(({ tabs }) => tabs.length > 0).length;
+    if (Math.max(filled, 1) >= countGroups(own.editors)) await setLayout(own.editors);
+    const graphColumn = columnOfPanel('graph');
+    if (own.graphColumn === One && graphColumn !== undefined && graphColumn !== One) tools.graph.showIn(One);
+    await run('workbench.action.focusActiveEditorGroup');
+  }
+}
+
+/**
+ * Closes the panel, and the side bars if the window is narrow. Returns those that were open. No API tells that, but the
+ * editor area grows when one closes.
+ */
+async function closeBars(): Promise<readonly Bar[]> {
+  const closed: Bar[] = [];
+  let before = areaOf(await getLayout());
+  for (const bar of ['panel', 'secondary', 'primary'] as const) {
+    if (bar !== 'panel' && before.width >= areaWidthMin) break;
+    await run(bars[bar].close);
+    const after = areaOf(await getLayout());
+    if (after.width > before.width || after.height > before.height) closed.push(bar);
+    before = after;
+  }
+  return closed;
+}
+
+/** Closes a panel by its tab. After a reload, a hidden tab has no panel yet. */
+async function closeTabs(name: 'graph' | 'lesson'): Promise<void> {
+  const { tabGroups } = vscode.window;
+  const tabs = tabGroups.all.flatMap((group) => group.tabs).filter((tab) => isPanelTab(tab, name));
+  await tabGroups.close(tabs, true);
+}
+
+/** An estimate: fonts for code are about 1.16 times as high as their size. */
+function terminalRowPx(): number {
+  const settings = vscode.workspace.getConfiguration('terminal.integrated');
+  return Math.floor(settings.get('fontSize', 14) * 1.16 * settings.get('lineHeight', 1));
+}

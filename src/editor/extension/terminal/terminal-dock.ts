@@ -1,0 +1,70 @@
+/** Beside a lesson, terminals are docked in the editor area, so that the panel does not take the lesson's height. */
+import * as vscode from 'vscode';
+import { type Disposable, toDisposable } from '../../../base/index.ts';
+import { isTerminalTab, untilTabs } from '../ui/editor-column.ts';
+
+/** Makes a group for terminals, and resolves to its column. Undefined: they belong in the panel. */
+type MakeRoom = () => Promise<vscode.ViewColumn | undefined>;
+
+let makeRoom: MakeRoom | undefined;
+/** No API tells where a terminal is. */
+const docked = new WeakSet<vscode.Terminal>();
+
+const run = (command: string) => vscode.commands.executeCommand(command);
+const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter(isTerminalTab);
+
+/** Lets the window's layout decide where terminals open, until the result is disposed. */
+export function dockTerminalsIn(room: MakeRoom): Disposable {
+  makeRoom = room;
+  return toDisposable(() => (makeRoom = undefined));
+}
+
+/** Like VS Code's `createTerminal`, but beside a lesson the terminal opens below the graph. The focus stays. */
+export async function createTerminal(
+  options: vscode.TerminalOptions | vscode.ExtensionTerminalOptions,
+): Promise<vscode.Terminal> {
+  const viewColumn = await makeRoom?.();
+  if (viewColumn === undefined) return vscode.window.createTerminal(options);
+  const terminal = vscode.window.createTerminal({ ...options, location: { viewColumn, preserveFocus: true } });
+  docked.add(terminal);
+  return terminal;
+}
+
+/** Beside a lesson, moves a terminal from the panel to below the graph. The lesson gets the focus. */
+export async function dockTerminal(terminal: vscode.Terminal): Promise<void> {
+  const viewColumn = docked.has(terminal) ? undefined : await makeRoom?.();
+  if (viewColumn === undefined || docked.has(terminal)) return;
+  const count = terminalTabs().length;
+  await run('workbench.action.focusFirstEditorGroup');
+  await activate(terminal);
+  if (isTerminalTab(vscode.window.tabGroups.activeTabGroup.activeTab)) return; // the user keeps it among the editors
+  docked.add(terminal);
+  // The command moves the active terminal to the active group, unless that is locked.
+  await run('workbench.action.focusFirstEditorGroup');
+  for (let column = 1; column < viewColumn; column++) await run('workbench.action.focusNextGroup');
+  await run('workbench.action.unlockEditorGroup');
+  await run('workbench.action.terminal.moveToEditor');
+  await untilTabs(() => terminalTabs().length > count);
+  await run('workbench.action.closePanel');
+  await run('workbench.action.focusFirstEditorGroup');
+}
+
+/** Moves all docked terminals to the panel, which opens. Their programs go on. Resolves to false if there were none. */
+export async function undockTerminals(): Promise<boolean> {
+  const terminals = vscode.window.terminals.filter((terminal) => docked.delete(terminal));
+  if (terminals.length > 0) await untilTabs(() => terminalTabs().length > 0); // one may just be opening
+  for (const terminal of terminals) {
+    const count = terminalTabs().length;
+    if (count === 0) break; // the user has moved or closed them
+    await activate(terminal);
+    await run('workbench.action.terminal.moveToTerminalPanel');
+    await untilTabs(() => terminalTabs().length < count);
+  }
+  return terminals.length > 0;
+}
+
+/** `show` returns before it has acted. VS Code answers in order, so a command's answer comes after that. */
+async function activate(terminal: vscode.Terminal): Promise<void> {
+  terminal.show();
+  await run('vscode.getEditorLayout');
+}
