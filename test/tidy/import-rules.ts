@@ -57,7 +57,7 @@ const parts: Readonly<Record<string, string>> = {
   'editor/language': 'lessons helm template health api client platform',
   'editor/lessons': 'health api client',
   'editor/protocol': 'graph messages health api',
-  'editor/traces': 'health api client',
+  'editor/traces': 'graph health api client',
   webview: 'protocol health graph dashboard',
 };
 

@@ -18,7 +18,7 @@ export function shortName({ name, owner }: PodItem): string {
 }
 
 /** A pod's state in one or two words. */
-export function stateWord(look: PodLook, { status, restarts }: PodItem): string {
+export function stateWord(look: PodLook, { status, restarts }: Pick<PodItem, 'status' | 'restarts'>): string {
   switch (look) {
     case 'ready':
       return translate('Running');

@@ -30,7 +30,10 @@ interface EntranceDeps {
   readonly whenServed: () => Promise<void> | undefined;
 }
 
-type Entrance = Pick<ApiServer, 'serve' | 'serveWatch' | 'request' | 'watch' | 'transportFor' | 'catchUp'>;
+type Entrance = Pick<
+  ApiServer,
+  'serve' | 'serveWatch' | 'request' | 'watch' | 'transportFor' | 'catchUp' | 'noteUnauthenticated'
+>;
 
 /** All ways into the API server. Each request is let in, goes to the registry, and leaves a trace. */
 export function createEntrance(deps: EntranceDeps): Entrance {
@@ -125,6 +128,7 @@ export function createEntrance(deps: EntranceDeps): Entrance {
   return {
     serve,
     request: (user, request) => serve(new IncomingCall(user, request, true)),
+    noteUnauthenticated: (call, error) => traces.end(traces.begin(call), 401, error),
     serveWatch,
     watch,
     transportFor,

@@ -33,6 +33,8 @@ export interface ApiServer {
   serve(call: IncomingCall): Promise<ApiResponse>;
   /** Authorizes and starts a watch. A refusal goes to the sink. */
   serveWatch(call: IncomingCall, sink: WatchSink): Disposable;
+  /** Leaves the trace of a request whose credentials were refused. */
+  noteUnauthenticated(call: IncomingCall, error: unknown): void;
   /** As `serve` and `serveWatch`, for a request that has no record yet. */
   request(user: UserInfo, request: ApiRequest): Promise<ApiResponse>;
   watch(user: UserInfo, request: Omit<ApiRequest, 'verb'>, sink: WatchSink): Disposable;

@@ -15,7 +15,7 @@ import {
   parseText,
   ProtocolError,
 } from '../../formats/messages/index.ts';
-import type { GraphMoments, GraphPast, GraphStory, PastObject } from './past.ts';
+import type { GraphMoments, GraphPast, GraphReplay, GraphStory, PastObject } from './past.ts';
 import type { GraphMembers, GraphRaft } from './raft.ts';
 
 /** Changes to the set of objects, in the order in which they happened. Batches hold at most graphBatchMax objects. */
@@ -148,6 +148,7 @@ export type GraphHostMessage =
   | GraphPacket
   | GraphPast
   | GraphStory
+  | GraphReplay
   /** Select this object and show it. A RaftMember opens the Raft view. undefined clears the selection. */
   | { readonly type: 'select'; readonly ref: ObjectRef | undefined }
   /** Says if the welcome page or a lesson guides the user. An empty graph then offers no first steps of its own. */
@@ -201,6 +202,8 @@ const fromPanel = {
   look: { revision: parseRevision },
   /** The user wants the cluster to be as it was at a revision. */
   restore: { revision: parseRevision },
+  /** The panel wants GraphReplay from now on, or no longer. revision: the moment that the time line shows. */
+  watchReplay: { isOn: parseFlag, revision: parseOptionalRevision },
   /** The user wants to follow the request that led to a revision. */
   follow: { revision: parseRevision },
   /** The user wants to save a view as a file. */
@@ -239,6 +242,10 @@ function parseRevision(fields: Fields, name: string): string {
   const revision = parseText(fields, name);
   if (!/^\d{1,15}$/.test(revision)) throw new ProtocolError(`${name} must be a number`);
   return revision;
+}
+
+function parseOptionalRevision(fields: Fields, name: string): string | undefined {
+  return fields[name] === undefined ? undefined : parseRevision(fields, name);
 }
 
 function parsePastObject(fields: Fields, name: string): PastObject {

@@ -1,5 +1,5 @@
 import type { SchedulingDecision } from '../../kubernetes/api/index.ts';
-import type { GraphItem } from '../graph/index.ts';
+import type { GraphItem, Replay } from '../graph/index.ts';
 
 /** A mark or a step on the time line. */
 export interface GraphMoment {
@@ -82,4 +82,13 @@ export interface GraphStory {
     readonly answered: string;
     readonly answeredMs: number;
   };
+}
+
+/** What the user's latest command set off, for the view *Inside*. It is sent again when it has grown. */
+export interface GraphReplay {
+  readonly type: 'replay';
+  /** Undefined: the cluster remembers no command of the user. */
+  readonly replay: Replay | undefined;
+  /** True if the command has just happened. */
+  readonly isFresh: boolean;
 }

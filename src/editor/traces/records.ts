@@ -153,7 +153,7 @@ const stateAfter = (reader: Reader, { spec, status }: RequestTrace) =>
   stateAt(reader, spec, spec.name ?? '', status.revision ?? '');
 
 /** An object as it was at a revision. Undefined if it did not exist, or if nobody knows any more. */
-async function stateAt(
+export async function stateAt(
   reader: Reader,
   place: Place,
   name: string,

@@ -24,7 +24,7 @@ export function tellStory(records: Records): Story {
   const inOrder = stops.sort((a, b) => a.atMs - b.atMs);
   const phases = phasesOf(records, inOrder, answeredMs);
   return {
-    command: commandOf(records),
+    command: commandOf(request),
     revision: request.status.revision ?? '',
     summary: summaryOf(inOrder, phases),
     phases,
@@ -35,8 +35,9 @@ export function tellStory(records: Records): Story {
 
 const verbs: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', patch: 'PATCH', delete: 'DELETE' };
 
-function commandOf({ request: { spec } }: Records): string {
-  const command = spec.command ?? `${spec.verb} ${spec.resource}`;
+/** The command of a request, as the user typed it, as far as it is known. */
+export function commandOf({ spec }: RequestTrace): string {
+  const command = spec.command ?? `${spec.verb} ${spec.resource}`.trim();
   return command.includes(' -f ') || spec.name === undefined ? command : `${command} ${spec.name}`;
 }
 

@@ -15,7 +15,7 @@ const tokenSigner: TokenSigner = {
   verify: () => undefined,
 };
 
-/** A cluster of three nodes in virtual time, and a person who uses it from outside. */
+/** A cluster of three nodes, or as many as asked for, in virtual time, and a person who uses it from outside. */
 export interface SmallCluster {
   readonly world: SimulatedWorld;
   readonly store: Store;
@@ -26,7 +26,13 @@ export interface SmallCluster {
 }
 
 export async function startSmallCluster(
-  options: { readonly store?: Store; readonly world?: SimulatedWorld; readonly momentsDisk?: Disk } = {},
+  options: {
+    readonly store?: Store;
+    readonly world?: SimulatedWorld;
+    readonly momentsDisk?: Disk;
+    readonly nodes?: number;
+    readonly systemPods?: boolean;
+  } = {},
 ): Promise<SmallCluster> {
   const world = options.world ?? createSimulatedWorld(1);
   const store = options.store ?? openMemoryStore();
@@ -39,12 +45,12 @@ export async function startSmallCluster(
     await world.clock.advanceUntil(() => isSettled, 60_000);
     return promise;
   };
-  const { momentsDisk } = options;
+  const { momentsDisk, nodes = 3, systemPods = false } = options;
   const cluster = await passUntil(
     startCluster({
       world,
       store,
-      spec: { nodes: 3, systemPods: false, tokenSigner, ...(momentsDisk === undefined ? {} : { momentsDisk }) },
+      spec: { nodes, systemPods, tokenSigner, ...(momentsDisk === undefined ? {} : { momentsDisk }) },
     }),
   );
   await passUntil(cluster.ready);

@@ -1,8 +1,261 @@
-import { render } from 'preact';
+import { type JSX, render } from 'preact';
+import { describeCluster, diagramSize, nodesThatFit, ReplayPlayer } from '../../../src/editor/graph/index.ts';
+import type { GraphHostMessage, GraphMembers, GraphPoint } from '../../../src/editor/protocol/index.ts';
+import { addStyles, element } from '../../shared/dom.ts';
+import { toSvgFile } from '../../shared/save-svg.ts';
+import { translate } from '../../shared/translate.ts';
 import type { ViewContext, ViewPart } from '../panel-part.ts';
+import { Diagram } from './diagram.tsx';
+import { type InsideScene, replaySoFar, type Selection } from './inside-scene.ts';
+import { insideStyles } from './inside-styles.ts';
+import { IconButton, ReplayCaption, ReplayControls } from './replay-caption.tsx';
+import { SelectionCaption } from './selection-caption.tsx';
+import { TextForm } from './text-form.tsx';
 
-/** Creates the tab *Inside*. */
-export function createInsideView(root: HTMLElement, context: ViewContext): ViewPart {
-  const draw = (): void => render(<p>{context.census().apps.length}</p>, root);
-  return { receive: draw, setOpen: draw, showPast: draw };
+/** While it plays, each step is shown for so long, however long it really took. */
+const stepMs = 3000;
+
+addStyles(insideStyles);
+
+/** Creates the tab *Inside*: the parts of the cluster, and the way of the user's latest command through them. */
+export const createInsideView = (root: HTMLElement, context: ViewContext): ViewPart => new InsideView(root, context);
+
+class InsideView implements ViewPart {
+  private readonly context: ViewContext;
+  private readonly player = new ReplayPlayer();
+  private readonly canvas = element('div', { class: 'inside-canvas' });
+  private readonly bar = element('div', { class: 'inside-bar' });
+  private room = { width: 0, height: 0 };
+  private point: GraphPoint | undefined;
+  private members: GraphMembers['members'] = [];
+  private selection: Selection | undefined;
+  private pinnedNode: string | undefined;
+  private isOpen = false;
+  private isOtherCluster = false;
+  private hasRiddle = false;
+  private showsText = false;
+  private showsTimeLine = false;
+  private animationFrame = 0;
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(root: HTMLElement, context: ViewContext) {
+    this.context = context;
+    root.append(this.canvas, this.bar);
+    new ResizeObserver(() => {
+      // With the scroll bars, so that their coming and going changes nothing.
+      this.room = { width: this.canvas.offsetWidth, height: this.canvas.offsetHeight - 1 };
+      this.draw();
+    }).observe(this.canvas, { box: 'border-box' });
+  }
+
+  receive(message: GraphHostMessage): void {
+    switch (message.type) {
+      case 'init':
+        this.isOtherCluster = message.isOtherCluster === true;
+        break;
+      case 'replay':
+        if (message.replay?.id !== this.player.replay?.id) {
+          this.stopTimer();
+          if (message.isFresh) this.selection = undefined;
+        }
+        this.player.load(message.replay, message.isFresh);
+        break;
+      case 'point':
+        if (this.point !== undefined && message.lesson !== this.point.lesson) this.player.close();
+        this.point = message;
+        break;
+      case 'members':
+        this.members = message.members.length > 1 ? message.members : [];
+        break;
+      case 'reasons':
+        this.hasRiddle = message.reasons.some(({ id }) => id === 'riddle');
+        break;
+      case 'objects':
+        if (message.more) return;
+        break;
+      default:
+        return;
+    }
+    if (this.isOpen && this.animationFrame === 0) this.animationFrame = requestAnimationFrame(() => this.draw());
+  }
+
+  setOpen(isOpen: boolean): void {
+    this.isOpen = isOpen;
+    if (!isOpen) this.stopTimer();
+    this.askForReplay();
+    this.draw();
+  }
+
+  showPast(): void {
+    this.change(() => this.player.close());
+    if (this.isOpen) this.askForReplay();
+  }
+
+  key(key: string): boolean {
+    const hasReplay = this.player.replay !== undefined;
+    if (key === ' ' && hasReplay) this.playOrPause();
+    else if ((key === ',' || key === '.') && hasReplay) this.step(key === ',' ? -1 : 1);
+    else if (key === 'Escape' && (this.selection !== undefined || this.player.frame !== undefined)) this.close();
+    else return false;
+    return true;
+  }
+
+  private askForReplay(): void {
+    this.context.post({ type: 'watchReplay', isOn: this.isOpen, revision: this.context.pastRevision() });
+  }
+
+  /** Does what the user has asked for. A step that is shown afterwards gets its full time. */
+  private change(run: () => void): void {
+    this.stopTimer();
+    run();
+    this.draw();
+  }
+
+  private stopTimer(): void {
+    clearTimeout(this.timer);
+    this.timer = undefined;
+  }
+
+  private readonly playOrPause = (): void =>
+    this.change(() => {
+      this.selection = undefined;
+      if (this.player.isRunning) this.player.pause();
+      else this.player.play();
+    });
+
+  private readonly seek = (index: number): void =>
+    this.change(() => {
+      this.selection = undefined;
+      this.player.seek(index);
+    });
+
+  private readonly step = (by: -1 | 1): void => this.seek((this.player.frame?.index ?? -1) + by);
+
+  private readonly select = (selection: Selection): void =>
+    this.change(() => {
+      this.player.pause();
+      this.selection = JSON.stringify(selection) === JSON.stringify(this.selection) ? undefined : selection;
+    });
+
+  private readonly close = (): void =>
+    this.change(() => {
+      if (this.selection === undefined) this.player.close();
+      this.selection = undefined;
+    });
+
+  private readonly showNode = (name: string): void =>
+    this.change(() => {
+      this.pinnedNode = name;
+      this.selection = { type: 'node', name };
+    });
+
+  private readonly explainChoice = (revision: string): void => {
+    this.player.pause();
+    this.context.post({ type: 'follow', revision });
+    this.context.show('request');
+  };
+
+  private readonly save = (): void => {
+    const picture = this.canvas.querySelector('svg');
+    if (picture !== null) this.context.post({ type: 'savePicture', view: 'inside', svg: toSvgFile(picture) });
+  };
+
+  private draw(): void {
+    cancelAnimationFrame(this.animationFrame);
+    this.animationFrame = 0;
+    if (!this.isOpen || this.room.width === 0) return;
+    const { player, select, seek } = this;
+    const size = diagramSize(this.room.width, this.room.height);
+    const scene = this.describe(nodesThatFit(size));
+    render(
+      this.showsText ? (
+        <TextForm scene={scene} select={select} replay={player.replay} seek={seek} />
+      ) : (
+        <Diagram scene={scene} select={select} size={size} />
+      ),
+      this.canvas,
+    );
+    render(this.barOf(scene), this.bar);
+    this.bar.classList.toggle('wants-time', this.showsTimeLine || this.context.pastRevision() !== undefined);
+    if (!player.isRunning) this.stopTimer();
+    else this.timer ??= setTimeout(() => this.change(() => player.advance()), stepMs);
+  }
+
+  private describe(nodesMax: number): InsideScene {
+    const { player, point, context, pinnedNode, selection, isOtherCluster } = this;
+    const { frame } = player;
+    const isNow = context.pastRevision() === undefined;
+    const [about, hidesFaults] = [point?.about, point?.hidesFaults === true];
+    const showsLivePods = isNow && player.isAtEnd;
+    const cluster = describeCluster(context.census(), {
+      frame,
+      showsLivePods,
+      about,
+      hidesFaults,
+      nodesMax,
+      pinnedNode,
+    });
+    // Nobody knows how the members were in the past.
+    const members = isNow ? this.members : [];
+    const hasRiddle = this.hasRiddle || hidesFaults;
+    return {
+      cluster,
+      frame,
+      ...replaySoFar(cluster, frame),
+      members,
+      about,
+      selection,
+      isOtherCluster,
+      hidesFaults,
+      hasRiddle,
+    };
+  }
+
+  private barOf(scene: InsideScene): JSX.Element {
+    const { player, selection, showsText, showsTimeLine } = this;
+    return (
+      <>
+        {player.replay && <ReplayControls player={player} step={this.step} playOrPause={this.playOrPause} />}
+        <div class="caption" aria-live="polite">
+          {selection === undefined ? (
+            <ReplayCaption scene={scene} offered={player.replay} explainChoice={this.explainChoice} />
+          ) : (
+            <SelectionCaption scene={scene} selection={selection} post={this.context.post} showNode={this.showNode} />
+          )}
+        </div>
+        <div class="extras">
+          <IconButton
+            name="text"
+            label={translate('Show as text')}
+            path="M2 4h1M5 4h9M2 8h1M5 8h9M2 12h1M5 12h9"
+            isPressed={showsText}
+            onClick={() => this.change(() => (this.showsText = !showsText))}
+          />
+          <IconButton
+            name="close"
+            label={translate('Close')}
+            path="M4 4l8 8M12 4l-8 8"
+            isDisabled={selection === undefined && scene.frame === undefined}
+            onClick={this.close}
+          />
+          <IconButton
+            name="save"
+            label={translate('Save as SVG')}
+            path="M8 2v8M5 7l3 3 3-3M3 13h10"
+            isDisabled={showsText}
+            onClick={this.save}
+          />
+          {!scene.isOtherCluster && (
+            <IconButton
+              name="time"
+              label={translate('Show the time line')}
+              path="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M8 5v3l2 2"
+              isPressed={showsTimeLine}
+              onClick={() => this.change(() => (this.showsTimeLine = !showsTimeLine))}
+            />
+          )}
+        </div>
+      </>
+    );
+  }
 }

@@ -34,6 +34,7 @@ import { askForPacket, readPacket, toGraphPacket } from './graph-packet.ts';
 import { readPast, readPastObject, readStory, sendMoments } from './graph-time-line.ts';
 import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
+import { type ReplayWish, sendReplay } from './graph-replay.ts';
 import { feedFromWatches } from './graph-watches.ts';
 import { savePicture } from './save-picture.ts';
 
@@ -68,6 +69,9 @@ export class GraphHost {
   /** Sends what the pods use while the page wants it and is in sight. */
   private cpu: Disposable | undefined;
   private wantsCpu = false;
+  /** Sends the replay while the view *Inside* is open and in sight. */
+  private replay: Disposable | undefined;
+  private replayWish: ReplayWish = { isOn: false };
   /** The packet that was shown last. */
   private packet: PacketTrace | undefined;
   /** The cluster that the page shows. Undefined: the lab. */
@@ -98,6 +102,7 @@ export class GraphHost {
       panel.onDidChangeViewState(() => {
         this.followRaft();
         this.followCpu();
+        if (panel.visible !== (this.replay !== undefined)) this.followReplay();
       }),
       toDisposable(() => this.stopSending()),
     ])
@@ -144,6 +149,7 @@ export class GraphHost {
   private stopSending(): void {
     this.followRaft(false);
     this.followCpu(false);
+    this.followReplay({ isOn: false });
     this.feed?.dispose();
   }
 
@@ -153,6 +159,7 @@ export class GraphHost {
     switch (message.type) {
       case 'ready':
         this.followCpu(false);
+        this.followReplay({ isOn: false });
         return this.begin();
       case 'startCluster':
         return executeCommand(this.choice ? 'drydock.reconnect' : 'drydock.startCluster');
@@ -208,6 +215,8 @@ export class GraphHost {
         return report(() => savePicture(message.view, message.svg));
       case 'watchCpu':
         return this.followCpu(message.isOn);
+      case 'watchReplay':
+        return this.followReplay(message);
       case 'watchRaft':
         return this.followRaft(message.isOpen);
       case 'raftDrawn':
@@ -279,6 +288,15 @@ export class GraphHost {
       this.cpu = sendCpu(this.tools.chosen, realClock, (message) => this.post(message));
   }
 
+  private followReplay(wish = this.replayWish): void {
+    const { session } = this.tools.chosen;
+    this.replayWish = wish;
+    this.replay?.dispose();
+    this.replay = this.panel.visible
+      ? session && sendReplay(session, wish, (message) => this.post(message))
+      : undefined;
+  }
+
   private followRaft(isOpen = this.isRaftOpen): void {
     const { session } = this.tools.chosen;
     this.isRaftOpen = isOpen;
@@ -319,6 +337,7 @@ export class GraphHost {
     this.post(abilitiesOf(session));
     disposables.add(sendMoments(session, (message) => this.post(message)));
     disposables.add(feedFromWatches(session, objects));
+    this.followReplay();
   }
 }
 

@@ -83,6 +83,7 @@ export class Balancer {
       serveWatch: (call, sink) => this.watch(pick, call, sink, (server, own) => server.serveWatch(call, own)),
       watch: (user, request, sink) =>
         this.watch(pick, request, sink, (server, own) => server.watch(user, request, own)),
+      noteUnauthenticated: (call, error) => pick()?.server.noteUnauthenticated(call, error),
       authorize: (user, attributes) => now().authorize(user, attributes),
       admitConnect: (call, options) => now().admitConnect(call, options),
       authenticateToken: (token) => now().authenticateToken(token),

@@ -284,6 +284,7 @@ export function createFakeApiServer(): FakeApiServer {
         }
       }
     },
+    noteUnauthenticated: () => undefined,
     watch(_user, request, sink): Disposable {
       fake.requests.push({ ...request, verb: 'watch' });
       if (fake.failWith !== undefined) {

@@ -32,6 +32,7 @@ function goOnAs(deps: HttpDeps, call: HttpCall, next: Handler, { user, warnings,
 function refuse(deps: HttpDeps, call: HttpCall, error: unknown): never {
   const attempted = call.exchange.headers.authorization === undefined ? 'x509' : 'bearer';
   auditRefusal(deps, call, `Authentication failed, attempted: ${attempted}`, 401);
+  deps.apiServer.noteUnauthenticated(call, error);
   throw error;
 }
 

@@ -1,0 +1,161 @@
+import { isSystemNamespace, type ObjectRef } from '../../../kubernetes/api/index.ts';
+import type { Census } from '../census.ts';
+import type { FaultItem, NodeItem, PodItem, ServiceItem } from '../graph-item.ts';
+import { type InsidePod, podKeyOf, podsByNode } from './node-pods.ts';
+import type { PartId, ReplayFrame } from './replay.ts';
+
+/** A node in the diagram. */
+export interface InsideNode {
+  readonly item: NodeItem;
+  readonly pods: readonly InsidePod[];
+  /** Nobody hears from it: it is lost, or the user has stopped it. */
+  readonly isSilent: boolean;
+  /** Its wire to the control plane is cut. */
+  readonly isCut: boolean;
+  /** Something else that the user has broken on it. */
+  readonly fault: FaultItem | undefined;
+}
+
+/** What the diagram shows of a cluster. */
+export interface InsideCluster {
+  /** The nodes that are drawn, by name. */
+  readonly nodes: readonly InsideNode[];
+  /** The nodes that have no room. */
+  readonly folded: readonly InsideNode[];
+  /** The user's pods that have no node. */
+  readonly waiting: readonly InsidePod[];
+  readonly stopped: ReadonlySet<PartId>;
+  /** The pods that components run in. A part has several if there are several control planes. */
+  readonly componentPods: ReadonlyMap<PartId, readonly PodItem[]>;
+  /** The part that the lesson's step is about. */
+  readonly aboutPart: PartId | undefined;
+  /** How many pods the user's workloads want, and how many they have. */
+  readonly wanted: number;
+  readonly owned: number;
+  readonly serviceCount: number;
+}
+
+/** What decides the diagram, besides the cluster's objects. */
+export interface InsideOptions {
+  readonly frame: ReplayFrame | undefined;
+  /** True: pods are shown as the census has them, also during a replay. */
+  readonly showsLivePods: boolean;
+  readonly about: ObjectRef | undefined;
+  /** Only what the cluster itself has noticed is shown. */
+  readonly hidesFaults: boolean;
+  /** How many nodes have room. If there are more, the box of the others takes one of these places. */
+  readonly nodesMax: number;
+  /** The node that the user has asked for. */
+  readonly pinnedNode: string | undefined;
+}
+
+const partsByComponent: ReadonlyMap<string, PartId> = new Map([
+  ['kube-apiserver', 'api'],
+  ['etcd', 'etcd'],
+  ['kube-controller-manager', 'controllers'],
+  ['kube-scheduler', 'scheduler'],
+]);
+
+/** Describes a cluster for the diagram. Takes one pass over its pods. */
+export function describeCluster(census: Census, options: InsideOptions): InsideCluster {
+  const { frame, about, hidesFaults } = options;
+  const chosen = new Set([...(frame?.replay.pods ?? []), ...(about?.kind === 'Pod' ? [about] : [])].map(podKeyOf));
+  const { own, system } = podsByNode(census, { frame: options.showsLivePods ? undefined : frame, chosen });
+  const faults = hidesFaults ? [] : census.faults;
+  const all = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
+  const stopped = new Set(
+    faults.flatMap(({ type, component = '', node }) => (type === 'ComponentStopped' && partOf(component, node)) || []),
+  );
+  const aboutPart = about && partAbout(about, all);
+  const aboutNode = about?.kind === 'Node' ? about.name : aboutPart?.split('/')[1];
+  const shown = chooseNodes(all, options, aboutNode, stopped);
+  return {
+    nodes: all.filter((node) => shown.has(node)),
+    folded: all.filter((node) => !shown.has(node)),
+    waiting: own.get('') ?? [],
+    stopped,
+    componentPods: podsByPart(system),
+    aboutPart,
+    ...countWorkloads(census),
+    serviceCount: census.apps.flatMap(({ services }) => services).filter(isUsersService).length,
+  };
+}
+
+const isUsersService = ({ namespace = '', name }: ServiceItem): boolean =>
+  !isSystemNamespace(namespace) && `${namespace}/${name}` !== 'default/kubernetes';
+
+function describeNode(item: NodeItem, pods: readonly InsidePod[], faults: readonly FaultItem[]): InsideNode {
+  const own = faults.filter(({ node, peer }) => node === item.name || peer === item.name);
+  return {
+    item,
+    pods,
+    isSilent: item.state === 'lost' || own.some(({ type }) => type === 'NodeStopped'),
+    isCut: own.some(({ type, peer }) => type === 'NetworkCut' && peer === undefined),
+    fault: own.find(({ type }) => type !== 'ComponentStopped'),
+  };
+}
+
+function partOf(component: string, node: string | undefined): PartId | undefined {
+  if (component === 'kubelet') return `kubelet/${node}`;
+  return component === 'kube-proxy' ? `proxy/${node}` : partsByComponent.get(component);
+}
+
+function podsByPart(pods: readonly PodItem[]): ReadonlyMap<PartId, readonly PodItem[]> {
+  const parts = new Map<PartId, readonly PodItem[]>();
+  for (const pod of pods) {
+    const part = partOf(pod.labels['component'] ?? pod.labels['k8s-app'] ?? '', pod.node);
+    if (part !== undefined) parts.set(part, [...(parts.get(part) ?? []), pod]);
+  }
+  return parts;
+}
+
+/** Goes by the name of a mirror pod, because a stopped component has no pod. */
+function partAbout({ kind, namespace, name }: ObjectRef, nodes: readonly InsideNode[]): PartId | undefined {
+  if (kind !== 'Pod' || namespace !== 'kube-system') return undefined;
+  const component = [...partsByComponent.keys(), 'kube-proxy'].find((known) => name.startsWith(`${known}-`));
+  const node = nodes.find(({ item }) => name.endsWith(`-${item.name}`)) ?? nodes[0];
+  return partOf(component ?? '', node?.item.name);
+}
+
+/** The nodes that matter most: those of the user, the lesson and the replay, then those in trouble. */
+function chooseNodes(
+  nodes: readonly InsideNode[],
+  { nodesMax, pinnedNode, frame }: InsideOptions,
+  aboutNode: string | undefined,
+  stopped: ReadonlySet<PartId>,
+): ReadonlySet<InsideNode> {
+  if (nodes.length <= nodesMax) return new Set(nodes);
+  // The whole replay decides, so that the nodes stay the same from step to step.
+  const replayed = frame?.replay.pods.map(({ node }) => node) ?? [];
+  const rankOf = (node: InsideNode): number => {
+    const { name } = node.item;
+    const isStopped = stopped.has(`kubelet/${name}`) || stopped.has(`proxy/${name}`);
+    const claims = [
+      name === pinnedNode,
+      name === aboutNode || (frame === undefined && node.pods.some(({ isChosen }) => isChosen)),
+      name === replayed[0],
+      isStopped || isInTrouble(node),
+      replayed.includes(name),
+      true,
+    ];
+    return claims.indexOf(true);
+  };
+  const ranked = nodes.map((node) => ({ node, rank: rankOf(node) })).sort((a, b) => a.rank - b.rank);
+  return new Set(ranked.slice(0, Math.max(1, nodesMax - 1)).map(({ node }) => node));
+}
+
+/** True if something is wrong with the node itself. */
+export const isInTrouble = ({ item, isSilent, fault }: InsideNode): boolean =>
+  isSilent || fault !== undefined || item.state !== 'ready';
+
+function countWorkloads(census: Census): Pick<InsideCluster, 'wanted' | 'owned'> {
+  let [wanted, owned] = [0, 0];
+  for (const app of census.apps) {
+    if (app.wanted === undefined || isSystemNamespace(app.namespace)) continue;
+    wanted += app.wanted;
+    for (const { pods, workload } of app.sets)
+      if (workload.wanted !== undefined)
+        for (const { count, leaving, done } of pods.cells.values()) owned += count - leaving - done;
+  }
+  return { wanted, owned };
+}

@@ -1,0 +1,25 @@
+import { ReplayFeed } from '../../../src/editor/extension/graph/graph-replay.ts';
+import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
+import type { Disposable } from '../../../src/base/index.ts';
+import type { SmallCluster } from './small-cluster.ts';
+
+const viewer = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
+
+/** Feeds the view *Inside* from a cluster, as the extension does. */
+export function recordReplays(
+  { world, cluster }: SmallCluster,
+  post: (message: GraphReplay) => void,
+  revision?: string,
+): Disposable {
+  const { apiServer } = cluster;
+  return new ReplayFeed(
+    {
+      transport: apiServer.transportFor(viewer),
+      clock: world.clock,
+      kindOf: ({ group = '', version, resource }) =>
+        apiServer.resources.find(group, version, resource)?.definition.kind,
+      revision,
+    },
+    post,
+  );
+}

@@ -1,0 +1,169 @@
+import {
+  type ApiCheck,
+  type ClusterPart,
+  type InsideNode,
+  type InsidePod,
+  isInTrouble,
+  type NodePart,
+  type PartId,
+} from '../../../src/editor/graph/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { faultWord, numberText, podsText, stateWord } from '../state-words.ts';
+import type { InsideScene } from './inside-scene.ts';
+
+/** What the view says about a part. */
+export interface PartWords {
+  readonly title: string;
+  /** What it does now: the same thing in ever shorter words. */
+  readonly now: readonly string[];
+  /** stopped: it is known not to run. silent: nobody hears from its node. */
+  readonly state: 'well' | 'stopped' | 'silent';
+}
+
+type PartKind = ClusterPart | NodePart;
+
+export const kindOfPart = (part: PartId): PartKind => part.split('/')[0] as PartKind;
+export const nodeOfPart = (part: PartId): string | undefined => part.split('/')[1];
+
+/** The lesson that explains each part. */
+export const lessonOfPart: Readonly<Record<PartKind, string>> = {
+  client: 'api-rest',
+  api: 'access',
+  etcd: 'etcd-keys',
+  controllers: 'desired-state',
+  scheduler: 'scheduler',
+  kubelet: 'behind-the-scenes',
+  runtime: 'why-containers',
+  proxy: 'kube-proxy',
+};
+
+/** Describes a part as it is in the scene. node: the one that the part is on. */
+export function wordsOf(scene: InsideScene, part: PartId, node?: InsideNode): PartWords {
+  const title = titleOf(scene, kindOfPart(part));
+  if (scene.cluster.stopped.has(part)) return { title, now: [translate('stopped')], state: 'stopped' };
+  if (node?.isSilent === true) return { title, now: [translate('no contact'), '?'], state: 'silent' };
+  const note = scene.notes.get(part);
+  return {
+    title,
+    now: [...(note === undefined ? [] : [note]), ...nowOf(scene, kindOfPart(part), node)],
+    state: 'well',
+  };
+}
+
+function titleOf({ frame }: InsideScene, kind: PartKind): string {
+  const titles: Readonly<Record<PartKind, string>> = {
+    client: frame?.replay.isKubectl === false ? translate('Client') : 'kubectl',
+    api: translate('API server'),
+    etcd: 'etcd',
+    controllers: translate('Controllers'),
+    scheduler: translate('Scheduler'),
+    kubelet: 'kubelet',
+    runtime: translate('Runtime'),
+    proxy: 'kube-proxy',
+  };
+  return titles[kind];
+}
+
+const runsContainers = ({ look }: InsidePod): boolean => look === 'ready' || look === 'notReady';
+
+function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | undefined): readonly string[] {
+  const pods = node?.pods.filter(({ look }) => look !== 'assigned' && look !== 'done') ?? [];
+  switch (kind) {
+    case 'client':
+      return [translate('your commands'), translate('you')];
+    case 'api':
+      return [translate('everyone talks only to it')];
+    case 'etcd':
+      return [translate('only the API server talks to it'), translate('API server only')];
+    case 'controllers': {
+      const counts = [numberText(cluster.wanted), numberText(cluster.owned)];
+      if (cluster.wanted + cluster.owned === 0) return [translate('keep what you asked for'), translate('watching')];
+      return [
+        translate('pods wanted: {0}, there: {1}', ...counts),
+        translate('want {0}, have {1}', ...counts),
+        translate('watching'),
+      ];
+    }
+    case 'scheduler':
+      return [translate('chooses each pod’s node'), translate('chooses nodes')];
+    case 'kubelet':
+      return pods.length === 0
+        ? [translate('waits for pods'), translate('waiting')]
+        : [translate('looks after {0}', podsText(pods.length)), podsText(pods.length)];
+    case 'runtime': {
+      const images = [...new Set(pods.filter(runsContainers).flatMap(({ item }) => item?.image.split(', ') ?? []))];
+      const [first] = images.map((image) => image.replace(/^.*\/|[:@].*$/g, ''));
+      if (first === undefined) return [translate('runs containers'), translate('idle')];
+      const more = images.length > 1 ? ` +${images.length - 1}` : '';
+      return [translate('runs {0}', `${first}${more}`), `${first}${more}`, translate('running')];
+    }
+    case 'proxy':
+      if (cluster.serviceCount === 0) return [translate('waits for Services'), translate('waiting')];
+      return cluster.serviceCount === 1
+        ? [translate('routes 1 Service'), translate('1 Service')]
+        : [translate('routes {0} Services', cluster.serviceCount), translate('{0} Services', cluster.serviceCount)];
+  }
+}
+
+/** What a part is for, in one or two sentences. */
+export function roleOf(part: PartId): string {
+  const roles: Readonly<Record<PartKind, string>> = {
+    client: translate('Sends your commands to the API server. It starts nothing itself.'),
+    api: translate('Checks each request, saves it in etcd, and tells those who watch. Nobody else talks to etcd.'),
+    etcd: translate('The database with all objects of the cluster. Only the API server reads and writes it.'),
+    controllers: translate(
+      'Compare what you asked for with what is there, and create or delete objects until both match.',
+    ),
+    scheduler: translate('Chooses a node for each new pod, and tells the API server. It starts nothing itself.'),
+    kubelet: translate('Watches the API server for the pods of its node, has them started, and reports how they are.'),
+    runtime: translate('Pulls images and runs containers when the kubelet tells it to.'),
+    proxy: translate('Watches Services at the API server, and writes the rules that lead their traffic to pods.'),
+  };
+  return roles[kindOfPart(part)];
+}
+
+/** A check of the API server: its question, and its name in Kubernetes. */
+export function checkWords(check: ApiCheck): { readonly question: string; readonly term: string } {
+  if (check === 'authentication') return { question: translate('Who?'), term: translate('authentication') };
+  if (check === 'authorization') return { question: translate('Allowed?'), term: translate('authorization') };
+  return { question: translate('Valid?'), term: translate('admission') };
+}
+
+/** What is wrong with a node, or else how many pods it has. In ever shorter words. */
+export function nodeWords(node: InsideNode): readonly string[] {
+  const { item, fault, isSilent, pods } = node;
+  if (isSilent) return [translate('no contact')];
+  if (isInTrouble(node))
+    return [fault === undefined ? translate('not ready') : faultWord(fault, item.name), translate('in trouble')];
+  const count = podsText(pods.length);
+  return item.isCordoned ? [`${count} · ${translate('takes no new pods')}`, `${count} · cordon`, 'cordon'] : [count];
+}
+
+/** A pod's state in a few words. */
+export function podWord({ look, item }: InsidePod): string {
+  if (look === 'assigned') return translate('Has a node, not started yet');
+  return stateWord(look, item ?? { status: '', restarts: 0 });
+}
+
+/** The box of the nodes that have no room, line by line. */
+export function foldedWords(folded: readonly InsideNode[]): {
+  readonly title: string;
+  readonly pods: string;
+  readonly trouble: string;
+} {
+  const troubled = folded.filter(isInTrouble).length;
+  return {
+    title: translate('+{0} nodes', numberText(folded.length)),
+    pods: podsText(folded.reduce((sum, { pods }) => sum + pods.length, 0)),
+    trouble: troubled === 0 ? '' : translate('{0} in trouble', troubled),
+  };
+}
+
+/** The label of the control plane's frame. */
+export function planeWords({ cluster, members, isOtherCluster }: InsideScene): readonly string[] {
+  const plain = translate('Control plane');
+  if (members.length > 1) return [translate('{0} control planes', members.length)];
+  const nodes = cluster.componentPods.get('api')?.map(({ node }) => node) ?? [];
+  if (nodes.length > 0) return [translate('Control plane, on {0}', nodes.join(', ')), plain];
+  return isOtherCluster ? [translate('Control plane: its pods are not visible to you'), plain] : [plain];
+}
