@@ -8,6 +8,7 @@ steps:
     right: missing
   - id: added
     type: observe
+    view: request
     files: [files/small.yaml]
     commands:
       - { run: kubectl apply -f files/small.yaml, shown: "" }
@@ -20,6 +21,7 @@ steps:
     covers: [generated-values-defaults]
   - id: refused
     type: observe
+    view: apps
     commands:
       - kubectl create deployment minus --image=nginx --replicas=-1
     options: [value, rights]

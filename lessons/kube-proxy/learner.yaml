@@ -1,13 +1,14 @@
 nobody:
   sees: [inet 172.18.0.3/16, 100% packet loss, "You've hit shop-"]
+walk:
+  more: [kubectl get packettrace to-shop -o jsonpath-file=files/hops.txt]
+  sees: [KUBE-SVC-, KUBE-SEP-, DNAT]
 rules:
   wrong:
     - { do: [kubectl exec node-tools -- iptables-save], meets: three }
   more:
     - { run: kubectl exec node-tools -- iptables-save, until: probability 0.33333333349 }
   sees: [--probability 0.50000000000, --to-destination 10.244.]
-walk:
-  sees: [KUBE-SVC-, KUBE-SEP-, DNAT]
 stopped:
   values: { name: second }
   wrong:

@@ -22,6 +22,19 @@ steps:
     right: curl
     checks:
       - { id: asked, logs: app=shop, contains: Received request, grows: true }
+  - id: walk
+    type: observe
+    view: apps
+    about: packet
+    files: [files/packet.yaml]
+    commands:
+      - { run: kubectl create -f files/packet.yaml, shown: "" }
+    objects:
+      - { id: packet, object: packettraces.lab.drydock.dev/to-shop }
+    checks:
+      - { id: target, answer: packettraces.lab.drydock.dev/to-shop, path: status.destination.address }
+    picture: pictures/rule.svg
+    covers: [clusterip-endpoint-pod]
   - id: rules
     type: do
     commands:
@@ -33,19 +46,6 @@ steps:
     checks:
       - { id: three, endpoints: shop, ready: 3 }
     covers: [proxy-load-balancing]
-  - id: walk
-    type: observe
-    files: [files/packet.yaml]
-    commands:
-      - { run: kubectl create -f files/packet.yaml, shown: "" }
-      # An installed kubectl needs 140 lines to describe a trace.
-      - kubectl get packettrace to-shop -o jsonpath-file=files/hops.txt
-    objects:
-      - { id: packet, object: packettraces.lab.drydock.dev/to-shop }
-    checks:
-      - { id: target, answer: packettraces.lab.drydock.dev/to-shop, path: status.destination.address }
-    picture: pictures/rule.svg
-    covers: [clusterip-endpoint-pod]
   - id: stopped
     type: observe
     files: [files/stop-proxy.yaml]

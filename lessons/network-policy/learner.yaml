@@ -7,6 +7,8 @@ deny:
     - { do: [kubectl apply -f files/closed.yaml], meets: dropped }
   # Only where no call has to succeed in time.
   first: [{ speed: 3 }]
+  more:
+    - kubectl get packettraces -l "from=stranger,sent=true,verdict=Dropped" -o jsonpath-file=files/hops.txt
   sees: [Connection timed out, no ingress rule of closed allows it]
 allow:
   wrong:

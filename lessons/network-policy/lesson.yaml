@@ -19,13 +19,14 @@ steps:
       - { id: called, packet: "from=stranger,to=web,sent=true,verdict=Delivered", namespace: street }
   - id: deny
     type: do
+    view: apps
+    about: packet
     files: [files/closed.yaml]
     commands:
       - { run: kubectl apply -f files/closed.yaml, hasButton: true }
       - { run: "kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
-      # An installed kubectl needs 140 lines to describe a trace.
-      - run: kubectl get packettraces -l "from=stranger,sent=true,verdict=Dropped" -o jsonpath-file=files/hops.txt
-        hasButton: true
+    objects:
+      - { id: packet, new: "packettraces.lab.drydock.dev -l from=stranger,to=web,sent=true,verdict=Dropped" }
     options: [sender, service, pod]
     right: pod
     checks:

@@ -33,6 +33,8 @@ steps:
     covers: [network-namespaces-localhost]
   - id: across
     type: do
+    view: apps
+    about: packet
     guess: guess
     commands:
       - { run: "kubectl exec client -- curl -sS {{server.status.podIP}}:8080", shown: "" }
@@ -40,6 +42,7 @@ steps:
     objects:
       - { id: client, object: pods/client }
       - { id: server, object: pods/server }
+      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=pod-network,from=client,to=server,sent=true" }
     checks:
       - { id: asked, logs: run=server, contains: "from ::ffff:10.244.", grows: true }
       - { id: caller, answer: pods/client, path: status.podIP }

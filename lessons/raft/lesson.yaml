@@ -10,6 +10,7 @@ steps:
     right: votes
   - id: roles
     type: observe
+    view: etcd
     commands:
       - kubectl get raftmembers
     objects:

@@ -37,6 +37,7 @@ steps:
     covers: [sees-new-pods, node-new-pod, node-does-not]
   - id: score
     type: observe
+    view: request
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
     commands:
@@ -51,6 +52,7 @@ steps:
     covers: [scoring]
   - id: picky
     type: observe
+    view: apps
     files: [files/picky.yaml]
     commands:
       - kubectl cordon node-1

@@ -25,6 +25,8 @@ steps:
     covers: [clusterip-nodeport-loadbalancer, clusterip-nodeport-loadbalancer-ip, loadbalancer-nodeport-externalname, app-reachable-from]
   - id: every-node
     type: do
+    view: apps
+    about: packet
     guess: guess
     commands:
       - { run: "kubectl exec client -- curl -s http://{{second.status.addresses.0.address}}:{{web.spec.ports.0.nodePort}}", shown: "" }
@@ -32,6 +34,7 @@ steps:
     objects:
       - { id: second, object: nodes/node-2 }
       - { id: third, object: nodes/node-3 }
+      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=service-types,from=client,sent=true" }
     checks:
       - { id: asked, logs: app=web, contains: Received request, grows: true }
   - id: load-balancer

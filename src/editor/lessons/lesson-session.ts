@@ -214,7 +214,9 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     commandEnded: exitCodes.end,
     next() {
       const { step } = state();
-      const following = lesson.steps[lesson.steps.indexOf(step) + 1];
+      // An earlier step is open if the lesson has got another order since the progress was kept.
+      const at = lesson.steps.indexOf(step);
+      const following = lesson.steps.find(({ id }, index) => index > at || !progress.doneSteps.includes(id));
       if (progress.doneSteps.includes(step.id) && following !== undefined) this.open(following.id);
     },
     open(stepId) {

@@ -72,6 +72,13 @@ it('keeps the learner’s own commands of a broken cluster, and only the note af
   expect(await run('kubectl get node node-3 -o jsonpath={.spec.unschedulable}')).toBe('true');
 });
 
+it('goes on to a step that has moved before the one that the progress shows', { timeout }, async () => {
+  const progress = { ...noProgress, doneSteps: ['guess', 'too-few'], shownStep: 'too-few' };
+  const { session } = await open('desired-state', progress);
+  session.next();
+  expect(session.state.step.id).toBe('too-many');
+});
+
 it('does not begin while another lesson uses the whole cluster', { timeout }, async () => {
   const first = await open('no-room');
   const { session } = await open('access');
