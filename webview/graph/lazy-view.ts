@@ -2,7 +2,10 @@ import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
 import type { PanelPart, ViewContext, ViewFactory, ViewPart } from './panel-part.ts';
 
-/** A tab whose code runs only after the user has opened it. */
+/**
+ * A tab that is created when the user first opens it. Import its code statically: esbuild does no tree shaking behind
+ * an `import()`, so the bundle would get all of Kubernetes' API.
+ */
 export interface LazyView extends PanelPart, Pick<ViewPart, 'setOpen' | 'showPast'> {}
 
 /** Creates the tab, closed. When the view is loaded, it first gets the latest message of each type. */
@@ -24,6 +27,7 @@ export function createLazyView(name: string, context: ViewContext, load: () => P
       else view.receive(message);
     },
     key: (key) => !root.hidden && view?.key?.(key) === true,
+    reset: () => view?.reset?.(),
     showPast: () => view?.showPast(),
     setOpen(isOpen) {
       if (isOpen !== root.hidden) return;

@@ -7,9 +7,11 @@ import { onThemeChange } from '../shared/theme.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { applicationStyles, showApplications } from './applications.ts';
 import { showDocker } from './docker-view.ts';
+import { createInsideView } from './inside/inside-view.tsx';
 import { createLazyView, type LazyView } from './lazy-view.ts';
 import { followLesson } from './lesson-tab.ts';
 import { showFaults, showFirstSteps, showTrust } from './notices.ts';
+import { createObjectsView } from './objects/objects-view.tsx';
 import { createPacket } from './packet/packet.ts';
 import type { PanelPart, ShownPast, ViewContext } from './panel-part.ts';
 import { createPlanes } from './raft/control-planes.ts';
@@ -69,12 +71,8 @@ function build(): void {
   stage.showPacket(undefined);
   request = createRequest(context);
   for (const view of [raft, objects, inside]) view?.setOpen(false);
-  objects = createLazyView(
-    'objects',
-    context,
-    async () => (await import('./objects/objects-view.tsx')).createObjectsView,
-  );
-  inside = createLazyView('inside', context, async () => (await import('./inside/inside-view.tsx')).createInsideView);
+  objects = createLazyView('objects', context, async () => createObjectsView);
+  inside = createLazyView('inside', context, async () => createInsideView);
   raft = createRaft(context);
   const planes = createPlanes(context);
   parts = [planes, objects, inside, request, raft, createPacket(context), createTimeLine(context)];

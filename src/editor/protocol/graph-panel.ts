@@ -1,6 +1,7 @@
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import type { CpuUse, GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../../kubernetes/health/index.ts';
+import type { DiagramItems, DiagramLimits } from './objects.ts';
 import type { GraphPacket } from './packet.ts';
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
 import {
@@ -137,6 +138,8 @@ export type GraphHostMessage =
   | PanelInit
   | PanelCluster
   | GraphObjects
+  | DiagramItems
+  | DiagramLimits
   | GraphReasons
   | GraphAbilities
   | GraphChoices
@@ -190,6 +193,8 @@ const fromPanel = {
   askPacketAgain: {},
   /** The panel wants the way of a lesson's PacketTrace. */
   readPacket: { ref: parseObjectRef },
+  /** The view *Objects* wants DiagramItems from now on, or no longer. With a revision: those of the past. */
+  watchObjects: { isOpen: parseFlag, revision: parseOptionalRevision },
   /** The panel wants GraphCpu from now on, or no longer. */
   watchCpu: { isOn: parseFlag },
   /** The user has opened or closed the Raft view. */

@@ -7,5 +7,6 @@ export * from './panel.ts';
 export * from './past.ts';
 export * from './welcome-panel.ts';
 export * from './course-panel.ts';
+export type * from './objects.ts';
 export type * from './packet.ts';
 export type * from './raft.ts';

@@ -45,7 +45,11 @@ export function boxContent(app: App, about: string, scene: Scene): BoxContent {
   return reason !== undefined && isThere ? ofReason(reason, scene) : aboutPod(app, pod, scene);
 }
 
-function ofReason(reason: GraphReason, { post, lesson: openLesson }: Scene): BoxContent {
+/** What a reason says, and its ways out. */
+export function ofReason(
+  reason: GraphReason,
+  { post, lesson: openLesson }: Pick<Scene, 'post' | 'lesson'>,
+): BoxContent {
   const { id, object, proof, lesson } = reason;
   const buttons = reason.fixes.map((text, fix) => ({
     text,

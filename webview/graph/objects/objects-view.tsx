@@ -1,8 +1,176 @@
-import { render } from 'preact';
+import {
+  type Box,
+  keyOfKind,
+  keyOfObject,
+  type ObjectItem,
+  ObjectSet,
+  quietMs,
+} from '../../../src/editor/graph/index.ts';
+import type {
+  DiagramItems,
+  DiagramLimits,
+  GraphHostMessage,
+  GraphPoint,
+  GraphReason,
+  ObjectRef,
+} from '../../../src/editor/protocol/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { ofReason } from '../box/box-content.ts';
 import type { ViewContext, ViewPart } from '../panel-part.ts';
+import { actionsOf } from './box-actions.ts';
+import { DiagramPane } from './diagram-pane.tsx';
+import { pointingOf } from './pointing.ts';
+import { type DiagramSource, pointingNowhere } from './source.ts';
 
 /** Creates the tab *Objects*. */
 export function createObjectsView(root: HTMLElement, context: ViewContext): ViewPart {
-  const draw = (): void => render(<p>{context.census().apps.length}</p>, root);
-  return { receive: draw, setOpen: draw, showPast: draw };
+  return new ObjectsView(root, context);
+}
+
+/** Keeps the objects that the extension sends while the tab is open, and gives them to the pane. */
+class ObjectsView implements ViewPart {
+  private readonly context: ViewContext;
+  private readonly pane: DiagramPane;
+  private isOpen = false;
+  /** Undefined until the first list is complete. */
+  private set: ObjectSet | undefined;
+  /** By uid: the list that is arriving. The old picture stays until it is complete. */
+  private arriving: Map<string, ObjectItem> | undefined;
+  private limits: DiagramLimits | undefined;
+  private reasons: readonly GraphReason[] = [];
+  private reasonsByKey: ReadonlyMap<string, GraphReason> | undefined;
+  private point: GraphPoint | undefined;
+  private selected: ObjectRef | undefined;
+  private pointing = pointingNowhere;
+  private sweeper: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(root: HTMLElement, context: ViewContext) {
+    this.context = context;
+    this.pane = new DiagramPane(root);
+  }
+
+  setOpen(isOpen: boolean): void {
+    this.isOpen = isOpen;
+    this.context.post({ type: 'watchObjects', isOpen, revision: this.context.pastRevision() });
+    this.show();
+  }
+
+  showPast(): void {
+    if (this.isOpen) this.setOpen(true);
+  }
+
+  reset(): void {
+    this.selected = undefined;
+    this.pane.choose(undefined);
+  }
+
+  key(key: string): boolean {
+    return key === 'Escape' && this.pane.close();
+  }
+
+  receive(message: GraphHostMessage): void {
+    switch (message.type) {
+      case 'diagramItems':
+        if (!this.take(message)) return;
+        break;
+      case 'diagramLimits':
+        this.limits = message;
+        break;
+      case 'reasons':
+        [this.reasons, this.reasonsByKey] = [message.reasons, undefined];
+        break;
+      case 'point':
+        this.point = message;
+        this.pointing = pointingOf(this.point, this.selected);
+        break;
+      case 'select':
+        if (!this.isOpen) return;
+        this.selected = message.ref;
+        this.pointing = pointingOf(this.point, this.selected);
+        this.pane.choose(message.ref && keyOfObject(message.ref));
+        break;
+      default:
+        return;
+    }
+    this.show();
+  }
+
+  /** False if there is nothing new to draw yet. */
+  private take({ revision, reset, upserted, deleted, more }: DiagramItems): boolean {
+    if (revision !== this.context.pastRevision()) return false;
+    if (reset) this.arriving = new Map();
+    if (this.arriving === undefined) {
+      this.set?.update(upserted, deleted, Date.now());
+      return true;
+    }
+    for (const uid of deleted) this.arriving.delete(uid);
+    for (const item of upserted) this.arriving.set(item.uid, item);
+    if (more) return false;
+    this.set = new ObjectSet([...this.arriving.values()]);
+    this.arriving = undefined;
+    return true;
+  }
+
+  private show(): void {
+    const { set, isOpen } = this;
+    if (isOpen && set?.sweep(Date.now(), new Set(this.pointing.marks.keys())))
+      this.sweeper ??= setTimeout(() => {
+        this.sweeper = undefined;
+        this.show();
+      }, quietMs / 4);
+    this.pane.show(isOpen && set !== undefined ? this.sourceOf(set) : undefined);
+  }
+
+  private sourceOf(set: ObjectSet): DiagramSource {
+    const { post } = this.context;
+    const { limits } = this;
+    const isPast = this.context.pastRevision() !== undefined;
+    const reasonOf = (box: Box): GraphReason | undefined => (isPast ? undefined : this.reasonOf(box));
+    return {
+      set,
+      point: this.pointing,
+      isPreview: false,
+      canChange: !isPast,
+      notices: limits === undefined ? [] : noticesOf(limits),
+      emptyText: translate(
+        'Each object that you make appears here as a box, with lines to what it owns, selects and uses.',
+      ),
+      isListed: (object) =>
+        limits?.listed.includes(keyOfKind(object)) === true &&
+        (limits.namespace === undefined || (object.namespace ?? limits.namespace) === limits.namespace),
+      isRiddle: (namespace) => limits?.riddles.includes(namespace) === true,
+      reasonOf,
+      whyOf: (box) => {
+        const reason = reasonOf(box);
+        return reason && ofReason(reason, { post, lesson: this.point?.lesson });
+      },
+      // These would open the object as it is now.
+      actionsOf: (box) => (isPast ? { buttons: [], links: [] } : actionsOf(box, post)),
+      save: (svg) => post({ type: 'savePicture', view: 'objects', svg }),
+    };
+  }
+
+  /** A stack has the reason of the first of its objects that has one. */
+  private reasonOf({ items }: Box): GraphReason | undefined {
+    this.reasonsByKey ??= new Map(
+      this.reasons
+        .toReversed() // of several reasons of an object, the first one counts
+        .flatMap((reason) =>
+          [reason.object, ...(reason.alike ?? [])].map((ref) => [keyOfObject(ref), reason] as const),
+        ),
+    );
+    const byKey = this.reasonsByKey;
+    return byKey.size === 0 ? undefined : byKey.get(items.find(({ key }) => byKey.has(key))?.key ?? '');
+  }
+}
+
+function noticesOf({ forbidden, tooMany }: DiagramLimits): readonly string[] {
+  return [
+    ...(forbidden.length === 0
+      ? []
+      : [translate('Not shown, because you may not list them: {0}', forbidden.join(', '))]),
+    ...(tooMany.length === 0
+      ? []
+      : [translate('Not all are shown, because there are too many: {0}', tooMany.join(', '))]),
+  ];
 }

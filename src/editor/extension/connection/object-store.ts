@@ -1,5 +1,5 @@
 import type { KubernetesObject, ResourceRef } from '../../../kubernetes/api/index.ts';
-import { type Disposable, Emitter, type Listen } from '../../../base/index.ts';
+import { type Disposable, type DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
 import {
   type Client,
   createInformerFactory,
@@ -16,6 +16,8 @@ import type { GroupResource } from './discovery.ts';
 export interface ObjectStore extends Disposable {
   /** Returns the informer of a resource. Its watch starts at the first call, and ends when the store is disposed. */
   informer<T extends KubernetesObject>(ref: ResourceRef<T>): Informer<T>;
+  /** Returns the shared informer of a resource if it runs, and else one whose watch ends with `until`. */
+  borrow<T extends KubernetesObject>(ref: ResourceRef<T>, until: DisposableStore): Informer<T>;
   /** The same watches, for code that has its own refs. */
   readonly informers: InformerFactory;
   /** The resources that have changed. Fires at most ten times a second. */
@@ -40,13 +42,17 @@ export function createObjectStore(
   { watchList = true } = {},
 ): ObjectStore {
   const changes = new Emitter<ReadonlySet<string>>();
-  const factory: InformerFactory = createInformerFactory({
-    client,
-    clock: realClock,
-    watchList,
-    onError: (ref, error) => onError(resourceKey(ref), error),
-  });
-  factory.start();
+  const startFactory = (): InformerFactory => {
+    const started = createInformerFactory({
+      client,
+      clock: realClock,
+      watchList,
+      onError: (ref, error) => onError(resourceKey(ref), error),
+    });
+    started.start();
+    return started;
+  };
+  const factory = startFactory();
   const informers = new Map<string, unknown>();
   let changed = new Set<string>();
   let timer: Disposable | undefined;
@@ -71,6 +77,8 @@ export function createObjectStore(
       }
       return informer;
     },
+    borrow: <T extends KubernetesObject>(ref: ResourceRef<T>, until: DisposableStore) =>
+      (informers.get(resourceKey(ref)) as Informer<T> | undefined) ?? until.add(startFactory()).informer(ref),
     informers: factory,
     onDidChange: changes.event,
     onDidChangeOf: (resources, listener) =>

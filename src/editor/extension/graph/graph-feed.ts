@@ -1,24 +1,28 @@
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
-import { graphBatchMax, type GraphHostMessage } from '../../protocol/index.ts';
+import { graphBatchMax, type GraphHostMessage, type GraphObjects } from '../../protocol/index.ts';
+import type { GraphItem } from '../../graph/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { GraphQueue } from './graph-objects.ts';
+import { GraphQueue, type ItemQueue } from './graph-objects.ts';
 
 /** After a message, changes are collected for so long. The panel draws no more often. */
 const frameMs = 16;
 
+type Batch<Item> = Omit<GraphObjects, 'type' | 'upserted'> & { readonly upserted: readonly Item[] };
+
 /** Sends objects to the graph in small batches: first all of them, and then each change as soon as it can be drawn. */
-export class GraphFeed implements Disposable {
+export class BatchFeed<Item> implements Disposable {
   private readonly clock: Clock;
-  private readonly post: (message: GraphHostMessage) => void;
-  private readonly queue = new GraphQueue();
+  private readonly post: (batch: Batch<Item>) => void;
+  private readonly queue: ItemQueue<Item>;
   private timer: Disposable | undefined;
   private isFirst = true;
   private isVisible = true;
   /** listed: the queue has got all objects. live: the panel has got them, too. */
   private phase: 'listing' | 'listed' | 'live' | 'ended' = 'listing';
 
-  constructor(clock: Clock, post: (message: GraphHostMessage) => void) {
+  constructor(clock: Clock, queue: ItemQueue<Item>, post: (batch: Batch<Item>) => void) {
+    this.queue = queue;
     this.clock = clock;
     this.post = post;
   }
@@ -61,10 +65,17 @@ export class GraphFeed implements Disposable {
     if (endsList) this.phase = 'live';
     const hasNews = upserted.length > 0 || deleted.length > 0 || endsList;
     if (hasNews) {
-      this.post({ type: 'objects', reset: this.isFirst, upserted, deleted, more: this.phase !== 'live' });
+      this.post({ reset: this.isFirst, upserted, deleted, more: this.phase !== 'live' });
       this.isFirst = false;
     }
     if (!this.queue.isEmpty) this.sendIn(0);
     else if (hasNews && this.phase === 'live') this.sendIn(frameMs);
+  }
+}
+
+/** The feed of the view *Apps*. */
+export class GraphFeed extends BatchFeed<GraphItem> {
+  constructor(clock: Clock, post: (message: GraphHostMessage) => void) {
+    super(clock, new GraphQueue(), (batch) => post({ type: 'objects', ...batch }));
   }
 }

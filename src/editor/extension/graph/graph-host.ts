@@ -36,6 +36,7 @@ import { type RaftFeed, sendRaft } from './graph-raft.ts';
 import { fixOf, reasonFor, toGraphReasons } from './graph-reasons.ts';
 import { type ReplayWish, sendReplay } from './graph-replay.ts';
 import { feedFromWatches } from './graph-watches.ts';
+import { followObjects, type ObjectsFollower } from './follow-objects.ts';
 import { savePicture } from './save-picture.ts';
 
 /** The parts of the extension that the graph shows or uses. */
@@ -66,6 +67,7 @@ export class GraphHost {
   /** Sends entries and messages while the Raft view is open and in sight. */
   private raft: RaftFeed | undefined;
   private isRaftOpen = false;
+  private readonly objectsView: ObjectsFollower;
   /** Sends what the pods use while the page wants it and is in sight. */
   private cpu: Disposable | undefined;
   private wantsCpu = false;
@@ -88,7 +90,9 @@ export class GraphHost {
     this.panel = panel;
     this.guidance = guidance;
     this.page = connectPage(tools, 'graph', panel, parseGraphPanelMessage, (message) => this.answer(message));
+    this.objectsView = followObjects(tools, panel, (message) => this.post(message));
     for (const listener of [
+      this.objectsView,
       chosen.onDidChange(({ state, message }) => {
         if (this.choice !== chosen.other?.choice) return this.load();
         this.sendState(message);
@@ -147,6 +151,7 @@ export class GraphHost {
   }
 
   private stopSending(): void {
+    this.objectsView.want({ isOpen: false });
     this.followRaft(false);
     this.followCpu(false);
     this.followReplay({ isOn: false });
@@ -158,6 +163,7 @@ export class GraphHost {
     const { reasons, places, planes, objects, report } = this.tools;
     switch (message.type) {
       case 'ready':
+        this.objectsView.want({ isOpen: false });
         this.followCpu(false);
         this.followReplay({ isOn: false });
         return this.begin();
@@ -213,6 +219,8 @@ export class GraphHost {
         return this.ifRunning((session) => choose(session, message.ref, message.id));
       case 'savePicture':
         return report(() => savePicture(message.view, message.svg));
+      case 'watchObjects':
+        return this.objectsView.want(message);
       case 'watchCpu':
         return this.followCpu(message.isOn);
       case 'watchReplay':

@@ -24,6 +24,9 @@ export function resourcesInGraph({ resources, ofGroupKind }: Discovery): readonl
   });
 }
 
+/** Takes from an object what a view needs. Undefined: the view does not show it. */
+type ToItem<Item> = (object: KubernetesObject, apiVersion: string, kind: string) => Item | undefined;
+
 interface Waiting {
   readonly object: KubernetesObject;
   readonly apiVersion: string;
@@ -34,11 +37,16 @@ interface Waiting {
  * Collects changes for a panel. A newer change of an object replaces an older one that was not sent yet. take()
  * computes what the graph needs of each object, and leaves out objects that look the same as before.
  */
-export class GraphQueue {
+export class ItemQueue<Item> {
+  private readonly toItem: ToItem<Item>;
   private readonly upserts = new Map<string, Waiting>();
   private readonly deletes = new Set<string>();
   /** The objects that the panel has, by uid. */
   private readonly sent = new Map<string, string>();
+
+  constructor(toItem: ToItem<Item>) {
+    this.toItem = toItem;
+  }
 
   upsert(object: KubernetesObject, apiVersion: string, kind: string): void {
     const uid = object.metadata.uid ?? '';
@@ -59,15 +67,15 @@ export class GraphQueue {
    * Returns at most countMax changed objects, oldest first, and all deleted ones. If both lists are empty, there is
    * nothing to send.
    */
-  take(countMax: number): { readonly upserted: readonly GraphItem[]; readonly deleted: readonly string[] } {
+  take(countMax: number): { readonly upserted: readonly Item[]; readonly deleted: readonly string[] } {
     const deleted = [...this.deletes].filter((uid) => this.sent.delete(uid));
     this.deletes.clear();
-    const upserted: GraphItem[] = [];
+    const upserted: Item[] = [];
     let looked = 0;
     for (const [uid, { object, apiVersion, kind }] of this.upserts) {
       if (looked++ >= countMax) break;
       this.upserts.delete(uid);
-      const item = toGraphItem(object, apiVersion, kind);
+      const item = this.toItem(object, apiVersion, kind);
       if (item === undefined) continue;
       const text = JSON.stringify(item);
       if (this.sent.get(uid) === text) continue;
@@ -75,5 +83,12 @@ export class GraphQueue {
       upserted.push(item);
     }
     return { upserted, deleted };
+  }
+}
+
+/** The queue of the view *Apps*. */
+export class GraphQueue extends ItemQueue<GraphItem> {
+  constructor() {
+    super(toGraphItem);
   }
 }

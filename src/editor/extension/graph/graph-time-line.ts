@@ -166,7 +166,8 @@ export async function* readPast(
   }
 }
 
-async function* pagesOfPast(
+/** Lists a resource as it was at a revision. */
+export async function* pagesOfPast(
   { transport }: Pick<ClusterSession, 'transport'>,
   { group, version, resource }: ResourceName,
   revision: string,

@@ -20,6 +20,8 @@ export interface Reasons extends Disposable {
   readonly problems: readonly Reason[];
   /** The reason of one object. For a pod, also one that it shares with others. For a Deployment, also one of its pods. */
   of(ref: Pick<ObjectRef, 'apiVersion' | 'kind' | 'namespace' | 'name'>): Reason | undefined;
+  /** The riddle that `hide` has set. */
+  readonly riddle: Riddle | undefined;
   /** Does what the button of a fix says. Rejects with an error for the user. */
   apply(fix: Fix): Promise<void>;
   /** True until `apply` has ended. */
@@ -122,13 +124,16 @@ export function createReasons(
       want();
       return byObject.get(refKey(ref));
     },
+    get riddle() {
+      return cluster.other === undefined ? riddle : undefined;
+    },
     apply: fixes.apply,
     isRunning: fixes.isRunning,
     hide(...next) {
       const before = JSON.stringify([riddle, keptDown, scope]);
       [riddle, keptDown, scope] = next;
       if (JSON.stringify([riddle, keptDown, scope]) === before) return;
-      if (byObject.size > 0) tell();
+      tell();
     },
     dispose() {
       timer?.dispose();

@@ -1,0 +1,87 @@
+import { addTo } from '../../../base/index.ts';
+import { isSystemNamespace } from '../../../kubernetes/api/index.ts';
+import { type Box, boxOfItem, type DiagramOptions, type Frame, stackOf } from './diagram.ts';
+import { foldPods } from './fold-pods.ts';
+import { FrameBuilder } from './frame-builder.ts';
+import { familyOf } from './kinds.ts';
+import type { ObjectItem } from './object-item.ts';
+import type { Entry, ObjectSet } from './object-set.ts';
+import { plannedBoxes } from './planned-boxes.ts';
+
+/** More old ReplicaSets of one Deployment become a stack. */
+const oldSetsMax = 2;
+
+/**
+ * The frames of a picture: first the namespace `first`, then the others by name, and last what has no namespace. Those
+ * of Kubernetes itself are left out, unless they are among `wanted`.
+ */
+export function buildFrames(
+  set: ObjectSet,
+  options: DiagramOptions,
+  { first, wanted = [] }: { readonly first?: string | undefined; readonly wanted?: readonly string[] } = {},
+): readonly Frame[] {
+  const outside = [...(set.spaces.get('')?.objects.values() ?? [])];
+  const declared = outside.filter(({ item }) => item.kind === 'Namespace').map(({ item }) => item.name);
+  const own = outside.filter(({ item }) => item.kind !== 'Namespace' && isShown(item, options));
+  const top = first ?? 'default';
+  const names = [...new Set([...declared, ...set.spaces.keys()])]
+    .filter((name) => name !== '' && (!isSystemNamespace(name) || name === first || wanted.includes(name)))
+    .sort((a, b) => Number(b === top) - Number(a === top) || (a < b ? -1 : 1));
+  const frames = names.map((namespace) => buildFrame(namespace, set, options, own));
+  const rest = new FrameBuilder('', set, options);
+  const drawn = new Set<string>();
+  for (const { boxes } of frames)
+    for (const { namespace, items } of boxes) if (namespace === undefined) for (const { key } of items) drawn.add(key);
+  // A binding for an account of Kubernetes itself, and its role.
+  const ofSystem = new Set(
+    outside
+      .filter(({ item }) => item.references.some(({ to }) => isSystemNamespace(to.namespace)))
+      .flatMap(({ item }) => [item.key, ...item.references.map(({ to }) => to.key)]),
+  );
+  for (const entry of own) {
+    const { key } = entry.item;
+    if (!drawn.has(key) && (!ofSystem.has(key) || options.pinned.has(key))) rest.add(boxOf(entry));
+  }
+  return [...frames, rest.finish()].filter(
+    ({ namespace, boxes }) =>
+      boxes.length > 0 || (namespace !== '' && (namespace !== 'default' || namespace === first)),
+  );
+}
+
+const isShown = ({ isBuiltIn, key }: ObjectItem, { pinned }: DiagramOptions): boolean => !isBuiltIn || pinned.has(key);
+const boxOf = ({ item, order, goneAtMs }: Entry): Box => boxOfItem(item, order, goneAtMs !== undefined);
+
+/** outside: the objects without a namespace. Those that name an object of this one are drawn in it. */
+function buildFrame(namespace: string, set: ObjectSet, options: DiagramOptions, outside: readonly Entry[]): Frame {
+  const { objects, families } = set.spaces.get(namespace) ?? {};
+  const builder = new FrameBuilder(namespace, set, options);
+  const entries = [...(objects?.values() ?? [])].filter(({ item }) => isShown(item, options));
+  const pods = [...(families?.values() ?? [])].flatMap((family) => foldPods(family, set, options));
+  const workloads = entries.filter(({ item }) => familyOf(item) === 'workload').map(boxOf);
+  const planned = plannedBoxes([...workloads, ...pods], options.isPreview);
+  const owners = new Set([...pods, ...planned].map(({ items }) => items[0]?.owner?.key));
+  for (const box of [...stacksOfOldSets(workloads, owners, options), ...workloads, ...pods, ...planned])
+    builder.add(box);
+  builder.follow(); // before the claims are added one by one, because those of a stack become a stack
+  for (const entry of entries) builder.add(boxOf(entry));
+  for (const entry of outside)
+    if (entry.item.references.some(({ to }) => to.namespace === namespace)) builder.add(boxOf(entry));
+  return builder.finish();
+}
+
+/** owners: the keys of the workloads that have a box of pods. */
+function stacksOfOldSets(
+  workloads: readonly Box[],
+  owners: ReadonlySet<string | undefined>,
+  { pinned, unfolded }: DiagramOptions,
+): readonly Box[] {
+  const byOwner = new Map<string, Box[]>();
+  for (const box of workloads) {
+    const { kind, wanted, owner } = box.items[0] as ObjectItem;
+    if (kind === 'ReplicaSet' && wanted === 0 && owner && !box.isGone && !owners.has(box.key) && !pinned.has(box.key))
+      addTo(byOwner, `old/${owner.uid}`, box);
+  }
+  return [...byOwner]
+    .filter(([key, sets]) => sets.length > oldSetsMax && !unfolded.has(key))
+    .map(([key, sets]) => stackOf(key, sets.flatMap(({ items }) => items) as [ObjectItem], sets[0]?.order ?? 0));
+}

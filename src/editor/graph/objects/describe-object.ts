@@ -1,0 +1,106 @@
+import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { type Message, message, stateOf } from '../../../kubernetes/health/index.ts';
+import type { ObjectItem } from './object-item.ts';
+import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from './read-fields.ts';
+
+type State = Pick<ObjectItem, 'health' | 'state'>;
+
+/** Kubernetes' own words, which stay in English. */
+const verbatim = (text: string): Message | undefined => (text === '' ? undefined : { text: '{0}', values: [text] });
+const joined = (texts: readonly string[]): string => [...new Set(texts)].slice(0, 8).join(', ');
+const allAt = (object: unknown, pattern: string): string => joined(findAll(object, pattern).map(({ text }) => text));
+
+/** How an object of the cluster is. kind: '' for a custom kind. */
+export function liveState(object: KubernetesObject, kind: string, wanted: number | undefined): State {
+  const { health, text } = stateOf(object, kind);
+  if (object.metadata.deletionTimestamp !== undefined) return { health, state: message('Ending') };
+  const count = (field: string): number => numberAt(object, `status.${field}`) ?? 0;
+  if (wanted !== undefined)
+    return { health, state: message('{0}/{1} ready', count('readyReplicas') + count('numberReady'), wanted) };
+  switch (kind) {
+    case 'Job':
+      if (health === 'error' || health === 'none')
+        return { health, state: health === 'error' ? message('gave up') : message('suspended') };
+      return { health, state: message('{0}/{1} done', count('succeeded'), numberAt(object, 'spec.completions') ?? 1) };
+    case 'PersistentVolume':
+    case 'PersistentVolumeClaim':
+      return { health, state: verbatim(stringAt(object, 'status.phase')) };
+    case '':
+      return { health, state: verbatim(text) };
+    default:
+      return declaredState(object, kind, wanted);
+  }
+}
+
+/** What stands in place of a state, from the manifest alone. */
+export function declaredState(object: unknown, kind: string, wanted: number | undefined): State {
+  return { health: 'none', state: wanted === undefined ? summaryOf(object, kind) : message('wants {0}', wanted) };
+}
+
+function summaryOf(object: unknown, kind: string): Message | undefined {
+  switch (kind) {
+    case 'Service':
+      return verbatim(
+        stringAt(object, 'spec.clusterIP') === 'None' ? 'headless' : stringAt(object, 'spec.type') || 'ClusterIP',
+      );
+    case 'CronJob':
+      return valueAt(object, 'spec.suspend') === true ? message('suspended') : undefined;
+    case 'HorizontalPodAutoscaler':
+      return message(
+        '{0} to {1} pods',
+        numberAt(object, 'spec.minReplicas') ?? 1,
+        stringAt(object, 'spec.maxReplicas'),
+      );
+    case 'ConfigMap':
+    case 'Secret': {
+      const maps = ['data', 'binaryData', 'stringData'].map((field) => valueAt(object, field)).filter(isJsonObject);
+      const { size } = new Set(maps.flatMap((map) => Object.keys(map)));
+      // Of another cluster's Secrets only the metadata is read.
+      return maps.length === 0 ? undefined : size === 1 ? message('1 key') : message('{0} keys', size);
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** One fact that tells an object from others of its kind, or ''. */
+export function detailOf(object: unknown, kind: string): string {
+  switch (kind) {
+    case 'CronJob':
+      return stringAt(object, 'spec.schedule');
+    case 'Service':
+      return stringAt(object, 'spec.externalName');
+    case 'Ingress':
+      return allAt(object, 'spec.rules[].host') || allAt(object, 'spec.rules[].http.paths[].path');
+    case 'Gateway':
+      return joined(
+        listAt(object, 'spec.listeners').map((each) => `${stringAt(each, 'protocol')} ${stringAt(each, 'port')}`),
+      );
+    case 'HTTPRoute':
+    case 'GRPCRoute':
+      return joined(listAt(object, 'spec.hostnames').map(scalarText));
+    case 'PersistentVolumeClaim':
+      return stringAt(object, 'spec.resources.requests.storage');
+    case 'PersistentVolume':
+      return stringAt(object, 'spec.capacity.storage');
+    case 'StorageClass':
+      return stringAt(object, 'provisioner');
+    case 'RoleBinding':
+    case 'ClusterRoleBinding':
+      return joined(
+        listAt(object, 'subjects')
+          .filter((each) => stringAt(each, 'kind') !== 'ServiceAccount')
+          .map((each) => `${stringAt(each, 'kind')} ${stringAt(each, 'name')}`),
+      );
+    case 'Role':
+    case 'ClusterRole': {
+      const [rule, ...others] = listAt(object, 'rules');
+      const [verbs, resources] = ['verbs', 'resources'].map((field) => joined(listAt(rule, field).map(scalarText)));
+      return rule === undefined ? '' : `${resources}: ${verbs}${others.length > 0 ? ' …' : ''}`;
+    }
+    case 'ResourceQuota':
+      return joined(Object.entries(labelsAt(object, 'spec.hard')).map((entry) => entry.join(' ')));
+    default:
+      return '';
+  }
+}

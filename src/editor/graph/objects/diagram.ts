@@ -1,0 +1,87 @@
+import type { PodState } from '../graph-item.ts';
+import type { ObjectItem, ObjectName, Relation } from './object-item.ts';
+
+/** A box of the picture. */
+export interface Box extends ObjectName {
+  /**
+   * object: one that exists. stack: several equal ones. planned: what a workload would make. The others stand at the
+   * end of a reference. missing: it does not exist. optional: the same, but it need not. unknown: nobody has listed it.
+   * riddle: a lesson asks what is wrong.
+   */
+  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'riddle';
+  /** The first one speaks for a stack. Empty at the end of a reference that leads to nothing. */
+  readonly items: readonly ObjectItem[];
+  /** Boxes with a lower number are older, and stand higher. */
+  readonly order: number;
+  /** It was deleted, and keeps its place for a moment. */
+  readonly isGone?: boolean | undefined;
+  /** For a stack of pods. */
+  readonly counts?: ReadonlyMap<PodState, number> | undefined;
+  /** For a stack, and for the boxes of a stack that was unfolded: the key to give in `unfolded`. */
+  readonly stackKey?: string | undefined;
+  /** The box stands for the pods of a selector that finds none. Its name is the selector. */
+  readonly isSelector?: boolean | undefined;
+  /** For a box without items: the name or label that exists in its place, and the key of the box that has it. */
+  readonly near?: { readonly text: string; readonly key: string } | undefined;
+}
+
+/** An arrow between two boxes. */
+export interface Line {
+  readonly key: string;
+  readonly from: Box;
+  readonly to: Box;
+  readonly relation: Relation;
+  /** The end that has the field. */
+  readonly holder: Box;
+  readonly field: string;
+  readonly value: string;
+  /** idle: nothing goes along it now, e.g. to a pod that is not ready. broken: it leads to nothing. */
+  readonly state: 'fine' | 'idle' | 'broken';
+}
+
+/** The boxes and lines of one namespace. */
+export interface Frame {
+  /** '' for the objects without a namespace that no namespace uses. */
+  readonly namespace: string;
+  /** Oldest first. */
+  readonly boxes: readonly Box[];
+  readonly lines: readonly Line[];
+}
+
+/** What decides the boxes, apart from the objects. */
+export interface DiagramOptions {
+  /** The keys of objects that never go into a stack. */
+  readonly pinned: ReadonlySet<string>;
+  /** The stacks that the user has unfolded. */
+  readonly unfolded: ReadonlySet<string>;
+  /** The objects are those of a file, and do not exist yet. */
+  readonly isPreview: boolean;
+  /** True if an object of this kind that is not in the set does not exist. */
+  isListed(object: ObjectName): boolean;
+  /** True if a lesson asks the learner to find a mistake in this namespace. */
+  isRiddle(namespace: string): boolean;
+}
+
+/** The box of one object. */
+export function boxOfItem(item: ObjectItem, order: number, isGone?: boolean): Box {
+  const { key, apiVersion, kind, namespace, name, isPlanned } = item;
+  return {
+    key,
+    apiVersion,
+    kind,
+    namespace,
+    name,
+    form: isPlanned ? 'planned' : 'object',
+    items: [item],
+    order,
+    isGone,
+  };
+}
+
+/** The box of several equal objects. Its name is what their names begin with. */
+export function stackOf(key: string, items: readonly [ObjectItem, ...ObjectItem[]], order: number): Box {
+  let { name } = items[0];
+  for (const item of items) while (!item.name.startsWith(name)) name = name.slice(0, -1);
+  const start = name.includes('-') ? name.slice(0, name.lastIndexOf('-') + 1) : name;
+  return { ...boxOfItem(items[0], order), key, name: `${start}*`, form: 'stack', items, stackKey: key };
+}

@@ -1,0 +1,100 @@
+import { addTo } from '../../../base/index.ts';
+import { UnionFind } from '../union-find.ts';
+import type { Box, Frame } from './diagram.ts';
+import { drawnKinds, familyOf } from './kinds.ts';
+
+/** A box with those that hang on it. */
+export interface Tree {
+  readonly box: Box;
+  readonly children: Tree[];
+}
+
+/** An app: owners with their pods, and beside them what selects the pods or is used by them. */
+export interface Band {
+  readonly owners: Tree[];
+  readonly sides: Tree[];
+}
+
+/** The boxes of a frame, each in exactly one tree. */
+export interface Grouping {
+  readonly bands: readonly Band[];
+  /** What has no way to any pod or owner. */
+  readonly loose: readonly Tree[];
+}
+
+const ranks: ReadonlyMap<string, number> = new Map(Object.keys(drawnKinds).map((kind, index) => [kind, index]));
+const rankOf = ({ kind }: Box): number => ranks.get(kind) ?? ranks.size;
+
+/** True for a box in the column of pods. */
+export const isPodBox = (box: Box): boolean => box.isSelector === true || familyOf(box) === 'pod';
+
+/** Sorts a frame's boxes into trees. A box that several apps share stands beside the oldest of them. */
+export function groupBoxes({ boxes, lines }: Frame): Grouping {
+  const trees = new Map(boxes.map((box): [Box, Tree] => [box, { box, children: [] }]));
+  const treeOf = (box: Box): Tree => trees.get(box) as Tree;
+  const neighbours = new Map<Box, Box[]>();
+  const owners = new Set<Box>();
+  for (const { from, to, relation } of lines) {
+    addTo(neighbours, from, to);
+    addTo(neighbours, to, from);
+    if (relation === 'owns' || relation === 'scales') owners.add(relation === 'owns' ? from : to);
+  }
+  const isMain = (box: Box): boolean => {
+    const family = familyOf(box);
+    return (
+      isPodBox(box) || family === 'workload' || (family === 'custom' && (owners.has(box) || !!box.items[0]?.owner))
+    );
+  };
+  const placed = new Set(boxes.filter(isMain));
+  const apps = new UnionFind();
+  const children = new Set<Box>();
+  for (const { from, to, relation } of lines) {
+    const [parent, child] = relation === 'scales' ? [to, from] : [from, to];
+    const hangs = relation === 'scales' || (relation === 'owns' && placed.has(child));
+    // Objects can own each other in a circle, and a tree has none.
+    if (!hangs || !placed.has(parent) || apps.find(child.key) === apps.find(parent.key)) continue;
+    apps.join(child.key, parent.key);
+    treeOf(parent).children.push(treeOf(child));
+    children.add(child);
+    placed.add(child);
+  }
+  for (const { from, to, relation } of lines) {
+    if (relation === 'selects') apps.join(from.key, to.key);
+    if (to.isSelector && to.near !== undefined) apps.join(to.key, to.near.key);
+  }
+  const bands = new Map<string, Band>();
+  const bandOf = ({ key }: Box): Band => {
+    const band = bands.get(apps.find(key)) ?? { owners: [], sides: [] };
+    bands.set(apps.find(key), band);
+    return band;
+  };
+  /** Returns the trees of the neighbours that had no place yet. */
+  const claim = (box: Box): readonly Tree[] =>
+    (neighbours.get(box) ?? []).filter((other) => !placed.has(other) && placed.add(other)).map(treeOf);
+  const grow = (roots: readonly Tree[]): void => {
+    const queue = [...roots];
+    for (const tree of queue) for (const child of claim(tree.box)) queue.push(child) && tree.children.push(child);
+  };
+  const main = boxes.filter((box) => placed.has(box));
+  for (const box of main) if (!children.has(box)) bandOf(box).owners.push(treeOf(box));
+  for (const box of main) bandOf(box).sides.push(...claim(box));
+  grow([...bands.values()].flatMap(({ sides }) => sides));
+  const loose: Tree[] = [];
+  for (const box of boxes.filter((each) => !placed.has(each)).sort((a, b) => rankOf(a) - rankOf(b))) {
+    if (placed.has(box)) continue;
+    placed.add(box);
+    loose.push(treeOf(box));
+    grow([treeOf(box)]);
+  }
+  for (const tree of trees.values()) tree.children.sort(byAge);
+  for (const { sides } of bands.values()) sides.sort((a, b) => rankOf(a.box) - rankOf(b.box) || byAge(a, b));
+  return { bands: [...bands.values()], loose: loose.sort(byAge) };
+}
+
+/** The pods of a StatefulSet stand by their numbers. */
+function byAge({ box: a }: Tree, { box: b }: Tree): number {
+  const [first, second] = [a, b].map(({ items: [item], name }) =>
+    item?.owner?.kind === 'StatefulSet' ? Number(name.slice(name.lastIndexOf('-') + 1)) : Number.NaN,
+  );
+  return (first as number) - (second as number) || a.order - b.order;
+}

@@ -1,0 +1,39 @@
+import { type Box, boxOfItem } from './diagram.ts';
+import { nameObject } from './kinds.ts';
+import type { ObjectItem } from './object-item.ts';
+
+/**
+ * The boxes of what workloads without pods would make. They show the pod template, so that a Service or a ConfigMap
+ * stands beside its app before the first pod comes and after the last one has gone.
+ */
+export function plannedBoxes(boxes: readonly Box[], isPreview: boolean): readonly Box[] {
+  /** By the owner's uid. */
+  const newestChild = new Map<string, Box>();
+  const withPods = new Set<string>();
+  const ownerOf = new Map(boxes.map(({ items: [item] }) => [item?.uid, item?.owner?.uid]));
+  for (const box of boxes) {
+    const [item] = box.items;
+    const owner = item?.owner?.uid;
+    if (item?.pod === undefined || owner === undefined) continue;
+    if (item.kind === 'Pod') withPods.add(owner).add(ownerOf.get(owner) ?? owner);
+    else if ((item.revision ?? 0) >= (newestChild.get(owner)?.items[0]?.revision ?? 0)) newestChild.set(owner, box);
+  }
+  const workloads = new Set(boxes.flatMap(({ items: [item] }) => (item?.pod === undefined ? [] : item.uid)));
+  return boxes.flatMap(({ items: [item], order, isGone }) => {
+    if (item?.pod === undefined || item.kind === 'Pod' || isGone) return [];
+    if (withPods.has(item.uid) || workloads.has(item.owner?.uid ?? '')) return [];
+    const between = item.kind === 'Deployment' ? 'ReplicaSet' : item.kind === 'CronJob' ? 'Job' : undefined;
+    const middle = isPreview && between !== undefined ? [madeBy(item, between)] : [];
+    const pod = madeBy(middle[0] ?? newestChild.get(item.uid)?.items[0] ?? item, 'Pod');
+    return [...middle, pod].map((planned) => boxOfItem(planned, order));
+  });
+}
+
+function madeBy(owner: ObjectItem, kind: string): ObjectItem {
+  const { namespace, pod, wanted } = owner;
+  const name = owner.isPlanned ? owner.name : `${owner.name}-*`;
+  const key = `planned/${kind}/${owner.key}`;
+  const facts = { createdAt: '', health: 'none', references: [], isPlanned: true } as const;
+  const detail = owner.kind === 'CronJob' ? undefined : owner.detail;
+  return { ...nameObject(kind, namespace, name), ...facts, key, uid: key, owner, pod, wanted, detail };
+}

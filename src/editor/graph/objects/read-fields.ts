@@ -1,0 +1,67 @@
+import { ownValue, shortText } from '../../../base/index.ts';
+import { isJsonObject } from '../../../kubernetes/api/index.ts';
+import type { Labels } from '../graph-item.ts';
+
+// A manifest that is being typed can have any value in any field, so nothing here trusts a type.
+
+/** As long as the longest name of an object. */
+const textLengthMax = 253;
+/** Of one list or map. */
+const entriesMax = 100;
+
+/** The value at a path such as `spec.replicas`. */
+export function valueAt(root: unknown, path: string): unknown {
+  let value = root;
+  for (const key of path.split('.')) value = isJsonObject(value) ? ownValue(value, key) : undefined;
+  return value;
+}
+
+/** A string, number or boolean as a string, and '' for anything else. */
+export const scalarText = (value: unknown): string =>
+  typeof value === 'object' || value === undefined ? '' : shortText(String(value), textLengthMax);
+
+/** The scalar at a path, or ''. */
+export const stringAt = (root: unknown, path: string): string => scalarText(valueAt(root, path));
+
+/** The number at a path. */
+export function numberAt(root: unknown, path: string): number | undefined {
+  const value = valueAt(root, path);
+  return typeof value === 'number' && Number.isFinite(value) ? value : undefined;
+}
+
+/** The first entries of the list at a path. */
+export function listAt(root: unknown, path: string): readonly unknown[] {
+  const value = valueAt(root, path);
+  return Array.isArray(value) ? value.slice(0, entriesMax) : [];
+}
+
+/** The first entries of the map at a path. */
+export function labelsAt(root: unknown, path: string): Labels {
+  const value = valueAt(root, path);
+  const entries = isJsonObject(value) ? Object.entries(value).slice(0, entriesMax) : [];
+  return Object.fromEntries(entries.map(([key, each]) => [key, scalarText(each)]));
+}
+
+/** A scalar that was found. */
+export interface Found {
+  /** Its path, with indexes: `spec.volumes[0].secret.secretName`. */
+  readonly field: string;
+  readonly text: string;
+  /** The map that it is in. */
+  readonly parent: unknown;
+}
+
+/** Finds all scalars that fit a pattern such as `spec.volumes[].secret.secretName`. */
+export function findAll(root: unknown, pattern: string, prefix = ''): readonly Found[] {
+  const list = pattern.indexOf('[].');
+  if (list >= 0) {
+    const head = pattern.slice(0, list);
+    return listAt(root, head).flatMap((entry, index) =>
+      findAll(entry, pattern.slice(list + 3), `${prefix}${head}[${index}].`),
+    );
+  }
+  const text = stringAt(root, pattern);
+  if (text === '') return [];
+  const dot = pattern.lastIndexOf('.');
+  return [{ field: prefix + pattern, text, parent: dot < 0 ? root : valueAt(root, pattern.slice(0, dot)) }];
+}

@@ -1,0 +1,117 @@
+import { ownValue } from '../../../base/index.ts';
+import { compileSelector, type LabelRequirement } from '../../../kubernetes/api/index.ts';
+import { drawnKinds, nameObject } from './kinds.ts';
+import type { PodSelector, Reference, Relation } from './object-item.ts';
+import { findAll, labelsAt, listAt, scalarText, stringAt, valueAt } from './read-fields.ts';
+
+/** A field that names an object. A `kind` beside the name goes before the kind of the rule. */
+type Rule = readonly [
+  pattern: string,
+  kind: string,
+  relation?: Relation,
+  more?: Pick<Reference, 'need' | 'isReversed'>,
+];
+
+const podRules: readonly Rule[] = [
+  ...['containers', 'initContainers'].flatMap((list): readonly Rule[] => [
+    [`spec.${list}[].envFrom[].configMapRef.name`, 'ConfigMap'],
+    [`spec.${list}[].envFrom[].secretRef.name`, 'Secret'],
+    [`spec.${list}[].env[].valueFrom.configMapKeyRef.name`, 'ConfigMap'],
+    [`spec.${list}[].env[].valueFrom.secretKeyRef.name`, 'Secret'],
+  ]),
+  ['spec.volumes[].configMap.name', 'ConfigMap'],
+  ['spec.volumes[].secret.secretName', 'Secret'],
+  ['spec.volumes[].projected.sources[].configMap.name', 'ConfigMap'],
+  ['spec.volumes[].projected.sources[].secret.name', 'Secret'],
+  ['spec.volumes[].persistentVolumeClaim.claimName', 'PersistentVolumeClaim'],
+  ['spec.imagePullSecrets[].name', 'Secret', 'uses', { need: 'optional' }],
+  ['spec.serviceAccountName', 'ServiceAccount'],
+];
+const routeRules: readonly Rule[] = [
+  ['spec.parentRefs[].name', 'Gateway', 'routes', { isReversed: true }],
+  ['spec.rules[].backendRefs[].name', 'Service', 'routes'],
+];
+const bindingRules: readonly Rule[] = [
+  ['subjects[].name', 'ServiceAccount', 'binds', { isReversed: true }],
+  ['roleRef.name', 'Role', 'grants'],
+];
+const rules: Readonly<Record<string, readonly Rule[]>> = {
+  Ingress: [
+    ['spec.rules[].http.paths[].backend.service.name', 'Service', 'routes'],
+    ['spec.defaultBackend.service.name', 'Service', 'routes'],
+    ['spec.tls[].secretName', 'Secret'],
+  ],
+  Gateway: [['spec.listeners[].tls.certificateRefs[].name', 'Secret']],
+  HTTPRoute: routeRules,
+  GRPCRoute: routeRules,
+  StatefulSet: [['spec.serviceName', 'Service', 'uses', { need: 'ifMissing' }]],
+  HorizontalPodAutoscaler: [['spec.scaleTargetRef.name', 'Deployment', 'scales']],
+  PersistentVolumeClaim: [['spec.volumeName', 'PersistentVolume']],
+  RoleBinding: bindingRules,
+  ClusterRoleBinding: bindingRules,
+};
+
+/** The objects that an object of a known kind names. Those of its pods are not among them. */
+export const referencesOf = (object: unknown, kind: string, namespace: string | undefined): readonly Reference[] =>
+  readRules(object, ownValue(rules, kind) ?? [], namespace);
+
+/** The objects that a pod or a pod template names, without what Kubernetes gives to every pod. */
+export function referencesOfPod(pod: unknown, namespace: string | undefined): readonly Reference[] {
+  return readRules(pod, podRules, namespace)
+    .filter(({ to, field }) => to.name !== 'kube-root-ca.crt' || !field.includes('.projected.'))
+    .map((each) =>
+      each.to.kind === 'ServiceAccount' && each.to.name === 'default' ? { ...each, need: 'implied' } : each,
+    );
+}
+
+/** Of several fields that name the same object, the first one that needs it counts. */
+function readRules(object: unknown, all: readonly Rule[], namespace: string | undefined): readonly Reference[] {
+  const found = new Map<string, Reference>();
+  for (const [pattern, usualKind, relation = 'uses', more] of all)
+    for (const { field, text, parent } of findAll(object, pattern)) {
+      const kind = stringAt(parent, 'kind') || usualKind;
+      const apiVersion = stringAt(parent, 'apiVersion');
+      if (apiVersion === '' && !Object.hasOwn(drawnKinds, kind)) continue; // e.g. a User, which is no object
+      const to = nameObject(kind, stringAt(parent, 'namespace') || namespace, text, apiVersion);
+      const need = valueAt(parent, 'optional') === true ? 'optional' : more?.need;
+      const before = found.get(to.key);
+      if (before === undefined || (before.need === 'optional' && need === undefined))
+        found.set(to.key, { to, field, relation, ...more, need });
+    }
+  return [...found.values()];
+}
+
+const operators: Readonly<Record<string, LabelRequirement['operator']>> = {
+  In: 'in',
+  NotIn: 'notin',
+  Exists: 'exists',
+  DoesNotExist: '!',
+};
+
+/** The pods that an object of a known kind chooses, if it chooses any. */
+export function podSelectorOf(object: unknown, kind: string): PodSelector | undefined {
+  if (kind === 'Service') {
+    const requirements = equalTo(object, 'spec.selector');
+    if (requirements.length === 0 || stringAt(object, 'spec.type') === 'ExternalName') return undefined;
+    const takesUnready = valueAt(object, 'spec.publishNotReadyAddresses') === true;
+    return { ...selector('spec.selector', 'selects', requirements), takesUnready };
+  }
+  const field = kind === 'NetworkPolicy' ? 'spec.podSelector' : 'spec.selector';
+  if (kind !== 'NetworkPolicy' && (kind !== 'PodDisruptionBudget' || !valueAt(object, field))) return undefined;
+  const expressions = listAt(object, `${field}.matchExpressions`).flatMap((each): readonly LabelRequirement[] => {
+    const operator = ownValue(operators, stringAt(each, 'operator'));
+    return operator ? [{ key: stringAt(each, 'key'), operator, values: listAt(each, 'values').map(scalarText) }] : [];
+  });
+  return selector(field, 'covers', [...equalTo(object, `${field}.matchLabels`), ...expressions]);
+}
+
+const equalTo = (object: unknown, path: string): readonly LabelRequirement[] =>
+  Object.entries(labelsAt(object, path)).map(([key, value]) => ({ key, operator: '=', values: [value] }));
+
+function selector(
+  field: string,
+  relation: PodSelector['relation'],
+  requirements: readonly LabelRequirement[],
+): PodSelector {
+  return { field, relation, requirements, text: compileSelector(requirements).toString() };
+}

@@ -1,0 +1,71 @@
+import type { Browser, Page } from 'playwright-core';
+import { drawnKinds, type ObjectItem } from '../../src/editor/graph/index.ts';
+import type { DiagramLimits } from '../../src/editor/protocol/index.ts';
+import { type GraphPage, type GraphPageOptions, openGraphPage } from './graph-page.ts';
+
+/** Nothing is missing or hidden. */
+export const noLimits: DiagramLimits = {
+  type: 'diagramLimits',
+  listed: Object.keys(drawnKinds),
+  forbidden: [],
+  tooMany: [],
+  riddles: [],
+};
+
+/** Opens the graph panel at the tab *Objects*. Nothing moves, so that places can be measured at once. */
+export async function openObjectsPage(browser: Browser, options: GraphPageOptions): Promise<GraphPage> {
+  const panel = await openGraphPage(browser, options);
+  await panel.page.emulateMedia({ reducedMotion: 'reduce' });
+  await panel.show({ items: [] });
+  await panel.post({ type: 'showView', view: 'objects' });
+  return panel;
+}
+
+/** Sends all objects anew, and waits until they are drawn. */
+export async function showItems(
+  { page, post }: GraphPage,
+  items: readonly ObjectItem[],
+  limits = noLimits,
+): Promise<void> {
+  await page.locator('.ob-pane').waitFor();
+  await post(limits);
+  await post({ type: 'diagramItems', reset: true, upserted: items, deleted: [], more: false });
+  await settle(page);
+}
+
+/** Waits longer than the view may put off a layout. */
+export async function settle(page: Page): Promise<void> {
+  await page.evaluate(
+    'new Promise((resolve) => setTimeout(() => requestAnimationFrame(() => requestAnimationFrame(resolve)), 260))',
+  );
+}
+
+/** What is cut off or overlaps, as the browser has drawn it. */
+export function findFlaws(page: Pick<Page, 'evaluate'>): Promise<readonly string[]> {
+  return page.evaluate(`(() => {
+    const flaws = [];
+    const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+    const rect = (element) => element.getBoundingClientRect();
+    const meet = (a, b, x, y) => a.left < b.right - x && b.left < a.right - x && a.top < b.bottom - y && b.top < a.bottom - y;
+    const boxes = all('.ob-box').map((box) => ({ box, key: box.dataset.key, card: rect(box.querySelector('.ob-front')) }));
+    for (const [index, { box, key, card }] of boxes.entries()) {
+      if (card.left < 0 || card.right > innerWidth) flaws.push(key + ' is outside of the page');
+      for (const other of boxes.slice(0, index)) if (meet(card, other.card, 0, 0)) flaws.push(key + ' covers ' + other.key);
+      const kind = all('.ob-kind', box).map((text) => text.textContent).join('');
+      if (!box.matches('.ob-riddle') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
+      const parts = all('text, .ob-sign, .ob-glyph', box).filter((part) => !part.closest('.ob-why, .ob-number') && rect(part).width > 0);
+      for (const [at, part] of parts.entries()) {
+        const { left, right, top, bottom } = rect(part);
+        if (left < card.left || right > card.right || top < card.top || bottom > card.bottom + 1)
+          flaws.push(key + ': “' + part.textContent + '” is outside of its box');
+        for (const other of parts.slice(0, at))
+          if (meet(rect(part), rect(other), 1, 5)) flaws.push(key + ': “' + part.textContent + '” covers “' + other.textContent + '”');
+      }
+    }
+    for (const word of all('.ob-word text, .ob-aside'))
+      for (const { key, card } of boxes) if (meet(rect(word), card, 0, 0)) flaws.push('“' + word.textContent + '” covers ' + key);
+    for (const part of all('.ob-scroller, .ob-foot, .ob-details'))
+      if (part.scrollWidth > part.clientWidth + 1 || rect(part).bottom > innerHeight) flaws.push(part.className + ' is cut off');
+    return flaws;
+  })()`);
+}

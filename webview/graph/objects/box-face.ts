@@ -1,0 +1,101 @@
+import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { numberText, withShortHash } from '../state-words.ts';
+import { cutEnd, cutMiddle, widthOf, wrap } from './fit-text.ts';
+import { elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
+
+/** A row of a box below its name. y: its top. */
+export type Row = { readonly y: number } & (
+  | { readonly type: 'text'; readonly text: string; readonly isState?: boolean }
+  | { readonly type: 'container'; readonly container: ContainerItem }
+  | { readonly type: 'tally' }
+);
+
+/** The texts of a box, fitted to its width. */
+export interface Face {
+  readonly kindLines: readonly string[];
+  readonly nameLines: readonly string[];
+  /** The state, if it has room beside the kind. Otherwise it is a row. */
+  readonly corner: string | undefined;
+  readonly rows: readonly Row[];
+  readonly tone: Tone;
+  /** Where *Why?* stands, if the box has one: beside the kind, or on the lower edge. */
+  readonly why: 'corner' | 'edge' | undefined;
+}
+
+/** From a box's edge to its text. */
+export const padding = 8;
+/** From a box's left edge to its kind. */
+export const kindX = 26;
+export const lineHeight = 14;
+const chipHeight = 18;
+const tallyHeight = 12;
+const heightMin = 56;
+const containersMax = 4;
+
+const kindText = ({ kind, form, items }: Box): string => {
+  const count = form === 'stack' ? items.length : form === 'planned' && kind === 'Pod' ? (items[0]?.wanted ?? 1) : 1;
+  return count > 1 ? `${kind} × ${numberText(count)}` : kind;
+};
+const kindLinesOf = (box: Box, width: number): readonly string[] => wrap(kindText(box), 'small', width - kindX - 4, 8);
+/** The name of what a controller has made begins with that of its owner, which stands beside it. */
+const nameLinesOf = ({ name, items }: Box, width: number): readonly string[] =>
+  items[0]?.owner === undefined
+    ? wrap(name.replace(/^(pvc-\w{8})-.{27}$/, '$1…'), 'name', width - 2 * padding, 2)
+    : [name];
+const containersOf = ({ kind, items }: Box): readonly ContainerItem[] =>
+  (kind === 'Pod' && items[0]?.pod?.containers) || [];
+
+/** The height of a box. It does not depend on the state, so a change of state moves nothing. */
+export function heightOf(box: Box, width: number, frame: string): number {
+  const lines = kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2;
+  const { length } = containersOf(box);
+  const notes = Number(box.near !== undefined) + Number(elsewhereText(box, frame) !== undefined);
+  const chips = Math.max(0, Math.min(length, containersMax) - 1) * chipHeight;
+  const more = length > containersMax ? 1 : 0;
+  return (
+    heightMin + (lines + notes + more) * lineHeight + chips + (box.counts === undefined ? 0 : tallyHeight + lineHeight)
+  );
+}
+
+/** Fits the texts of a box. frame: the namespace that it is drawn in. */
+export function faceOf(box: Box, width: number, frame: string, wording: Wording): Face {
+  const [item] = box.items;
+  const room = width - 2 * padding;
+  const { text: state, tone } = stateOfBox(box, wording);
+  const kindLines = kindLinesOf(box, width);
+  const nameLines = nameLinesOf(box, width).map((line) => cutMiddle(line, 'name', room));
+  const containers = containersOf(box);
+  const isTrouble = tone === 'error' || tone === 'warning';
+  const reason = box.isGone ? undefined : wording.reasonOf(box);
+  const asksWhy = box.form === 'missing' || (isTrouble && reason !== undefined && reason.isFollowUp !== true);
+  const cornerRoom = width - kindX - widthOf(kindLines[0] ?? '', 'small') - padding - 16;
+  const fitsCorner = (text: string): boolean => widthOf(text, 'small') <= cornerRoom;
+  // `2/3 ready` becomes `2/3` before it takes the row of the image.
+  const corner = [state, /^\d+\/\d+/.exec(state)?.[0]].find((text) => text && fitsCorner(text));
+  const isInCorner = corner !== undefined && item !== undefined && box.counts === undefined && !asksWhy;
+  const rows: Row[] = [];
+  let y = 7 + (kindLines.length + nameLines.length) * lineHeight;
+  const add = (row: Row, height: number): void => {
+    rows.push(row);
+    y += height;
+  };
+  const addText = (text: string | undefined, isState = false, height = lineHeight): void => {
+    if (text) add({ type: 'text', y, text: cutEnd(text, 'small', room), isState }, height);
+  };
+  const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(item?.detail ?? '');
+  const both = `${state} · ${detail}`;
+  if (isInCorner || state === '') addText(detail);
+  else if (isTrouble || detail === '')
+    addText(state, true, containers.length > 0 && !box.counts ? chipHeight : lineHeight);
+  else addText(widthOf(both, 'small') <= room ? both : box.kind === 'Service' ? detail : state);
+  if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
+  // A state that is too long for the corner has taken the row of the first container.
+  for (const container of containers.slice(isInCorner || box.counts ? 0 : 1, containersMax))
+    add({ type: 'container', y, container }, chipHeight);
+  if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
+  addText(nearText(box));
+  addText(elsewhereText(box, frame));
+  const why = !asksWhy ? undefined : fitsCorner(translate('Why?')) ? 'corner' : 'edge';
+  return { kindLines, nameLines, corner: isInCorner ? corner : undefined, rows, tone, why };
+}

@@ -1,0 +1,243 @@
+import { render } from 'preact';
+import { buildFrames, type Layout, layOut, type PlacedBox } from '../../../src/editor/graph/index.ts';
+import { addStyles } from '../../shared/dom.ts';
+import { heightOf } from './box-face.ts';
+import { type LegendEntry, legendOf } from './legend.tsx';
+import { nextBox } from './next-box.ts';
+import { PanePage, type Tip } from './pane-page.tsx';
+import { diagramToSvg } from './save-diagram.tsx';
+import type { DiagramSource } from './source.ts';
+import { diagramStyles } from './styles.ts';
+
+/** So much above and below the screen is drawn too. Scrolling by less than this draws nothing. */
+const overscan = 300;
+/** For the scroll bar. It is always kept free, so that the columns don't move when it comes. */
+const scrollBarWidth = 10;
+let hasStyles = false;
+
+/** Draws a diagram into an element, at most once a frame, and keeps what the user has chosen, folded and scrolled to. */
+export class DiagramPane {
+  private readonly root: HTMLElement;
+  private source: DiagramSource | undefined;
+  private layout: Layout | undefined;
+  private legend: readonly LegendEntry[] = [];
+  private isStale = true;
+  /** A large layout is made less often, so that scrolling keeps most of the frames. */
+  private nextLayoutMs = 0;
+  private frameRequest: number | undefined;
+  private view = { width: 0, height: 0, step: 0 };
+  private unfolded: ReadonlySet<string> = new Set();
+  /** The frames that the user has folded or opened. */
+  private readonly folds = new Map<string, boolean>();
+  private isText = false;
+  /** A box can be in two frames, so these have the frame too. */
+  private chosen: Spot | undefined;
+  private focused: Spot | undefined;
+  private pointed: string | undefined;
+  private tip: Tip | undefined;
+  /** The key of the object that is kept in sight, until the user scrolls or clicks. */
+  private followed: string | undefined;
+  private followedAt = '';
+
+  constructor(root: HTMLElement) {
+    this.root = root;
+    if (!hasStyles) addStyles(diagramStyles);
+    hasStyles = true;
+    root.classList.add('ob-pane');
+    root.addEventListener('click', ({ target }) => this.activate(target as Element));
+    root.addEventListener('keydown', (event) => this.onKey(event));
+    root.addEventListener('pointermove', (event) => this.onPointer(event));
+    root.addEventListener('pointerleave', (event) => this.onPointer(event));
+    root.addEventListener('scroll', () => this.onScroll(), true);
+    for (const type of ['wheel', 'pointerdown'])
+      root.addEventListener(type, () => (this.followed = undefined), { passive: true });
+    new ResizeObserver(([entry]) => {
+      const { width = 0, height = 0 } = entry?.contentRect ?? {};
+      if (width === 0) return;
+      this.isStale ||= width !== this.view.width;
+      this.view = { ...this.view, width, height };
+      this.requestFrame();
+    }).observe(root);
+  }
+
+  /** Call this after each change of the source or of its objects. Undefined: draws nothing more. */
+  show(source: DiagramSource | undefined): void {
+    const before = this.source?.point;
+    if (source !== undefined && source.point.namespace !== before?.namespace) this.folds.clear();
+    if (source !== undefined && source.point.about !== before?.about) this.follow(source.point.about);
+    this.source = source;
+    this.change();
+  }
+
+  /** Scrolls to an object, now or when it comes, and opens its details. */
+  choose(key: string | undefined): void {
+    this.chosen = key === undefined ? undefined : { key };
+    if (key !== undefined) this.follow(key);
+    this.requestFrame();
+  }
+
+  /** Closes the details. False if there were none. */
+  close(): boolean {
+    const opened = this.find(this.chosen);
+    if (opened !== undefined && this.root.contains(document.activeElement)) this.elementOf(opened)?.focus();
+    this.choose(undefined);
+    return opened !== undefined;
+  }
+
+  private follow(key: string | undefined): void {
+    this.followed = key;
+    this.followedAt = '';
+  }
+
+  private change(): void {
+    this.isStale = true;
+    this.requestFrame();
+  }
+
+  private requestFrame(): void {
+    if (this.source === undefined || this.view.width === 0) return;
+    this.frameRequest ??= requestAnimationFrame(() => {
+      this.frameRequest = undefined;
+      if (this.source === undefined) return;
+      if (this.isStale && performance.now() >= this.nextLayoutMs) this.makeLayout(this.source);
+      this.draw();
+      if (this.isStale) this.requestFrame();
+    });
+  }
+
+  private makeLayout(source: DiagramSource): void {
+    const startMs = performance.now();
+    const { namespace: first, namespaces: wanted, pinned } = source.point;
+    const frames = buildFrames(source.set, { ...source, pinned, unfolded: this.unfolded }, { first, wanted });
+    const isFolded = (name: string): boolean =>
+      this.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
+    this.layout = layOut(frames, this.view.width - scrollBarWidth, heightOf, isFolded);
+    this.legend = legendOf(this.layout);
+    this.isStale = false;
+    const endMs = performance.now();
+    this.nextLayoutMs = endMs + Math.min(250, 3 * (endMs - startMs));
+  }
+
+  private draw(): void {
+    const { layout, source, view } = this;
+    if (layout === undefined || source === undefined) return;
+    const opened = this.find(this.chosen);
+    const tabStop = Math.max(0, layout.boxes.indexOf(this.find(this.focused) as PlacedBox));
+    const range = [(view.step - 1) * overscan, (view.step + 2) * overscan + view.height] as const;
+    render(
+      <PanePage
+        picture={{ layout, source, range, chosen: opened?.box.key, pointed: this.pointed, tabStop }}
+        legend={this.legend}
+        isText={this.isText}
+        opened={opened}
+        tip={this.tip}
+        toggleText={() => {
+          this.isText = !this.isText;
+          this.requestFrame();
+        }}
+        toggleStack={(key) => {
+          const { unfolded } = this;
+          this.unfolded = new Set(
+            unfolded.has(key) ? [...unfolded].filter((each) => each !== key) : [...unfolded, key],
+          );
+          this.chosen = undefined;
+          this.change();
+        }}
+        close={() => this.close()}
+        save={() => source.save(diagramToSvg(layout, source))}
+      />,
+      this.root,
+    );
+    if (this.followed !== undefined) this.keepInSight(this.find({ key: this.followed }));
+  }
+
+  private keepInSight(placed: PlacedBox | undefined): void {
+    const place = `${placed?.y} ${this.view.height}`;
+    const scroller = this.root.querySelector('.ob-scroller');
+    if (placed === undefined || scroller === null || this.isText || place === this.followedAt) return;
+    this.followedAt = place;
+    const { y, height, bandTop } = placed;
+    if (y >= scroller.scrollTop && y + height + 8 <= scroller.scrollTop + scroller.clientHeight) return;
+    // With as much of its app above it as fits.
+    scroller.scrollTop = Math.min(y - 8, Math.max(bandTop - 36, y + height + 12 - scroller.clientHeight));
+  }
+
+  /** Also finds the stack that has an object. */
+  private find(spot: Spot | undefined): PlacedBox | undefined {
+    if (spot === undefined) return undefined;
+    const boxes = this.layout?.boxes ?? [];
+    return (
+      boxes.find(({ box, frame }) => box.key === spot.key && frame === (spot.frame ?? frame)) ??
+      boxes.find(({ box }) => box.form === 'stack' && box.items.some(({ key }) => key === spot.key))
+    );
+  }
+
+  private elementOf(placed: PlacedBox): HTMLElement | null {
+    return this.root.querySelector(`[data-box="${this.layout?.boxes.indexOf(placed)}"]`);
+  }
+
+  private boxAt(target: Element): PlacedBox | undefined {
+    return this.layout?.boxes[Number(target.closest<HTMLElement>('[data-box]')?.dataset['box'])];
+  }
+
+  private lineAt(target: Element): Tip['line'] | undefined {
+    return this.layout?.lines[Number(target.closest<HTMLElement>('[data-line]')?.dataset['line'])]?.line;
+  }
+
+  /** A click on a line chooses the box that has its field, or the box that is missing. */
+  private activate(target: Element): void {
+    const frame = target.closest<HTMLElement>('[data-frame]');
+    if (frame !== null) {
+      this.folds.set(frame.dataset['frame'] ?? '', frame.getAttribute('aria-expanded') === 'true');
+      return this.change();
+    }
+    const line = this.lineAt(target);
+    const end = line && ([line.from, line.to].find(({ items }) => items.length === 0) ?? line.holder);
+    const placed = this.boxAt(target) ?? this.layout?.boxes.find(({ box }) => box === end);
+    if (placed === undefined) return;
+    const { box } = placed;
+    this.focused = { key: box.key, frame: placed.frame };
+    this.chosen = this.find(this.chosen) === placed ? undefined : this.focused;
+    this.follow(this.chosen?.key); // the details take room from the picture
+    this.source?.chosen?.(box);
+    this.requestFrame();
+  }
+
+  private onKey(event: KeyboardEvent): void {
+    const target = event.target as Element;
+    if (!(target instanceof SVGElement)) return;
+    const from = this.boxAt(target);
+    const next = from && nextBox(this.layout?.boxes ?? [], from, event.key);
+    if (next === undefined && event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    if (next === undefined) return this.activate(target);
+    this.focused = { key: next.box.key, frame: next.frame };
+    this.pointed = next.box.key;
+    this.follow(next.box.key);
+    this.draw();
+    this.elementOf(next)?.focus({ preventScroll: true });
+  }
+
+  private onPointer({ target, clientX: x, clientY: y }: PointerEvent): void {
+    const line = this.lineAt(target as Element);
+    const pointed = line?.key ?? this.boxAt(target as Element)?.box.key;
+    if (pointed === this.pointed) return;
+    this.pointed = pointed;
+    this.tip = line && { line, x, y };
+    this.requestFrame();
+  }
+
+  private onScroll(): void {
+    const step = Math.floor((this.root.querySelector('.ob-scroller')?.scrollTop ?? 0) / overscan);
+    if (step === this.view.step && this.tip === undefined) return;
+    this.view = { ...this.view, step };
+    this.tip = undefined;
+    this.requestFrame();
+  }
+}
+
+/** Names a box, perhaps in one frame. */
+interface Spot {
+  readonly key: string;
+  readonly frame?: string;
+}

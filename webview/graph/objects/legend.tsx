@@ -1,0 +1,49 @@
+import type { JSX } from 'preact';
+import { type Layout, type Line, type LineStyle, lineStyles } from '../../../src/editor/graph/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { widthOf } from './fit-text.ts';
+
+/** A look of lines, and what it means. */
+export interface LegendEntry {
+  readonly style: LineStyle;
+  readonly state: Line['state'];
+  readonly text: string;
+  readonly width: number;
+}
+
+/** The looks that a picture has. */
+export function legendOf({ lines }: Layout): readonly LegendEntry[] {
+  const used = new Set<string>();
+  for (const { line } of lines) {
+    if (line.state === 'idle' && line.relation === 'selects' && !line.to.isGone) used.add('idle');
+    used.add(line.state === 'broken' ? 'broken' : lineStyles[line.relation]);
+  }
+  const all = [
+    ['owns', 'fine', translate('makes and owns')],
+    ['requests', 'fine', translate('sends requests to')],
+    ['requests', 'idle', translate('no requests: not ready')],
+    ['uses', 'fine', translate('uses')],
+    ['controls', 'fine', translate('applies to')],
+    ['uses', 'broken', translate('leads nowhere')],
+  ] as const;
+  return all
+    .filter(([style, state]) => used.has(state === 'fine' ? style : state))
+    .map(([style, state, text]) => ({ style, state, text, width: Math.ceil(widthOf(text, 'small')) + 40 }));
+}
+
+/** A short line and its meaning, for an `svg` element. It is 16 px high. */
+export function LegendShape({ entry: { style, state, text } }: { readonly entry: LegendEntry }): JSX.Element {
+  return (
+    <g class={`ob-line ob-${style} ob-${state}`}>
+      <path class="ob-stroke" d="M0,8H20" />
+      {state === 'broken' ? (
+        <path class="ob-cross" d="M15,4l8,8m0,-8l-8,8" />
+      ) : (
+        <path class="ob-head" d="M24,8l-7,-3.5v7z" />
+      )}
+      <text class="ob-note" x={29} y={12}>
+        {text}
+      </text>
+    </g>
+  );
+}

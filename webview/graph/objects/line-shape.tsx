@@ -1,0 +1,84 @@
+import type { JSX } from 'preact';
+import { type Line, lineStyles, type Point, type RoutedLine } from '../../../src/editor/graph/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { widthOf } from './fit-text.ts';
+
+const cornerRadius = 5;
+
+/** Only lines that own or carry requests are solid. */
+export const isDashed = ({ relation, state }: Line): boolean =>
+  state !== 'fine' || lineStyles[relation] === 'uses' || lineStyles[relation] === 'controls';
+
+/** An arrow. index: its position in the layout, by which events find it. */
+export function LineShape({
+  routed,
+  isLit,
+  index,
+}: {
+  routed: RoutedLine;
+  isLit: boolean;
+  index: number;
+}): JSX.Element {
+  const { line, points } = routed;
+  const path = pathOf(points);
+  const [tip, before] = [points.at(-1), points.at(-2)] as [Point, Point];
+  const isBroken = line.state === 'broken';
+  const [loose, next] =
+    isBroken && line.holder === line.to ? ([points[0], points[1]] as [Point, Point]) : [tip, before];
+  return (
+    <g class={`ob-line ob-${lineStyles[line.relation]} ob-${line.state}${isLit ? ' ob-lit' : ''}`} data-line={index}>
+      <path class="ob-hit" d={path} />
+      {/* Dashes of lines that share a trunk would add up to a solid line. */}
+      {isDashed(line) && <path class="ob-under" d={path} />}
+      <path class="ob-stroke" d={path} />
+      {isBroken ? (
+        <path class="ob-cross" d={crossOf(towards(loose, next, 7))} />
+      ) : (
+        <path class="ob-head" d={headOf(tip, before)} />
+      )}
+    </g>
+  );
+}
+
+/** The verb above a straight line between two columns, if there is room for it. */
+export function LineWord({ routed: { line, points, top, bottom } }: { routed: RoutedLine }): JSX.Element | null {
+  if (top !== bottom || line.state === 'idle' || (line.relation !== 'owns' && line.relation !== 'selects')) return null;
+  const word = line.relation === 'owns' ? translate('owns') : translate('selects');
+  const [[from], [to]] = [points[0], points.at(-1)] as [Point, Point];
+  const width = widthOf(word, 'small');
+  if (Math.abs(to - from) < width + 6) return null;
+  return (
+    <g
+      class={`ob-word ob-${lineStyles[line.relation]}`}
+      style={{ transform: `translate(${(from + to) / 2}px, ${top - 7}px)` }}
+    >
+      <rect x={-width / 2 - 1} y={-10} width={width + 2} height={12} />
+      <text text-anchor="middle">{word}</text>
+    </g>
+  );
+}
+
+/** The point at a distance from `from` on the way to `to`. */
+function towards([x, y]: Point, [toX, toY]: Point, distance: number): Point {
+  return [x + Math.sign(toX - x) * distance, y + Math.sign(toY - y) * distance];
+}
+
+/** Paths with the same number of points have the same commands, so the browser can move one into the other. */
+function pathOf(points: readonly Point[]): string {
+  const steps = points.map((point, index) => {
+    const [before, after] = [points[index - 1], points[index + 1]];
+    if (before === undefined || after === undefined) return `${before === undefined ? 'M' : 'L'}${point}`;
+    const lengthTo = ([x, y]: Point): number => Math.abs(x - point[0]) + Math.abs(y - point[1]);
+    const radius = Math.min(cornerRadius, lengthTo(before) / 2, lengthTo(after) / 2);
+    return `L${towards(point, before, radius)}Q${point} ${towards(point, after, radius)}`;
+  });
+  return steps.join('');
+}
+
+function headOf(tip: Point, before: Point): string {
+  const [x, y] = towards(tip, before, 7);
+  const [across, down] = tip[1] === before[1] ? [0, 3.5] : [3.5, 0];
+  return `M${tip}L${x - across},${y - down}L${x + across},${y + down}z`;
+}
+
+const crossOf = ([x, y]: Point): string => `M${x - 4},${y - 4}l8,8m0,-8l-8,8`;

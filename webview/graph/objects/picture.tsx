@@ -1,0 +1,147 @@
+import type { JSX } from 'preact';
+import {
+  type Box,
+  frameHeadHeight,
+  frameMargin,
+  type Layout,
+  type Line,
+  type ObjectSet,
+  type PlacedFrame,
+} from '../../../src/editor/graph/index.ts';
+import { translate } from '../../shared/translate.ts';
+import { numberText } from '../state-words.ts';
+import { faceOf } from './box-face.ts';
+import { BoxShape } from './box-shape.tsx';
+import { cutEnd } from './fit-text.ts';
+import { isDashed, LineShape, LineWord } from './line-shape.tsx';
+import type { DiagramSource } from './source.ts';
+import { frameTitle, stateOfBox, summaryOf } from './words.ts';
+
+/** What is drawn, and what stands out. */
+export interface PictureProps {
+  readonly layout: Layout;
+  readonly source: DiagramSource;
+  /** Only what lies between these heights is drawn. */
+  readonly range: readonly [top: number, bottom: number];
+  /** The key of the box that the user has chosen. */
+  readonly chosen?: string | undefined;
+  /** The key of the box or line under the pointer. */
+  readonly pointed?: string | undefined;
+  /** The index of the box that the Tab key reaches. */
+  readonly tabStop?: number | undefined;
+}
+
+/** The frames, lines and boxes, for an `svg` element. */
+export function Picture({ layout, source, range: [top, bottom], chosen, pointed, tabStop }: PictureProps): JSX.Element {
+  const { marks, lit } = source.point;
+  const isLit = ({ key, from, to }: Line): boolean =>
+    [key, from.key, to.key].some((each) => each === (pointed ?? chosen));
+  const lines = layout.lines
+    .map((routed, index) => ({ routed, index }))
+    .filter(({ routed: { top: start, bottom: end, points } }) => {
+      // Of thousands of lines that share a trunk, one draws the part that only passes through.
+      const passes = start < top && end > bottom && points.length === 4;
+      return end >= top && start <= bottom && (!passes || start > top - passingMax || end < bottom + passingMax);
+    })
+    .sort((a, b) => layerOf(a.routed.line, isLit) - layerOf(b.routed.line, isLit));
+  return (
+    <>
+      {layout.frames.map(
+        (placed) =>
+          placed.y <= bottom &&
+          placed.y + placed.height >= top && (
+            <FrameShape key={placed.frame.namespace} placed={placed} width={layout.columns.width} source={source} />
+          ),
+      )}
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it takes the focus */}
+      <g aria-hidden="true">
+        {lines.map(({ routed, index }) => (
+          <LineShape key={routed.line.key} routed={routed} index={index} isLit={isLit(routed.line)} />
+        ))}
+        {lines.map(({ routed }) => (
+          <LineWord key={routed.line.key} routed={routed} />
+        ))}
+      </g>
+      {layout.boxes.map((placed, index) => {
+        const { box, y, height, width, frame } = placed;
+        if (index !== tabStop && (y > bottom || y + height < top)) return null;
+        const hasNoOwner = box.kind === 'Pod' && box.items[0] !== undefined && box.items[0].owner === undefined;
+        return (
+          <g key={`${frame} ${box.key}`}>
+            {hasNoOwner && (
+              <text
+                class="ob-note ob-aside"
+                style={{ transform: `translate(${placed.x - 10}px, ${y + 24}px)` }}
+                text-anchor="end"
+              >
+                {translate('has no owner')}
+              </text>
+            )}
+            <BoxShape
+              placed={placed}
+              index={index}
+              face={faceOf(box, width, frame, source)}
+              label={summaryOf(box, source)}
+              standsOut={box.key === chosen || lit.has(box.key)}
+              isTabStop={index === tabStop}
+              number={marks.get(box.key)}
+              wanted={box.counts === undefined ? 0 : wantedOf(box, source.set)}
+            />
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+/** A line whose ends are both further from the screen than this is not drawn. */
+const passingMax = 4000;
+
+/** Lines that share a trunk cover each other, so the one that says most comes last. */
+const layerOf = (line: Line, isLit: (line: Line) => boolean): number =>
+  isLit(line) ? 3 : line.state === 'idle' ? 0 : isDashed(line) ? 1 : 2;
+
+/** What the topmost owner wants, so that the tallies of a rollout's two stacks have the same scale. */
+function wantedOf({ items }: Box, set: ObjectSet): number {
+  const owner = set.ofUid(items[0]?.owner?.uid ?? '')?.item;
+  return set.ofUid(owner?.owner?.uid ?? '')?.item.wanted ?? owner?.wanted ?? 0;
+}
+
+function FrameShape({
+  placed,
+  width,
+  source,
+}: {
+  placed: PlacedFrame;
+  width: number;
+  source: DiagramSource;
+}): JSX.Element {
+  const { frame, y, height, isFolded } = placed;
+  const inner = width - 2 * frameMargin;
+  const count = isFolded
+    ? frame.boxes.reduce((sum, { form, items }) => sum + (form === 'planned' ? 0 : items.length), 0)
+    : 0;
+  const hasTrouble = isFolded && frame.boxes.some((box) => stateOfBox(box, source).tone === 'error');
+  const size = count === 1 ? translate('1 object') : translate('{0} objects', numberText(count));
+  const note = frame.boxes.length === 0 ? translate('empty') : isFolded ? size : '';
+  const isLit = source.point.lit.has(`Namespace//${frame.namespace}`);
+  return (
+    <g class={isLit ? 'ob-frame ob-on' : 'ob-frame'} style={{ transform: `translate(${frameMargin}px, ${y}px)` }}>
+      <rect class="ob-outline" width={inner} height={height} rx={8} />
+      {/* biome-ignore lint/a11y/useSemanticElements: SVG has no button */}
+      <g class="ob-label" role="button" tabindex={0} aria-expanded={!isFolded} data-frame={frame.namespace}>
+        <rect width={inner} height={frameHeadHeight} rx={8} />
+        <path d={isFolded ? 'M13 9l4 4-4 4' : 'M11 11l4 4 4-4'} />
+        <text x={26} y={17}>
+          <tspan class="ob-name">{cutEnd(frameTitle(frame), 'name', inner - 240)}</tspan>
+          <tspan class="ob-note" dx={10}>
+            {note}
+          </tspan>
+          <tspan class="ob-trouble" dx={10}>
+            {hasTrouble && `✕ ${translate('something is wrong')}`}
+          </tspan>
+        </text>
+      </g>
+    </g>
+  );
+}

@@ -1,0 +1,40 @@
+import type { Box, DiagramOptions, ObjectSet } from '../../../src/editor/graph/index.ts';
+import type { BoxContent } from '../box/box-content.ts';
+import type { Wording } from './words.ts';
+
+/** What a lesson speaks of, by the keys of objects. */
+export interface Pointing {
+  /** Other namespaces are folded. */
+  readonly namespace?: string | undefined;
+  /** Those of the objects below. They are open too. */
+  readonly namespaces: readonly string[];
+  readonly marks: ReadonlyMap<string, number>;
+  /** These stand out. */
+  readonly lit: ReadonlySet<string>;
+  /** These never go into a stack, and stay after they were deleted if they have a mark. */
+  readonly pinned: ReadonlySet<string>;
+  /** This is kept in sight. */
+  readonly about?: string | undefined;
+}
+
+/** No lesson is open. */
+export const pointingNowhere: Pointing = { namespaces: [], marks: new Map(), lit: new Set(), pinned: new Set() };
+
+/** Where a picture comes from: a cluster or a file. */
+export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' | 'isRiddle'> {
+  readonly set: ObjectSet;
+  readonly point: Pointing;
+  /** Sentences above the picture, about what it lacks. */
+  readonly notices: readonly string[];
+  /** Shown while there is no box. */
+  readonly emptyText: string;
+  /** False in the past. */
+  readonly canChange: boolean;
+  /** What the user can do with the object of a box. */
+  actionsOf(box: Box): Pick<BoxContent, 'buttons' | 'links'>;
+  /** The *Why?* of a box. */
+  whyOf(box: Box): BoxContent | undefined;
+  /** The user has clicked a box. */
+  chosen?(box: Box): void;
+  save(svg: string): void;
+}

@@ -1,0 +1,145 @@
+import type { Box, Frame, Line, PodState } from '../../../src/editor/graph/index.ts';
+import type { GraphReason } from '../../../src/editor/protocol/index.ts';
+import { say, translate } from '../../shared/translate.ts';
+import { numberText, stateWord } from '../state-words.ts';
+
+/** What the words of a box depend on, apart from the box. */
+export interface Wording {
+  readonly isPreview: boolean;
+  reasonOf(box: Box): GraphReason | undefined;
+}
+
+/** How a box looks. Only error and warning have a colour of their own. */
+export type Tone = 'ok' | 'busy' | 'warning' | 'error' | 'none';
+
+/** The states of pods, from the one that matters least. */
+export const podTones: Readonly<Record<PodState, Tone>> = {
+  ready: 'ok',
+  done: 'none',
+  starting: 'busy',
+  ending: 'busy',
+  waiting: 'warning',
+  notReady: 'warning',
+  broken: 'error',
+};
+
+/** `Service web`, `Pod web-* (30)`. */
+export function titleOf({ form, kind, name, items, isSelector }: Box): string {
+  if (form === 'riddle') return translate('something unknown');
+  if (isSelector) return translate('pods with {0}', name);
+  return form === 'stack' ? `${kind} ${name} (${numberText(items.length)})` : `${kind} ${name}`;
+}
+
+/** The label of a frame. */
+export const frameTitle = ({ namespace }: Frame): string =>
+  namespace === '' ? translate('Outside of all namespaces') : `Namespace ${namespace}`;
+
+/** How a box is, in a few words. */
+export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readonly text: string; readonly tone: Tone } {
+  const [item] = box.items;
+  if (box.isGone) return { text: translate('Deleted'), tone: 'none' };
+  if (item === undefined) return absentState(box, isPreview);
+  if (box.form === 'planned')
+    return { text: isPreview ? translate('will be made') : translate('none right now'), tone: 'none' };
+  const reason = reasonOf(box);
+  if (box.counts !== undefined) return stackState(box, reason);
+  const { run } = item;
+  if (reason !== undefined && reason.health !== 'none' && run?.state !== 'ending')
+    return { text: reason.short, tone: reason.health };
+  if (run !== undefined) return { text: stateWord(run.state, run), tone: podTones[run.state] };
+  if (box.form === 'stack' && box.kind === 'ReplicaSet') return { text: translate('old versions'), tone: 'none' };
+  return { text: item.state === undefined ? '' : say(item.state), tone: item.health };
+}
+
+function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<typeof stateOfBox> {
+  if (form === 'riddle') return { text: translate('something is wrong'), tone: 'error' };
+  const tone = form === 'missing' ? 'error' : 'none';
+  if (isPreview) return { text: translate('not in this file'), tone };
+  if (form === 'unknown') return { text: translate('not listed here'), tone };
+  return { text: isSelector ? translate('none has this label') : translate('does not exist'), tone };
+}
+
+function stackState({ counts, items }: Box, reason: GraphReason | undefined): ReturnType<typeof stateOfBox> {
+  const count = (state: PodState): number => counts?.get(state) ?? 0;
+  const worst = (Object.keys(podTones) as PodState[]).findLast((state) => count(state) > 0) ?? 'ready';
+  const isTask = count('done') > count('ready');
+  const [good, all] = [numberText(count(isTask ? 'done' : 'ready')), numberText(items.length)];
+  return {
+    text: isTask ? translate('{0}/{1} done', good, all) : translate('{0}/{1} ready', good, all),
+    tone: reason === undefined || reason.health === 'none' ? podTones[worst] : reason.health,
+  };
+}
+
+/** What exists in place of something that is missing. */
+export function nearText({ near, isSelector }: Box): string | undefined {
+  return near && (isSelector ? translate('pods have {0}', near.text) : translate('there is {0}', near.text));
+}
+
+/** For a box that stands in a frame but is not of its namespace. */
+export function elsewhereText({ namespace, form }: Box, frame: string): string | undefined {
+  if ((namespace ?? '') === frame || form === 'riddle') return undefined;
+  return namespace === undefined ? translate('has no namespace') : translate('in namespace {0}', namespace);
+}
+
+/** What a line says, as a sentence. */
+export function sentenceOf(line: Line): string {
+  const { from, to, holder, state } = line;
+  const target = holder === from ? to : from;
+  if (target.form === 'riddle') return translate('The lesson asks you to find out what. It has hints.');
+  if (state === 'broken')
+    return target.isSelector
+      ? translate('{0} looks for pods with {1}, and finds none.', titleOf(holder), target.name)
+      : translate('{0} names {1}, and finds none.', titleOf(holder), titleOf(target));
+  return relationSentence(line, titleOf(from), titleOf(to));
+}
+
+function relationSentence({ relation, state, to: { form } }: Line, from: string, to: string): string {
+  switch (relation) {
+    case 'owns':
+      return form === 'planned'
+        ? translate('{0} makes {1} from its template.', from, to)
+        : translate('{0} owns {1}.', from, to);
+    case 'selects':
+      if (state !== 'idle') return translate('{0} selects {1} by its labels, and sends it requests.', from, to);
+      return form === 'planned'
+        ? translate('{0} would select {1}, but there is none right now.', from, to)
+        : translate('{0} selects {1}, but sends requests only to ready pods.', from, to);
+    case 'routes':
+      return translate('{0} passes requests on to {1}.', from, to);
+    case 'uses':
+      return translate('{0} uses {1}.', from, to);
+    case 'binds':
+      return translate('{0} gets its rights through {1}.', from, to);
+    case 'grants':
+      return translate('{0} grants the rights of {1}.', from, to);
+    case 'scales':
+      return translate('{0} sets the number of pods of {1}.', from, to);
+    case 'covers':
+      return translate('{0} applies to {1}.', from, to);
+  }
+}
+
+/** The field that makes a line, and whose it is. Undefined while a lesson hides it. */
+export function proofOf({
+  from,
+  to,
+  holder,
+  field,
+  value,
+}: Line): { readonly label: string; readonly code: string } | undefined {
+  if (from.form === 'riddle' || to.form === 'riddle') return undefined;
+  return { label: titleOf(holder), code: `${field}: ${value === '' ? '{}' : value}` };
+}
+
+/** A box in one line, for those who don't see it. */
+export function summaryOf(box: Box, wording: Wording): string {
+  const [item] = box.items;
+  const containers = box.kind === 'Pod' ? (item?.pod?.containers ?? []) : [];
+  const facts = [
+    stateOfBox(box, wording).text,
+    containers.length === 0 && item?.detail,
+    nearText(box),
+    ...containers.map(({ name, image }) => `${translate('container')} ${name} (${image})`),
+  ];
+  return [titleOf(box), ...facts.filter(Boolean)].join(', ');
+}
