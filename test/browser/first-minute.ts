@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
@@ -28,14 +29,28 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       await picture('40-welcome');
       await page.keyboard.press('Enter'); // the button has the focus
       await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
-      await graph.locator('.summary', { hasText: '1 of 1 pods ready' }).waitFor();
+      await graph.locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+    });
+    await step('its start plays in the tab Inside, and its page names the pod that answers', async () => {
+      const graph = await webviewWith(page, '.diagram');
+      await graph.locator('.sentence', { hasText: 'The API server checks who asks' }).waitFor();
+      assert.equal(await graph.locator('.inside-pod').count(), 0);
+      await graph.locator('[data-do=play]').click();
+      for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();
+      await graph.locator('.sentence', { hasText: 'The scheduler chooses a node for each of the 2 pods' }).waitFor();
       await picture('41-first-app');
+      const opened = page.context().waitForEvent('page');
+      await (await webviewWith(page, 'button.start')).locator('button', { hasText: 'Open my app' }).click();
+      const site = await opened;
+      const answer = await site.locator('body', { hasText: "You've hit hello-" }).innerText();
+      await site.close();
+      await graph.locator('.inside-pod', { hasText: answer.replace("You've hit", '').trim() }).waitFor();
     });
     await step('the page and the graph change to Korean at once', async () => {
       const welcome = await webviewWith(page, 'button.start');
       await welcome.locator('button', { hasText: '한국어' }).click();
       await welcome.locator('h1', { hasText: '이것이 첫 번째 앱입니다.' }).waitFor();
-      await (await webviewWith(page, '.summary')).locator('.summary', { hasText: '파드 1개 중 1개 준비됨' }).waitFor();
+      await (await webviewWith(page, '.summary')).locator('.summary', { hasText: '파드 2개 중 2개 준비됨' }).waitFor();
       await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
       await picture('42-first-app-korean');
       await welcome.locator('button', { hasText: 'English' }).click();

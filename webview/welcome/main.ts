@@ -17,15 +17,18 @@ let app: WelcomeApp = { type: 'app', state: 'none', isClusterEmpty: false, nodeC
 let clusterMessage: string | undefined;
 /** True from the press of the button until the app exists. */
 let isPressed = false;
+/** True once the learner has opened the app's page. */
+let wasOpened = false;
 /** Set while the learner takes it. */
 let dockerTest: DockerTest | undefined;
 
 const heading = element('h1', { tabindex: '-1' });
 const text = element('p', {});
 const start = element('button', { class: 'start', onclick: press });
+const next = element('button', { class: 'start next', onclick: () => post({ type: 'next' }) });
 const skip = element('button', { class: 'link', onclick: beginDockerTest });
 const ring = progressRing();
-const buttons = element('div', { class: 'begin' }, start, ring, skip);
+const buttons = element('div', { class: 'begin' }, start, next, ring, skip);
 const news = element('p', { class: 'small', role: 'status' });
 const english = languageButton('en', 'English');
 const korean = languageButton('ko', '한국어');
@@ -60,7 +63,7 @@ function beginDockerTest(): void {
   dockerTest = new DockerTest(show, (skipsDocker) => {
     post({ type: skipsDocker ? 'skipDocker' : 'next' });
     dockerTest = undefined;
-    buttons.replaceChildren(start, ring, skip);
+    buttons.replaceChildren(start, next, ring, skip);
     render();
   });
   show();
@@ -81,8 +84,8 @@ function render(): void {
     : translate('There is a whole cluster in this window.');
   text.textContent = runs
     ? translate(
-        'You asked for one copy of hello. Such a copy is called a pod. The cluster started it on {0}, and will keep it alive.',
-        app.node ?? '',
+        'Copies of hello now run on {0}. Such a copy is called a pod. The picture shows in slow motion who did what. Open your app: its page names the pod that answers.',
+        app.nodes ?? '',
       )
     : [
         ...(app.isClusterEmpty
@@ -92,11 +95,15 @@ function render(): void {
       ].join(' ');
   const isBusy = isPressed || app.state === 'starting';
   start.textContent = runs
-    ? translate('Next: what is a container?')
+    ? translate('Open my app')
     : isBusy
       ? translate('Starting …')
       : translate('Start my first app');
   start.setAttribute('aria-disabled', String(isBusy));
+  start.classList.toggle('secondary', runs && wasOpened);
+  next.textContent = translate('Next: what is a container?');
+  next.hidden = !runs;
+  next.classList.toggle('secondary', !wasOpened);
   skip.textContent = translate('I know Docker: ask me three questions');
   skip.hidden = !runs;
   ring.hidden = !isBusy;
@@ -107,23 +114,22 @@ function render(): void {
 /** The line below the button. */
 function newsNow(isBusy: boolean): readonly (Node | string)[] {
   if (app.state === 'running') {
-    const file = button('link', 'hello.yaml', () => post({ type: 'openManifest' }));
+    const file = button('link', 'hello-app.yaml', () => post({ type: 'openManifest' }));
     const sent = translate('The button sent the file {0} to the cluster. It says which app to run.', '\n');
     const [before = '', after = ''] = sent.split('\n');
     return [before, file, after];
   }
   if (app.state === 'trouble' || clusterMessage !== undefined) return [app.message ?? clusterMessage ?? ''];
-  if (app.state === 'starting' && app.node !== undefined)
-    return [translate('{0} was chosen. Your program starts there.', app.node)];
+  if (app.state === 'starting' && app.nodes !== undefined) return [translate('Your program starts on {0}.', app.nodes)];
   if (isBusy) return [translate('The cluster is looking for a node.')];
   return [translate('You can break everything here. Nothing leaves your computer.')];
 }
 
 function press(): void {
   if (start.getAttribute('aria-disabled') === 'true') return;
-  if (app.state === 'running') return post({ type: 'next' });
-  isPressed = true;
-  post({ type: 'startApp' });
+  if (app.state === 'running') wasOpened = true;
+  else isPressed = true;
+  post({ type: app.state === 'running' ? 'openApp' : 'startApp' });
   render();
 }
 

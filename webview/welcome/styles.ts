@@ -13,6 +13,8 @@ code { display: block; width: fit-content; margin: 6px 0; padding: 2px 8px; bord
 .ring[hidden] { display: none; }
 .start { height: 40px; padding: 0 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }
 .start:hover { background: var(--vscode-button-hoverBackground); }
+.start.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: var(--vscode-contrastBorder, var(--vscode-button-secondaryBorder, transparent)); }
+.start.secondary:hover { background: var(--vscode-button-secondaryHoverBackground); }
 .start[aria-disabled=true] { opacity: 0.7; cursor: default; }
 h1:focus { outline: none; }
 .option { flex-basis: 100%; padding: 8px 14px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; text-align: start; color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); cursor: pointer; }

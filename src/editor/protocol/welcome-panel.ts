@@ -9,8 +9,8 @@ export interface WelcomeApp {
   /** True if the user has no pods in the cluster yet. */
   readonly isClusterEmpty: boolean;
   readonly nodeCount: number;
-  /** The pod's node, once the scheduler has chosen it. */
-  readonly node?: string;
+  /** The nodes of its pods, once the scheduler has chosen them: `node-1, node-2`. */
+  readonly nodes?: string;
   /** What is wrong, for the state trouble. */
   readonly message?: string;
 }
@@ -22,6 +22,8 @@ const fromPanel = {
   ...fromEveryPanel,
   /** Apply the first app's manifest. */
   startApp: {},
+  /** Show the first app's page in the browser. */
+  openApp: {},
   openManifest: {},
   /** Begin the course. */
   next: {},

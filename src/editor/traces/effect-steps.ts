@@ -110,7 +110,12 @@ function scheduleStep(group: EffectGroup, nodeOf: NodeOf): StepContent {
             group.length,
           ),
     routes: [reaction('scheduler')],
-    notes: [['scheduler', nodes.length > 1 ? message('chose {0} nodes', nodes.length) : message('chose {0}', node)]],
+    notes: [
+      [
+        'scheduler',
+        nodes.length > 2 ? message('chose {0} nodes', nodes.length) : message('chose {0}', nodes.join(', ')),
+      ],
+    ],
     choice: { node, revision },
   };
 }

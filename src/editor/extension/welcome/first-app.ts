@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { isPodReady, isSystemNamespace, type KubernetesObject, resourceRefs } from '../../../kubernetes/api/index.ts';
-import { readYaml } from '../../../formats/index.ts';
+import { readYamlStream } from '../../../formats/index.ts';
 import type { WelcomeApp } from '../../protocol/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { sendManifest } from '../manifests/send-manifest.ts';
@@ -9,19 +9,26 @@ import { sayWhy, type Translate } from '../ui/translate-health.ts';
 import type { Reasons } from '../why/reasons.ts';
 
 const place = { namespace: 'default', name: 'hello' };
-const kind = 'ReplicationController';
+const kind = 'Deployment';
+
+/** The Service of the first app. */
+export const firstAppService = { apiVersion: 'v1', kind: 'Service', ...place };
 
 /** The resources that `firstAppOf` reads. */
-export const firstAppResources = [resourceRefs.Pod, resourceRefs.Node, resourceRefs[kind]];
+export const firstAppResources = [resourceRefs.Pod, resourceRefs.Node, resourceRefs[kind], resourceRefs.Service];
 
-/** Applies the manifest of the learner's first app, a ReplicationController, in the same way as Apply in the editor. */
-export async function startFirstApp(session: Pick<LabSession, 'transport'>, manifest: string): Promise<void> {
-  const target = {
-    resource: resourceRefs[kind],
-    namespace: place.namespace,
-    body: readYaml(await readFile(manifest, 'utf8')) as unknown as KubernetesObject,
-  };
-  await sendManifest(session, target, { force: true }, `kubectl apply -f ${path.basename(manifest)}`);
+/** Applies the manifest of the learner's first app, a Deployment and a Service, in the same way as Apply in the editor. */
+export async function startFirstApp(
+  session: Pick<LabSession, 'transport' | 'resourceOf'>,
+  manifest: string,
+): Promise<void> {
+  for (const document of [...readYamlStream(await readFile(manifest, 'utf8'))]) {
+    if (document === null) continue;
+    const body = document as unknown as KubernetesObject;
+    const resource = await session.resourceOf({ apiVersion: body.apiVersion ?? '', kind: body.kind ?? '' });
+    const target = { resource, namespace: place.namespace, body };
+    await sendManifest(session, target, { force: true }, `kubectl apply -f ${path.basename(manifest)}`);
+  }
 }
 
 /** The current state of the first app, from the watches, and what is wrong with it. */
@@ -37,21 +44,23 @@ export function firstAppOf(
     isClusterEmpty: own.length === 0,
     nodeCount: objects.informer(resourceRefs.Node).lister.size,
   };
-  if (objects.informer(resourceRefs[kind]).lister.get(place.namespace, place.name) === undefined)
-    return { ...facts, state: 'none' };
+  const [deployment, service] = [resourceRefs[kind], resourceRefs.Service].map((resource) =>
+    objects.informer<KubernetesObject>(resource).lister.get(place.namespace, place.name),
+  );
+  if (deployment === undefined || service === undefined) return { ...facts, state: 'none' };
   const mine = own.filter(
     ({ metadata }) =>
       metadata.namespace === place.namespace &&
       metadata.deletionTimestamp === undefined &&
-      metadata.ownerReferences?.some((owner) => owner.kind === kind && owner.name === place.name),
+      metadata.ownerReferences?.some(({ name }) => name === `${place.name}-${metadata.labels?.['pod-template-hash']}`),
   );
-  const pod = mine.find(isPodReady) ?? mine[0];
-  const node = pod?.spec.nodeName;
-  const known = { ...facts, ...(node === undefined ? {} : { node }) };
-  if (pod !== undefined && isPodReady(pod)) return { ...known, state: 'running' };
+  const nodes = [...new Set(mine.flatMap(({ spec }) => spec.nodeName ?? []))].sort();
+  const known = { ...facts, ...(nodes.length === 0 ? {} : { nodes: nodes.join(', ') }) };
+  if (mine.some(isPodReady)) return { ...known, state: 'running' };
+  const [pod] = mine;
   const reason =
     (pod && reasons.of({ apiVersion: 'v1', kind: 'Pod', ...place, name: pod.metadata.name })) ??
-    reasons.of({ apiVersion: 'v1', kind, ...place });
+    reasons.of({ apiVersion: 'apps/v1', kind, ...place });
   return reason === undefined
     ? { ...known, state: 'starting' }
     : { ...known, state: 'trouble', message: sayWhy(reason, t) };

@@ -6,15 +6,16 @@ import { followResources } from '../connection/follow-session.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
 import type { LessonPanel } from '../lessons/lesson-panel.ts';
 import type { Workplace } from '../lessons/lesson-workplace.ts';
+import type { ObjectActions } from '../objects/object-actions.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../ui/panel.ts';
 import type { Reporter } from '../ui/report-errors.ts';
 import type { Reasons } from '../why/reasons.ts';
-import { firstAppOf, firstAppResources, startFirstApp } from './first-app.ts';
+import { firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
 
 const firstLesson = 'first-app';
-const manifest = path.join('files', 'hello.yaml');
+const manifest = path.join('files', 'hello-app.yaml');
 
 /** The welcome page, with the graph beside it. */
 export interface WelcomePanel extends Disposable {
@@ -29,6 +30,7 @@ export interface WelcomeTools extends PanelTools, Workplace, Reporter {
   readonly reasons: Reasons;
   readonly graph: GraphPanel;
   readonly lessonPanel: LessonPanel;
+  readonly objects: ObjectActions;
 }
 
 /** Creates the welcome page's manager. No page is open yet. */
@@ -69,7 +71,11 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       case 'ready':
         return retell();
       case 'startApp':
+        graph.showBeside(panel.viewColumn);
+        graph.showView('inside');
         return startFirstApp(await cluster.start(), await manifestFile());
+      case 'openApp':
+        return tools.objects.openInBrowser(await cluster.start(), firstAppService);
       case 'openManifest':
         return void (await vscode.window.showTextDocument(vscode.Uri.file(await manifestFile()), {
           ...(panel.viewColumn === undefined ? {} : { viewColumn: panel.viewColumn }),

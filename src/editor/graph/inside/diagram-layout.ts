@@ -202,7 +202,8 @@ const restMarks = 3;
 
 /** Places pods as chips if all fit, and else as marks. If these don't fit either, chosen and unwell pods come first. */
 export function placeInsidePods(pods: readonly InsidePod[], area: Rect): PlacedPods {
-  const fit = (room: number, size: number, gap: number): number => Math.max(1, Math.floor((room + gap) / (size + gap)));
+  const countThatFit = (room: number, size: number, gap: number): number =>
+    Math.max(1, Math.floor((room + gap) / (size + gap)));
   const grid = (shown: readonly InsidePod[], columns: number, width: number, height: number, gap: number) =>
     shown.map((pod, index) => ({
       pod,
@@ -213,13 +214,16 @@ export function placeInsidePods(pods: readonly InsidePod[], area: Rect): PlacedP
         height,
       },
     }));
-  const chipRows = fit(area.height, chip.height, chip.gap);
-  if (area.height >= chip.height && pods.length <= chipRows * fit(area.width, chip.width, chip.gap)) {
+  const chipRows = countThatFit(area.height, chip.height, chip.gap);
+  if (area.height >= chip.height && pods.length <= chipRows * countThatFit(area.width, chip.width, chip.gap)) {
     const columns = Math.max(Math.ceil(pods.length / chipRows), Math.round(area.width / chip.widthMax), 1);
     const width = Math.floor((area.width + chip.gap) / columns) - chip.gap;
     return { level: 'chip', pods: grid(pods, columns, width, chip.height, chip.gap), rest: undefined };
   }
-  const [columns, rows] = [fit(area.width, mark.size, mark.gap), fit(area.height, mark.size, mark.gap)];
+  const [columns, rows] = [
+    countThatFit(area.width, mark.size, mark.gap),
+    countThatFit(area.height, mark.size, mark.gap),
+  ];
   if (pods.length <= columns * rows)
     return { level: 'mark', pods: grid(pods, columns, mark.size, mark.size, mark.gap), rest: undefined };
   const rankOf = ({ isChosen, look }: InsidePod): number =>

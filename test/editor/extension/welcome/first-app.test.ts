@@ -6,7 +6,7 @@ import type { ClusterSession } from '../../../../src/editor/extension/connection
 import { message, type Reason } from '../../../../src/kubernetes/health/index.ts';
 import { startSmallCluster } from '../../traces/small-cluster.ts';
 
-const manifest = 'lessons/first-app/files/hello.yaml';
+const manifest = 'lessons/first-app/files/hello-app.yaml';
 
 it('comes onto the time line with its command', async () => {
   const { send, moments, cluster } = await startSmallCluster();
@@ -20,8 +20,9 @@ it('comes onto the time line with its command', async () => {
   };
   await startFirstApp(session, manifest);
   const changes = (await moments()).filter(({ spec }) => spec.type === 'Change');
-  expect(changes.map(({ spec: { command, object } }) => [command, object?.namespace, object?.name])).toEqual([
-    ['kubectl apply -f hello.yaml', 'default', 'hello'],
+  expect(changes.map(({ spec: { command, object } }) => [command, object?.resource, object?.name])).toEqual([
+    ['kubectl apply -f hello-app.yaml', 'deployments', 'hello'],
+    ['kubectl apply -f hello-app.yaml', 'services', 'hello'],
   ]);
   await cluster.stop();
 });
@@ -32,7 +33,8 @@ it('says what is wrong in the words that the whole extension uses, and nothing w
     metadata: {
       name: 'hello-1',
       namespace: 'default',
-      ownerReferences: [{ kind: 'ReplicationController', name: 'hello' }],
+      labels: { 'pod-template-hash': '7d9c' },
+      ownerReferences: [{ kind: 'ReplicaSet', name: 'hello-7d9c' }],
     },
     spec: { nodeName: 'node-2' },
     status: {
@@ -42,7 +44,8 @@ it('says what is wrong in the words that the whole extension uses, and nothing w
   const objects: Readonly<Record<string, readonly object[]>> = {
     pods: [pod],
     nodes: [{}],
-    replicationcontrollers: [{ metadata }],
+    deployments: [{ metadata }],
+    services: [{ metadata }],
   };
   const session = {
     objects: {
@@ -54,7 +57,7 @@ it('says what is wrong in the words that the whole extension uses, and nothing w
   } as unknown as ClusterSession;
   const reason = { sentence: message('There is no image called “{0}”.', 'nginy') } as Reason;
   const say = (text: string, ...values: readonly unknown[]) => `ko:${text.replace('{0}', String(values[0]))}`;
-  const app = { type: 'app', isClusterEmpty: false, nodeCount: 1, node: 'node-2' };
+  const app = { type: 'app', isClusterEmpty: false, nodeCount: 1, nodes: 'node-2' };
   expect(firstAppOf(session, { of: () => undefined }, say)).toEqual({ ...app, state: 'starting' });
   expect(firstAppOf(session, { of: ({ name }) => (name === 'hello-1' ? reason : undefined) }, say)).toEqual({
     ...app,
