@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { fillPlaceholders } from '../../src/base/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
@@ -11,6 +12,7 @@ import { wordsOfFound } from '../../src/editor/lessons/found-object.ts';
 import {
   adviceOf,
   isInputFor,
+  sayMissing,
   type Lesson,
   type LessonScene,
   type LessonSession,
@@ -104,10 +106,8 @@ function waitFor({ sessions }: Desk, what: string, holds: (state: LessonState) =
   const why = () => {
     const { step, results } = (sessions.find(({ state }) => !holds(state)) ?? sessions[0]).state;
     const unmet = step.checks.flatMap(({ id }) => {
-      const { text, values = [] } = results.get(id)?.missing ?? {};
-      return text === undefined
-        ? []
-        : `${id}: ${text.replaceAll(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)]))}`;
+      const missing = results.get(id)?.missing;
+      return missing ? `${id}: ${sayMissing(missing, (text, ...values) => fillPlaceholders(text, values))}` : [];
     });
     return [what, ...unmet, ...adviceOf(step, results).map(({ id, text }) => `${id}: ${text}`)].join('\n');
   };

@@ -50,7 +50,7 @@ async function walk(page: Page, workspace: string, step: Step): Promise<void> {
     await lesson.locator('.meaning', { hasText: 'A secret text that proves who you are.' }).waitFor();
     await picture('62-term');
     await lesson.locator('.option').first().click();
-    await lesson.locator('.note summary').click();
+    await lesson.locator('button.notes').click();
     await lesson.locator('.note textarea').fill('401 <> 403');
     await openFile(page, 'kubia-rc.yaml');
     await page.locator('.view-line').getByText('replicas', { exact: true }).first().click();

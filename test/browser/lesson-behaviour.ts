@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { LessonHostMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
 
-/** The space that a lesson has in a window of 1440 × 900 with the graph beside it and a terminal below. */
+/** So low that a result is out of sight. */
 const viewport = { width: 530, height: 480 };
 
 const step: LessonStepView = {
@@ -52,8 +52,8 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   };
   const isInSight = async () => {
     const text = await page.locator('.result').boundingBox();
-    const footer = await page.locator('footer').boundingBox();
-    return text !== null && footer !== null && text.y + text.height <= footer.y;
+    const checklist = await page.locator('.checklist').boundingBox();
+    return text !== null && checklist !== null && text.y + text.height <= checklist.y;
   };
   const sent = async () => (await page.evaluate('sent.map(({ type }) => type)')) as readonly string[];
   await post({ type: 'init', language: 'en', strings: {}, cluster: 'running' });
@@ -102,6 +102,8 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
     'a picture has only shapes, and words of one language',
   );
 
+  await assertFieldsAndGuess(page, show);
+
   const steps = ['first', 'last'].map((id) => ({ id, title: id, isDone: true, isOpen: true }));
   const nextLesson = { id: 'b', title: 'A lesson whose title needs a line of its own in the footer' };
   const last = { ...step, id: 'last', isDone: true, result, missing: [] };
@@ -113,12 +115,46 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await page.context().close();
 }
 
+async function assertFieldsAndGuess(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {
+  const answer = { id: 'name', text: 'Its name', isPassed: false, answer: '' };
+  const long = { ...step, id: 'typed', body: `${step.body}\n\n`.repeat(9), checks: [...step.checks, answer] };
+  await show(long);
+  const field = page.locator('.checks input');
+  await field.pressSequentially('kub');
+  const box = await field.boundingBox();
+  await page.evaluate('document.querySelector("main").scrollTop = 99');
+  assert.deepEqual(await field.boundingBox(), box, 'the checklist is pinned');
+  await show({
+    ...long,
+    checks: long.checks.map((check) => ({ ...check, isPassed: check !== answer, missing: 'No.' })),
+  });
+  await page.locator('[aria-live]', { hasText: 'The pod is ready for requests' }).waitFor({ state: 'attached' });
+  await page.keyboard.type('ia');
+  assert.equal(await field.inputValue(), 'kubia', 'a field keeps its text and the focus when the cluster changes');
+  assert.equal(await page.evaluate('document.querySelector("main").scrollTop'), 99);
+
+  const explain = { ...step, id: 'explain', sentence: { text: '.', isTooShort: true } };
+  await show(explain);
+  await page.locator('h1:focus').waitFor();
+  assert.equal(await page.locator('#more-words').textContent(), '');
+  await page.getByRole('button', { name: 'Compare with an answer' }).click();
+  await page.getByText('Write a few words of your own first.').waitFor();
+
+  const guess = { title: 'One dies', question: 'How many run then?', text: 'Two', isRight: false, reply: 'Three.' };
+  await show({ ...step, id: 'guess', isDone: true, guess });
+  assert.equal(await page.locator('.result .said').textContent(), 'One dies · How many run then? You expected: Two');
+}
+
 /** The result just fits above a footer of one line, but then the button's longer text needs a second one. */
 async function assertSteadyFooter(page: Page): Promise<void> {
   await page.locator('[data-focus=clean]').waitFor();
   await page.evaluate('document.querySelector("h1").scrollIntoView({ block: "end" })');
   const text = await page.locator('.result').boundingBox();
-  await page.setViewportSize({ ...viewport, height: Math.ceil((text?.y ?? 0) + (text?.height ?? 0)) + 65 });
+  const checklist = await page.locator('.checklist').boundingBox();
+  await page.setViewportSize({
+    ...viewport,
+    height: Math.ceil((text?.y ?? 0) + (text?.height ?? 0) + (checklist?.height ?? 0)) + 55,
+  });
   const heights = await page.evaluate(`(async () => {
     const heights = [];
     while (heights.length < 10) {

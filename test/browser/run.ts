@@ -23,7 +23,9 @@ import { gitopsWalk } from './gitops.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
+import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
+import { checkLessonFit } from './lesson-fit.ts';
 import { monitoringWalk } from './monitoring.ts';
 import { openInBrowserWalk } from './open-in-browser.ts';
 import { pastedWalk } from './pasted.ts';
@@ -59,6 +61,7 @@ const walks = {
   first: firstMinuteWalk,
   restricted: restrictedWalk,
   course: courseWalk,
+  layout: layoutWalk,
   windows: twoWindowsWalk,
   reload: reloadWalk,
   clusters: clustersWalk,
@@ -118,6 +121,7 @@ async function panelsWalk(): Promise<void> {
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
+  await step('the steps of the course fit on a laptop’s screen', () => checkLessonFit(browser));
 }
 
 /** The graph in all its looks, and at its largest. */

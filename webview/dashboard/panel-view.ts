@@ -1,6 +1,7 @@
+import { h, render } from 'preact';
 import { fillText, loadPanel, type Panel, type PanelData, type Scope } from '../../src/editor/dashboard/index.ts';
 import { element } from '../shared/dom.ts';
-import { renderMarkdown } from '../shared/markdown.ts';
+import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { type Drawing, moreNote, note } from './drawing.ts';
 import { numbers } from './stat-and-gauge.ts';
@@ -107,12 +108,7 @@ function drawingOf(panel: Panel, title: string, say: Say): Drawing | undefined {
 
 /** Links stay text: the file may come from anywhere. */
 function textOf(markdown: string): HTMLElement {
-  const nothing = () => undefined;
-  const text = element(
-    'div',
-    { class: 'text', tabindex: '0' },
-    ...renderMarkdown(markdown, { terms: [], open: nothing, point: nothing }),
-  );
-  for (const link of text.querySelectorAll('button')) link.replaceWith(link.textContent ?? '');
+  const text = element('div', { class: 'text', tabindex: '0' });
+  render(h(Markdown, { text: markdown }), text);
   return text;
 }

@@ -1,21 +1,25 @@
 /** The lesson panel's style sheet; all colours are VS Code's. */
 export const lessonStyles = `
-header { flex: none; padding: 12px 24px 0; }
+body { --side: max(20px, (100vw - 560px) / 2); --gap: 10px; line-height: 1.5; }
+body:lang(ko) { line-height: 1.6; }
+p, ul, ol, blockquote, pre, .row { margin-bottom: var(--gap); }
+header { flex: none; padding: 4px var(--side) 0; }
 .facts { display: flex; gap: 14px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 .facts span:first-child { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .facts span, .facts button { white-space: nowrap; }
 .facts button { color: var(--vscode-textLink-foreground); }
 .facts button:hover { color: var(--vscode-foreground); text-decoration: underline; }
-.bar { display: flex; gap: 3px; margin: 0; padding: 0; list-style: none; }
+.bar { display: flex; gap: 3px; margin: 0 0 -4px; padding: 0; list-style: none; }
 .bar li { flex: 1; }
 .bar button { display: block; width: 100%; height: 24px; }
 .bar button::after { content: ""; display: block; height: 4px; border-radius: 1px; background: var(--line); }
 .bar .done::after { background: var(--vscode-foreground); opacity: 0.55; }
 .bar [aria-current]::after { background: var(--vscode-focusBorder); opacity: 1; height: 6px; }
 .bar [aria-disabled=true] { cursor: default; }
-main { position: relative; flex: 1; overflow: auto; padding: 12px 24px 24px; }
-main > div { max-width: 560px; margin: 0 auto; }
-.type { margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 18px; }
+main { position: relative; flex: 1; overflow: auto; padding: 4px var(--side) 0; }
+.title { display: flex; align-items: flex-start; justify-content: space-between; gap: 12px; margin: 0 0 8px; }
+.title h1 { margin: 0; font-size: 19px; line-height: 26px; }
+.title .type { flex: none; margin-top: 3px; padding: 0 9px; border: 1px solid var(--line); border-radius: 10px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 18px; }
 code { font-family: var(--vscode-editor-font-family); font-size: 0.92em; color: inherit; background: var(--vscode-textCodeBlock-background); padding: 1px 3px; border-radius: 3px; }
 pre code { display: block; padding: 8px 12px; overflow: auto; white-space: pre; }
 blockquote { border-left: 2px solid var(--line); padding-left: 12px; }
@@ -23,53 +27,63 @@ blockquote { border-left: 2px solid var(--line); padding-left: 12px; }
 .notice:empty { display: none; }
 .notice p { margin: 0 0 8px; }
 .error { color: var(--vscode-errorForeground); }
-.said { display: flex; flex-wrap: wrap; gap: 0 8px; border-left: 2px solid var(--line); padding: 1px 0 1px 10px; margin: 0 0 14px; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.said { display: flex; flex-wrap: wrap; gap: 0 8px; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
 .said strong { color: var(--vscode-foreground); font-weight: 600; }
-fieldset { border: 0; margin: 0 0 14px; padding: 0; min-width: 0; }
-legend { padding: 0; margin: 0 0 8px; font-weight: 600; }
-.option { display: flex; align-items: center; gap: 10px; min-height: 40px; padding: 7px 12px; margin: 0 0 6px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
+fieldset { border: 0; margin: 0 0 var(--gap); padding: 0; min-width: 0; }
+fieldset > p { margin: 8px 0 0; }
+legend { padding: 0; margin: 0 0 6px; font-weight: 600; }
+.option { display: flex; align-items: center; gap: 10px; min-height: 32px; padding: 3px 10px; margin: 0 0 4px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
 .option:hover { background: var(--vscode-list-hoverBackground); }
 .option:has(:checked) { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); }
 .option:has(:focus-visible) { outline: 1px solid var(--vscode-focusBorder); outline-offset: 2px; }
 .option input { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); outline: none; }
-.field { display: block; margin: 0 0 14px; }
+.field { display: block; margin: 0 0 var(--gap); }
 .field > span { display: block; margin-bottom: 4px; }
 .loading { display: flex; align-items: center; gap: 10px; }
 .ring { width: 20px; height: 20px; }
-input[type=text] { max-width: 320px; }
+input[type=text] { max-width: 320px; padding: 3px 10px; }
 input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground); outline-color: var(--vscode-errorForeground); }
 .ask .error { margin: 0; font-size: 13px; }
-.ask .error:not(:empty) { margin: -10px 0 14px; }
-textarea { height: 76px; resize: vertical; }
+.ask .error:not(:empty) { margin: -6px 0 var(--gap); }
+textarea { height: 60px; resize: vertical; }
 .asks-trust { margin: 0 0 8px; padding-left: 10px; border-left: 3px solid var(--vscode-editorInfo-foreground); font-size: 13px; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 4px; padding: 2px 3px 2px 10px; min-height: 30px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
-.command:last-child { margin-bottom: 14px; }
-.command code { flex: 1; background: none; padding: 0; font-size: 13px; line-height: 1.5; }
+.commands { margin: 0 0 var(--gap); }
+main .button { min-height: 26px; padding: 0 12px; font-size: 13px; }
+.command code { flex: 1; min-width: 0; background: none; padding: 0; font-size: 13px; line-height: 1.4; }
 .command:has(.own) { border-style: dashed; background: none; color: var(--vscode-descriptionForeground); font-size: 13px; }
-.command .button { min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
-.command + .row { margin-top: 8px; }
+.command .button { flex: none; min-height: 24px; padding: 0 10px; background: var(--vscode-editor-background); }
+.command + .row { margin-top: 6px; }
 code span { display: inline-block; max-width: 100%; }
-.checks { list-style: none; padding: 0; margin: 0 0 14px; }
-.checks::before { content: attr(aria-label) / ""; color: var(--vscode-descriptionForeground); font-size: 12px; }
-.field .row { margin-top: 8px; }
-.more[hidden] { display: none; }
-.checks li { display: flex; gap: 9px; padding: 2px 0; }
-.tick { flex: none; width: 14px; color: var(--vscode-descriptionForeground); }
-.passed .tick { color: var(--vscode-charts-green); font-weight: 700; }
-.checks input { margin: 4px 0; }
+.field .row, .field .hint { margin: 6px 0 0; }
+.checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 6px var(--side); border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
+.checklist.held-up { box-shadow: inset 3px 0 var(--vscode-charts-yellow); }
+.checklist.complete { box-shadow: inset 3px 0 var(--vscode-charts-green); }
+.caption { display: flex; justify-content: space-between; margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
+.held-up .caption { color: var(--vscode-foreground); font-weight: 600; }
+.checks { list-style: none; padding: 0; margin: 0; }
+.checks li { display: flex; gap: 9px; padding: 1px 0; }
+.checks li > div { flex: 1; min-width: 0; }
+.checks .tick { flex: none; width: 15px; height: 15px; margin-top: 3px; border: 1.5px solid var(--vscode-descriptionForeground); border-radius: 50%; font-size: 11px; font-weight: 700; line-height: 13px; text-align: center; }
+.checks .passed .tick { border-color: var(--vscode-charts-green); color: var(--vscode-editor-background); background: var(--vscode-charts-green); }
 .checks .missing { display: block; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.answer { display: flex; align-items: center; gap: 8px; margin: 2px 0; }
+.answer span { flex: none; font-size: 13px; }
 .hint { margin: 0 0 12px; padding: 8px 12px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); font-size: 13px; }
 .hint p:last-child { margin: 0; }
 .advice { border-color: var(--vscode-charts-yellow); }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .ways { display: grid; grid-template-columns: repeat(auto-fit, minmax(215px, 1fr)); gap: 4px 20px; font-size: 13px; }
 .ways ol { padding-left: 22px; }
-.note { margin-top: 20px; }
-.note summary { width: fit-content; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; cursor: pointer; }
+.note { min-height: 1px; }
+.note textarea { margin-bottom: var(--gap); }
+.notes { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
+.notes:hover { color: var(--vscode-foreground); text-decoration: underline; }
+.more { font-size: 13px; }
 .term { text-decoration: underline dotted var(--vscode-descriptionForeground); text-underline-offset: 4px; cursor: help; }
 .meaning { position: fixed; z-index: 1; width: max-content; max-width: min(320px, 100vw - 16px); padding: 6px 10px; border: 1px solid var(--vscode-editorHoverWidget-border, var(--line)); border-radius: 3px; background: var(--vscode-editorHoverWidget-background, var(--vscode-editorWidget-background)); font-size: 13px; font-weight: 400; }
 .meaning strong { display: block; }
-figure { margin: 14px 0; overflow-x: auto; }
+figure { margin: var(--gap) 0; overflow-x: auto; }
 figure svg { display: block; width: 100%; min-width: 374px; max-width: 480px; margin: 0 auto; fill: none; stroke: var(--vscode-descriptionForeground); --app: var(--vscode-charts-blue); }
 figure text { fill: var(--vscode-foreground); stroke: none; font-size: 13px; text-anchor: middle; }
 figure .quiet { fill: var(--vscode-descriptionForeground); }
@@ -81,14 +95,13 @@ figure .request { stroke: var(--app); stroke-width: 1.5; }
 figure .broken { stroke: var(--vscode-charts-red); }
 figure .gone { stroke-dasharray: 4 3; }
 .reply, .hint, .result, .today, figure { scroll-margin: 16px; }
-.result { border-top: 1px solid var(--line); margin-top: 16px; padding-top: 12px; }
+.result { border-top: 1px solid var(--line); margin-top: 12px; padding-top: 10px; }
 .vscode-high-contrast .bar button:not(.done, [aria-current])::after { height: 1px; }
-footer { flex: none; border-top: 1px solid var(--line); padding: 10px 24px; }
+footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
 footer .row { margin: 0; align-items: center; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
-.gaps { max-height: 30vh; overflow: auto; margin: 0 0 10px; }
-.gaps:empty { display: none; }
+.gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; }
 .gaps ul { margin: 0; padding-left: 18px; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
 @media (forced-colors: active) { .passed .tick { forced-color-adjust: none; } }

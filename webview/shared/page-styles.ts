@@ -3,7 +3,7 @@ export const pageStyles = `
 html, body { height: 100%; }
 body { --line: var(--vscode-contrastBorder, var(--vscode-widget-border, var(--vscode-editorWidget-border))); display: flex; flex-direction: column; box-sizing: border-box; margin: 0; padding: 0; overflow: hidden; color: var(--vscode-foreground); background: var(--vscode-editor-background); font-family: var(--vscode-font-family); font-size: 14px; line-height: 1.6; word-break: keep-all; overflow-wrap: anywhere; }
 .vscode-dark, .vscode-high-contrast:not(.vscode-high-contrast-light) { color-scheme: dark; }
-:lang(ko) { line-height: 1.75; }
+body:lang(ko) { line-height: 1.75; }
 :lang(ko) em { font-style: normal; font-weight: 600; }
 *, *::before, *::after { box-sizing: border-box; }
 button { font: inherit; color: inherit; background: none; border: 0; padding: 0; cursor: pointer; text-align: left; }

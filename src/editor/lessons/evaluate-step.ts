@@ -11,15 +11,16 @@ import {
 } from '../../kubernetes/api/index.ts';
 import { etcdRequestMark } from '../../base/index.ts';
 import { type ClusterView, eventsAbout, objectsOf, packetsOf, podsOf, sliceKind, valueAt } from './cluster-view.ts';
+import { describeField } from './field-words.ts';
 import { namesBefore, objectKey } from './found-object.ts';
-import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource } from './lesson-check.ts';
+import type { Baseline, CheckOf, CheckResult, LessonCheck, LessonResource, Missing } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';
 import { requestKey } from './own-commands.ts';
 
 const passed: CheckResult = { passed: true };
 
 /** Why a check has not passed: an English sentence with {0}, {1}, … */
-function missing(text: string, ...values: readonly (string | number)[]): CheckResult {
+function missing(text: string, ...values: Missing['values']): CheckResult {
   return { passed: false, missing: { text, values } };
 }
 
@@ -183,18 +184,35 @@ function evaluateObject(check: CheckOf<'object'>, view: ClusterView): CheckResul
     if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
     if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
     return value === undefined
-      ? missing('{0} has no {1} yet. It should be {2}.', object.metadata.name, path, String(wanted))
-      : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, path, String(value), String(wanted));
+      ? missing(
+          '{0}: {1} is not there yet. It should be {2}.',
+          object.metadata.name,
+          describeField(path),
+          String(wanted),
+        )
+      : missing(
+          '{0}: {1} is {2}. It should be {3}.',
+          object.metadata.name,
+          describeField(path),
+          String(value),
+          String(wanted),
+        );
   }
   for (const path of [...check.has, ...check.atMost.keys()])
     if (valueAt(object, path) === undefined)
       return path.startsWith('status.') // the learner does not write it, so its path is no help
         ? missing('The status of {0} does not show this yet.', object.metadata.name)
-        : missing('{0} has no {1} yet.', object.metadata.name, path);
+        : missing('{0}: {1} is not there yet.', object.metadata.name, describeField(path));
   for (const [path, limit] of check.atMost) {
     const value = String(valueAt(object, path));
     if (!isQuantity(value) || compareQuantities(parseQuantity(value), parseQuantity(String(limit))) > 0)
-      return missing('{0}: {1} is {2}. It should be at most {3}.', object.metadata.name, path, value, String(limit));
+      return missing(
+        '{0}: {1} is {2}. It should be at most {3}.',
+        object.metadata.name,
+        describeField(path),
+        value,
+        String(limit),
+      );
   }
   return passed;
 }

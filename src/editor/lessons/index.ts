@@ -38,3 +38,5 @@ export {
   stateWithoutCluster,
 } from './lesson-session.ts';
 export { adviceOf, isLessonDone, personalLesson, choiceOf, gapOf, keyOf, mayOpen, type StepGap } from './step-goals.ts';
+export { hasOwnWords } from './own-words.ts';
+export { sayMissing } from './field-words.ts';

@@ -1,5 +1,6 @@
 // What the learner does in the panel, as changes of the progress. Input that does not count returns the same progress.
 import type { LessonStep } from './lesson.ts';
+import { hasOwnWords } from './own-words.ts';
 import type { LessonProgress } from './progress.ts';
 import { fitsAsk, keyOf } from './step-goals.ts';
 
@@ -22,9 +23,9 @@ export function withText(progress: LessonProgress, step: LessonStep, part: strin
   return fitsAsk(ask, text) ? { ...progress, values: { ...progress.values, [ask.id]: text } } : progress;
 }
 
-/** Compares the learner's sentence with the lesson's, once there is one. */
+/** Compares the learner's sentence with the lesson's, once it has a few words. */
 export function withCompared(progress: LessonProgress, step: LessonStep): LessonProgress {
-  if ((progress.texts[keyOf(step, '')] ?? '').trim() === '') return progress;
+  if (!hasOwnWords(progress.texts[keyOf(step, '')] ?? '')) return progress;
   return { ...progress, compared: [...new Set([...progress.compared, step.id])] };
 }
 

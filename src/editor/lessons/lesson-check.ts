@@ -159,5 +159,6 @@ export interface CheckResult {
 /** A sentence in English. Its values {0}, {1}, … are apart, so that it can be translated. */
 export interface Missing {
   readonly text: string;
-  readonly values: readonly (string | number)[];
+  /** A value may be words that need translating too. */
+  readonly values: readonly (string | number | Missing)[];
 }

@@ -55,8 +55,14 @@ export interface LessonStepView {
   readonly title: string;
   readonly body: string;
   readonly isDone: boolean;
-  /** What the learner expected, from an earlier step. */
-  readonly guess?: { readonly text: string; readonly isRight: boolean; readonly reply: string };
+  /** The title and the question of an earlier step, and what the learner expected. */
+  readonly guess?: {
+    readonly title: string;
+    readonly question: string;
+    readonly text: string;
+    readonly isRight: boolean;
+    readonly reply: string;
+  };
   readonly questions: readonly LessonQuestionView[];
   readonly asks: readonly LessonAskView[];
   /**
@@ -74,7 +80,7 @@ export interface LessonStepView {
   readonly files: readonly string[];
   readonly checks: readonly LessonCheckView[];
   /** Only if the learner writes a sentence. `other` is there after both have been compared. */
-  readonly sentence?: { readonly text: string; readonly other?: string };
+  readonly sentence?: { readonly text: string; readonly isTooShort: boolean; readonly other?: string };
   /** Only the hints that the learner has opened. */
   readonly hints: readonly string[];
   readonly hintCount: number;

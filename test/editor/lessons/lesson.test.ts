@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readCourseFile as read, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
+import { fillPlaceholders } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import {
   allChecksOf,
@@ -11,6 +12,7 @@ import {
   type LessonStep,
   type Missing,
   parseLesson,
+  sayMissing,
   takeBaseline,
 } from '../../../src/editor/lessons/index.ts';
 
@@ -179,8 +181,7 @@ describe('checks', () => {
     const { missing } = evaluateCheck(only, view, takeBaseline(step(only), before));
     return missing === undefined ? '' : sentence(missing);
   };
-  const sentence = ({ text, values }: Missing) =>
-    text.replaceAll(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)]));
+  const sentence = (missing: Missing) => sayMissing(missing, (text, ...values) => fillPlaceholders(text, values));
 
   it('count ready pods exactly, and name one that is not ready', () => {
     const three = check({ kind: 'pods', labelSelector: 'app=kubia', ready: 3, replaced: false, none: false });
@@ -222,7 +223,13 @@ describe('checks', () => {
     const saidOf = (has: readonly string[], equals = new Map<string, string>()) =>
       said(check({ kind: 'object', resource, equals, has, atMost: new Map() }), viewOf([pod('a')]));
     expect(saidOf(['status.hostIPs.0.ip'])).toBe('The status of a does not show this yet.');
-    expect(saidOf(['spec.tolerations'])).toBe('a has no spec.tolerations yet.');
+    expect(saidOf(['spec.tolerations'])).toBe('a: the field “tolerations” is not there yet.');
+    expect(saidOf([], new Map([['spec.template.spec.containers.0.image', 'nginx']]))).toBe(
+      'a: the image is not there yet. It should be nginx.',
+    );
+    expect(saidOf([], new Map([['metadata.labels.app', 'web']]))).toBe(
+      'a: the label “app” is kubia. It should be web.',
+    );
     expect(saidOf([], new Map([['data.conf', 'mode: ipvs\n']]))).toBe('a does not have the new content yet.');
   });
 

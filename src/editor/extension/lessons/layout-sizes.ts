@@ -45,7 +45,7 @@ export function areaOf({ groups }: EditorLayout): Area {
 }
 
 /** The width of a lesson in an editor area of this width. */
-export const lessonWidthIn = (width: number): number =>
+const lessonWidthIn = (width: number): number =>
   Math.round(Math.min(Math.max(width * lessonShare, lessonWidthMin), lessonWidthMax, width / 2));
 
 /** The lesson on the left, and the graph above the terminal on the right. rowPx: the height of a terminal's row. */

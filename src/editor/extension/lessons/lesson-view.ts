@@ -5,6 +5,8 @@ import {
   termsIn,
   choiceOf,
   gapOf,
+  hasOwnWords,
+  sayMissing,
   keyOf,
   type Lesson,
   type LessonCommand,
@@ -16,9 +18,11 @@ import {
 } from '../../lessons/index.ts';
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
 import { t } from '../ui/l10n.ts';
-import { say } from '../ui/translate-health.ts';
 import { sayReadError } from '../ui/user-text.ts';
 import { SceneError } from './lesson-scene.ts';
+
+/** The question with which a text ends. */
+const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
 
 export interface LessonViewOptions {
   /** All commands have a button, also new ones. */
@@ -93,6 +97,7 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
     isTyped(command) ? { run: command.shown, hasButton: false } : { run: command.run, hasButton: true },
   );
   const { body, question } = splitQuestion(step);
+  const sentence = progress.texts[keyOf(step, '')] ?? '';
   return {
     id: step.id,
     type: step.type,
@@ -115,7 +120,8 @@ function toStepView(state: LessonState, { allButtons, glossary, terminalNotice }
       ? {}
       : {
           sentence: {
-            text: progress.texts[keyOf(step, '')] ?? '',
+            text: sentence,
+            isTooShort: !hasOwnWords(sentence),
             ...(progress.compared.includes(step.id) ? { other: step.compare } : {}),
           },
         }),
@@ -145,7 +151,7 @@ function splitQuestion({ body, commands, files, questions }: LessonStep): {
   readonly body: string;
   readonly question: string;
 } {
-  const last = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/.exec(body);
+  const last = lastQuestion.exec(body);
   return last === null || questions[0]?.text !== '' || commands.length + files.length === 0
     ? { body, question: '' }
     : { body: body.slice(0, last.index).trim(), question: last[0] };
@@ -159,7 +165,7 @@ function checkViews({ step, progress, results }: LessonState, isDone: boolean): 
       id: check.id,
       text: check.text,
       isPassed,
-      ...(isPassed || result?.missing === undefined ? {} : { missing: say(result.missing, t) }),
+      ...(isPassed || result?.missing === undefined ? {} : { missing: sayMissing(result.missing, t) }),
       ...(check.kind === 'answer' ? { answer: progress.texts[keyOf(step, check.id)] ?? '' } : {}),
     };
   });
@@ -194,7 +200,9 @@ function guessOf(lesson: Lesson, { step, progress }: LessonState): LessonStepVie
   const [question] = predict?.questions ?? [];
   if (predict === undefined || question === undefined) return undefined;
   const chosen = question.options.find(({ id }) => id === choiceOf(predict, question, progress));
-  return chosen === undefined ? undefined : { text: chosen.text, isRight: chosen.isRight, reply: chosen.reply };
+  if (chosen === undefined) return undefined;
+  const asked = question.text || (lastQuestion.exec(predict.body)?.[0] ?? predict.title);
+  return { title: predict.title, question: asked, text: chosen.text, isRight: chosen.isRight, reply: chosen.reply };
 }
 
 function gapText(gap: StepGap): string | undefined {

@@ -49,7 +49,7 @@ export class WindowLayout implements Disposable {
 
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
-    this.disposables.add(dockTerminalsIn(() => this.mutex(() => this.makeRoomForTerminal())));
+    this.disposables.add(dockTerminalsIn((use) => this.mutex(async () => use(await this.makeRoomForTerminal()))));
     this.disposables.add(vscode.window.tabGroups.onDidChangeTabs(({ closed }) => closed.length > 0 && this.check()));
     this.check();
   }

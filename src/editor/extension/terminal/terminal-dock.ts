@@ -3,10 +3,14 @@ import * as vscode from 'vscode';
 import { type Disposable, toDisposable } from '../../../base/index.ts';
 import { isTerminalTab, untilTabs } from '../ui/editor-column.ts';
 
-/** Makes a group for terminals, and resolves to its column. Undefined: they belong in the panel. */
-type MakeRoom = () => Promise<vscode.ViewColumn | undefined>;
+/**
+ * Makes a group for terminals, and calls `use` with its column. Undefined: they belong in the panel. The layout does not
+ * change until `use` has ended.
+ */
+type WithRoom = <T>(use: (column: vscode.ViewColumn | undefined) => Promise<T>) => Promise<T>;
 
-let makeRoom: MakeRoom | undefined;
+const inPanel: WithRoom = (use) => use(undefined);
+let withRoom = inPanel;
 /** No API tells where a terminal is. */
 const docked = new WeakSet<vscode.Terminal>();
 
@@ -14,26 +18,29 @@ const run = (command: string) => vscode.commands.executeCommand(command);
 const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter(isTerminalTab);
 
 /** Lets the window's layout decide where terminals open, until the result is disposed. */
-export function dockTerminalsIn(room: MakeRoom): Disposable {
-  makeRoom = room;
-  return toDisposable(() => (makeRoom = undefined));
+export function dockTerminalsIn(room: WithRoom): Disposable {
+  withRoom = room;
+  return toDisposable(() => (withRoom = inPanel));
 }
 
 /** Like VS Code's `createTerminal`, but beside a lesson the terminal opens below the graph. The focus stays. */
-export async function createTerminal(
+export function createTerminal(
   options: vscode.TerminalOptions | vscode.ExtensionTerminalOptions,
 ): Promise<vscode.Terminal> {
-  const viewColumn = await makeRoom?.();
-  if (viewColumn === undefined) return vscode.window.createTerminal(options);
-  const terminal = vscode.window.createTerminal({ ...options, location: { viewColumn, preserveFocus: true } });
-  docked.add(terminal);
-  return terminal;
+  return withRoom(async (viewColumn) => {
+    if (viewColumn === undefined) return vscode.window.createTerminal(options);
+    const terminal = vscode.window.createTerminal({ ...options, location: { viewColumn, preserveFocus: true } });
+    docked.add(terminal);
+    return terminal;
+  });
 }
 
 /** Beside a lesson, moves a terminal from the panel to below the graph. The lesson gets the focus. */
 export async function dockTerminal(terminal: vscode.Terminal): Promise<void> {
-  const viewColumn = docked.has(terminal) ? undefined : await makeRoom?.();
-  if (viewColumn === undefined || docked.has(terminal)) return;
+  if (!docked.has(terminal)) await withRoom(async (column) => column && moveToColumn(terminal, column));
+}
+
+async function moveToColumn(terminal: vscode.Terminal, viewColumn: vscode.ViewColumn): Promise<void> {
   const count = terminalTabs().length;
   await run('workbench.action.focusFirstEditorGroup');
   await activate(terminal);

@@ -1,5 +1,5 @@
+import { type ComponentChild, h, type JSX } from 'preact';
 import type { LessonStepView } from '../../src/editor/protocol/index.ts';
-import { element, svg } from '../shared/dom.ts';
 
 /** Only shapes and words are copied from a picture, so it can't run or load anything. Its classes give the colours. */
 const shapes = new Set('svg g rect circle ellipse line polyline polygon path text tspan'.split(' '));
@@ -8,17 +8,21 @@ const attributes = new Set(
 );
 
 /** Draws a lesson's picture in the colours of the theme. Leaves out what has the `lang` of another language. */
-export function renderPicture({ svg: source, description }: NonNullable<LessonStepView['picture']>): HTMLElement {
-  const drawn = copy(new DOMParser().parseFromString(source, 'image/svg+xml').documentElement);
-  return element('figure', { role: 'img', 'aria-label': description }, ...(drawn.length === 0 ? [description] : drawn));
+export function Picture({ svg, description }: NonNullable<LessonStepView['picture']>): JSX.Element {
+  const drawn = copy(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement);
+  return (
+    <figure role="img" aria-label={description}>
+      {drawn ?? description}
+    </figure>
+  );
 }
 
-function copy(node: Node): readonly (Node | string)[] {
-  if (node instanceof Text) return [node.data];
+function copy(node: Node): ComponentChild {
+  if (node instanceof Text) return node.data;
   const { lang } = document.documentElement;
   if (!(node instanceof Element) || !shapes.has(node.localName) || (node.getAttribute('lang') ?? lang) !== lang)
-    return [];
+    return undefined;
   const kept = [...node.attributes].filter(({ name }) => attributes.has(name));
   const copied = Object.fromEntries(kept.map(({ name, value }) => [name, value]));
-  return [svg(node.localName, copied, ...[...node.childNodes].flatMap(copy))];
+  return h(node.localName, copied, [...node.childNodes].map(copy));
 }

@@ -1,0 +1,49 @@
+import type { Missing } from './lesson-check.ts';
+
+const message = (text: string, ...values: readonly string[]): Missing => ({ text, values });
+
+/** The fields that checks often ask for, by the end of their paths. A group in a pattern is a value of the words. */
+const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => Missing])[] = [
+  [/\.(?:labels|matchLabels)\.(.+)$/, (key) => message('the label “{0}”', key)],
+  [/\.annotations\.(.+)$/, (key) => message('the annotation “{0}”', key)],
+  [/^(?:data|stringData|binaryData)\.(.+)$/, (key) => message('the key “{0}”', key)],
+  [/^spec\.replicas$/, () => message('the number of replicas')],
+  [/^status\.replicas$/, () => message('the number of pods')],
+  [/^status\.readyReplicas$/, () => message('the number of ready pods')],
+  [/^status\.availableReplicas$/, () => message('the number of available pods')],
+  [/^status\.updatedReplicas$/, () => message('the number of updated pods')],
+  [/^status\.succeeded$/, () => message('the number of pods that have succeeded')],
+  [/^status\.(?:phase|sync\.status|health\.status)$/, () => message('the state')],
+  [/^status\.subject$/, () => message('the message of the commit')],
+  [/^status\.hard\.(.+)$/, (name) => message('the quota for {0}', name)],
+  [/^metadata\.deletionTimestamp$/, () => message('the mark for deletion')],
+  [/^metadata\.uid$/, () => message('the UID')],
+  [/^spec\.syncPolicy\.automated\.enabled$/, () => message('automatic sync')],
+  [/^(?:spec\.)?type$/, () => message('the type')],
+  [/\.image$/, () => message('the image')],
+  [/\.port$/, () => message('the port')],
+  [/\.targetPort$/, () => message('the target port')],
+  [/\.terminated\.reason$/, () => message('the reason why the container ended')],
+  [/\.capacity\.storage$/, () => message('the size')],
+  [/\.requests\.(.+)$/, (name) => message('the request for {0}', name)],
+  [/\.limits\.(.+)$/, (name) => message('the limit for {0}', name)],
+];
+
+/** Names a field of an object for a learner. One that has no words of its own goes by its last name, as in the YAML. */
+export function describeField(path: string): Missing {
+  const plainKey = (key: string) => key.replaceAll('\\.', '.');
+  for (const [pattern, describe] of knownFields) {
+    const match = pattern.exec(path);
+    if (match !== null) return describe(...match.slice(1).map(plainKey));
+  }
+  const name = path.split(/(?<!\\)\./).findLast((key) => !/^\d+$/.test(key));
+  return message('the field “{0}”', plainKey(name ?? path));
+}
+
+/** Puts a sentence together, with the words in its values. `translate` also fills in the values, as t() does. */
+export function sayMissing(
+  { text, values }: Missing,
+  translate: (text: string, ...values: readonly (string | number)[]) => string,
+): string {
+  return translate(text, ...values.map((value) => (typeof value === 'object' ? sayMissing(value, translate) : value)));
+}

@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Frame, Page } from 'playwright-core';
+import { closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { laptopPage } from './lesson-fit.ts';
+import { terminalOf } from './terminal-parts.ts';
+import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
+
+const title = 'It comes back';
+const graph = 'Cluster Graph';
+/** In a browser, VS Code stores a window's state only every few seconds. */
+const storeMs = 7000;
+
+/** What a user sees of the window. In `tabs`, the tab in front has a star, and an unsaved one a dot. */
+interface Layout {
+  readonly groups: readonly { readonly box: string; readonly tabs: string; readonly isLocked: boolean }[];
+  readonly bars: readonly string[];
+}
+
+const readLayout = (page: Page): Promise<Layout> =>
+  page.evaluate(`({
+    groups: [...document.querySelectorAll('.editor-group-container')].map((group) => {
+      const { x, y, width, height } = group.getBoundingClientRect();
+      const tabs = [...group.querySelectorAll('.tab')].map(({ classList, textContent }) =>
+        (classList.contains('active') ? '*' : '') + textContent + (classList.contains('dirty') ? '•' : ''));
+      return { box: [x, y, width, height].map(Math.round).join(), tabs: tabs.join(), isLocked: group.matches('.locked') };
+    }),
+    bars: ['sidebar', 'panel', 'auxiliarybar'].filter((name) => document.querySelector('.part.' + name)?.offsetWidth > 0),
+  })`);
+
+const inFront = ({ groups }: Layout) => groups.map(({ tabs }) => /\*([^,•]*)/.exec(tabs)?.[1]);
+
+/** Waits until a part of the layout is as expected. */
+async function expectLayout<T>(page: Page, pick: (layout: Layout) => T, expected: T): Promise<void> {
+  const deadline = Date.now() + waitMsMax;
+  while (Date.now() < deadline && !isDeepStrictEqual(pick(await readLayout(page)), expected))
+    await page.waitForTimeout(200);
+  assert.deepEqual(pick(await readLayout(page)), expected);
+}
+
+/** A lesson takes the window of a user who is at work, and gives it back. */
+export async function layoutWalk(walk: Walk): Promise<void> {
+  const workspace = path.join(walk.scratch, 'at-work');
+  cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
+  const code = await startVsCode(walk, 'layout', {
+    settings: { 'files.autoSave': 'off', 'workbench.editor.enablePreview': false },
+  });
+  try {
+    const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
+    await closeWelcome(page);
+    const readSettings = () => readFileSync(path.join(code.lab, '..', '..', '..', 'settings.json'), 'utf8');
+    const settings = readSettings();
+    const own = await setUpWork(page);
+    await onLaptop(page, own, walk.step);
+    await laterOn(page, own, walk.step);
+    await walk.step('no setting has changed', async () => assert.equal(readSettings(), settings));
+  } finally {
+    await code.stop();
+  }
+}
+
+/** Two columns with an unsaved file, the side bar, and a terminal in the panel. */
+async function setUpWork(page: Page): Promise<Layout> {
+  await openFile(page, 'kubia-rc.yaml');
+  await page.locator('.view-line').first().click();
+  await page.keyboard.type(' # mine');
+  await page.keyboard.press('Control+2');
+  await openFile(page, 'kubia-service.yaml');
+  await runCommand(page, 'Drydock: Open Drydock Terminal');
+  await terminalOf(page).prompt();
+  await expectLayout(page, ({ groups, bars }) => [groups.map(({ tabs }) => tabs), bars], [
+    ['*kubia-rc.yaml•', '*kubia-service.yaml'],
+    ['sidebar', 'panel'],
+  ]);
+  return readLayout(page);
+}
+
+async function openLesson(page: Page): Promise<Frame> {
+  await runCommand(page, 'Drydock: Open Lesson');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Why containers' }).first().waitFor();
+  await page.keyboard.type(title);
+  await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: title }).waitFor();
+  await page.keyboard.press('Enter');
+  return webviewWith(page, '.bar');
+}
+
+const closeLesson = (page: Page) => page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
+
+async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
+  const terminal = terminalOf(page);
+  await step('a lesson gets the full height, and the terminal nine rows below the graph', async () => {
+    const lesson = await openLesson(page);
+    await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
+    await terminal.shows(/heal-and-scale \$$/);
+    assert.deepEqual(await lesson.evaluate('({ width: innerWidth, height: innerHeight })'), laptopPage);
+    assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 9);
+    await partsOf(page).picture('70-layout');
+  });
+  await step('files open above the terminal, and the graph comes back after kubectl edit', async () => {
+    await terminal.enter('kubectl edit node node-3');
+    await expectLayout(page, inFront, [title, 'node-node-3.yaml', title]);
+    await closeTab(page, 'node-3.yaml');
+    await expectLayout(page, inFront, [title, graph, title]);
+    await page.locator('.tab', { hasText: title }).first().click();
+    await openFile(page, 'nginx-deployment.yaml');
+    await expectLayout(page, inFront, [title, 'nginx-deployment.yaml', title]);
+    await closeTab(page, 'nginx-deployment.yaml');
+  });
+  await step('the user’s layout comes back, and the terminal’s program goes on in the panel', async () => {
+    await terminal.enter('cat');
+    await closeLesson(page);
+    await expectLayout(page, (layout) => layout, own);
+    await terminal.enter('still here');
+    await terminal.shows(/\nstill here\nstill here$/);
+    await page.keyboard.press('Control+C');
+  });
+}
+
+async function laterOn(page: Page, own: Layout, step: Step): Promise<void> {
+  await step('it also comes back after a reload, with the lesson’s tab hidden', async () => {
+    await openLesson(page);
+    await expectLayout(page, inFront, [title, graph, title]);
+    await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).click();
+    await page.waitForTimeout(storeMs);
+    page.once('dialog', (dialog) => void dialog.accept());
+    await page.reload();
+    await webviewWith(page, '.summary');
+    await closeLesson(page);
+    await expectLayout(page, (layout) => layout, own);
+  });
+  await step('a large screen keeps its side bar, and a file finds room after the graph was closed', async () => {
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await closeTab(page, 'kubia-service.yaml');
+    const lesson = await openLesson(page);
+    await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], ['sidebar']]);
+    await partsOf(page).picture('71-layout-large');
+    await closeTab(page, graph);
+    await lesson.locator('.option').first().click();
+    await lesson.locator('[data-focus=next]:not([aria-disabled])').click();
+    await lesson.locator('.link', { hasText: 'kubia-rc.yaml' }).click();
+    await expectLayout(page, inFront, [title, 'kubia-rc.yaml', title]);
+  });
+}

@@ -1,0 +1,47 @@
+import { Fragment, type JSX } from 'preact';
+import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+import { PostButton } from './post.tsx';
+
+/** The commands of a step, and the buttons that lead to a terminal. */
+export function Commands({ step }: { readonly step: LessonStepView }): JSX.Element {
+  const { commands, needsTerminal, needsSecondTerminal, terminalNotice } = step;
+  return (
+    <div class="commands">
+      {terminalNotice !== undefined && <p class="asks-trust">{terminalNotice}</p>}
+      {commands.map(({ run, hasButton }, index) => (
+        <div class="command" key={index}>
+          {run === '' ? (
+            <span class="own">{translate('Here you type a command of your own.')}</span>
+          ) : (
+            <CommandLine command={run} />
+          )}
+          {hasButton && (
+            <PostButton message={{ type: 'runCommand', command: run }} label={translate('Run {0}', run)}>
+              {translate('Run')}
+            </PostButton>
+          )}
+        </div>
+      ))}
+      {needsTerminal && (
+        <div class="row">
+          <PostButton message={{ type: 'openTerminal' }}>{translate('Open the terminal')}</PostButton>
+          {needsSecondTerminal && (
+            <PostButton message={{ type: 'openSecondTerminal' }}>{translate('Open a second terminal')}</PostButton>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** A line may break only between words: after a hyphen, the rest of a flag would look like another word. */
+export const CommandLine = ({ command }: { readonly command: string }): JSX.Element => (
+  <code>
+    {command.split(' ').map((word, index) => (
+      <Fragment key={index}>
+        <span>{word}</span>{' '}
+      </Fragment>
+    ))}
+  </code>
+);

@@ -1,0 +1,102 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+import { PostButton } from './post.tsx';
+import type { ReadOn } from './scrolling.ts';
+
+/** What has to happen before the next step. What the checklist shows already is only read aloud. */
+export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readonly isHeldUp: boolean }): JSX.Element {
+  const isListed = (gap: string) => step.checks.some(({ text, missing }) => gap === (missing ?? text));
+  return (
+    <div class="gaps" role="status">
+      {isHeldUp && step.missing.length > 0 && (
+        <div class={step.missing.every(isListed) ? 'sr-only' : undefined}>
+          <h2>{translate('Before you go on:')}</h2>
+          <ul>
+            {step.missing.map((gap, index) => (
+              <li key={index} class={isListed(gap) ? 'sr-only' : undefined}>
+                {gap.replaceAll('`', '')}
+              </li>
+            ))}
+          </ul>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** A part of the page that a button opens and closes. */
+export interface Toggle {
+  readonly isOpen: boolean;
+  toggle(): void;
+}
+
+interface ButtonsProps {
+  readonly lesson: LessonView;
+  readonly offersHint: boolean;
+  readonly readOn: ReadOn;
+  readonly notes: Toggle;
+  goOn(): void;
+}
+
+/** Back, the notes, Hint and Next. */
+export function Buttons({ lesson, offersHint, readOn, notes, goOn }: ButtonsProps): JSX.Element {
+  const { steps, step, isCleanedUp, nextLesson } = lesson;
+  const current = steps.findIndex(({ id }) => id === step.id);
+  const before = steps[current - 1];
+  const isLast = current === steps.length - 1;
+  const isFinished = isLast && step.isDone;
+  const label = isLast && nextLesson ? translate('Next lesson: {0}', nextLesson.title) : translate('Next');
+  const row = useRef<HTMLDivElement>(null);
+  // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
+  useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
+  return (
+    <div class="row" ref={row}>
+      {before && (
+        <PostButton name="back" message={{ type: 'openStep', stepId: before.id }}>
+          {translate('Back')}
+        </PostButton>
+      )}
+      <button type="button" class="notes" aria-expanded={notes.isOpen} onClick={notes.toggle}>
+        {translate('My notes')}
+      </button>
+      {readOn.hasMore && !step.isDone && (
+        <button type="button" class="link more" onClick={readOn.showMore}>
+          {translate('More below ↓')}
+        </button>
+      )}
+      <span class="space" />
+      {!step.isDone && step.hints.length < step.hintCount && (
+        <PostButton name="hint" look={offersHint ? 'button offered' : 'button'} message={{ type: 'revealHint' }}>
+          {offersHint ? translate('Do you want a hint?') : translate('Hint')}
+        </PostButton>
+      )}
+      {isFinished && <CleanUp isCleanedUp={isCleanedUp} />}
+      {isFinished && !nextLesson ? (
+        <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
+          {translate('What I have done')}
+        </PostButton>
+      ) : (
+        <button
+          type="button"
+          class="button primary"
+          data-focus="next"
+          aria-disabled={step.isDone ? undefined : true}
+          onClick={goOn}
+        >
+          {readOn.hasMore && step.isDone ? translate('Read on ↓') : label}
+        </button>
+      )}
+    </div>
+  );
+}
+
+const CleanUp = ({ isCleanedUp }: Pick<LessonView, 'isCleanedUp'>) =>
+  isCleanedUp ? (
+    <span class="muted">{translate('Cleaned up')}</span>
+  ) : (
+    <PostButton name="clean" message={{ type: 'cleanUp' }}>
+      {translate('Clean up')}
+    </PostButton>
+  );

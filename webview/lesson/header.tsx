@@ -1,0 +1,39 @@
+import type { JSX } from 'preact';
+import type { LessonView } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+import { PostButton, usePost } from './post.tsx';
+
+/** The lesson's title, and a bar with a part for each step. */
+export function Header({ lesson: { title, steps, step } }: { readonly lesson: LessonView }): JSX.Element {
+  const post = usePost();
+  const current = steps.findIndex(({ id }) => id === step.id);
+  return (
+    <header>
+      <div class="facts">
+        <span title={title}>{title}</span>
+        <PostButton look="plain" message={{ type: 'openCourse' }}>
+          {translate('Course Map')}
+        </PostButton>
+        <PostButton look="plain" message={{ type: 'reset' }}>
+          {translate('Start over')}
+        </PostButton>
+        {steps.length > 1 && <span>{translate('Step {0} of {1}', current + 1, steps.length)}</span>}
+      </div>
+      <ol class="bar" aria-label={translate('Steps')}>
+        {steps.map(({ id, title: name, isDone, isOpen }, index) => (
+          <li key={id}>
+            <button
+              type="button"
+              class={isDone ? 'done' : undefined}
+              title={name}
+              aria-label={`${index + 1}. ${name}, ${isDone ? translate('done') : translate('not yet')}`}
+              aria-current={index === current ? 'step' : undefined}
+              aria-disabled={isOpen ? undefined : true}
+              onClick={() => isOpen && post({ type: 'openStep', stepId: id })}
+            />
+          </li>
+        ))}
+      </ol>
+    </header>
+  );
+}

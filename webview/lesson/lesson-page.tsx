@@ -1,0 +1,137 @@
+import type { JSX, RefObject } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
+import { type Links, LinksContext } from '../shared/markdown.tsx';
+import { progressRing } from '../shared/toolkit.ts';
+import { translate } from '../shared/translate.ts';
+import { Checklist } from './checklist.tsx';
+import { Note } from './fields.tsx';
+import { Buttons, Gaps, type Toggle } from './footer.tsx';
+import { Header } from './header.tsx';
+import { Notice, type Surroundings } from './notice.tsx';
+import { type Post, PostContext } from './post.tsx';
+import { useReadOn, useRepliesInSight } from './scrolling.ts';
+import { Step } from './step.tsx';
+
+/** After this time without progress, the page points to the hints. */
+const offerHintMs = 60_000;
+/** Or after this many tries to go on. */
+const triesMax = 2;
+
+/** All that the extension has told the page. */
+export interface PageState extends Surroundings {
+  readonly lesson?: LessonView;
+  /** For screen readers: what has just passed. */
+  readonly announcement: string;
+  /** The step with which the page opens does not take the focus. */
+  readonly isFirstStep: boolean;
+}
+
+interface PageProps {
+  readonly state: PageState;
+  readonly send: Post;
+}
+
+/** One step at a time. It stays until the learner presses Next. */
+export function LessonPage({ state, send }: PageProps): JSX.Element {
+  const { lesson } = state;
+  return (
+    <>
+      {lesson === undefined ? (
+        <Loading />
+      ) : (
+        <StepPage key={`${lesson.id} ${lesson.step.id}`} lesson={lesson} state={state} send={send} />
+      )}
+      <div class="sr-only" role="status" aria-live="polite">
+        {state.announcement}
+      </div>
+    </>
+  );
+}
+
+const Loading = () => (
+  <main>
+    <p class="muted loading">
+      <span ref={(span) => span?.replaceChildren(progressRing())} />
+      {translate('Loading')}
+    </p>
+  </main>
+);
+
+/** Only `main` scrolls, so the checklist and the buttons are always in sight. */
+function StepPage({ lesson, state, send }: PageProps & { readonly lesson: LessonView }): JSX.Element {
+  const { step, steps, obstacle, nextLesson } = lesson;
+  const main = useRef<HTMLElement>(null);
+  const post = useRepliesInSight(main, send);
+  const readOn = useReadOn(main, step.isDone);
+  const isStuck = useIsStuck(step);
+  const notes = useNotes(main, lesson.note);
+  /** How often the learner has pressed Next before the step was done. */
+  const [tries, setTries] = useState(0);
+  useLayoutEffect(() => {
+    if (!state.isFirstStep) main.current?.querySelector('h1')?.focus();
+  }, []);
+
+  const goOn = () => {
+    if (!step.isDone) return setTries(tries + 1);
+    if (readOn.leadToNext()) return;
+    if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
+    else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: nextLesson.id });
+  };
+  const isHeldUp = tries > 0 && !step.isDone;
+  const offersHint = (isStuck || tries >= triesMax) && step.type !== 'predict';
+  return (
+    <PostContext.Provider value={post}>
+      <LinksContext.Provider value={linksOf(step, post)}>
+        <Header lesson={lesson} />
+        <main ref={main}>
+          <div>
+            <Notice {...state} obstacle={obstacle} />
+            {obstacle === undefined && <Step step={step} />}
+            {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
+          </div>
+        </main>
+        {obstacle === undefined && step.checks.length > 0 && <Checklist checks={step.checks} isHeldUp={isHeldUp} />}
+        <footer>
+          <Gaps step={step} isHeldUp={isHeldUp} />
+          {obstacle === undefined && <Buttons {...{ lesson, offersHint, readOn, notes, goOn }} />}
+        </footer>
+      </LinksContext.Provider>
+    </PostContext.Provider>
+  );
+}
+
+/** True when no check has passed and no hint was opened for a while. */
+function useIsStuck({ checks, hints }: LessonStepView): boolean {
+  const [isStuck, setStuck] = useState(false);
+  useEffect(() => {
+    setStuck(false);
+    const timer = setTimeout(() => setStuck(true), offerHintMs);
+    return () => clearTimeout(timer);
+  }, [checks.filter(({ isPassed }) => isPassed).length, hints.length]);
+  return isStuck;
+}
+
+/** Notes that have a text are open. When the learner opens them, they get the focus. */
+function useNotes(main: RefObject<HTMLElement | null>, note: string): Toggle {
+  const [choice, setChoice] = useState<boolean>();
+  const [wasFilled] = useState(note !== '');
+  useLayoutEffect(() => {
+    if (choice === true) main.current?.querySelector<HTMLElement>('.note textarea')?.focus();
+  }, [choice]);
+  const isOpen = choice ?? wasFilled;
+  return { isOpen, toggle: () => setChoice(!isOpen) };
+}
+
+function linksOf({ terms }: LessonStepView, post: Post): Links {
+  return {
+    terms,
+    point: (object) => post({ type: 'point', object }),
+    open(target) {
+      if (target.startsWith('#')) return post({ type: 'showObject', object: target.slice(1) });
+      if (target.startsWith('https:')) return post({ type: 'openLink', url: target });
+      const [path = '', lineWith] = target.split('#');
+      post({ type: 'openFile', path, lineWith: lineWith && decodeURIComponent(lineWith) });
+    },
+  };
+}

@@ -1,0 +1,47 @@
+import type { JSX } from 'preact';
+import type { ClusterState, LessonView, TrustNotice } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+import { PostButton } from './post.tsx';
+
+/** What a lesson depends on. */
+export interface Surroundings {
+  readonly cluster: ClusterState;
+  readonly clusterMessage?: string | undefined;
+  readonly trust?: TrustNotice | undefined;
+  /** Why the learner's last action has failed. */
+  readonly problem?: string | undefined;
+}
+
+/** Says what keeps the lesson from working, and offers the way out. It is empty if all is well. */
+export function Notice(props: Surroundings & Pick<LessonView, 'obstacle'>): JSX.Element {
+  const { cluster, clusterMessage, trust, problem, obstacle } = props;
+  return (
+    <div class="notice" role="status">
+      {problem !== undefined && <p class="error">{problem}</p>}
+      {obstacle && <Offer {...obstacle} type="setScene" />}
+      {cluster === 'stopped' ? (
+        <Offer
+          text={translate('The cluster is stopped. Start it to check your steps.')}
+          button={translate('Start cluster')}
+          type="startCluster"
+        />
+      ) : (
+        cluster !== 'running' && <p>{clusterMessage ?? translate('Waiting for the cluster …')}</p>
+      )}
+      {trust && <Offer {...trust} type="trustFolder" />}
+    </div>
+  );
+}
+
+interface OfferProps {
+  readonly text: string;
+  readonly button?: string | undefined;
+  readonly type: 'setScene' | 'startCluster' | 'trustFolder';
+}
+
+const Offer = ({ text, button, type }: OfferProps) => (
+  <>
+    <p>{text}</p>
+    {button !== undefined && <PostButton message={{ type }}>{button}</PostButton>}
+  </>
+);

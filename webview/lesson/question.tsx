@@ -1,0 +1,45 @@
+import type { JSX } from 'preact';
+import type { LessonQuestionView, LessonStepView } from '../../src/editor/protocol/index.ts';
+import { InlineMarkdown } from '../shared/markdown.tsx';
+import { translate } from '../shared/translate.ts';
+import { usePost } from './post.tsx';
+
+interface QuestionProps {
+  readonly step: LessonStepView;
+  readonly question: LessonQuestionView;
+}
+
+/** A question with its options, and the reply to the chosen one. */
+export function Question({ step, question }: QuestionProps): JSX.Element {
+  const post = usePost();
+  const { text, options, choice, reply } = question;
+  return (
+    <fieldset>
+      <legend class={text === '' ? 'sr-only' : undefined}>
+        <InlineMarkdown text={text || step.title} />
+      </legend>
+      {options.map((option) => (
+        <label class="option" key={option.id}>
+          <input
+            type="radio"
+            name={`${step.id} ${question.id}`}
+            checked={option.id === choice}
+            onChange={() => post({ type: 'choose', question: question.id, option: option.id })}
+          />
+          <span>
+            <InlineMarkdown text={option.text} />
+          </span>
+        </label>
+      ))}
+      {step.type === 'predict' && (
+        <p class="muted">{translate('A wrong guess is worth as much as a right one. You will see.')}</p>
+      )}
+      {reply && (
+        <p class="reply" role="status" key={choice}>
+          <strong>{reply.isRight ? translate('Yes.') : translate('Not quite.')}</strong>{' '}
+          <InlineMarkdown text={reply.text} />
+        </p>
+      )}
+    </fieldset>
+  );
+}

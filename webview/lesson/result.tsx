@@ -1,0 +1,68 @@
+import type { JSX } from 'preact';
+import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import { InlineMarkdown, Markdown } from '../shared/markdown.tsx';
+import { translate } from '../shared/translate.ts';
+import { CommandLine } from './commands.tsx';
+
+type Guess = NonNullable<LessonStepView['guess']>;
+
+/** What the learner expected, and what that was about. */
+export const Expectation = ({ about, text }: { readonly about: string; readonly text: string }): JSX.Element => (
+  <p class="said">
+    <span>
+      <InlineMarkdown text={about} />
+    </span>{' '}
+    <span>
+      {translate('You expected')}
+      {': '}
+      <strong>
+        <InlineMarkdown text={text} />
+      </strong>
+    </span>
+  </p>
+);
+
+/** Holds the result against what the learner expected. */
+export function Result({ step: { guess, result = '', ownCommands } }: { readonly step: LessonStepView }): JSX.Element {
+  if (ownCommands !== undefined) return <Ways shortest={result} own={ownCommands} />;
+  return (
+    <div class="result">
+      {guess && (
+        <>
+          <h2>{guess.isRight ? translate('As you expected') : translate('Not quite what you expected')}</h2>
+          <Expectation about={questionOf(guess)} text={guess.text} />
+          <Markdown text={guess.reply} />
+        </>
+      )}
+      <Markdown text={result} />
+    </div>
+  );
+}
+
+/** A question such as “What happens?” needs its step's title. */
+const questionOf = ({ title, question }: Guess) => (title === question ? title : `${title} · ${question}`);
+
+/** The lesson's repair beside the learner's. */
+const Ways = ({ shortest, own }: { readonly shortest: string; readonly own: readonly string[] }) => (
+  <div class="result ways">
+    <section>
+      <h2>{translate('The shortest way')}</h2>
+      <Markdown text={shortest} />
+    </section>
+    <section>
+      <h2>{translate('Your way')}</h2>
+      <ol>
+        {own.map((command, index) => (
+          <li key={index}>
+            <CommandLine command={command} />
+          </li>
+        ))}
+      </ol>
+      <p class="muted">
+        {own.length === 0
+          ? translate('You needed no kubectl command.')
+          : translate('As the API server saw your commands, without their options.')}
+      </p>
+    </section>
+  </div>
+);

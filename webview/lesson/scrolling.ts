@@ -1,0 +1,80 @@
+/** Nothing scrolls by itself. Only what the learner's own action has brought comes into sight, such as a reply. */
+import type { RefObject } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { LessonPanelMessage } from '../../src/editor/protocol/index.ts';
+import type { Post } from './post.tsx';
+
+type Scroller = RefObject<HTMLElement | null>;
+
+/** These actions of the learner bring a new text on the page. */
+const asking: readonly LessonPanelMessage['type'][] = ['choose', 'write', 'compare', 'revealHint'];
+/** What comes within this time after such an action belongs to it. */
+const replyMsMax = 1000;
+/** A text counts as seen when this much of it is in sight: about six lines. */
+const seenPx = 150;
+
+/** Returns `send`, changed so that the reply to a learner's action is scrolled into sight. */
+export function useRepliesInSight(scroller: Scroller, send: Post): Post {
+  const askedAtMs = useRef(-replyMsMax);
+  const known = useRef<readonly Element[]>([]);
+  useLayoutEffect(() => {
+    const replies = [...(scroller.current?.querySelectorAll('.reply, .hint, .result') ?? [])];
+    if (performance.now() - askedAtMs.current < replyMsMax)
+      replies.findLast((reply) => !known.current.includes(reply))?.scrollIntoView({ block: 'nearest' });
+    known.current = replies;
+  });
+  return (message) => {
+    if (asking.includes(message.type)) askedAtMs.current = performance.now();
+    send(message);
+  };
+}
+
+/** What the learner has yet to see below: what keeps the step open, or its result, picture and box. */
+export interface ReadOn {
+  readonly hasMore: boolean;
+  /** Brings the first of it into sight. */
+  showMore(): void;
+  /** Scrolls to the first of it, but to each part only once. Returns false if nothing is left. */
+  leadToNext(): boolean;
+}
+
+/** Follows what is below the visible part of a step. */
+export function useReadOn(scroller: Scroller, isDone: boolean): ReadOn {
+  const [hasMore, setHasMore] = useState(false);
+  const [ledTo] = useState(() => new WeakSet<Element>());
+  const nextBelow = () => {
+    const page = scroller.current;
+    const wanted = isDone ? '.result, figure, .today' : '.command, .field, fieldset, .advice';
+    return [...(page?.querySelectorAll(wanted) ?? [])].find((node) => page && isBelow(node, page) && !ledTo.has(node));
+  };
+  const look = () => setHasMore(nextBelow() !== undefined);
+  useLayoutEffect(() => {
+    const page = scroller.current;
+    if (page === null) return;
+    const observer = new ResizeObserver(look);
+    observer.observe(page);
+    page.addEventListener('scroll', look, { passive: true });
+    look();
+    return () => {
+      observer.disconnect();
+      page.removeEventListener('scroll', look);
+    };
+  });
+  return {
+    hasMore,
+    showMore: () => nextBelow()?.scrollIntoView({ block: 'center' }),
+    leadToNext() {
+      const unseen = nextBelow();
+      if (unseen === undefined) return false;
+      ledTo.add(unseen);
+      unseen.scrollIntoView({ block: 'start' });
+      look();
+      return true;
+    },
+  };
+}
+
+function isBelow(node: Element, page: Element): boolean {
+  const { top, height } = node.getBoundingClientRect();
+  return top + Math.min(height - 4, seenPx) > page.getBoundingClientRect().bottom;
+}

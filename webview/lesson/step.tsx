@@ -1,0 +1,81 @@
+import type { JSX } from 'preact';
+import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import { Markdown } from '../shared/markdown.tsx';
+import { translate } from '../shared/translate.ts';
+import { Commands } from './commands.tsx';
+import { AskField, Sentence } from './fields.tsx';
+import { Picture } from './picture.tsx';
+import { PostButton } from './post.tsx';
+import { Question } from './question.tsx';
+import { Expectation, Result } from './result.tsx';
+
+const typeNames = {
+  predict: () => translate('Predict'),
+  do: () => translate('Do'),
+  observe: () => translate('Look'),
+  explain: () => translate('Explain'),
+  repair: () => translate('Repair'),
+};
+
+/** A step from its title to its result. Its checks are not here, because they don't scroll. */
+export function Step({ step }: { readonly step: LessonStepView }): JSX.Element {
+  const { type, guess, picture, sentence, today } = step;
+  return (
+    <>
+      <div class="title">
+        <h1 tabIndex={-1}>{step.title}</h1>
+        {type !== 'recap' && <span class="type">{typeNames[type]()}</span>}
+      </div>
+      {guess && <Expectation about={guess.title} text={guess.text} />}
+      <Markdown text={step.body} />
+      {picture && type === 'predict' && <Picture {...picture} />}
+      {step.asks.map((ask) => (
+        <AskField key={ask.id} {...ask} />
+      ))}
+      {step.files.length > 0 && <Files files={step.files} />}
+      {(step.commands.length > 0 || step.needsTerminal) && <Commands step={step} />}
+      {sentence && <Sentence {...sentence} />}
+      {step.questions.map((question) => (
+        <Question key={question.id} step={step} question={question} />
+      ))}
+      <Help advice={step.advice} hints={step.hints} />
+      {step.isDone && (step.result !== undefined || guess !== undefined) && <Result step={step} />}
+      {picture && type !== 'predict' && <Picture {...picture} />}
+      {today !== undefined && (
+        <aside class="today">
+          <h2>{translate('Then and now')}</h2>
+          <Markdown text={today} />
+        </aside>
+      )}
+    </>
+  );
+}
+
+const Files = ({ files }: Pick<LessonStepView, 'files'>) => (
+  <div class="row">
+    {files.map((path) => (
+      <PostButton key={path} message={{ type: 'openFile', path, lineWith: undefined }}>
+        {translate('Open {0}', path.split('/').at(-1) ?? path)}
+      </PostButton>
+    ))}
+  </div>
+);
+
+/** The answers to wrong turns, and the hints that the learner has opened. */
+const Help = ({ advice, hints }: Pick<LessonStepView, 'advice' | 'hints'>) => (
+  <>
+    <div role="status">
+      {advice.map((text) => (
+        <div class="hint advice" key={text}>
+          <Markdown text={text} />
+        </div>
+      ))}
+    </div>
+    {hints.map((text, index) => (
+      <div class="hint" key={index}>
+        <h2>{translate('Hint {0}', index + 1)}</h2>
+        <Markdown text={text} />
+      </div>
+    ))}
+  </>
+);

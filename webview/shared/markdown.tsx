@@ -1,0 +1,120 @@
+import { Lexer, lexer, type Token, type Tokens } from 'marked';
+import { type ComponentChild, createContext, type JSX } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { TermView } from '../../src/editor/protocol/index.ts';
+import { Term } from './term.tsx';
+import { translate } from './translate.ts';
+
+/** What links do. Their targets are `#object`, `term:id`, `files/name.yaml#text in the line`, or `https://…`. */
+export interface Links {
+  readonly terms: readonly TermView[];
+  open(target: string): void;
+  /** The pointer or the focus is at a link to this object. undefined: no longer. */
+  point(object: string | undefined): void;
+}
+
+/** Without a provider, a link is plain text. */
+export const LinksContext = createContext<Links | undefined>(undefined);
+
+/** Shows Markdown. No text is ever read as HTML, so a lesson can't add scripts or styles to the page. */
+export const Markdown = ({ text }: { readonly text: string }): JSX.Element => <>{lexer(text).map(renderBlock)}</>;
+
+/** One line of Markdown, without a paragraph around it. */
+export const InlineMarkdown = ({ text }: { readonly text: string }): JSX.Element => (
+  <>{Lexer.lexInline(text).map(renderInline)}</>
+);
+
+const wordsOf = (token: Token) => ((token as Tokens.Text).tokens ?? [token]).map(renderInline);
+
+function renderBlock(token: Token): ComponentChild {
+  switch (token.type) {
+    case 'space':
+      return undefined;
+    case 'paragraph':
+    case 'text':
+      return <p>{wordsOf(token)}</p>;
+    case 'heading':
+      return <h4>{wordsOf(token)}</h4>;
+    case 'code':
+      return (
+        <pre>
+          <code>{(token as Tokens.Code).text}</code>
+        </pre>
+      );
+    case 'blockquote':
+      return <blockquote>{(token as Tokens.Blockquote).tokens.map(renderBlock)}</blockquote>;
+    case 'list': {
+      const { ordered, items } = token as Tokens.List;
+      const lines = items.map(({ tokens }, index) => (
+        <li key={index}>{tokens.map((inner) => (inner.type === 'text' ? wordsOf(inner) : renderBlock(inner)))}</li>
+      ));
+      return ordered ? <ol>{lines}</ol> : <ul>{lines}</ul>;
+    }
+    default:
+      return <p>{token.raw}</p>;
+  }
+}
+
+function renderInline(token: Token): ComponentChild {
+  switch (token.type) {
+    case 'strong':
+      return <strong>{wordsOf(token)}</strong>;
+    case 'em':
+      return <em>{wordsOf(token)}</em>;
+    case 'codespan':
+      return <code>{(token as Tokens.Codespan).text}</code>;
+    case 'br':
+      return <br />;
+    case 'link':
+      return <Link token={token as Tokens.Link} />;
+    case 'escape':
+    case 'text':
+      return (token as Tokens.Text).text;
+    default:
+      return token.raw;
+  }
+}
+
+function Link({ token }: { readonly token: Tokens.Link }): JSX.Element {
+  const links = useContext(LinksContext);
+  const { href, text } = token;
+  const term = links?.terms.find(({ id }) => href === `term:${id}`);
+  if (term !== undefined) return <Term term={term}>{wordsOf(token)}</Term>;
+  if (links === undefined || href.startsWith('term:')) return <span>{wordsOf(token)}</span>;
+  if (href.startsWith('#')) return <ObjectLink object={href.slice(1)} text={text} links={links} />;
+  // It is no anchor, because VS Code would follow its address.
+  const reader = { role: 'link' } as const;
+  return (
+    <button type="button" class="link" {...reader} onClick={() => links.open(href)}>
+      {wordsOf(token)}
+    </button>
+  );
+}
+
+interface ObjectLinkProps {
+  readonly object: string;
+  readonly text: string;
+  readonly links: Links;
+}
+
+/** The name of an object, or its number, which it also has in the graph. */
+function ObjectLink({ object, text, links }: ObjectLinkProps): JSX.Element {
+  const number = text.charCodeAt(0) - '①'.charCodeAt(0) + 1;
+  const isNumber = text.length === 1 && number >= 1 && number <= 9;
+  const leave = () => links.point(undefined);
+  const enter = () => links.point(object);
+  return (
+    <button
+      type="button"
+      class={isNumber ? 'number' : 'link'}
+      aria-label={translate('Show in the graph: {0}', isNumber ? number : text)}
+      onClick={() => links.open(`#${object}`)}
+      onMouseEnter={enter}
+      onFocus={enter}
+      onMouseLeave={leave}
+      onBlur={leave}
+    >
+      {isNumber ? number : text}
+    </button>
+  );
+}
