@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
+import type { GraphItem } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, workload } from '../editor/graph/items.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
@@ -80,6 +81,8 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await checkOwnLesson(browser);
   await checkRowInSight(browser);
   await checkNarrowWords(browser);
+  await checkDockerRow(browser);
+  await checkKindsAndLevels(browser);
   await checkRequests(browser);
   await checkParts(browser);
   await checkMarks(browser);
@@ -185,7 +188,7 @@ async function checkRefused(browser: Browser): Promise<void> {
   await panel.show(graphScenes['refused']?.() ?? { items: [] });
   await page.locator('.box', { hasText: 'The second pod was refused.' }).waitFor();
   const row = (name: string) => page.locator('.row', { has: page.locator('b.app', { hasText: name }) });
-  await row('full').locator('.k.warn', { hasText: '1/3 · pod refused' }).waitFor();
+  await row('full').locator('.k.warn', { hasText: '1/3' }).waitFor();
   assert.deepEqual(await row('full').locator('.missing').allTextContents(), ['refused', 'refused']);
   assert.deepEqual(await row('none').locator('.missing').allTextContents(), ['refused', 'refused']);
   assert.match((await page.locator('.head').first().textContent()) ?? '', /1 pod \+2 for Kubernetes/);
@@ -225,7 +228,14 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
   assert.deepEqual((await panel.sent()).at(-1), { type: 'fix', reason: 'node-silent', object, fix: 0 });
 
   await page.locator('.head').getByText('node-1', { exact: true }).click();
-  assert.deepEqual((await panel.sent()).at(-1), { type: 'askChoices', ref: { ...object, name: 'node-1' } });
+  const box = page.locator('.box', { hasText: 'node-1 is a node' });
+  assert.match(await box.innerText(), /Your pods\n.*kubia-\w{5}.*\nPods ask for\nCPU 1\/4/);
+  assert.notEqual((await panel.sent()).at(-1)?.type, 'askChoices', 'a click on a node offers no fault');
+  await box.locator('button', { hasText: 'Describe' }).click();
+  const ref = { ...object, name: 'node-1' };
+  assert.deepEqual((await panel.sent()).at(-1), { type: 'action', action: 'details', ref });
+  await page.locator('.head').first().locator('.state').click();
+  await page.locator('.row', { hasText: 'node-1Node' }).waitFor({ state: 'detached' });
   assert.deepEqual(panel.problems, []);
   await page.context().close();
 }
@@ -303,5 +313,49 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await panel.change({ width: 300, height: 500, language: 'ko' });
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
   await page.locator('.faults button', { hasText: '다시 켜기' }).waitFor();
+  await page.context().close();
+}
+
+/** Docker's row takes no room while no container runs, unless Docker has just done something. */
+async function checkDockerRow(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 545, height: 500 });
+  const row = panel.page.locator('.docker');
+  const docker = {
+    apiVersion: 'lab.drydock.dev/v1alpha1',
+    kind: 'Docker',
+    createdAt: '',
+    exitCode: 0,
+    ports: '',
+  } as const;
+  const image = (name: string) => ({ ...docker, uid: name, name, place: 'machine', image: name, state: '' }) as const;
+  const add = (item: GraphItem) =>
+    panel.post({ type: 'objects', reset: false, upserted: [item], deleted: [], more: false });
+  const enter = (namespace: string) => panel.post({ type: 'point', marks: [], apps: [], namespace });
+  await panel.show({ items: [node('node-1'), image('nginx')] });
+  await panel.page.locator('.head').waitFor();
+  assert.equal(await row.isVisible(), false);
+  await add(image('redis'));
+  await row.locator('.image', { hasText: 'redis' }).waitFor();
+  await enter('pods');
+  await row.waitFor({ state: 'hidden' });
+  await add({ ...image('web'), place: 'container', state: 'running' });
+  await enter('rollout');
+  await panel.page.locator('.docker:not([open])', { hasText: '1 running' }).waitFor();
+  await panel.page.context().close();
+}
+
+/** Each row says its kind at every width, and the menu *View* says what its levels show. */
+async function checkKindsAndLevels(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 300, height: 500 });
+  const { page } = panel;
+  const web = workload('Deployment', 'a-web-shop-with-a-very-long-name', { wanted: 1 });
+  await panel.show({ items: [node('node-1'), web, pod('alone', { node: 'node-1' })] });
+  for (const width of [300, 545, 1040]) {
+    await panel.change({ width, height: 500 });
+    assert.deepEqual((await page.locator('.text .kind').allInnerTexts()).toSorted(), ['Deployment', 'Pod']);
+  }
+  await page.locator('.view-menu').click();
+  await page.locator('[role=menuitem]', { hasText: 'Fewer detailsEach pod with its name' }).click();
+  await page.locator('.row.chip').first().waitFor();
   await page.context().close();
 }

@@ -59,7 +59,8 @@ function badTexts({ page }: GraphPage): Promise<readonly string[]> {
       document: { querySelectorAll(selector: string): Iterable<Part> };
       getComputedStyle(part: Part): { fontSize: string };
     };
-    const names = '.pod .name, .pod .t, .pod small, .head .title span, .text b, .summary, .problems, .action';
+    const names =
+      '.pod .name, .pod .t, .pod small, .head .title span, .text b, .text .kind, .summary, .problems, .action';
     const bad: string[] = [];
     for (const part of scope.document.querySelectorAll('body *')) {
       if (part.textContent.trim() === '' || part.childElementCount > 0) continue;

@@ -167,7 +167,7 @@ export async function whyWalk(page: Page, workspace: string, step: Step): Promis
     // The walks set workbench.reduceMotion, and then no dot moves.
     await graph.locator('body').evaluate((body) => body.classList.remove('vscode-reduce-motion'));
     await graph.locator('.dot').first().waitFor();
-    await graph.locator('.tab', { hasText: 'Slow' }).click();
+    await graph.locator('.tab', { hasText: 'Slow motion' }).click();
     await graph.locator('.dot').nth(1).waitFor(); // two are on their way at once
     await picture('40-requests');
   });

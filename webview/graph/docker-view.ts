@@ -4,14 +4,16 @@ import { translate } from '../shared/translate.ts';
 import { withShortHash } from './state-words.ts';
 
 /**
- * Fills the box above the cluster with what Docker has. It is hidden while Docker has nothing, and unfolds when
- * something changes.
+ * Fills the box above the cluster with what Docker has. It appears when a container runs or something changes, and a
+ * change unfolds it.
  */
 export function showDocker(root: HTMLElement, items: readonly DockerItem[]): void {
   const [before, now] = [root.dataset['shown'], JSON.stringify(items)];
   if (before === now) return;
   root.dataset['shown'] = now;
-  root.hidden = items.length === 0;
+  const running = items.filter(({ state }) => state === 'running').length;
+  root.dataset['running'] = String(running);
+  root.hidden = items.length === 0 || (before === undefined && running === 0);
   if (root.hidden) return;
   if (before !== undefined) root.setAttribute('open', '');
   const sorted = items.toSorted((a, b) => (a.name < b.name ? -1 : 1));
@@ -19,13 +21,14 @@ export function showDocker(root: HTMLElement, items: readonly DockerItem[]): voi
     const chips = sorted.filter((item) => item.place === place).map(chipOf);
     return chips.length === 0 ? [] : [element('dt', {}, title), element('dd', {}, ...chips)];
   };
-  const running = items.filter(({ state }) => state === 'running').length;
   root.replaceChildren(
     element(
       'summary',
       {},
       element('b', {}, translate('Docker')),
-      translate('{0} running on your computer, outside the cluster', running),
+      running === 0
+        ? translate('on your computer, outside the cluster')
+        : translate('{0} running on your computer, outside the cluster', running),
     ),
     element(
       'dl',
@@ -35,6 +38,12 @@ export function showDocker(root: HTMLElement, items: readonly DockerItem[]): voi
       ...line('registry', translate('In the registry')),
     ),
   );
+}
+
+/** Gives the room back to the cluster. Without a running container, the box goes until the next change. */
+export function foldDocker(root: HTMLElement): void {
+  root.removeAttribute('open');
+  if (root.dataset['running'] === '0') root.hidden = true;
 }
 
 function chipOf({ place, name, image, state, exitCode, ports }: DockerItem): HTMLElement {

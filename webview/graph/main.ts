@@ -6,7 +6,7 @@ import { addStyles, button, element } from '../shared/dom.ts';
 import { onThemeChange } from '../shared/theme.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { applicationStyles, showApplications } from './applications.ts';
-import { showDocker } from './docker-view.ts';
+import { foldDocker, showDocker } from './docker-view.ts';
 import { createInsideView } from './inside/inside-view.tsx';
 import { createLazyView, type LazyView } from './lazy-view.ts';
 import { followLesson } from './lesson-tab.ts';
@@ -28,7 +28,7 @@ addStyles(graphStyles + applicationStyles);
 const post = openChannel<GraphHostMessage, GraphPanelMessage>(onMessage);
 
 const live = new Census();
-const stage = new Stage(live, post, () => showView('etcd'));
+const stage = new Stage(live, post, showView);
 const notice = element('div', { class: 'notice', role: 'status', hidden: true });
 const trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
 const faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
@@ -117,8 +117,7 @@ function onMessage(message: GraphHostMessage): void {
       stage.isLoaded = !message.more;
       if (!stage.isLoaded) break;
       showFaults(faults, live.faults, post);
-      if (message.upserted.some((item) => item.kind === 'Pod' && item.state === 'ready'))
-        docker.removeAttribute('open');
+      if (message.upserted.some((item) => item.kind === 'Pod' && item.state === 'ready')) foldDocker(docker);
       showDocker(docker, live.docker);
       break;
     case 'reasons':
@@ -142,11 +141,14 @@ function onMessage(message: GraphHostMessage): void {
       break;
     case 'select':
       if (message.ref?.kind === 'RaftMember') showView('etcd');
-      else stage.wanted = message.ref;
+      else {
+        if (currentView !== 'objects') showView('apps');
+        stage.wanted = message.ref;
+      }
       break;
     case 'point':
       stage.point(message);
-      if (lessonPlace !== message.namespace) docker.removeAttribute('open'); // the next lesson may need the room
+      if (lessonPlace !== message.namespace) foldDocker(docker); // the next lesson may need the room
       lessonPlace = message.namespace;
       faults.style.display = message.hidesFaults === true ? 'none' : '';
       break;

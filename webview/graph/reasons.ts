@@ -54,7 +54,7 @@ export class Reasons {
       let app = census.appOf(reason.object);
       const hasNoRow = sideKinds.has(reason.object.kind) || !kindsInGraph.includes(reason.object.kind);
       if (app === undefined && (reason.isRefused === true || hasNoRow))
-        rows.set(key, (app = this.rows.get(key) ?? rowFor(reason)));
+        rows.set(key, (app = this.rows.get(key) ?? ownRowOf(reason)));
       const pods = isAboutPod(reason) ? podsOf(reason) : [];
       const uid = pods.map((pod) => census.uidOf(pod)).find((found) => found !== undefined);
       const found = uid === undefined ? byApp : byAppOfPod;
@@ -116,11 +116,12 @@ const sideKinds: ReadonlySet<string> = new Set([
 ]);
 /** The reasons that say that pods were refused. */
 const refusedPods: ReadonlySet<string> = new Set(['refused', 'refused-quota']);
-const keyOf = ({ id, object }: GraphReason): string => `${id}/${objectKey(object)}`;
+const keyOf = ({ id, object }: Pick<GraphReason, 'id' | 'object'>): string => `${id}/${objectKey(object)}`;
 const isAboutPod = ({ object, isRefused }: GraphReason): boolean => object.kind === 'Pod' && isRefused !== true;
 const podsOf = ({ object, alike = [] }: GraphReason) => [object, ...alike];
 
-function rowFor(reason: GraphReason): App {
+/** A row for an object that belongs to no app. */
+export function ownRowOf(reason: Pick<GraphReason, 'id' | 'object'>): App {
   const { apiVersion, kind, namespace = '', name } = reason.object;
   const id = keyOf(reason);
   const base = { kind, namespace, name, createdAt: '' };

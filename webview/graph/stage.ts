@@ -1,5 +1,6 @@
 import {
   type App,
+  AppColours,
   type Census,
   type CpuUse,
   countApp,
@@ -15,6 +16,7 @@ import type {
   GraphChoices,
   GraphPanelMessage,
   GraphPoint,
+  GraphView,
   ObjectRef,
 } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
@@ -29,7 +31,7 @@ import { keepTabStop, listenToKeys, type Place } from './grid-keys.ts';
 import { createListView, type ListView } from './list-view.ts';
 import { createHeads, type Heads } from './nodes/heads.ts';
 import { objectKey } from './object-key.ts';
-import { Reasons } from './reasons.ts';
+import { ownRowOf, Reasons } from './reasons.ts';
 import { createPicture } from './rows/picture.ts';
 import { createRequests, requestStepMs } from './rows/request-dots.ts';
 import type { Scene, ShownPacket } from './scene.ts';
@@ -40,8 +42,6 @@ import { createTools, type Filter, type Tools } from './tools.ts';
 const headsHeight = 50;
 /** Waiting times and gaps in rows are looked at again after this time. */
 const restMs = 500;
-/** How many colours apps have, in turn. */
-const colours = 5;
 
 /**
  * The tools, the grid and the list: everything that shows the cluster. Draws at most once a frame. This is the heart of
@@ -63,14 +63,14 @@ export class Stage {
   wanted: ObjectRef | undefined;
 
   private readonly post: (message: GraphPanelMessage) => void;
-  private readonly showRaft: () => void;
+  private readonly showView: (view: GraphView) => void;
   private readonly live: Census;
   private census: Census;
   private readonly picture = createPicture();
   private readonly boxes = new OpenBoxes();
   private readonly checkedRow = createCheckedRow(this.grid);
   private readonly requests = createRequests();
-  private readonly colourByApp = new Map<string, number>();
+  private readonly colours = new AppColours();
   private readonly readyByApp = new Map<string, number>();
   private readonly unfolded = new Set<string>();
   private heads!: Heads;
@@ -82,6 +82,8 @@ export class Stage {
   private lessonNamespace: string | undefined;
   private lessonShowsCpu = false;
   private packet: ShownPacket | undefined;
+  /** The row of a node without a problem, while its box is open. */
+  private nodeRow: App | undefined;
   /** Undefined: switched off. */
   private cpu: CpuUse | undefined;
   private plan: Plan | undefined;
@@ -92,8 +94,8 @@ export class Stage {
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   /** live is the cluster as it is now. The caller updates it, and then calls requestFrame. */
-  constructor(live: Census, post: (message: GraphPanelMessage) => void, showRaft: () => void) {
-    this.showRaft = showRaft;
+  constructor(live: Census, post: (message: GraphPanelMessage) => void, showView: (view: GraphView) => void) {
+    this.showView = showView;
     this.live = this.census = live;
     this.post = post;
     this.listen();
@@ -111,6 +113,7 @@ export class Stage {
       nextProblem: () => {
         const next = this.boxes.next(this.reasons.troubles);
         if (next === undefined) return;
+        if (this.grid.hidden) this.showView('apps');
         if (next.app === undefined) this.showObject(next.reason.object);
         else this.reveal(next.app);
       },
@@ -119,7 +122,7 @@ export class Stage {
       followPacket: () => this.post({ type: 'askPacket', ref: undefined }),
       toggleList: () => this.showList(this.list.root.hidden !== false),
     });
-    this.heads = createHeads(this.tools.apps);
+    this.heads = createHeads(this.tools.caption);
     this.list = createListView((app, pod) => {
       this.showList(false);
       this.unfolded.add(app.id);
@@ -211,6 +214,7 @@ export class Stage {
     );
     const isNow = census === this.live;
     reasons.follow(census);
+    const nodeRows = this.nodeRow !== undefined && boxes.abouts.has(this.nodeRow.id) ? [this.nodeRow] : [];
     const plan = planRows(census, {
       width: view.width,
       // Above the stops of a packet, the grid is as high as its rows.
@@ -224,19 +228,21 @@ export class Stage {
           ? undefined
           : (app) => app.kind !== 'Node' && app.namespace !== lessonNamespace && !partners.has(app),
       isUnfolded: ({ id }) => this.unfolded.has(id),
-      ownRows: isNow && packet === undefined ? reasons.ownRows : [],
+      ownRows: packet === undefined ? [...nodeRows, ...(isNow ? reasons.ownRows : [])] : [],
       boxHeight: (app) => (packet === undefined && boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
     });
     this.plan = plan;
     // Beside a lesson, a node's box opens only on a click: it would push the lesson's rows out of sight.
     const mayOpen = (app: App) => this.isShown(app) && (app.kind !== 'Node' || lessonNamespace === undefined);
     const troubles = isNow ? reasons.troubles.filter(({ app }) => app !== undefined && mayOpen(app)) : [];
-    boxes.follow(census, troubles, reasons.ownRows, plan.level === 'card' || plan.level === 'chip');
+    boxes.follow(census, troubles, [...nodeRows, ...reasons.ownRows], plan.level === 'card' || plan.level === 'chip');
     const { columns, left, textWidth, isWide } = plan.grid;
     const now = [census.version, columns.length, columns[0]?.width, left, textWidth, plan.level].join();
-    if (now !== this.seen) this.version++;
+    if (now !== this.seen) {
+      this.version++;
+      this.colours.assign(census.apps);
+    }
     this.seen = now;
-    for (const { app } of plan.rows) this.colourOf(app); // in this order, neighbours get different colours
     const scene = (this.scene = this.sceneOf(plan, calls));
     document.body.classList.toggle('narrow', !isWide);
     this.grid.setAttribute('aria-rowcount', String(plan.rows.length + 1));
@@ -283,7 +289,7 @@ export class Stage {
         hurry: canChange && abilities.canHurry,
       },
       post,
-      colourOf: (app) => this.colourOf(app),
+      colourOf: (app) => this.colours.of(app),
     };
   }
 
@@ -292,13 +298,6 @@ export class Stage {
     // This Service leads to the API server, and every cluster has it.
     const isOwn = isSystem(app) || (kind === '' && namespace === 'default' && name === 'kubernetes');
     return (this.filter.showsSystem || !isOwn) && !this.filter.hidden.has(namespace);
-  }
-
-  /** An app keeps its colour for life. */
-  private colourOf({ id }: App): number {
-    let colour = this.colourByApp.get(id);
-    if (colour === undefined) this.colourByApp.set(id, (colour = this.colourByApp.size % colours));
-    return colour;
   }
 
   private switchCpu(isOn: boolean): void {
@@ -335,7 +334,7 @@ export class Stage {
 
   /** Opens an object's box, or gives its head the focus. */
   private showObject(ref: ObjectRef): void {
-    if (ref.kind === 'RaftMember') return this.showRaft();
+    if (ref.kind === 'RaftMember') return this.showView('etcd');
     if (ref.kind === 'Node') {
       this.wanted = undefined;
       const column = this.plan?.grid.columns.findIndex(({ nodes }) => nodes.includes(ref.name)) ?? -1;
@@ -359,9 +358,15 @@ export class Stage {
     return true;
   }
 
-  /** Opens the problem of a column's node, or else its menu. */
+  /** Opens the problem of a column's node, or else opens or closes its box. */
   private openHead(column: number): void {
-    if (!this.explainNode(this.plan?.grid.columns[column]?.nodes[0])) this.heads.openMenu(column);
+    const name = this.plan?.grid.columns[column]?.nodes[0];
+    if (name === undefined || this.explainNode(name)) return;
+    const row = ownRowOf({ id: 'node', object: { apiVersion: 'v1', kind: 'Node', name } });
+    if (this.nodeRow !== undefined && this.nodeRow.id !== row.id) this.boxes.close(this.nodeRow.id);
+    this.nodeRow = row;
+    this.boxes.toggle(row, row.id);
+    this.reveal(row);
   }
 
   /** Scrolls to an app, also if the user has hidden it. */
@@ -396,7 +401,7 @@ export class Stage {
 
   /** Opens an app's box. A row that shows little of its pods then shows more of them. */
   private openApp({ app, shape }: PlannedRow): void {
-    const about = this.reasons.ofOwnRow(app) === undefined ? '' : app.id;
+    const about = app.kind === 'Node' || this.reasons.ofOwnRow(app) !== undefined ? app.id : '';
     if (this.boxes.abouts.get(app.id) === about) this.unfolded.delete(app.id);
     else if (shape.level === 'mark' || shape.level === 'cell') this.unfolded.add(app.id);
     this.change(() => this.boxes.toggle(app, about));

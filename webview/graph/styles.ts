@@ -26,16 +26,19 @@ button[disabled] { opacity: .45; cursor: default; }
 .tools { display: flex; align-items: center; gap: 4px; height: 36px; padding: 0 12px; flex: none; border-bottom: 1px solid var(--line); white-space: nowrap; }
 .tab { height: 24px; padding: 0 9px; border-radius: 3px; color: var(--muted); }
 .tab[aria-pressed=true] { color: inherit; background: var(--vscode-toolbar-activeBackground, var(--vscode-list-inactiveSelectionBackground)); outline: 1px solid var(--vscode-contrastBorder, transparent); }
+.tabs .tab[aria-pressed=true] { border-radius: 3px 3px 0 0; box-shadow: inset 0 -2px var(--vscode-focusBorder); }
 .tools .summary { margin-left: 4px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
 /* Requests, etcd and packets can be followed only in the lab. */
 .other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
 .view { display: flex; flex-direction: column; flex: 1; min-height: 0; }
 body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space), .docker, .applications) { display: none; }
-.narrow .tabs .tab { padding: 0 6px; }
+.narrow .tools { gap: 2px; padding: 0 8px; }
+.narrow .tools .tab { padding: 0 6px; }
+.narrow .tools:has(.problems:not([hidden]), .slow:not([hidden])) .summary { display: none; }
 .tools .problems { color: var(--red); font-weight: 600; padding: 2px 6px; border-radius: 3px; }
 .tools .space { flex: 1; }
-.tools .icon { width: 24px; height: 24px; border-radius: 3px; text-align: center; }
-.tools .icon:hover:not([disabled]), .tools .problems:hover, .apps:hover, .break:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
+.view-menu::after { content: ' ▾' / ''; }
+.tools .tab:hover:not([aria-pressed=true]), .tools .problems:hover, .break:hover { background: var(--vscode-toolbar-hoverBackground, var(--vscode-list-hoverBackground)); }
 .docker { flex: none; max-height: 40vh; overflow: auto; padding: 6px 12px; border-bottom: 1px solid var(--line); color: var(--muted); }
 .docker summary { cursor: pointer; }
 .docker b { margin-right: 8px; font-weight: 600; color: var(--vscode-foreground); }
@@ -50,7 +53,7 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .grid { position: relative; flex: 1; min-height: 0; overflow: hidden auto; scrollbar-gutter: auto; }
 .heads { position: sticky; top: 0; z-index: 4; height: 50px; background: var(--page); border-bottom: 1px solid var(--line); }
 .head { position: absolute; top: 0; height: 49px; padding: 7px 7px 0 12px; white-space: nowrap; overflow: hidden; }
-.head:has(.break, .bad) { cursor: pointer; }
+.head:has(.load) { cursor: pointer; }
 .head.tight { padding: 7px 2px 0 7px; }
 .head:focus-visible, .spot:focus-visible { outline: 2px solid var(--vscode-focusBorder); outline-offset: -2px; border-radius: 3px; }
 .head .title { display: flex; align-items: center; font-weight: 600; font-size: 12px; line-height: 18px; }
@@ -65,10 +68,7 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .break svg { vertical-align: -2px; }
 .break:hover { color: inherit; }
 .skip { font-size: 11px; color: var(--vscode-textLink-foreground); }
-.apps { position: absolute; z-index: 1; left: 14px; top: 6px; height: 38px; padding: 1px 10px 0; border-radius: 3px; font-weight: 600; font-size: 12px; line-height: 18px; }
-.tools .apps { position: static; height: 24px; padding: 0 6px; font-weight: 400; font-size: 13px; line-height: 24px; color: var(--muted); }
-.tools .apps small { display: none; }
-.apps small { display: block; font-weight: 400; font-size: 11px; line-height: 16px; color: var(--muted); }
+.caption { position: absolute; left: 24px; top: 17px; font-size: 11px; line-height: 16px; color: var(--muted); }
 .heads > svg { position: absolute; left: 0; top: 0; width: 100%; height: 49px; pointer-events: none; overflow: visible; }
 .heads .bars .fine { fill: var(--muted); opacity: .45; }
 .heads .bars .lost { stroke: var(--red); }
@@ -105,6 +105,7 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .text.gen { font-size: 11px; }
 .text b { font-size: 13px; font-weight: 600; overflow: hidden; text-overflow: ellipsis; flex: 0 1 auto; }
 .text span { overflow: hidden; text-overflow: ellipsis; }
+.text .kind { flex: none; margin-right: -3px; overflow: visible; }
 .text .rate { margin-left: auto; overflow: visible; }
 .narrow .text .rate { margin: 0; }
 .text .service { pointer-events: auto; }

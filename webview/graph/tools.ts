@@ -15,8 +15,8 @@ export interface Filter {
 /** The line above the graph. */
 export interface Tools {
   readonly root: HTMLElement;
-  /** The button that chooses apps. On wide panels it stands in the graph's corner. */
-  readonly apps: HTMLElement;
+  /** Says how to read the graph. On wide panels it stands in the graph's corner. */
+  readonly caption: HTMLElement;
   /** A line of its own, shown while the cluster's time runs fast. */
   readonly fast: HTMLElement;
   update(state: ToolsState): void;
@@ -67,23 +67,17 @@ export function createTools(actions: ToolsActions): Tools {
     slow.setAttribute('aria-pressed', String(isSlow));
     actions.slowDown(isSlow);
   };
-  const slow = toggle(translate('Slow'), translate('Shows requests in slow motion'), toggleSlow);
+  const slow = toggle(translate('Slow motion'), translate('Shows requests in slow motion'), toggleSlow);
+  slow.classList.add('slow');
   const list = toggle(translate('List'), translate('All pods by name'), actions.toggleList);
   const packet = button('tab follow-packet', translate('Follow a packet…'), actions.followPacket);
-  const step = (by: number) => () => {
-    const next = levels[levels.indexOf(level) + by];
-    if (next !== undefined) actions.setLevel(next);
-  };
-  const less = icon('−', translate('Fewer details'), step(1));
-  const more = icon('+', translate('More details'), step(-1));
-  const hint = element('small', {});
-  const apps = element(
-    'button',
-    { class: 'apps', 'aria-haspopup': 'menu', title: translate('Choose what to show') },
-    element('span', {}, translate('Apps')),
-    hint,
-  );
-  apps.addEventListener('click', () => openMenu(apps, translate('Choose what to show'), () => appChoices(actions)));
+  const caption = element('div', { class: 'caption', role: 'columnheader' });
+  const title = translate('Choose what to show');
+  const choices = () => [...levelChoices(level, actions), undefined, ...appChoices(actions)];
+  const view = button('tab view-menu', translate('View'), () => openMenu(view, title, choices), {
+    'aria-haspopup': 'menu',
+    title,
+  });
   const root = element(
     'header',
     { class: 'tools', role: 'toolbar', 'aria-label': translate('Graph') },
@@ -93,13 +87,12 @@ export function createTools(actions: ToolsActions): Tools {
     element('span', { class: 'space' }),
     packet,
     slow,
-    less,
-    more,
     list,
+    view,
   );
   return {
     root,
-    apps,
+    caption,
     fast,
     setTabs: (all) => tabs.replaceChildren(...all),
     update(state) {
@@ -120,11 +113,7 @@ export function createTools(actions: ToolsActions): Tools {
       fast.hidden = state.speed === 1;
       speed.textContent = translate('Time runs {0} times as fast. Back to normal', state.speed);
       const words = level === 'cell' ? translate('stronger: more pods') : translate('rows are apps, columns are nodes');
-      if (hint.textContent !== words) hint.textContent = words;
-      if (!state.isWide && apps.parentElement !== root) less.before(apps);
-      less.toggleAttribute('disabled', level === 'cell');
-      more.toggleAttribute('disabled', level === 'card');
-      less.hidden = more.hidden = state.isEmpty || state.isList;
+      if (caption.textContent !== words) caption.textContent = words;
       list.hidden = state.isEmpty;
       packet.hidden = state.ready === 0 || !state.isWide; // each pod's box has it too
       slow.hidden = !state.hasRequests || state.isList;
@@ -135,10 +124,23 @@ export function createTools(actions: ToolsActions): Tools {
 
 const toggle = (text: string, title: string, run: () => void) =>
   button('tab', text, run, { 'aria-pressed': 'false', title });
-const icon = (sign: string, title: string, run: () => void) =>
-  button('icon', sign, run, { title, 'aria-label': title });
 
-/** The menu *Apps*: which namespaces are shown, and if pods show their CPU use. */
+/** The steps to the next levels that there are, each with what it shows. */
+function levelChoices(level: Level, { setLevel }: ToolsActions): readonly MenuItem[] {
+  const looks: Readonly<Record<Level, string>> = {
+    card: translate('Each pod with its name and state'),
+    chip: translate('Each pod with its name'),
+    mark: translate('Each pod as a small square'),
+    cell: translate('One cell for each app and node'),
+  };
+  const step = (by: number, text: string): readonly MenuItem[] => {
+    const next = levels[levels.indexOf(level) + by];
+    return next === undefined ? [] : [{ text, more: looks[next], run: () => setLevel(next) }];
+  };
+  return [...step(-1, translate('More details')), ...step(1, translate('Fewer details'))];
+}
+
+/** Which namespaces are shown, and if pods show their CPU use. */
 function appChoices(actions: ToolsActions): readonly (MenuItem | undefined)[] {
   const { hidden, showsSystem } = actions.filter();
   const namespaces = actions.census().apps.map(({ namespace }) => namespace);
@@ -149,7 +151,13 @@ function appChoices(actions: ToolsActions): readonly (MenuItem | undefined)[] {
     actions.setFilter({ hidden: next, showsSystem });
   };
   return [
-    ...[...names].sort().map((name) => ({ text: name, isChecked: !hidden.has(name), run: () => showOrHide(name) })),
+    ...[...names]
+      .sort()
+      .map((name) => ({
+        text: translate('Namespace {0}', name),
+        isChecked: !hidden.has(name),
+        run: () => showOrHide(name),
+      })),
     ...(names.size === 0 ? [] : [undefined]),
     {
       text: translate("The cluster's own"),

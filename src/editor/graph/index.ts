@@ -1,5 +1,6 @@
 export { isSystemNamespace, labelHelper } from '../../kubernetes/api/index.ts';
 export type * from './app.ts';
+export * from './app-colours.ts';
 export * from './census.ts';
 export * from './choose-level.ts';
 export * from './node-columns.ts';

@@ -1,6 +1,7 @@
 import { type PlacedPod, type PlannedRow, boxGap } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { opensChoices } from '../break-menu.ts';
+import { aboutNode } from '../nodes/node-box.ts';
 import type { Scene } from '../scene.ts';
 import { type BoxButton, type BoxContent, boxContent } from './box-content.ts';
 
@@ -30,7 +31,8 @@ export function createBoxView(): BoxView {
     update(row, placed, about, scene) {
       const { grid } = scene.plan;
       const place = placed.find(({ pod }) => pod.item.uid === about) ?? placeOf(about, scene);
-      const content = boxContent(row.app, about, scene);
+      const isHealthyNode = row.app.kind === 'Node' && scene.reasons.ofOwnRow(row.app) === undefined;
+      const content = isHealthyNode ? aboutNode(row.app, scene) : boxContent(row.app, about, scene);
       const width = grid.width - grid.textX - 12;
       root.className = `box-row colour-${scene.colourOf(row.app)}`;
       root.style.transform = `translate(${grid.textX}px, ${row.top + row.shape.height - 10 + boxGap}px)`;

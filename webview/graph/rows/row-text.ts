@@ -1,6 +1,5 @@
 import {
   type App,
-  type Grid,
   type PlannedRow,
   type ServiceItem,
   type ServiceLine,
@@ -101,27 +100,23 @@ export function unusedClaimsText(app: App): string {
 }
 
 function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reasons }: Scene): readonly Node[] {
-  const isTight = shape.level === 'mark';
   const task = taskOf(app);
   const isShort =
     task === undefined ? count.broken > 0 && count.ready < (wantedOf(app) ?? count.pods) : task.state === 'failed';
   const refused = reasons.ofMissingPods(app);
-  const hasKind = grid.isWide && !isTight && refused === undefined && hasRoomForKind(app, grid);
   const own = reasons.ofOwnRow(app);
-  // An Ingress or a claim often has the name of an app, so its own row says what it is.
-  const words = [
-    own === undefined || own.isRefused ? '' : app.kind,
-    own?.short ?? countText(app, count, hasKind),
-    refused?.short ?? '',
-  ];
+  // A wide row has little room for text, and the empty places of its pods say “refused”.
+  const words = [own?.short ?? countText(app, count, false), grid.isWide ? '' : (refused?.short ?? '')];
   if (!grid.isWide) words.push(updateText(shape.bands));
+  const state = words.filter((word) => word !== '').join(' · ');
   return [
-    element('b', { class: 'app' }, app.name),
+    element('b', { class: 'app', title: app.name }, app.name),
     ...app.workloads.flatMap((workload) => numberOf(workload, marks)),
+    ...(app.kind === '' ? [] : [element('span', { class: 'k kind' }, app.kind)]),
     element(
       'span',
       { class: isShort || own?.health === 'error' ? 'k bad' : refused || own?.health === 'warning' ? 'k warn' : 'k' },
-      words.filter((word) => word !== '').join(' · '),
+      app.kind === '' || state === '' ? state : ` · ${state}`,
     ),
   ];
 }
@@ -134,10 +129,6 @@ function updateText(bands: PlannedRow['shape']['bands']): string {
   const image = imageOf(newest.sets);
   return image === imageOf(old.sets) ? translate('updating') : translate('updating to {0}', image);
 }
-
-/** True if a row's name, kind and count probably fit on one line. Otherwise the kind is left out: the count says more. */
-const hasRoomForKind = ({ name, kind }: App, { textWidth }: Grid): boolean =>
-  name.length * 7.8 + (kind.length + ' · 99/99'.length) * 5.6 <= textWidth - 14;
 
 /** The number that an object has in a lesson's text. */
 function numberOf(object: Parameters<typeof objectKey>[0], marks: Scene['marks']): readonly Node[] {
