@@ -9,6 +9,8 @@ steps:
     right: different
   - id: who
     type: observe
+    view: inside
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
       - kubectl auth whoami
       - kubectl config set-credentials stranger --token=nope
@@ -20,6 +22,7 @@ steps:
     covers: [authentication, authentication-authorization]
   - id: as-another
     type: do
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     guess: guess
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
@@ -32,6 +35,7 @@ steps:
     covers: [refuses-without-rights, authorization, authentication-authorization]
   - id: why
     type: observe
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     files: [files/why.yaml]
     commands:
       - "kubectl auth can-i list pods --as={{name}}"
@@ -42,6 +46,7 @@ steps:
       - { id: asked, request: { user: "{{name}}", resource: selfsubjectaccessreviews } }
   - id: gates
     type: explain
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     picture: pictures/gates.svg
   - id: recap
     type: recap

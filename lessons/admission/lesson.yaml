@@ -21,7 +21,8 @@ steps:
     covers: [generated-values-defaults]
   - id: refused
     type: observe
-    view: apps
+    view: inside
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
       - kubectl create deployment minus --image=nginx --replicas=-1
     options: [value, rights]
@@ -41,6 +42,7 @@ steps:
     covers: [upper-limit-namespace, limits-resources]
   - id: twelve
     type: do
+    view: inside
     guess: guess
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
@@ -57,6 +59,7 @@ steps:
     covers: [admission-no-more]
   - id: mend
     type: repair
+    view: apps
     commands:
       - { run: "kubectl scale deployment/{{name}} --replicas=10", shown: "" }
     objects:

@@ -28,6 +28,8 @@ steps:
       - { id: ip, answer: pods/web, path: status.podIP }
   - id: create
     type: do
+    view: inside
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     guess: guess
     files: [files/pod.yaml]
     ask:
@@ -47,6 +49,7 @@ steps:
     covers: [changes-reads-state, json-yaml-crud, json-yaml]
   - id: change
     type: do
+    view: request
     files: [files/label.json]
     commands:
       - run: 'curl -X PATCH localhost:8001/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
@@ -57,6 +60,8 @@ steps:
       - { id: label, answer: "pods/{{name}}", path: metadata.labels.via }
   - id: watch
     type: do
+    view: inside
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
       - { run: 'curl -N "localhost:8001/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via"', keepsRunning: true, hasButton: true }
       - { run: "curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/{{name}}", shown: "curl -X DELETE ___" }

@@ -12,6 +12,8 @@ steps:
     right: count
   - id: hpa
     type: do
+    view: objects
+    about: horizontalpodautoscalers.autoscaling/shop
     leavesRiddle: true
     ask:
       - { id: most, pattern: "[78]" }
@@ -24,6 +26,7 @@ steps:
     covers: [auto-scaling]
   - id: unknown
     type: repair
+    about: horizontalpodautoscalers.autoscaling/shop
     commands:
       - { run: kubectl describe hpa shop, shown: "" }
       - { run: kubectl set resources deployment shop --requests=cpu=100m, shown: kubectl set resources deployment shop --___=cpu=100m }
@@ -31,6 +34,7 @@ steps:
       - { id: active, condition: ScalingActive, of: horizontalpodautoscalers.autoscaling/shop }
   - id: load
     type: do
+    view: apps
     guess: guess
     leavesRiddle: true
     commands:

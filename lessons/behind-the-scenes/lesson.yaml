@@ -8,6 +8,7 @@ steps:
     right: controller
   - id: post
     type: do
+    view: request
     guess: guess
     files: [files/kubia-rc.yaml]
     commands:
@@ -21,8 +22,8 @@ steps:
     covers: [manifest-app-descriptor, rest-request]
   - id: relay
     type: observe
+    view: inside
     commands:
-      - { run: kubectl get requesttraces --watch-only, keepsRunning: true }
       - { run: kubectl scale rc/kubia --replicas=2, shown: "" }
     objects:
       - { id: fresh, new: pods -l app=kubia }
@@ -34,6 +35,7 @@ steps:
     covers: [deployment-controller-manager, watches-state-controller, pod-made-scheduled]
   - id: start
     type: do
+    about: last
     commands:
       - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod ___ }
       - kubectl get events
@@ -48,7 +50,9 @@ steps:
     covers: [agent, cri, image-missing-pulled, container-made-started]
   - id: story
     type: explain
+    view: request
   - id: recap
     type: recap
+    view: apps
     questions:
       - { id: created, options: [stored, running], right: stored }

@@ -19,16 +19,17 @@ steps:
     covers: [master-worker-nodes, master-worker, master-node]
   - id: control-plane
     type: observe
+    view: inside
     commands:
       - kubectl get pods -n kube-system -o wide
     options: [scheduler, proxy, etcd]
     right: proxy
     checks:
       - { id: looked, request: { command: kubectl get, resource: pods, namespace: kube-system } }
-    picture: pictures/parts.svg
     covers: [part-controller-manager, many-logic-process, table-pod-kubelet, api-server-scheduler, kubelet-kube-proxy, watches-state-controller, api-server-scheduler-controller, kubelet-kube-proxy-2]
   - id: stop-one
     type: do
+    about: { object: pods/kube-scheduler-node-1, namespace: kube-system }
     guess: guess
     files: [files/stop-scheduler.yaml]
     ask:
@@ -48,6 +49,7 @@ steps:
     covers: [manages-cluster-work]
   - id: who-talks
     type: do
+    about: { object: pods/kube-scheduler-node-1, namespace: kube-system }
     commands:
       - { run: kubectl delete faults --all, shown: kubectl ___ faults --all }
       - "kubectl get requesttraces --field-selector spec.name={{waiting}}"
@@ -58,9 +60,11 @@ steps:
     covers: [serves-admins-inner, front-end-only, request]
   - id: two-doors
     type: explain
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     picture: pictures/doors.svg
     covers: [developers-ci-cd, like-operating-system]
   - id: recap
     type: recap
+    view: apps
     questions:
       - { id: store, options: [etcd, kubelet, scheduler], right: etcd }

@@ -9,6 +9,8 @@ steps:
     right: file
   - id: env
     type: do
+    view: objects
+    about: configmaps/settings
     files: [files/shop.yaml]
     ask:
       - { id: colour, pattern: "[a-z]{3,12}" }
@@ -22,6 +24,7 @@ steps:
     covers: [secret-configmap, settings-files-port]
   - id: change
     type: do
+    about: configmaps/settings
     guess: guess
     ask:
       - { id: other, pattern: "[a-z]{3,12}" }
@@ -34,6 +37,7 @@ steps:
     covers: [settings-files-port]
   - id: restart
     type: do
+    about: fresh
     commands:
       - kubectl rollout restart deployment/shop
     objects:
@@ -42,6 +46,7 @@ steps:
       - { id: read, logs: app=shop, contains: "variable: {{other}}, file: {{other}}" }
   - id: secret
     type: do
+    about: aws
     ask:
       - { id: key, pattern: "[A-Za-z0-9]{4,20}" }
     commands:

@@ -9,6 +9,7 @@ steps:
     right: three
   - id: too-many
     type: do
+    view: inside
     guess: guess
     commands:
       - kubectl run extra --image=luksa/kubia --labels=app=kubia
@@ -23,6 +24,8 @@ steps:
       - { id: unlabelled, object: pods -l app!=kubia }
   - id: too-few
     type: do
+    view: objects
+    about: controller
     commands:
       - { run: kubectl get pods -w, keepsRunning: true }
       - { run: "kubectl delete pod {{pod}}", shown: kubectl delete pod ___ }
@@ -36,6 +39,8 @@ steps:
     covers: [controller-sees-too]
   - id: new-wish
     type: do
+    view: inside
+    about: { object: pods/kube-controller-manager-node-1, namespace: kube-system }
     commands:
       - { run: "kubectl scale rc/kubia --replicas={{copies}}", shown: kubectl scale rc/kubia ___ }
     ask:
@@ -47,9 +52,11 @@ steps:
       - { id: ready, pods: app=kubia, ready: "{{copies}}" }
   - id: loop
     type: explain
+    about: { object: pods/kube-controller-manager-node-1, namespace: kube-system }
     picture: pictures/loop.svg
     covers: [desired-state, never-stops-checking, part-controller-manager]
   - id: recap
     type: recap
+    view: objects
     questions:
       - { id: order, options: [compare, act, look], right: look }

@@ -28,6 +28,8 @@ steps:
     covers: [disk-write-ahead]
   - id: save
     type: do
+    view: objects
+    about: { object: deployments.apps/web, namespace: bookshop }
     commands:
       - etcdctl snapshot save before.db
       - etcdctl snapshot status before.db -w table
@@ -41,6 +43,7 @@ steps:
     covers: [backup-must]
   - id: disaster
     type: do
+    about: { object: deployments.apps/web, namespace: bookshop }
     commands:
       - { run: kubectl create configmap later, shown: "" }
       - { run: kubectl delete namespace bookshop, shown: "" }
@@ -50,6 +53,7 @@ steps:
     covers: [etcd-data-risk]
   - id: restore
     type: do
+    about: { object: deployments.apps/web, namespace: bookshop }
     commands:
       - etcdctl snapshot restore before.db --data-dir restored
       - drydock restore restored

@@ -34,6 +34,8 @@ steps:
     covers: [pod-under-key, light-fast-exact]
   - id: watch
     type: do
+    view: inside
+    about: { object: pods/etcd-node-1, namespace: kube-system }
     ask:
       - { id: bread, pattern: "[a-z]{2,12}" }
     commands:
@@ -64,9 +66,11 @@ steps:
     covers: [ttl]
   - id: only-door
     type: explain
+    about: { object: pods/etcd-node-1, namespace: kube-system }
     picture: pictures/door.svg
     covers: [alone-talks-etcd]
   - id: recap
     type: recap
+    view: apps
     questions:
       - { id: restart, options: [file, api, etcd], right: api }

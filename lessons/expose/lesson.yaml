@@ -10,6 +10,8 @@ steps:
     right: chance
   - id: create
     type: do
+    view: objects
+    about: services/kubia-http
     was: expose
     commands:
       - kubectl expose rc kubia --type=ClusterIP --name kubia-http
@@ -22,6 +24,7 @@ steps:
     covers: [kubectl-pod-deployment, way-reach-pods, expose-clusterip-get]
   - id: endpoints
     type: observe
+    about: service
     commands:
       - kubectl get endpointslices
       - { run: kubectl get pods -o wide, hasButton: true }
@@ -35,6 +38,7 @@ steps:
     covers: [same-label-endpoint]
   - id: by-name
     type: do
+    view: apps
     commands:
       - { run: "kubectl exec client -- curl -s http://kubia-http:8080", shown: "kubectl exec client -- curl -s http://___:8080" }
     checks:
@@ -53,6 +57,8 @@ steps:
     covers: [expose-balance, load-balancing]
   - id: replace
     type: do
+    view: objects
+    about: service
     commands:
       - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod -l ___ }
     checks:

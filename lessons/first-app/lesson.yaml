@@ -12,6 +12,8 @@ steps:
     right: silence
   - id: run
     type: do
+    view: inside
+    about: pod
     files: [files/app.js, files/Dockerfile]
     commands:
       - kubectl run kubia --image=luksa/kubia --port=8080
@@ -24,6 +26,7 @@ steps:
     covers: [kubectl-pod-deployment, kubectl-run-port, get-pods]
   - id: inside
     type: do
+    view: apps
     guess: guess
     commands:
       - kubectl get pods -o wide

@@ -9,6 +9,8 @@ steps:
     right: one
   - id: apply
     type: do
+    view: objects
+    about: controller
     files: [files/kubia-rc.yaml]
     commands:
       - kubectl apply -f files/kubia-rc.yaml
@@ -34,6 +36,7 @@ steps:
     covers: [self-healing, delete-pod-another, controller-sees-too]
   - id: scale
     type: do
+    view: apps
     was: scale
     ask:
       - { id: copies, pattern: "[3-6]" }
@@ -54,6 +57,7 @@ steps:
     covers: [wide-ip]
   - id: for-good
     type: repair
+    view: objects
     commands:
       - { run: kubectl delete rc/kubia, shown: "" }
     checks:

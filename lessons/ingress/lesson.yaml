@@ -10,6 +10,8 @@ steps:
     right: nothing
   - id: nothing
     type: observe
+    view: objects
+    about: ingresses.networking.k8s.io/door
     guess: guess
     files: [files/door.yaml]
     commands:
@@ -23,6 +25,7 @@ steps:
     covers: [ingress, rules-access-from]
   - id: host
     type: do
+    about: door
     files: [files/class.yaml]
     commands:
       - { run: kubectl apply -f files/class.yaml, shown: "" }
@@ -38,6 +41,7 @@ steps:
     covers: [ingress-domain-path]
   - id: path
     type: observe
+    about: ingresses.networking.k8s.io/api
     files: [files/api.yaml]
     commands:
       - { run: kubectl apply -f files/api.yaml, shown: "" }
@@ -50,6 +54,7 @@ steps:
     covers: [ingress-domain-path]
   - id: port
     type: repair
+    about: ingresses.networking.k8s.io/api
     files: [files/api.yaml]
     commands:
       - { run: kubectl apply -f files/api.yaml, shown: "" }
@@ -60,6 +65,7 @@ steps:
       - { id: service, object: services/api, equals: { spec.ports.0.port: 80 } }
   - id: tls
     type: do
+    about: door
     files: [files/door.yaml]
     commands:
       # Without -v, which needs a trusted folder.

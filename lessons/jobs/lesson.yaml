@@ -52,6 +52,8 @@ steps:
     covers: [batch-more-pods]
   - id: failing
     type: observe
+    view: objects
+    about: jobs.batch/backup
     files: [files/backup.yaml]
     commands:
       - { run: kubectl apply -f files/backup.yaml, shown: "" }
@@ -62,6 +64,7 @@ steps:
       - { id: failed, condition: Failed, of: jobs.batch/backup }
   - id: cron
     type: do
+    about: cronjobs.batch/tick
     hasNoRiddle: true
     commands:
       - kubectl create cronjob tick --image=busybox --schedule="*/1 * * * *" -- date

@@ -48,6 +48,8 @@ steps:
     covers: [proxy-load-balancing]
   - id: stopped
     type: observe
+    view: inside
+    about: { object: pods/kube-proxy-node-2, namespace: kube-system }
     files: [files/stop-proxy.yaml]
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
@@ -65,6 +67,7 @@ steps:
     covers: [rules-node-watches]
   - id: modes
     type: do
+    view: apps
     files: [files/ipvs.yaml]
     commands:
       - { run: kubectl delete faults --all, shown: "" }

@@ -27,6 +27,8 @@ steps:
     covers: [notin-exist]
   - id: replicaset
     type: do
+    view: objects
+    about: replicasets.apps/any-kubia
     files: [files/any-kubia.yaml]
     commands:
       - { run: kubectl apply -f files/any-kubia.yaml, shown: "" }
@@ -38,6 +40,7 @@ steps:
     covers: [replicaset-replicas, replicaset, given-number, equality-only-against]
   - id: release
     type: do
+    about: sick
     was: labels
     guess: guess
     objects:

@@ -9,6 +9,8 @@ steps:
     right: one
   - id: four-fields
     type: do
+    view: objects
+    about: mine
     files: [files/web.yaml]
     commands:
       - kubectl explain deployment
@@ -23,6 +25,7 @@ steps:
     covers: [desired-state-objects, apiversion-kind-metadata, nginx-deployment-line]
   - id: twice
     type: do
+    about: mine
     guess: guess
     files: [files/web.yaml]
     commands:
@@ -34,6 +37,8 @@ steps:
       - { id: ready, pods: app=web, ready: 3 }
   - id: typo
     type: observe
+    view: inside
+    about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     files: [files/typo.yaml]
     commands:
       - { run: kubectl apply -f files/typo.yaml, shown: "" }
@@ -43,6 +48,7 @@ steps:
       - { id: refused, request: { resource: deployments, namespace: manifest, code: 400 } }
   - id: tab
     type: repair
+    view: apps
     files: [files/notes.yaml]
     commands:
       - { run: kubectl apply -f files/notes.yaml, shown: "" }

@@ -22,6 +22,7 @@ steps:
     covers: [space-resources, teams-projects-sub]
   - id: same-name
     type: do
+    view: objects
     files: [files/web.yaml]
     commands:
       - kubectl apply -f files/web.yaml -n team-a
@@ -31,6 +32,7 @@ steps:
       - { id: b, endpoints: web, ready: 1, namespace: team-b }
   - id: own
     type: do
+    view: apps
     guess: guess
     commands:
       - { run: "kubectl exec client -n team-a -- curl -s http://web", shown: "kubectl exec client -n ___ -- curl -s http://web" }

@@ -42,6 +42,8 @@ steps:
     covers: [self-healing]
   - id: lonely
     type: observe
+    view: objects
+    about: deployments.apps/web
     hasNoRiddle: true
     commands:
       - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl patch clock cluster ___ --patch-file=files/normal.yaml }
@@ -55,6 +57,7 @@ steps:
     covers: [node-fault]
   - id: again
     type: do
+    view: apps
     ask:
       - { id: copies, pattern: "[3-6]" }
     commands:

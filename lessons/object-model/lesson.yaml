@@ -10,6 +10,8 @@ steps:
     right: ignored
   - id: whole
     type: observe
+    view: objects
+    about: controller
     commands:
       - kubectl get rc kubia -o yaml
     objects:
@@ -21,6 +23,7 @@ steps:
     covers: [lasting-records]
   - id: spec-status
     type: observe
+    about: pod
     commands:
       - { run: kubectl get pod -l app=kubia -o yaml, shown: "" }
     objects:
@@ -32,6 +35,7 @@ steps:
     covers: [spec-desired-state, reports-api-server, spec-status-control]
   - id: edit
     type: do
+    view: inside
     guess: guess
     ask:
       - { id: copies, pattern: "[3-6]" }
@@ -45,6 +49,8 @@ steps:
     covers: [edit-rc-yaml]
   - id: describe
     type: do
+    view: objects
+    about: controller
     commands:
       - { run: kubectl describe rc kubia, shown: "" }
       - { run: kubectl describe service kubia, shown: "" }

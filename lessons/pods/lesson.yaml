@@ -9,6 +9,8 @@ steps:
     right: second
   - id: two-in-one
     type: do
+    view: objects
+    about: two
     files: [files/two.yaml]
     commands:
       - { run: kubectl apply -f files/two.yaml, shown: "" }
@@ -23,6 +25,7 @@ steps:
     covers: [pod, unit-deployment, smallest-object-instance, same-host-network]
   - id: shared-files
     type: do
+    about: two
     files: [files/two.yaml]
     ask:
       - { id: greeting, pattern: "[A-Za-z]{2,20}" }
@@ -35,6 +38,7 @@ steps:
     covers: [same-host-network]
   - id: restart
     type: do
+    about: two
     commands:
       - { run: kubectl exec two -c web -- sh -c "kill 1", shown: "kubectl exec two ___ -- sh -c \"kill 1\"" }
       - { run: kubectl get pods, hasButton: true }

@@ -37,6 +37,8 @@ steps:
     covers: [runs-watches-apps, kubelet-node-starts, checks-restarts-containers]
   - id: readiness
     type: do
+    view: objects
+    about: service
     commands:
       - "kubectl exec {{shop}} -- rm /tmp/ready"
       - { run: kubectl get endpointslices, shown: kubectl get ___ }
@@ -50,6 +52,7 @@ steps:
       - { id: endpoints, endpoints: shop, ready: 2 }
   - id: back
     type: repair
+    about: shop
     commands:
       - { run: "kubectl exec {{shop}} -- touch /tmp/ready", shown: "" }
     checks:

@@ -12,6 +12,7 @@ steps:
     right: frozen
   - id: three
     type: do
+    view: inside
     commands:
       - { run: kubectl scale controlplane lab --replicas=3, shown: "" }
       - { run: kubectl get pods -n kube-system, shown: "" }
@@ -42,6 +43,7 @@ steps:
     covers: [distributed-highly-available]
   - id: two-down
     type: do
+    view: etcd
     guess: guess
     commands:
       - { run: kubectl patch raftmember etcd-2 --type=merge --patch-file=files/stop.yaml, shown: "" }

@@ -10,6 +10,8 @@ steps:
     right: "no"
   - id: account
     type: do
+    view: objects
+    about: "serviceaccounts/{{name}}"
     ask:
       - { id: name, pattern: "[a-z][a-z0-9]{1,11}" }
     commands:
@@ -28,6 +30,7 @@ steps:
     covers: [pod-account]
   - id: role
     type: do
+    about: roles.rbac.authorization.k8s.io/reader
     commands:
       - kubectl create role reader --verb=get --verb=list --resource=pods
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "kubectl get pods --___=system:serviceaccount:rbac:{{name}}" }
@@ -39,6 +42,7 @@ steps:
     covers: [which-action-which]
   - id: bind
     type: do
+    about: rolebindings.rbac.authorization.k8s.io/reads
     guess: guess
     commands:
       - "kubectl create rolebinding reads --role=reader --serviceaccount=rbac:{{name}}"
@@ -57,6 +61,7 @@ steps:
     covers: [tied-user-group]
   - id: cluster-wide
     type: do
+    about: clusterrolebindings.rbac.authorization.k8s.io/robot-views
     commands:
       - "kubectl create clusterrolebinding robot-views --clusterrole=view --serviceaccount=rbac:{{name}}"
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}} -n kube-system", shown: "" }

@@ -10,6 +10,8 @@ steps:
     right: four
   - id: two-sets
     type: observe
+    view: objects
+    about: deployments.apps/kubia
     was: deployment
     commands:
       - kubectl get deployments,replicasets,pods
@@ -20,10 +22,10 @@ steps:
     right: replicaset
     checks:
       - { id: looked, request: { command: kubectl get, resource: replicasets, namespace: rollout } }
-    picture: pictures/owners.svg
     covers: [kubectl-pod-deployment, deployment, deployment-2, nginx-deployment-line, declarative-updates-deploymentcontroller]
   - id: release
     type: do
+    about: deployments.apps/kubia
     was: rollout
     guess: guess
     commands:
@@ -45,6 +47,7 @@ steps:
     covers: [rollout-release, unit-release, only-template-version]
   - id: stuck
     type: do
+    about: deployments.apps/kubia
     commands:
       - { run: "kubectl set image deployment/kubia kubia=luksa/kubia:v9", shown: "kubectl set image deployment/kubia ___=luksa/kubia:v9" }
       - { run: kubectl get pods, hasButton: true }
@@ -54,6 +57,7 @@ steps:
       - { id: failed, event: Failed, about: pods/kubia-, contains: "luksa/kubia:v9" }
   - id: back
     type: repair
+    about: deployments.apps/kubia
     commands:
       - kubectl rollout history deployment/kubia
       - kubectl rollout undo deployment/kubia

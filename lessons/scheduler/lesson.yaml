@@ -28,6 +28,8 @@ steps:
     covers: [node-state-pod, resources-manifest-filtering]
   - id: bind
     type: observe
+    view: inside
+    about: { object: pods/kube-scheduler-node-1, namespace: kube-system }
     commands:
       - { run: kubectl describe pod big, shown: "" }
     options: [scheduled, pulled, started]

@@ -39,6 +39,8 @@ steps:
       - { id: asked, logs: app=web, contains: Received request, grows: true }
   - id: load-balancer
     type: observe
+    view: objects
+    about: services/shop
     commands:
       - kubectl expose deployment web --name=shop --type=LoadBalancer --port=8090 --target-port=8080
       - { run: kubectl get services, shown: "" }
@@ -51,6 +53,7 @@ steps:
     covers: [clusterip-nodeport-loadbalancer-ip, clusterip-nodeport-loadbalancer, loadbalancer-nodeport-externalname]
   - id: external-name
     type: do
+    about: services/front
     commands:
       - kubectl create service externalname front --external-name=web.service-types.svc.cluster.local
       - { run: "kubectl exec client -- curl -s http://front", shown: "" }
@@ -60,6 +63,7 @@ steps:
     covers: [loadbalancer-nodeport-externalname]
   - id: ports
     type: observe
+    about: web
     commands:
       - { run: kubectl get service web -o yaml, shown: "" }
     questions:

@@ -19,6 +19,8 @@ steps:
     covers: [scaling-placing-uniqueness]
   - id: own-disk
     type: do
+    view: objects
+    about: pods/web-1
     ask:
       - { id: word, pattern: "[a-z]{5,20}" }
     commands:
@@ -33,6 +35,7 @@ steps:
     picture: pictures/claims.svg
   - id: same-name
     type: do
+    about: pods/web-1
     guess: guess
     commands:
       - { run: kubectl delete pod web-1, shown: "" }
@@ -43,6 +46,7 @@ steps:
     covers: [scaling-placing-uniqueness]
   - id: down
     type: observe
+    about: statefulsets.apps/web
     commands:
       - { run: kubectl scale statefulset/web --replicas=1, shown: "" }
       - { run: kubectl get pvc, shown: "" }
@@ -52,6 +56,7 @@ steps:
       - { id: size, object: statefulsets.apps/web, equals: { spec.replicas: 1, status.replicas: 1 } }
   - id: back
     type: do
+    about: persistentvolumeclaims/www-web-1
     commands:
       - { run: kubectl scale statefulset/web --replicas=2, shown: "" }
     checks:

@@ -24,6 +24,8 @@ steps:
       - { id: fresh, pods: app=notes, ready: 1, replaced: true, after: written }
   - id: claim
     type: observe
+    view: objects
+    about: persistentvolumeclaims/data
     files: [files/claim.yaml]
     commands:
       - { run: kubectl apply -f files/claim.yaml, shown: "" }
@@ -37,6 +39,7 @@ steps:
     covers: [volumes-claim]
   - id: survive
     type: do
+    about: claim
     files: [files/notes.yaml]
     commands:
       - { run: kubectl apply -f files/notes.yaml, shown: "" }
@@ -52,6 +55,7 @@ steps:
     covers: [used-pods, storage-set-up, kubelet-mounts-storage]
   - id: grow
     type: do
+    about: claim
     files: [files/claim.yaml]
     commands:
       - { run: kubectl apply -f files/claim.yaml, shown: "" }
@@ -61,6 +65,7 @@ steps:
     covers: [volumes-claim]
   - id: reclaim
     type: observe
+    about: claim
     commands:
       - kubectl get pv
       - { run: kubectl delete deployment notes, shown: "" }

@@ -8,6 +8,8 @@ steps:
     right: name
   - id: frontend
     type: do
+    view: objects
+    about: deployments.apps/frontend
     files: [files/default.conf, files/frontend.yaml]
     commands:
       - kubectl create service clusterip backend --tcp=80:8080
@@ -20,6 +22,7 @@ steps:
     covers: [web-service]
   - id: outside
     type: observe
+    about: door
     commands:
       - { run: kubectl expose deployment frontend --type=NodePort --port=80, shown: "" }
       - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", shown: "" }
@@ -35,6 +38,7 @@ steps:
       - { id: inside, object: services/frontend, equals: { spec.type: ClusterIP } }
   - id: backend
     type: do
+    about: services/backend
     guess: guess
     commands:
       - { run: kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3, shown: "" }
@@ -46,6 +50,7 @@ steps:
     covers: [web-service]
   - id: helm
     type: do
+    about: shop
     files: [files/chart/templates/backend.yaml, files/chart/values.yaml]
     commands:
       - helm template shop ./files/chart --set replicas=2
@@ -62,6 +67,7 @@ steps:
     covers: [helm]
   - id: rollback
     type: do
+    about: deployments.apps/shop-backend
     commands:
       - helm upgrade shop ./files/chart --reuse-values --set tag=v9
       - { run: kubectl get pods, shown: "" }

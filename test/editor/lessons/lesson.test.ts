@@ -129,6 +129,10 @@ describe.each(lessons)('the lesson %s', (id) => {
     expect(read(id, 'ko.md').match(/\}\}`(?!입니다)[가-힣]+/g)).toBeNull();
   });
 
+  it('has no emphasis that Markdown leaves open, because a particle follows its punctuation', () => {
+    expect(read(id, 'ko.md').match(/[…?.)]\*+[가-힣]/g)).toBeNull();
+  });
+
   it('tells the same about live objects in every language', () => {
     const names = (language: string) => [...new Set(read(id, `${language}.md`).match(/\{\{[\w.]+\}\}|\]\(#\w+\)/g))];
     expect(names('ko').toSorted()).toEqual(names('en').toSorted());
