@@ -8,17 +8,16 @@ import type { PanelPart, ViewContext, ViewFactory, ViewPart } from './panel-part
  */
 export interface LazyView extends PanelPart, Pick<ViewPart, 'setOpen' | 'showPast'> {}
 
-/** Creates the tab, closed. When the view is loaded, it first gets the latest message of each type. */
-export function createLazyView(name: string, context: ViewContext, load: () => Promise<ViewFactory>): LazyView {
+/** Creates the tab, closed. When the view is created, it first gets the latest message of each type. */
+export function createLazyView(name: string, context: ViewContext, create: ViewFactory): LazyView {
   const root = element('section', { class: `view ${name}-view`, hidden: true });
   const latest = new Map<string, GraphHostMessage>();
   let view: ViewPart | undefined;
-  let wasOpened = false;
-  const start = (create: ViewFactory): void => {
-    view = create(root, context);
-    for (const message of latest.values()) view.receive(message);
+  const start = (): ViewPart => {
+    const created = create(root, context);
+    for (const message of latest.values()) created.receive(message);
     latest.clear();
-    if (!root.hidden) view.setOpen(true);
+    return created;
   };
   return {
     root,
@@ -32,9 +31,8 @@ export function createLazyView(name: string, context: ViewContext, load: () => P
     setOpen(isOpen) {
       if (isOpen !== root.hidden) return;
       root.hidden = !isOpen;
-      view?.setOpen(isOpen);
-      if (!wasOpened) void load().then(start);
-      wasOpened = true;
+      view ??= start();
+      view.setOpen(isOpen);
     },
   };
 }

@@ -71,8 +71,8 @@ function build(): void {
   stage.showPacket(undefined);
   request = createRequest(context);
   for (const view of [raft, objects, inside]) view?.setOpen(false);
-  objects = createLazyView('objects', context, async () => createObjectsView);
-  inside = createLazyView('inside', context, async () => createInsideView);
+  objects = createLazyView('objects', context, createObjectsView);
+  inside = createLazyView('inside', context, createInsideView);
   raft = createRaft(context);
   const planes = createPlanes(context);
   parts = [planes, objects, inside, request, raft, createPacket(context), createTimeLine(context)];

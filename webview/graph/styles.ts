@@ -68,7 +68,7 @@ body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space
 .break svg { vertical-align: -2px; }
 .break:hover { color: inherit; }
 .skip { font-size: 11px; color: var(--vscode-textLink-foreground); }
-.caption { position: absolute; left: 24px; top: 17px; font-size: 11px; line-height: 16px; color: var(--muted); }
+.heads .corner { position: absolute; left: 24px; top: 17px; font-size: 11px; line-height: 16px; color: var(--muted); }
 .heads > svg { position: absolute; left: 0; top: 0; width: 100%; height: 49px; pointer-events: none; overflow: visible; }
 .heads .bars .fine { fill: var(--muted); opacity: .45; }
 .heads .bars .lost { stroke: var(--red); }

@@ -71,7 +71,7 @@ export function createTools(actions: ToolsActions): Tools {
   slow.classList.add('slow');
   const list = toggle(translate('List'), translate('All pods by name'), actions.toggleList);
   const packet = button('tab follow-packet', translate('Follow a packet…'), actions.followPacket);
-  const caption = element('div', { class: 'caption', role: 'columnheader' });
+  const caption = element('div', { class: 'corner', role: 'columnheader' });
   const title = translate('Choose what to show');
   const choices = () => [...levelChoices(level, actions), undefined, ...appChoices(actions)];
   const view = button('tab view-menu', translate('View'), () => openMenu(view, title, choices), {
@@ -151,13 +151,11 @@ function appChoices(actions: ToolsActions): readonly (MenuItem | undefined)[] {
     actions.setFilter({ hidden: next, showsSystem });
   };
   return [
-    ...[...names]
-      .sort()
-      .map((name) => ({
-        text: translate('Namespace {0}', name),
-        isChecked: !hidden.has(name),
-        run: () => showOrHide(name),
-      })),
+    ...[...names].sort().map((name) => ({
+      text: translate('Namespace {0}', name),
+      isChecked: !hidden.has(name),
+      run: () => showOrHide(name),
+    })),
     ...(names.size === 0 ? [] : [undefined]),
     {
       text: translate("The cluster's own"),
