@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { measureApiServer } from './bench/apiserver/suite.ts';
 import { measureContainers } from './bench/containers.ts';
 import { measureGraph } from './bench/graph.ts';
+import { measureObjectsView } from './bench/objects-view.ts';
 import { measureHelm } from './bench/helm.ts';
 import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
@@ -74,6 +75,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),
   yaml: measureYamlBodies,
   graph: measureGraph,
+  objects: measureObjectsView,
   editor: () => measureEditor(folder),
   window: () => measureWindow(folder),
 };

@@ -195,6 +195,7 @@ export const bundles: readonly BuildOptions[] = [
       'webview/dashboard': 'webview/dashboard/main.ts',
       'webview/graph': 'webview/graph/main.ts',
       'webview/lesson': 'webview/lesson/main.ts',
+      'webview/preview': 'webview/preview/main.ts',
       'webview/welcome': 'webview/welcome/main.ts',
     },
     outdir: 'dist',

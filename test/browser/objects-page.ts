@@ -69,3 +69,9 @@ export function findFlaws(page: Pick<Page, 'evaluate'>): Promise<readonly string
     return flaws;
   })()`);
 }
+
+/** Moves the pointer to the arrowhead of a line, and returns what its tooltip says. */
+export async function pointAtLine(page: Pick<Page, 'locator'>, selector: string): Promise<string> {
+  await page.locator(`${selector}[data-line] .ob-head`).last().hover({ force: true });
+  return (await page.locator('.ob-tip').innerText()).replace(/\n+/g, ' ');
+}

@@ -27,6 +27,8 @@ import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
 import { monitoringWalk } from './monitoring.ts';
+import { objectsWalk } from './objects.ts';
+import { checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
 import { openInBrowserWalk } from './open-in-browser.ts';
 import { pastedWalk } from './pasted.ts';
 import { raftWalk } from './raft.ts';
@@ -71,6 +73,7 @@ const walks = {
   backup: backupWalk,
   workflow: workflowWalk,
   chart: chartWalk,
+  objects: objectsWalk,
   gitops: gitopsWalk,
   pasted: pastedWalk,
   doctor: checkComputerWalk,
@@ -118,6 +121,7 @@ async function sampleWalk(options: Walk): Promise<void> {
 /** The panels in pages of their own, without VS Code. */
 async function panelsWalk(): Promise<void> {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
+  await step('the view Objects explains its lines, follows a lesson, and is saved', () => checkObjectsBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
@@ -129,6 +133,7 @@ async function picturesWalk(): Promise<void> {
   await step('the graph can be read in all themes and sizes', () =>
     takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'gitops', 'sixhundred']),
   );
+  await step('nothing in the view Objects is cut off or overlaps', () => takeObjectsPictures(browser));
   await step('the Raft view can be read in all themes and sizes', () => takeRaftPictures(browser));
   await step('the graph shows 10,000 pods on 100 nodes while they change', async () => {
     const times = await measureGraphFrames(browser, path.join(screens, '20-graph-10000.png'));

@@ -54,7 +54,7 @@ const parts: Readonly<Record<string, string>> = {
   'editor/dashboard': 'health',
   'editor/extension': 'language graph traces lessons protocol shared kubectl messages health api client platform',
   'editor/graph': 'health api client',
-  'editor/language': 'lessons helm template health api client platform',
+  'editor/language': 'lessons graph helm template health api client platform',
   'editor/lessons': 'health api client',
   'editor/protocol': 'graph messages health api',
   'editor/traces': 'graph health api client',

@@ -19,6 +19,7 @@ export const commandIds = [
   'drydock.deleteManifests',
   'drydock.fixAll',
   'drydock.showInGraph',
+  'drydock.showPicture',
   'drydock.openGraph',
   'drydock.openDashboard',
   'drydock.connectMonitoring',

@@ -4,6 +4,7 @@ import { chartCommands } from './helm-charts/chart-preview.ts';
 import { labCommands } from './lab/lab-commands.ts';
 import { lessonCommands } from './lessons/lesson-commands.ts';
 import { manifestCommands } from './manifests/manifest-commands.ts';
+import { previewCommands } from './manifests/manifest-preview.ts';
 import { monitoringCommands } from './monitoring/monitoring-commands.ts';
 import { objectCommands } from './objects/object-commands.ts';
 import { chooseCommands } from './other-cluster/choose-commands.ts';
@@ -19,6 +20,7 @@ export function createCommands(parts: Parts): Commands {
     ...labCommands(parts),
     ...chooseCommands(parts),
     ...manifestCommands(parts),
+    ...previewCommands(parts),
     ...objectCommands(parts),
     ...applicationCommands(parts),
     ...lessonCommands(parts),

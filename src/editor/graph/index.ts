@@ -29,6 +29,7 @@ export { podState } from './pod-state.ts';
 export { buildFrames } from './objects/build-frames.ts';
 export { frameMargin } from './objects/columns.ts';
 export type { Box, DiagramOptions, Frame, Line } from './objects/diagram.ts';
+export * from './objects/drawn-manifest.ts';
 export * from './objects/kinds.ts';
 export * from './objects/lay-out.ts';
 export type * from './objects/object-item.ts';

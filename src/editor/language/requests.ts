@@ -1,4 +1,5 @@
 import type { FieldChange } from '../../kubernetes/health/index.ts';
+import type { DrawnManifest } from '../graph/index.ts';
 import type { Manifest } from './documents/list-manifests.ts';
 import type { LiveObject } from './links/neighbourhood.ts';
 
@@ -6,6 +7,8 @@ import type { LiveObject } from './links/neighbourhood.ts';
 export const requests = {
   /** ManifestsParams → ManifestsResult */
   manifests: 'drydock/manifests',
+  /** PictureParams → PictureResult */
+  picture: 'drydock/picture',
   /** ExplainParams → ExplainResult */
   explain: 'drydock/explain',
   /** ChangeParams → ChangeResult */
@@ -89,6 +92,19 @@ export interface ManifestsParams {
   readonly bodies: boolean;
   /** The file that has the text. With it, a chart's template can be told from a manifest. */
   readonly uri?: string;
+}
+
+/** Asks what a picture needs of the manifests in a text. */
+export interface PictureParams {
+  readonly text: string;
+  /** For manifests that name none. */
+  readonly namespace: string;
+}
+
+export interface PictureResult {
+  readonly manifests: readonly DrawnManifest[];
+  /** How many more the text has. */
+  readonly leftOutCount: number;
 }
 
 /** A range as lines and UTF-16 columns, both from 0. */

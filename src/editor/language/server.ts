@@ -41,6 +41,7 @@ import {
   type LiveObjectsResult,
   type ManifestsParams,
   type ManifestsResult,
+  type PictureParams,
   type NeighboursParams,
   type NeighboursResult,
   questions,
@@ -50,6 +51,7 @@ import {
 } from './requests.ts';
 import { loadApiSchema } from './schema/api-schema.ts';
 import { withCustomKinds } from './schema/with-custom-kinds.ts';
+import { drawManifests } from './draw-manifests.ts';
 import { createTextFile, type Place, type TextFile } from './text-file.ts';
 import { createLanguageWorkspace, type LanguageWorkspace } from './workspace.ts';
 
@@ -292,6 +294,10 @@ connection.onRequest(requests.manifests, async ({ text, bodies, uri }: Manifests
     skipped: skipped.map(({ offset, reason }) => ({ line: file.placeAt(offset).line + 1, reason })),
   };
 });
+
+connection.onRequest(requests.picture, ({ text, namespace }: PictureParams) =>
+  drawManifests(text, workspace.manifests(text), namespace),
+);
 
 connection.onRequest(requests.explain, ({ text, index, problems }: ExplainParams): ExplainResult => {
   const file = createTextFile(text);

@@ -91,7 +91,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   else addText(widthOf(both, 'small') <= room ? both : box.kind === 'Service' ? detail : state);
   if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
   // A state that is too long for the corner has taken the row of the first container.
-  for (const container of containers.slice(isInCorner || box.counts ? 0 : 1, containersMax))
+  for (const container of containers.slice(isInCorner || state === '' || box.counts ? 0 : 1, containersMax))
     add({ type: 'container', y, container }, chipHeight);
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
   addText(nearText(box));

@@ -199,7 +199,8 @@ export class DiagramPane {
     this.focused = { key: box.key, frame: placed.frame };
     this.chosen = this.find(this.chosen) === placed ? undefined : this.focused;
     this.follow(this.chosen?.key); // the details take room from the picture
-    this.source?.chosen?.(box);
+    const holder = this.layout?.lines.find(({ line: { from, to } }) => from === box || to === box)?.line.holder;
+    this.source?.chosen?.(box.items.length === 0 ? (holder ?? box) : box);
     this.requestFrame();
   }
 

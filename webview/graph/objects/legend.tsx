@@ -6,18 +6,20 @@ import { widthOf } from './fit-text.ts';
 /** A look of lines, and what it means. */
 export interface LegendEntry {
   readonly style: LineStyle;
-  readonly state: Line['state'];
+  /** planned: it is about boxes, not lines. */
+  readonly state: Line['state'] | 'planned';
   readonly text: string;
   readonly width: number;
 }
 
 /** The looks that a picture has. */
-export function legendOf({ lines }: Layout): readonly LegendEntry[] {
+export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   const used = new Set<string>();
   for (const { line } of lines) {
     if (line.state === 'idle' && line.relation === 'selects' && !line.to.isGone) used.add('idle');
     used.add(line.state === 'broken' ? 'broken' : lineStyles[line.relation]);
   }
+  if (boxes.some(({ box }) => box.form === 'planned')) used.add('planned');
   const all = [
     ['owns', 'fine', translate('makes and owns')],
     ['requests', 'fine', translate('sends requests to')],
@@ -25,6 +27,7 @@ export function legendOf({ lines }: Layout): readonly LegendEntry[] {
     ['uses', 'fine', translate('uses')],
     ['controls', 'fine', translate('applies to')],
     ['uses', 'broken', translate('leads nowhere')],
+    ['owns', 'planned', translate('not made yet')],
   ] as const;
   return all
     .filter(([style, state]) => used.has(state === 'fine' ? style : state))
@@ -35,12 +38,13 @@ export function legendOf({ lines }: Layout): readonly LegendEntry[] {
 export function LegendShape({ entry: { style, state, text } }: { readonly entry: LegendEntry }): JSX.Element {
   return (
     <g class={`ob-line ob-${style} ob-${state}`}>
-      <path class="ob-stroke" d="M0,8H20" />
-      {state === 'broken' ? (
-        <path class="ob-cross" d="M15,4l8,8m0,-8l-8,8" />
+      {state === 'planned' ? (
+        <rect class="ob-card ob-workload" x={1} y={2} width={22} height={12} rx={3} />
       ) : (
-        <path class="ob-head" d="M24,8l-7,-3.5v7z" />
+        <path class="ob-stroke" d="M0,8H20" />
       )}
+      {state === 'broken' && <path class="ob-cross" d="M15,4l8,8m0,-8l-8,8" />}
+      {(state === 'fine' || state === 'idle') && <path class="ob-head" d="M24,8l-7,-3.5v7z" />}
       <text class="ob-note" x={29} y={12}>
         {text}
       </text>

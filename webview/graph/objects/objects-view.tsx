@@ -1,5 +1,6 @@
 import {
   type Box,
+  drawnKinds,
   keyOfKind,
   keyOfObject,
   type ObjectItem,
@@ -168,9 +169,18 @@ function noticesOf({ forbidden, tooMany }: DiagramLimits): readonly string[] {
   return [
     ...(forbidden.length === 0
       ? []
-      : [translate('Not shown, because you may not list them: {0}', forbidden.join(', '))]),
+      : [translate('Not shown, because you may not list them: {0}', listOf(forbidden))]),
     ...(tooMany.length === 0
       ? []
-      : [translate('Not all are shown, because there are too many: {0}', tooMany.join(', '))]),
+      : [translate('Not all are shown, because there are too many: {0}', listOf(tooMany))]),
   ];
+}
+
+const namedKindsMax = 12;
+
+/** The best-known kinds come first. */
+function listOf(kinds: readonly string[]): string {
+  const sorted = [...new Set([...Object.keys(drawnKinds).filter((kind) => kinds.includes(kind)), ...kinds])];
+  const rest = sorted.length - namedKindsMax;
+  return sorted.slice(0, namedKindsMax).join(', ') + (rest > 0 ? ` (+${rest})` : '');
 }

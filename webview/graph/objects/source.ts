@@ -34,7 +34,7 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
   actionsOf(box: Box): Pick<BoxContent, 'buttons' | 'links'>;
   /** The *Why?* of a box. */
   whyOf(box: Box): BoxContent | undefined;
-  /** The user has clicked a box. */
+  /** The user has clicked a box. For one without an object, this gets the box that names it. */
   chosen?(box: Box): void;
   save(svg: string): void;
 }

@@ -4,7 +4,7 @@
  */
 export const diagramStyles = `
 .ob-pane { position: relative; }
-.ob-notices p { margin: 0; padding: 4px 12px; font-size: 12px; border-bottom: 1px solid var(--yellow); }
+.ob-notices p { margin: 0; padding: 4px 12px; font-size: 12px; border-bottom: 1px solid var(--line); }
 .ob-notices { flex: none; max-height: 25%; overflow: auto; }
 .ob-scroller { flex: 1; min-height: 0; overflow: auto; overflow-anchor: none; }
 .ob-scroller::-webkit-scrollbar { width: 10px; height: 10px; }

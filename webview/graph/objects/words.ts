@@ -39,8 +39,7 @@ export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readon
   const [item] = box.items;
   if (box.isGone) return { text: translate('Deleted'), tone: 'none' };
   if (item === undefined) return absentState(box, isPreview);
-  if (box.form === 'planned')
-    return { text: isPreview ? translate('will be made') : translate('none right now'), tone: 'none' };
+  if (box.form === 'planned') return { text: isPreview ? '' : translate('none now'), tone: 'none' };
   const reason = reasonOf(box);
   if (box.counts !== undefined) return stackState(box, reason);
   const { run } = item;

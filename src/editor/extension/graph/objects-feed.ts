@@ -17,7 +17,7 @@ import { ItemQueue } from './graph-objects.ts';
 import { pagesOfPast } from './graph-time-line.ts';
 
 type Resource = ResourceRef<KubernetesObject>;
-type Session = Pick<ClusterSession, 'discovery' | 'objects' | 'other' | 'transport'>;
+type Session = Pick<ClusterSession, 'discovery' | 'objects' | 'other' | 'resourceOf' | 'transport'>;
 
 /** What the feed needs besides the cluster. */
 export interface ObjectsFeedTools {
@@ -82,6 +82,8 @@ export class ObjectsFeed implements Disposable {
 
   private async start(revision: string | undefined): Promise<void> {
     const { discovery, objects } = this.session;
+    const definitions = findDefinitions(discovery);
+    const definitionInformer = definitions && objects.informer(definitions); // the window always has this watch
     const waiting: Promise<unknown>[] = [];
     const add = (resource: Resource): void => {
       const key = keyOfKind({ apiVersion: apiVersionOf(resource), kind: resource.kind });
@@ -101,11 +103,9 @@ export class ObjectsFeed implements Disposable {
       const isNewest = discovery.ofGroupKind(group, kind) === resource;
       if (isNewest && verbs.has('watch') && isDrawnKind({ apiVersion: apiVersionOf(resource), kind })) add(resource);
     }
-    const definitions = findDefinitions(discovery);
-    if (definitions !== undefined) {
+    if (definitionInformer !== undefined) {
       const see = (definition: CustomResourceDefinition): void => void resourceOf(definition).map(add);
-      const informer = objects.informer(definitions);
-      this.disposables.add(informer.addEventHandler({ onAdd: see, onUpdate: (_, next) => see(next) }));
+      this.disposables.add(definitionInformer.addEventHandler({ onAdd: see, onUpdate: (_, next) => see(next) }));
     }
     if (revision === undefined)
       this.disposables.add(this.tools.clock.schedule(listWaitMsMax, () => this.feed.endList()));
@@ -115,6 +115,9 @@ export class ObjectsFeed implements Disposable {
 
   /** Resolves when the resource is listed. */
   private async watch(resource: Resource): Promise<boolean> {
+    // Outside the lab, a kind that the discovery does not have yet would seem to have no objects.
+    await this.session.resourceOf({ apiVersion: apiVersionOf(resource), kind: resource.kind });
+    if (this.disposables.isDisposed) return false;
     const informer: Informer<KubernetesObject> = this.session.objects.borrow(resource, this.disposables);
     const upsert = (object: KubernetesObject): void => this.feed.upsert(object, apiVersionOf(resource), resource.kind);
     this.disposables.add(

@@ -15,6 +15,8 @@ import {
   type LineRange,
   type ManifestsParams,
   type ManifestsResult,
+  type PictureParams,
+  type PictureResult,
   type PlacedManifest,
   questions,
   requests,
@@ -34,6 +36,8 @@ export interface LanguageService extends Disposable {
   manifests(text: string, uri: vscode.Uri): Promise<ManifestsResult>;
   /** The manifests of a document without their bodies, for code that only needs their positions and names. */
   headers(document: vscode.TextDocument): Promise<readonly PlacedManifest[]>;
+  /** What a picture needs of the manifests in a text. */
+  picture(params: PictureParams): Promise<PictureResult>;
   /** What errors of the API server about one document mean, and their places. */
   explain(text: string, index: number, problems: readonly FieldProblem[]): Promise<ExplainResult['problems']>;
   /** How a text changes if fields of one of its documents change. */
@@ -114,6 +118,7 @@ export function createLanguageService(
     manifests: (text, uri) => list({ text, uri: uri.toString(), bodies: true }),
     headers: async (document) =>
       (await list({ text: editorText(document), uri: document.uri.toString(), bodies: false })).manifests,
+    picture: (params) => request<PictureResult>(requests.picture, params),
     explain: async (text, index, problems) =>
       (await request<ExplainResult>(requests.explain, { text, index, problems })).problems,
     change: async (text, index, changes) =>

@@ -100,6 +100,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
               lens(t('Diff'), 'drydock.diff'),
               lens(t('Delete'), 'drydock.deleteManifests'),
               lens(t('Show in Graph'), 'drydock.showInGraph'),
+              ...(at === 0 ? [lens(t('Show as a picture'), 'drydock.showPicture')] : []),
               ...(state === '' || other !== undefined ? [] : [lens(t('Follow'), 'drydock.follow')]),
               ...(state === '' ? [] : [lens(state, 'drydock.openYaml')]),
             ];

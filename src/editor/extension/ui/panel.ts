@@ -5,7 +5,7 @@ import { ProtocolError } from '../../../formats/messages/index.ts';
 import { currentLanguage } from './l10n.ts';
 
 /** A panel's folder in webview/. Its script and its view type have this name too. */
-type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'welcome';
+type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'welcome';
 
 /** What every panel needs. */
 export interface PanelTools {

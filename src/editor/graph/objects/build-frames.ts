@@ -58,7 +58,7 @@ function buildFrame(namespace: string, set: ObjectSet, options: DiagramOptions, 
   const entries = [...(objects?.values() ?? [])].filter(({ item }) => isShown(item, options));
   const pods = [...(families?.values() ?? [])].flatMap((family) => foldPods(family, set, options));
   const workloads = entries.filter(({ item }) => familyOf(item) === 'workload').map(boxOf);
-  const planned = plannedBoxes([...workloads, ...pods], options.isPreview);
+  const planned = plannedBoxes([...workloads, ...pods], options);
   const owners = new Set([...pods, ...planned].map(({ items }) => items[0]?.owner?.key));
   for (const box of [...stacksOfOldSets(workloads, owners, options), ...workloads, ...pods, ...planned])
     builder.add(box);

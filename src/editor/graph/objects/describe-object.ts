@@ -34,7 +34,7 @@ export function liveState(object: KubernetesObject, kind: string, wanted: number
 
 /** What stands in place of a state, from the manifest alone. */
 export function declaredState(object: unknown, kind: string, wanted: number | undefined): State {
-  return { health: 'none', state: wanted === undefined ? summaryOf(object, kind) : message('wants {0}', wanted) };
+  return { health: 'none', state: wanted === undefined ? summaryOf(object, kind) : verbatim(`replicas: ${wanted}`) };
 }
 
 function summaryOf(object: unknown, kind: string): Message | undefined {

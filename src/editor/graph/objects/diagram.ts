@@ -64,14 +64,14 @@ export interface DiagramOptions {
 
 /** The box of one object. */
 export function boxOfItem(item: ObjectItem, order: number, isGone?: boolean): Box {
-  const { key, apiVersion, kind, namespace, name, isPlanned } = item;
+  const { key, apiVersion, kind, namespace, name, plannedBy } = item;
   return {
     key,
     apiVersion,
     kind,
     namespace,
     name,
-    form: isPlanned ? 'planned' : 'object',
+    form: plannedBy === undefined ? 'object' : 'planned',
     items: [item],
     order,
     isGone,

@@ -34,8 +34,8 @@ export interface ObjectItem extends ObjectName {
   readonly revision?: number | undefined;
   /** The cluster has made it. It is drawn only if something refers to it. */
   readonly isBuiltIn?: boolean | undefined;
-  /** It does not exist: its owner would make it. */
-  readonly isPlanned?: boolean | undefined;
+  /** For an object that does not exist: the key of the workload whose template has it. */
+  readonly plannedBy?: string | undefined;
 }
 
 /** What a line says about its two ends. */

@@ -1,4 +1,4 @@
-import { type Box, boxOfItem } from './diagram.ts';
+import { type Box, boxOfItem, type DiagramOptions } from './diagram.ts';
 import { nameObject } from './kinds.ts';
 import type { ObjectItem } from './object-item.ts';
 
@@ -6,7 +6,7 @@ import type { ObjectItem } from './object-item.ts';
  * The boxes of what workloads without pods would make. They show the pod template, so that a Service or a ConfigMap
  * stands beside its app before the first pod comes and after the last one has gone.
  */
-export function plannedBoxes(boxes: readonly Box[], isPreview: boolean): readonly Box[] {
+export function plannedBoxes(boxes: readonly Box[], { isPreview, isListed }: DiagramOptions): readonly Box[] {
   /** By the owner's uid. */
   const newestChild = new Map<string, Box>();
   const withPods = new Set<string>();
@@ -23,17 +23,26 @@ export function plannedBoxes(boxes: readonly Box[], isPreview: boolean): readonl
     if (item?.pod === undefined || item.kind === 'Pod' || isGone) return [];
     if (withPods.has(item.uid) || workloads.has(item.owner?.uid ?? '')) return [];
     const between = item.kind === 'Deployment' ? 'ReplicaSet' : item.kind === 'CronJob' ? 'Job' : undefined;
+    const canSee = (kind: string): boolean => isListed(nameObject(kind, item.namespace, ''));
+    if (!isPreview && !(canSee('Pod') && canSee(between ?? 'Pod'))) return []; // it may have pods
     const middle = isPreview && between !== undefined ? [madeBy(item, between)] : [];
     const pod = madeBy(middle[0] ?? newestChild.get(item.uid)?.items[0] ?? item, 'Pod');
-    return [...middle, pod].map((planned) => boxOfItem(planned, order));
+    return [...middle, pod, ...(isPreview ? claimsOf(item) : [])].map((planned) => boxOfItem(planned, order));
   });
+}
+
+/** The claims of a StatefulSet's first pod. */
+function claimsOf({ key: plannedBy, pod }: ObjectItem): readonly ObjectItem[] {
+  return (pod?.references ?? [])
+    .filter(({ field }) => field.startsWith('spec.volumeClaimTemplates'))
+    .map(({ to }) => ({ ...to, uid: to.key, createdAt: '', health: 'none', references: [], plannedBy }));
 }
 
 function madeBy(owner: ObjectItem, kind: string): ObjectItem {
   const { namespace, pod, wanted } = owner;
-  const name = owner.isPlanned ? owner.name : `${owner.name}-*`;
+  const name = owner.plannedBy === undefined ? `${owner.name}-*` : owner.name;
   const key = `planned/${kind}/${owner.key}`;
-  const facts = { createdAt: '', health: 'none', references: [], isPlanned: true } as const;
+  const facts = { createdAt: '', health: 'none', references: [], plannedBy: owner.plannedBy ?? owner.key } as const;
   const detail = owner.kind === 'CronJob' ? undefined : owner.detail;
   return { ...nameObject(kind, namespace, name), ...facts, key, uid: key, owner, pod, wanted, detail };
 }

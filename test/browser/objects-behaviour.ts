@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import type { Browser } from 'playwright-core';
+import type { ObjectItem } from '../../src/editor/graph/index.ts';
+import { rolloutItems, shopItems } from '../editor/graph/objects/scenes.ts';
+import type { GraphPage, GraphPageOptions } from './graph-page.ts';
+import { findFlaws, noLimits, openObjectsPage, pointAtLine, settle, showItems } from './objects-page.ts';
+import { screens } from './walk.ts';
+
+const refOf = ({ apiVersion, kind, namespace = '', name, uid }: ObjectItem) => ({ apiVersion, kind, namespace, name, uid });
+
+/** Uses the view *Objects* with the pointer, with keys, and beside a lesson. */
+export async function checkObjectsBehaviour(browser: Browser): Promise<void> {
+  const items = await shopItems();
+  const panel = await openObjectsPage(browser, { width: 800, height: 400 });
+  await showItems(panel, items);
+  assert.deepEqual(await findFlaws(panel.page), []);
+  await checkPointerAndKeys(panel, items);
+  await checkLesson(panel, items);
+  await checkSavedFile(browser, panel);
+  await panel.page.locator('[data-view=apps]').click();
+  const wishes = (await panel.sent()).filter(({ type }) => type === 'watchObjects') as { isOpen?: boolean }[];
+  assert.deepEqual(
+    wishes.map(({ isOpen }) => isOpen),
+    [true, false],
+  );
+  assert.deepEqual(panel.problems, []);
+  await panel.page.context().close();
+}
+
+async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly ObjectItem[]): Promise<void> {
+  const focused = () => page.locator('.ob-box:focus').getAttribute('aria-label');
+  const pod = items.find(({ kind, name }) => kind === 'Pod' && name === 'db-0') as ObjectItem;
+  await page.locator('.ob-box').first().focus();
+  assert.equal(await focused(), 'Deployment web, 2/2 ready, nginx:1.27, busybox');
+  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
+  assert.match((await focused()) ?? '', /^Pod web-\w+-\w+, Running, container nginx \(nginx:1.27\), container logs/);
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await page.locator('.ob-details', { hasText: 'StatefulSet db owns Pod db-0.' }).waitFor();
+  await page.locator('.ob-details button', { hasText: 'Open log' }).click();
+  assert.deepEqual((await sent()).at(-1), { type: 'action', action: 'logs', ref: refOf(pod) });
+  await page.keyboard.press('Escape');
+  await page.locator('.ob-details').waitFor({ state: 'detached' });
+  assert.match((await focused()) ?? '', /^Pod db-0/);
+  await page.keyboard.press('Home');
+  assert.equal(
+    await pointAtLine(page, ':nth-child(1 of .ob-controls)'),
+    'HorizontalPodAutoscaler web sets the number of pods of Deployment web. Written in HorizontalPodAutoscaler web: spec.scaleTargetRef.name: web',
+  );
+  await page.locator('.ob-foot button', { hasText: 'As text' }).click();
+  await page.locator('.ob-text li li', { hasText: 'Service typo looks for pods with app=wbe, and finds none.' }).waitFor();
+  await page.locator('.ob-foot button', { hasText: 'As text' }).click();
+}
+
+async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Promise<void> {
+  const { page, post } = panel;
+  const alone = items.find(({ name }) => name === 'alone') as ObjectItem;
+  const box = page.locator('[data-key="Pod/shop/alone"]');
+  const point = { type: 'point', marks: [], apps: [] } as const;
+  await post({ ...point, namespace: 'default' });
+  await page.locator('[data-frame=shop][aria-expanded=false]', { hasText: 'something is wrong' }).waitFor();
+
+  // The object of a step comes into sight, and keeps its number after it was deleted.
+  await post({ ...point, namespace: 'shop', about: refOf(alone), marks: [{ number: 1, ref: refOf(alone) }] });
+  await box.locator('.ob-on').waitFor({ state: 'attached' });
+  const { y = -1, height = 0 } = (await box.boundingBox()) ?? {};
+  assert.ok(y > 36 && y + height < 374, `the pod is at ${y}`);
+
+  // A riddle's cause is in no text of the page.
+  assert.match((await page.locator('.ob-pane').textContent()) ?? '', /setings/);
+  await post({ ...noLimits, riddles: ['shop'] });
+  await page.locator('.ob-riddle').last().click();
+  await page.locator('.ob-details', { hasText: 'The lesson asks you to find out what.' }).waitFor();
+  assert.doesNotMatch(await page.locator('.ob-pane').innerHTML(), /setings|pods have/);
+  await post({ ...noLimits, forbidden: ['Secret', 'Role'] });
+  await page.locator('.ob-notices', { hasText: 'you may not list them: Secret, Role' }).waitFor();
+  await post({ type: 'diagramItems', reset: false, upserted: [], deleted: [alone.uid], more: false });
+  await box.filter({ hasText: 'Deleted' }).locator('.ob-number', { hasText: '1' }).waitFor();
+}
+
+/** The file has what is scrolled away too, and looks the same without the page's style sheet. */
+async function checkSavedFile(browser: Browser, { page, sent }: GraphPage): Promise<void> {
+  await page.locator('.ob-foot button', { hasText: 'Save as SVG' }).click();
+  const { svg = '' } = (await sent()).at(-1) as { svg?: string };
+  const viewer = await browser.newPage({ viewport: { width: 800, height: 1700 } });
+  await viewer.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+  const places = (of: typeof page) =>
+    of.evaluate(`['Pod db-1', 'Pod alone'].map((label) => {
+      const rect = (each) => document.querySelector('[aria-label^="' + each + '"] text').getBoundingClientRect();
+      const text = document.querySelector('[aria-label^="' + label + '"] text');
+      return [rect(label).left, rect(label).top - rect('Pod alone').top, rect(label).width, getComputedStyle(text).fontSize];
+    })`);
+  assert.deepEqual(await places(viewer), await places(page));
+  assert.equal(await viewer.locator('[aria-label^="Deployment web"]').count(), 1);
+  await viewer.screenshot({ path: path.join(screens, '88-objects-saved.png') });
+  await viewer.close();
+}
+
+const looks: readonly Required<GraphPageOptions>[] = [
+  { width: 800, height: 400, theme: 'dark', language: 'ko' },
+  { width: 800, height: 400, theme: 'light', language: 'en' },
+  { width: 520, height: 700, theme: 'light', language: 'ko' },
+  { width: 520, height: 700, theme: 'high-contrast', language: 'en' },
+  { width: 1366, height: 768, theme: 'high-contrast', language: 'ko' },
+  { width: 1920, height: 1080, theme: 'dark', language: 'en' },
+];
+
+/** Draws all kinds, and rollouts of 3, 30 and 300 pods, in all looks. Nothing may be cut off or overlap. */
+export async function takeObjectsPictures(browser: Browser): Promise<void> {
+  const scenes: Record<string, readonly ObjectItem[]> = { shop: await shopItems() };
+  for (const pods of [3, 30, 300]) scenes[`rollout-${pods}`] = (await rolloutItems(pods, 4)).at(-1) ?? [];
+  for (const look of looks) {
+    const panel = await openObjectsPage(browser, look);
+    for (const [scene, items] of Object.entries(scenes)) {
+      const name = `objects-${scene}-${look.width}-${look.theme}-${look.language}`;
+      await showItems(panel, items);
+      await panel.page.screenshot({ path: path.join(screens, `${name}.png`) });
+      await panel.page.setViewportSize({ width: look.width, height: 2500 }); // only what is in sight is drawn
+      await settle(panel.page);
+      assert.deepEqual([name, await findFlaws(panel.page)], [name, []]);
+      await panel.page.setViewportSize(look);
+    }
+    assert.deepEqual(panel.problems, []);
+    await panel.page.context().close();
+  }
+}

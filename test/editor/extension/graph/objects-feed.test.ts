@@ -1,0 +1,113 @@
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { parse } from 'yaml';
+import { Emitter } from '../../../../src/base/index.ts';
+import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
+import { followObjects } from '../../../../src/editor/extension/graph/follow-objects.ts';
+import type { DiagramLimits, GraphHostMessage } from '../../../../src/editor/protocol/index.ts';
+import { startHost } from '../../../../src/lab/cluster/index.ts';
+import { createRealWorld } from '../../../../src/platform/real/index.ts';
+import { apply, configMap, open } from '../other-cluster/any-server.ts';
+import { createHome } from '../other-cluster/home.ts';
+import { addRestrictedUser } from '../other-cluster/restricted-user.ts';
+
+vi.mock('vscode', () => ({ CancellationError: class extends Error {}, l10n: { t: String }, workspace: {} }));
+
+const home = createHome();
+const host = await startHost({
+  world: createRealWorld(home.folder),
+  persistent: false,
+  port: 0,
+  nodes: 1,
+  unknownImages: 'error',
+  preloadPath: '',
+  programsFolder: path.join(home.folder, 'programs'),
+  log: () => undefined,
+});
+const { clusters, users } = parse(host.kubeconfig);
+const admin = { cluster: clusters[0].cluster, user: users[0].user };
+const server = { home, admin };
+home.setContexts({ admin });
+afterAll(async () => {
+  await host.stop();
+  home.remove();
+});
+
+/** A panel in sight, and what it gets. */
+function follow(session: ClusterSession) {
+  const messages: GraphHostMessage[] = [];
+  const changes = new Emitter<void>();
+  const panel = { visible: true, onDidChangeViewState: changes.event };
+  const reasons = { riddle: undefined as object | undefined, onDidChange: changes.event };
+  const tools = { chosen: { session, onDidChange: changes.event }, reasons, log: { warn: expect.unreachable } };
+  const follower = followObjects(tools as never, panel as never, (message) => messages.push(message));
+  onTestFinished(() => follower.dispose());
+  const batches = () => messages.filter((message) => message.type === 'diagramItems');
+  return {
+    ...{ follower, messages, panel, reasons, changed: () => changes.fire() },
+    isListed: () => batches().at(-1)?.more === false,
+    items: () => batches().flatMap(({ upserted }) => upserted),
+    limits: () => messages.findLast(({ type }) => type === 'diagramLimits') as DiagramLimits,
+  };
+}
+
+it('watches and sends only while the view is open and in sight', async () => {
+  const { session } = await open(server, 'admin');
+  const view = follow(session);
+  const borrow = vi.spyOn(session.objects, 'borrow');
+  const hasSeen = (name: string) =>
+    borrow.mock.results.some(({ value }) => value.lister.get('default', name) !== undefined);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  await apply(session, configMap('seen'));
+  await expect.poll(() => view.items().at(-1)?.key).toBe('ConfigMap/default/seen');
+  expect(hasSeen('seen')).toBe(true);
+
+  view.panel.visible = false;
+  view.changed();
+  view.messages.length = 0;
+  await apply(session, configMap('unseen'));
+  // Another window gets the change, so this one would have got it too.
+  const other = follow((await open(server, 'admin')).session);
+  other.follower.want({ isOpen: true });
+  await expect.poll(other.isListed).toBe(true);
+  expect([view.messages, hasSeen('unseen')]).toEqual([[], false]);
+
+  view.panel.visible = true;
+  view.changed();
+  await expect.poll(() => view.items().some(({ name }) => name === 'unseen')).toBe(true);
+});
+
+it('finds a custom kind that comes later, and the owner among its objects', async () => {
+  const { session } = await open(server, 'admin');
+  const view = follow(session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } };
+  await apply(session, {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'backups.example.com' },
+    spec: { group: 'example.com', scope: 'Namespaced', names: { kind: 'Backup', plural: 'backups' }, versions: [version] },
+  });
+  await expect.poll(() => view.limits().listed).toContain('Backup.example.com');
+  await apply(session, { apiVersion: 'example.com/v1', kind: 'Backup', metadata: { name: 'nightly' } });
+  await expect.poll(() => view.items().at(-1)?.key).toBe('Backup.example.com/default/nightly');
+  const ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Backup', name: 'nightly', uid: view.items().at(-1)?.uid }];
+  await apply(session, { ...configMap('plan'), metadata: { name: 'plan', ownerReferences } });
+  await expect.poll(() => view.items().at(-1)?.owner?.key).toBe('Backup.example.com/default/nightly');
+});
+
+it('says which kinds a user may not list, and where a lesson has a riddle', async () => {
+  const token = await addRestrictedUser((await open(server, 'admin')).session);
+  home.setContexts({ admin, mina: { cluster: admin.cluster, user: { token }, namespace: 'team' } });
+  const view = follow((await open(server, 'mina')).session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  const { listed, forbidden, namespace } = view.limits();
+  expect([listed.toSorted(), namespace]).toEqual([['Deployment', 'Pod', 'Service'], 'team']);
+  expect(forbidden).toEqual(expect.arrayContaining(['ReplicaSet', 'Secret']));
+  view.reasons.riddle = { namespaces: ['team'], names: [] };
+  view.changed();
+  expect(view.limits().riddles).toEqual(['team']);
+});

@@ -1,0 +1,223 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  type Box,
+  buildFrames,
+  type DiagramOptions,
+  drawnKinds,
+  type Frame,
+  type Layout,
+  layOut,
+  nameObject,
+  type ObjectItem,
+  ObjectSet,
+  quietMs,
+} from '../../../../src/editor/graph/index.ts';
+import { rolloutItems, shopItems, startScene, webApp } from './scenes.ts';
+
+const usual: DiagramOptions = {
+  pinned: new Set(),
+  unfolded: new Set(),
+  isPreview: false,
+  isListed: () => true,
+  isRiddle: () => false,
+};
+const shop = await shopItems();
+const framesOf = (items: readonly ObjectItem[], options: Partial<DiagramOptions> = {}) =>
+  buildFrames(new ObjectSet(items), { ...usual, ...options });
+const layoutOf = (frames: readonly Frame[], width = 790) => layOut(frames, width, ({ name }) => 56 + (name.length % 3) * 14, () => false);
+/** Without the random parts of names. */
+const nameOf = ({ kind, name, form, items, near }: Box) =>
+  `${kind} ${name.replace(/^(web|report|pvc)-(?!reads).*/, '$1-…')}${form === 'object' ? '' : form === 'stack' ? ` ×${items.length}` : ` (${form}${near ? `, near ${near.text}` : ''})`}`;
+const linesOf = (frames: readonly Frame[]) => [
+  ...new Set(frames.flatMap(({ lines }) => lines.map((line) => `${nameOf(line.from)} ${line.relation} ${nameOf(line.to)}: ${line.field}`))),
+].sort();
+const brokenOf = (frames: readonly Frame[]) => linesOf(frames).filter((line) => line.includes(' ('));
+
+/** Boxes that overlap, and lines that cross a box or run aslant. */
+function flawsOf({ boxes, lines }: Layout): readonly string[] {
+  const hit = (left: number, top: number, right: number, bottom: number) =>
+    boxes.filter(({ x, y, width, height }) => left < x + width && x < right && top < y + height && y < bottom);
+  return [
+    ...boxes.flatMap(({ box, x, y, width, height }) => (hit(x, y, x + width, y + height).length > 1 ? `${box.key} overlaps` : [])),
+    ...lines.flatMap(({ line, points }) =>
+      points.slice(1).flatMap(([x, y], index) => {
+        const [fromX = 0, fromY = 0] = points[index] ?? [];
+        if (x !== fromX && y !== fromY) return `${line.key} is aslant`;
+        const crossed = hit(Math.min(x, fromX), Math.min(y, fromY), Math.max(x, fromX), Math.max(y, fromY));
+        return crossed.map(({ box }) => `${line.key} crosses ${box.key}`);
+      }),
+    ),
+  ];
+}
+
+describe('the lines', () => {
+  it('say who owns, selects and uses what, each with its field', () => {
+    expect(linesOf(framesOf(shop))).toMatchInlineSnapshot(`
+      [
+        "CronJob report owns Job report-…: metadata.ownerReferences",
+        "Deployment web owns ReplicaSet web-…: metadata.ownerReferences",
+        "HorizontalPodAutoscaler web scales Deployment web: spec.scaleTargetRef.name",
+        "Ingress shop routes Service cart (missing): spec.rules[0].http.paths[1].backend.service.name",
+        "Ingress shop routes Service web: spec.rules[0].http.paths[0].backend.service.name",
+        "Job report-… owns Pod report-…: metadata.ownerReferences",
+        "NetworkPolicy only-web-may-call-the-database covers Pod db-0: spec.podSelector",
+        "NetworkPolicy only-web-may-call-the-database covers Pod db-1: spec.podSelector",
+        "PersistentVolumeClaim data-db-0 uses PersistentVolume pvc-…: spec.volumeName",
+        "PersistentVolumeClaim data-db-1 uses PersistentVolume pvc-…: spec.volumeName",
+        "Pod alone uses ConfigMap setings (missing, near settings): spec.containers[0].envFrom[0].configMapRef.name",
+        "Pod db-0 uses PersistentVolumeClaim data-db-0: spec.volumes[0].persistentVolumeClaim.claimName",
+        "Pod db-0 uses Secret password: spec.containers[0].env[0].valueFrom.secretKeyRef.name",
+        "Pod db-1 uses PersistentVolumeClaim data-db-1: spec.volumes[0].persistentVolumeClaim.claimName",
+        "Pod db-1 uses Secret password: spec.containers[0].env[0].valueFrom.secretKeyRef.name",
+        "Pod web-… uses ConfigMap settings: spec.containers[0].envFrom[0].configMapRef.name",
+        "Pod web-… uses ServiceAccount web: spec.serviceAccountName",
+        "ReplicaSet web-… owns Pod web-…: metadata.ownerReferences",
+        "RoleBinding web-reads grants ClusterRole view: roleRef.name",
+        "Service db selects Pod db-0: spec.selector",
+        "Service db selects Pod db-1: spec.selector",
+        "Service typo selects Pod app=wbe (missing, near app=web): spec.selector",
+        "Service web selects Pod web-…: spec.selector",
+        "ServiceAccount web binds RoleBinding web-reads: subjects[0].name",
+        "StatefulSet db owns Pod db-0: metadata.ownerReferences",
+        "StatefulSet db owns Pod db-1: metadata.ownerReferences",
+      ]
+    `);
+  });
+
+  it('are not broken where the kind could not be listed', () => {
+    const items = shop.filter(({ kind }) => kind !== 'ReplicaSet' && kind !== 'ConfigMap');
+    const frames = framesOf(items, { isListed: ({ kind }) => kind !== 'ReplicaSet' && kind !== 'ConfigMap' });
+    expect(brokenOf(frames)).toMatchInlineSnapshot(`
+      [
+        "Ingress shop routes Service cart (missing): spec.rules[0].http.paths[1].backend.service.name",
+        "Pod alone uses ConfigMap setings (unknown): spec.containers[0].envFrom[0].configMapRef.name",
+        "Pod web-… uses ConfigMap settings (unknown): spec.containers[0].envFrom[0].configMapRef.name",
+        "ReplicaSet web-… (unknown) owns Pod web-…: metadata.ownerReferences",
+        "Service typo selects Pod app=wbe (missing, near app=web): spec.selector",
+      ]
+    `);
+  });
+
+  it('don’t name what is missing while a lesson asks for it', () => {
+    expect(brokenOf(framesOf(shop, { isRiddle: () => true }))).toMatchInlineSnapshot(`
+      [
+        "Ingress shop routes  ? (riddle): spec.rules[0].http.paths[1].backend.service.name",
+        "Pod alone uses  ? (riddle): spec.containers[0].envFrom[0].configMapRef.name",
+        "Service typo selects  ? (riddle): spec.selector",
+      ]
+    `);
+  });
+
+  it('of a Service are idle to pods that are not ready', async () => {
+    const [, rolling = []] = await rolloutItems(3, 1);
+    const selected = framesOf(rolling).flatMap(({ lines }) => lines.filter(({ relation }) => relation === 'selects'));
+    expect(selected.map(({ to, state }) => `${to.items[0]?.run?.state} ${state}`).sort()).toEqual([
+      ...Array(3).fill('ready fine'),
+      'starting idle',
+    ]);
+  });
+});
+
+describe('the boxes', () => {
+  it('leave out what the cluster has made, unless something refers to it', () => {
+    const boxes = framesOf(shop).map(({ namespace, boxes: all }) => [
+      namespace,
+      all.filter(({ kind }) => /Role$|Account|ConfigMap|Class/.test(kind)).map(nameOf).sort(),
+    ]);
+    expect(boxes).toEqual([
+      ['shop', ['ClusterRole view', 'ConfigMap setings (missing, near settings)', 'ConfigMap settings', 'ConfigMap unused', 'ServiceAccount web']],
+      ['', ['ClusterRole node-reader']],
+    ]);
+  });
+
+  it('have no value of a Secret or a ConfigMap', () => {
+    expect(shop.filter(({ name }) => name === 'password' || name === 'settings')).toHaveLength(2);
+    expect(JSON.stringify(shop)).not.toMatch(new RegExp(`open-sesame|${btoa('open-sesame')}|hello-from`));
+  });
+
+  it('stack many pods, their claims and their volumes, but not a pod that a lesson speaks of', async () => {
+    const scene = await startScene();
+    const [, web] = webApp(12) as { spec: object }[];
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Mi' } } };
+    const more = { podManagementPolicy: 'Parallel', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] };
+    await scene.apply([{ ...web, kind: 'StatefulSet', metadata: { name: 'db' }, spec: { ...web?.spec, ...more } }]);
+    await scene.advance(20_000);
+    const frames = framesOf(await scene.items().finally(scene.stop), { pinned: new Set(['Pod/default/db-3']) });
+    expect(linesOf(frames)).toMatchInlineSnapshot(`
+      [
+        "PersistentVolumeClaim data-db-* ×11 uses PersistentVolume pvc-… ×11: spec.volumeName",
+        "PersistentVolumeClaim data-db-3 uses PersistentVolume pvc-…: spec.volumeName",
+        "Pod db-* ×11 uses PersistentVolumeClaim data-db-* ×11: spec.volumes[0].persistentVolumeClaim.claimName",
+        "Pod db-3 uses PersistentVolumeClaim data-db-3: spec.volumes[0].persistentVolumeClaim.claimName",
+        "StatefulSet db owns Pod db-* ×11: metadata.ownerReferences",
+        "StatefulSet db owns Pod db-3: metadata.ownerReferences",
+      ]
+    `);
+  });
+
+  it('show the template of a workload without pods', () => {
+    const frames = framesOf(shop.filter(({ kind, name }) => kind !== 'Pod' || !name.startsWith('web-')));
+    expect(linesOf(frames).filter((line) => line.includes('(planned)'))).toMatchInlineSnapshot(`
+      [
+        "Pod web-… (planned) uses ConfigMap settings: spec.containers[0].envFrom[0].configMapRef.name",
+        "Pod web-… (planned) uses ServiceAccount web: spec.serviceAccountName",
+        "ReplicaSet web-… owns Pod web-… (planned): metadata.ownerReferences",
+        "Service web selects Pod web-… (planned): spec.selector",
+      ]
+    `);
+  });
+});
+
+describe('the layout', () => {
+  it.each([3, 30])('moves no box during a rollout of %i pods', async (pods) => {
+    const [first = [], ...moments] = await rolloutItems(pods, 14);
+    const set = new ObjectSet(first);
+    const places = new Map<string, Set<string>>();
+    let before = first;
+    for (const items of [first, ...moments]) {
+      const deleted = before.filter(({ uid }) => !items.some((item) => item.uid === uid)).map(({ uid }) => uid);
+      set.update(items, deleted, 0);
+      before = items;
+      for (const { box, x, y } of layOut(buildFrames(set, usual), 790, () => 56, () => false).boxes)
+        places.set(box.key, (places.get(box.key) ?? new Set<string>()).add(`${x},${y}`));
+    }
+    expect(places.size).toBe(4 + (pods === 3 ? 6 : 2));
+    expect([...places].filter(([, each]) => each.size > 1)).toEqual([]);
+  });
+
+  it('keeps a deleted object until all is quiet, or as long as a lesson speaks of it', () => {
+    const set = new ObjectSet(shop);
+    const [a, b] = shop.filter(({ kind }) => kind === 'Pod') as [ObjectItem, ObjectItem];
+    const left = (nowMs: number, ...held: string[]) => [set.sweep(nowMs, new Set(held)), ...[a, b].map(({ key }) => set.get(key) !== undefined)];
+    set.update([], [a.uid], 0);
+    set.update([], [b.uid], 1000);
+    expect(left(quietMs)).toEqual([true, true, true]);
+    expect(left(quietMs + 1000, b.key)).toEqual([false, false, true]);
+    expect(left(quietMs + 1000)).toEqual([false, false, false]);
+  });
+
+  it.each([510, 790, 1100, 1910])('lets no line cross a box at %i px', (width) => {
+    expect(flawsOf(layoutOf(framesOf(shop), width))).toEqual([]);
+  });
+
+  it('places each box once and lets no line cross one, whatever owns or names whatever', () => {
+    const kinds = [...Object.keys(drawnKinds).slice(1), 'Pod', 'Pod', 'Pod', 'Backup', 'Backup', 'Backup'];
+    const spec = fc.record({ kind: fc.constantFrom(...kinds), owner: fc.nat(25), target: fc.nat(25) });
+    const check = fc.property(fc.array(spec, { maxLength: 16, size: 'max' }), fc.integer({ min: 400, max: 1900 }), (specs, width) => {
+      const names = specs.map(({ kind }, index) => nameObject(kind, 'default', `o${index}`, kind === 'Backup' ? 'a.b/v1' : ''));
+      const items = specs.map(({ kind, owner, target }, index): ObjectItem => {
+        const [own, ownerName, to] = [names[index] as ObjectItem, names[owner], names[target]];
+        const relation = kind === 'HorizontalPodAutoscaler' ? 'scales' : 'uses';
+        const references = to === undefined ? [] : [{ to, field: 'spec.name', relation } as const];
+        const pod = kind === 'Pod' ? { labels: {}, containers: [], references } : undefined;
+        return { ...own, uid: own.key, createdAt: '', health: 'none', references, pod, owner: ownerName && { ...ownerName, uid: ownerName.key } };
+      });
+      const frames = framesOf(items);
+      const layout = layoutOf(frames, width);
+      expect(layout.boxes.length).toBe(frames.flatMap(({ boxes }) => boxes).length);
+      expect(flawsOf(layout)).toEqual([]);
+    });
+    fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
+  });
+});

@@ -1,0 +1,72 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import {
+  buildFrames,
+  type DrawnManifest,
+  keepWhileBroken,
+  layOut,
+  manifestToObjectItem,
+  nameObject,
+  type ObjectItem,
+  ObjectSet,
+} from '../../../src/editor/graph/index.ts';
+import { drawManifests } from '../../../src/editor/language/draw-manifests.ts';
+import { parseManifestFile } from '../../../src/editor/language/documents/document.ts';
+import { listManifests } from '../../../src/editor/language/documents/list-manifests.ts';
+import { shopText } from '../graph/objects/scenes.ts';
+
+function draw(text: string): readonly DrawnManifest[] {
+  const options = { isInChart: false, translate: String, explain: () => '' };
+  return drawManifests(text, listManifests(parseManifestFile(text), options).manifests, 'shop').manifests;
+}
+
+function boxesOf(items: readonly (ObjectItem | undefined)[]) {
+  const none = new Set<string>();
+  const options = { pinned: none, unfolded: none, isPreview: true, isListed: () => false, isRiddle: () => false };
+  const frames = buildFrames(new ObjectSet(items.flatMap((item) => item ?? [])), options);
+  return layOut(frames, 800, () => 56, () => false).boxes.map(({ box }) => box);
+}
+
+it('shows what workloads would make, and calls a reference broken only if it is almost right', () => {
+  const boxes = boxesOf(draw(shopText).map(({ item }) => item)).filter(({ form }) => form !== 'object');
+  expect(boxes.map(({ kind, name, form }) => `${form} ${kind} ${name}`)).toMatchInlineSnapshot(`
+    [
+      "planned ReplicaSet web-*",
+      "planned Pod web-*",
+      "missing Pod app=wbe",
+      "unknown Service cart",
+      "unknown ClusterRole view",
+      "planned Pod db-*",
+      "planned PersistentVolumeClaim data-db-0",
+      "planned Job report-*",
+      "planned Pod report-*",
+      "missing ConfigMap setings",
+    ]
+  `);
+});
+
+it('knows the lines of each manifest', () => {
+  expect(draw(shopText).slice(0, 2).map(({ firstLine, lastLine }) => [firstLine, lastLine])).toEqual([[1, 3], [5, 7]]);
+});
+
+it('keeps the box of a manifest while it is broken', () => {
+  const before = draw(shopText);
+  const now = keepWhileBroken(before, draw(shopText.replace('replicas: 2', 'replicas: [2')));
+  expect(now.filter(({ isBroken }) => isBroken).map(({ item }) => item?.key)).toEqual(['Deployment/shop/web']);
+  expect(now.map(({ item }) => item)).toEqual(before.map(({ item }) => item));
+});
+
+it('draws a manifest with any value in any field', () => {
+  const manifests = parseAllDocuments(shopText).map((document) => document.toJS());
+  /** Replaces the value with this number, counted in the order of the text. */
+  const withValue = (manifest: object, place: number, value: unknown) =>
+    JSON.parse(JSON.stringify(manifest, (_, old) => (place-- === 0 ? value : old)));
+  const check = fc.property(fc.nat(30), fc.jsonValue({ maxDepth: 2 }), (place, value) => {
+    const items = manifests.map((manifest) =>
+      manifestToObjectItem(withValue(manifest, place, value), nameObject(manifest.kind, 'shop', manifest.metadata.name)),
+    );
+    expect(boxesOf(items).filter(({ form }) => form === 'object')).toHaveLength(manifests.length - 1); // a Namespace is a frame
+  });
+  fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 200 });
+});

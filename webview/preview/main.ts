@@ -1,0 +1,66 @@
+import {
+  type Box,
+  type DrawnManifest,
+  keepWhileBroken,
+  type ObjectItem,
+  ObjectSet,
+} from '../../src/editor/graph/index.ts';
+import type { PreviewHostMessage, PreviewManifests, PreviewPanelMessage } from '../../src/editor/protocol/index.ts';
+import { DiagramPane } from '../graph/objects/diagram-pane.tsx';
+import { type DiagramSource, pointingNowhere } from '../graph/objects/source.ts';
+import { graphStyles } from '../graph/styles.ts';
+import { openChannel } from '../shared/channel.ts';
+import { addStyles, element } from '../shared/dom.ts';
+import { setLanguage, translate } from '../shared/translate.ts';
+
+addStyles(graphStyles);
+const post = openChannel<PreviewHostMessage, PreviewPanelMessage>(onMessage);
+const pane = new DiagramPane(document.body.appendChild(element('main', { class: 'view' })));
+let manifests: readonly DrawnManifest[] = [];
+
+function onMessage(message: PreviewHostMessage): void {
+  if (message.type === 'init') {
+    setLanguage(message);
+    manifests = [];
+    return;
+  }
+  manifests = keepWhileBroken(manifests, message.manifests);
+  pane.show(sourceOf(message));
+}
+
+function sourceOf({ leftOutCount, isRiddle }: PreviewManifests): DiagramSource {
+  const broken = manifests.find(({ isBroken }) => isBroken);
+  return {
+    set: new ObjectSet(manifests.flatMap(({ item }) => item ?? [])),
+    point: pointingNowhere,
+    isPreview: true,
+    canChange: false,
+    // This line is always there, so that an error does not move the picture.
+    notices: [
+      broken !== undefined
+        ? translate('The manifest at line {0} has an error, so its box may be out of date.', broken.firstLine + 1)
+        : leftOutCount > 0
+          ? translate('The last {0} manifests are not drawn.', leftOutCount)
+          : translate('What this file asks for. A click on a box goes to its lines.'),
+    ],
+    emptyText: translate('It has no Kubernetes manifest.'),
+    isListed: () => false, // another file or the cluster may have it
+    isRiddle: () => isRiddle,
+    reasonOf: () => undefined,
+    whyOf: () => undefined,
+    actionsOf: () => ({ buttons: [], links: [] }),
+    chosen: reveal,
+    save: (svg) => post({ type: 'savePicture', svg }),
+  };
+}
+
+/** What a workload would make is written in that workload. */
+function reveal({ items: [item] }: Box): void {
+  const manifest = manifests.findLast((each) => each.item?.key === writtenAs(item));
+  if (manifest !== undefined) post({ type: 'reveal', firstLine: manifest.firstLine, lastLine: manifest.lastLine });
+}
+
+const writtenAs = (item: ObjectItem | undefined): string | undefined => item?.plannedBy ?? item?.key;
+
+document.addEventListener('keydown', ({ key }) => key === 'Escape' && pane.close());
+post({ type: 'ready' });
