@@ -9,7 +9,8 @@ steps:
     right: three
   - id: too-many
     type: do
-    view: inside
+    view: objects
+    about: controller
     guess: guess
     commands:
       - kubectl run extra --image=luksa/kubia --labels=app=kubia
@@ -24,7 +25,6 @@ steps:
       - { id: unlabelled, object: pods -l app!=kubia }
   - id: too-few
     type: do
-    view: objects
     about: controller
     commands:
       - { run: kubectl get pods -w, keepsRunning: true }
