@@ -71,7 +71,6 @@ steps:
     files: [files/ipvs.yaml]
     commands:
       - { run: kubectl delete faults --all, shown: "" }
-      - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
       - { run: kubectl apply -f files/ipvs.yaml, shown: "" }
       - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
       - kubectl exec node-tools -- ipvsadm -Ln

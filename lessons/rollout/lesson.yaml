@@ -25,7 +25,7 @@ steps:
     covers: [kubectl-pod-deployment, deployment, deployment-2, nginx-deployment-line, declarative-updates-deploymentcontroller]
   - id: release
     type: do
-    about: deployments.apps/kubia
+    about: next
     was: rollout
     guess: guess
     commands:
@@ -34,6 +34,8 @@ steps:
         keepsRunning: true
       - kubectl set image deployment/kubia kubia=luksa/kubia:v2
       - kubectl rollout status deployment/kubia
+    objects:
+      - { id: next, new: replicasets.apps -l app=kubia }
     checks:
       - { id: image, object: deployments.apps/kubia, equals: { "spec.template.spec.containers.0.image": "luksa/kubia:v2" } }
       - id: done
@@ -47,17 +49,19 @@ steps:
     covers: [rollout-release, unit-release, only-template-version]
   - id: stuck
     type: do
-    about: deployments.apps/kubia
+    about: bad
     commands:
       - { run: "kubectl set image deployment/kubia kubia=luksa/kubia:v9", shown: "kubectl set image deployment/kubia ___=luksa/kubia:v9" }
       - { run: kubectl get pods, hasButton: true }
     options: [none, two, three]
     right: three
+    objects:
+      - { id: bad, new: pods -l app=kubia }
     checks:
       - { id: failed, event: Failed, about: pods/kubia-, contains: "luksa/kubia:v9" }
   - id: back
     type: repair
-    about: deployments.apps/kubia
+    about: next
     commands:
       - kubectl rollout history deployment/kubia
       - kubectl rollout undo deployment/kubia
