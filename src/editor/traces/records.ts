@@ -1,7 +1,9 @@
 import {
+  controllerOf,
   type EndpointSlice,
   type Event,
   hasReason,
+  isPodReady,
   type KubernetesList,
   type KubernetesObject,
   type Pod,
@@ -81,13 +83,17 @@ export async function gatherRecords(reader: Reader, revision: string): Promise<R
       : undefined;
   const owner = replicaSet?.object ?? object;
   const isPod = resource === 'pods';
-  const podsMade = isPod ? [] : writesOf('pods', ['create'], `${owner.metadata.name}-`);
+  const controller = isPod && request.spec.verb === 'delete' ? controllerOf(object) : undefined;
+  const replacements = controller === undefined ? [] : writesOf('pods', ['create'], `${controller.name}-`).slice(0, 1);
+  const podsMade = isPod ? replacements : writesOf('pods', ['create'], `${owner.metadata.name}-`);
   const podsEnded = isPod ? [] : writesOf('pods', ['delete'], `${owner.metadata.name}-`);
-  const podName = isPod ? name : podsMade[0]?.spec.name;
+  // A pod that was ready before has not become so through this request.
+  const isOnItsWay = isPod && request.spec.verb !== 'delete' && (before === undefined || !isPodReady(before as Pod));
+  const podName = isOnItsWay ? name : podsMade[0]?.spec.name;
   if (podName === undefined) return { ...records, replicaSet, podsEnded };
   const writes = traces
     .filter(({ spec, status }) => {
-      const isLater = Number(status.revision ?? 0) >= Number(revision);
+      const isLater = Number(status.revision ?? 0) >= Number(podsMade[0]?.status.revision ?? revision);
       return isLater && spec.resource === 'pods' && spec.namespace === namespace && spec.name === podName;
     })
     .sort((a, b) => Number(a.status.revision) - Number(b.status.revision))

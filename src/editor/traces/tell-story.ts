@@ -65,13 +65,15 @@ function stopsInside(records: Records): readonly Stop[] {
   }[];
   const changed = before === undefined || object === undefined ? [] : changedLines(before, object);
   const added = filled.filter(({ path: field }) => !field.startsWith('/metadata/managedFields'));
+  const sender = (spec.command ?? '').startsWith('kubectl') ? 'kubectl' : user;
   const isRoot = groups.includes(masters);
   return [
     {
       id: 'send',
       atMs: 0,
       isOutside: true,
-      title: message('{0} sends one object', (spec.command ?? '').startsWith('kubectl') ? 'kubectl' : user),
+      title:
+        verb === 'delete' ? message('{0} asks to delete one object', sender) : message('{0} sends one object', sender),
       line: wishOf(object, resource, name),
       heading: message('You send a wish'),
       text: message(

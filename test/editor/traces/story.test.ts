@@ -115,6 +115,32 @@ describe('the story of a request', () => {
     expect(records?.podsMade).toHaveLength(1);
   });
 
+  it.each([
+    [
+      { verb: 'delete' },
+      [
+        'kubectl asks to delete one object (-)',
+        'etcd writes it down (pods)',
+        'A controller makes pods: 1 (pods)',
+        'The scheduler picks node-N (pods)',
+        'The kubelet of node-N starts it (pods)',
+        'Ready (pods)',
+      ],
+    ],
+    [
+      { verb: 'patch', patchType: 'application/merge-patch+json', body: { metadata: { labels: { a: 'b' } } } },
+      ['kubectl sends one object (-)', 'etcd writes it down (pods)'],
+    ],
+  ] as const)('does not call a running pod newly ready after %j', async (change, stops) => {
+    const cluster = await startSmallCluster();
+    await cluster.send({ verb: 'create', ...deployments, body: webDeployment(1) });
+    await cluster.world.clock.advance(10_000);
+    const pods = { group: '', version: 'v1', resource: 'pods', namespace: 'default' };
+    const { items } = await cluster.send<{ items: KubernetesObject[] }>({ verb: 'list', ...pods });
+    const story = await storyOf(cluster, { ...change, ...pods, name: items[0]!.metadata.name, command: 'kubectl' });
+    expect(outside(story)).toEqual(stops);
+  });
+
   it('ends with the deleted pods if there are too many', async () => {
     const cluster = await startSmallCluster();
     await cluster.send({ verb: 'create', ...deployments, body: webDeployment(3) });
