@@ -52,7 +52,6 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
       await picture('80-top');
       await press(2);
       await goOn(lesson);
-      await page.locator('[aria-label^="Hide Panel"]').first().click();
     });
     await step('a query finds the errors, and the dashboard their pod', async () => {
       await runCommand(page, 'Drydock: Open Dashboard');
@@ -88,7 +87,6 @@ export async function monitoringWalk(walk: Walk): Promise<void> {
       await page.locator('.terminal-wrapper.active .xterm').first().click();
       await page.keyboard.type(`kubectl delete pod ${sick}\n`);
       await board.locator('.rule.inactive').waitFor();
-      await page.locator('[aria-label^="Hide Panel"]').first().click();
       await tab(/대시보드/).click();
       await goOn(lesson);
       await picture('85-mended');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { activeWebview, closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
+import { activeWebview, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { inKorean as t } from './korean.ts';
 import { partsOf, screens, startVsCode, type Walk } from './walk.ts';
@@ -125,7 +125,7 @@ export async function restrictedWalk(walk: Walk): Promise<void> {
     await step('a lesson speaks Korean', async () => {
       await runCommand(page, 'View: Close All Editors');
       await page.locator('.pane-body .monaco-list-row', { hasText: '첫 번째 앱' }).first().dblclick();
-      const lesson = activeWebview(page);
+      const lesson = await webviewWith(page, '.bar');
       await lesson.locator('.option').first().waitFor();
       await lesson.locator('.type', { hasText: t('Predict') }).waitFor();
       await picture('33-korean-lesson');

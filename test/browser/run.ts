@@ -233,7 +233,7 @@ async function walk(page: Page): Promise<void> {
   await step('a lesson asks first, and says what is missing before the next step', async () => {
     await runCommand(page, 'View: Close All Editors');
     await row('Your first app').dblclick();
-    const lesson = activeWebview(page);
+    const lesson = await webviewWith(page, '.bar');
     await lesson.locator('h1', { hasText: 'Does this address answer?' }).waitFor();
     await picture('08-lesson');
     await lesson.locator('[data-focus=next]').click({ force: true }); // it is not done, but answers
@@ -243,7 +243,7 @@ async function walk(page: Page): Promise<void> {
     await lesson.locator('h1', { hasText: 'Run the app' }).waitFor();
   });
   await step('a command is typed, and the step ticks by itself and stays', async () => {
-    const lesson = activeWebview(page);
+    const lesson = await webviewWith(page, '.bar');
     await lesson.locator('button', { hasText: 'Open the terminal' }).click();
     await page.locator('.xterm.focus').waitFor();
     await page.locator('.xterm.focus .xterm-rows', { hasText: /[$#%>]/ }).waitFor(); // the prompt
@@ -255,7 +255,7 @@ async function walk(page: Page): Promise<void> {
     await lesson.locator('.said', { hasText: 'It answers' }).waitFor();
   });
   await step('a hint is given when it is asked for', async () => {
-    const lesson = activeWebview(page);
+    const lesson = await webviewWith(page, '.bar');
     await lesson.locator('[data-focus=hint]').click();
     await lesson.locator('.hint', { hasText: 'Hint 1' }).waitFor();
     await picture('10-hint');
@@ -272,7 +272,7 @@ async function walk(page: Page): Promise<void> {
   });
   await step('the terminal has a kubectl that knows the cluster', async () => {
     await palette('Open Drydock Terminal');
-    await page.locator('.terminal-tabs-entry', { hasText: 'Drydock' }).waitFor();
+    await page.locator('.editor-group-container .tab.active', { hasText: 'Drydock' }).waitFor();
     await page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#%>]/ }).waitFor(); // the prompt
     // After the palette, VS Code gives the lesson its focus back by a timer, which sometimes comes after the terminal.
     await page.locator('.terminal-wrapper.active .xterm').first().click();
@@ -288,6 +288,8 @@ async function walk(page: Page): Promise<void> {
     await page.keyboard.type(
       'kubectl apply -f kubia-rc.yaml; kubectl scale rc/kubia --replicas=3; kubectl delete deployment nginx-deployment; clear\n',
     );
+    await page.locator('.tab', { hasText: 'Your first app' }).first().click({ button: 'middle' });
+    await row('Your first app').waitFor(); // the side bar is back
   });
   await step('lesson and graph stand side by side, and the graph shows where traffic goes', async () => {
     await runCommand(page, 'View: Close All Editors');
@@ -296,10 +298,7 @@ async function walk(page: Page): Promise<void> {
     await page.locator('.codelens-decoration', { hasText: 'ClusterIP' }).waitFor();
     await runCommand(page, 'View: Close All Editors');
     await row('Your first app').dblclick();
-    await activeWebview(page).locator('.checks').waitFor();
-    await page.locator('[aria-label^="Hide Panel"]').first().click();
-    await page.locator('.tab', { hasText: 'Your first app' }).click();
-    await palette('Open Graph');
+    await webviewWith(page, '.checks');
     await webviewWith(page, '.rail');
     await picture('13-everything');
   });

@@ -174,7 +174,7 @@ async function inLessons(page: Page, step: Step): Promise<void> {
     await terminal.shows('after-42');
     await terminal.enter('cat');
     await page.waitForTimeout(1000);
-    await page.locator('.terminal-tabs-entry').first().click();
+    await page.locator('.editor-group-container').last().locator('.tab').first().click();
     await terminal.shows(/sleep 600$/);
     await terminal.focus();
     await page.keyboard.press('Control+C');

@@ -22,15 +22,15 @@ export function Checklist({ checks, isHeldUp }: ChecklistProps): JSX.Element {
         <span>{`${passed} / ${checks.length}`}</span>
       </p>
       <ul class="checks" aria-label={translate('Done when')}>
-        {checks.map((check) => (
-          <Check key={check.id} {...check} />
+        {checks.map((check, index) => (
+          <Check key={check.id} {...check} repeatsReason={check.missing === checks[index - 1]?.missing} />
         ))}
       </ul>
     </section>
   );
 }
 
-const Check = ({ id, text, isPassed, missing, answer }: LessonCheckView) => (
+const Check = ({ id, text, isPassed, missing, answer, repeatsReason }: LessonCheckView & { readonly repeatsReason: boolean }) => (
   <li class={isPassed ? 'passed' : 'waiting'}>
     <span class="tick" aria-hidden="true">
       {isPassed && '✓'}
@@ -39,7 +39,7 @@ const Check = ({ id, text, isPassed, missing, answer }: LessonCheckView) => (
       <span class="sr-only">{`${isPassed ? translate('done') : translate('not yet')}: `}</span>
       <InlineMarkdown text={text} />
       {answer !== undefined && <AnswerField checkId={id} answer={answer} />}
-      {missing !== undefined && <span class="missing">{missing}</span>}
+      {missing !== undefined && (!repeatsReason || answer !== undefined) && <span class="missing">{missing}</span>}
     </div>
   </li>
 );

@@ -39,8 +39,11 @@ export function Result({ step: { guess, result = '', ownCommands } }: { readonly
   );
 }
 
-/** A question such as “What happens?” needs its step's title. */
-const questionOf = ({ title, question }: Guess) => (title === question ? title : `${title} · ${question}`);
+/** A question such as “What happens?” needs its step's title. If the title asks too, the longer one says more. */
+function questionOf({ title, question }: Guess): string {
+  if (title !== question && !title.endsWith('?')) return `${title} · ${question}`;
+  return title.length > question.length ? title : question;
+}
 
 /** The lesson's repair beside the learner's. */
 const Ways = ({ shortest, own }: { readonly shortest: string; readonly own: readonly string[] }) => (
