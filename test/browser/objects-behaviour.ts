@@ -7,7 +7,13 @@ import type { GraphPage, GraphPageOptions } from './graph-page.ts';
 import { findFlaws, noLimits, openObjectsPage, pointAtLine, settle, showItems } from './objects-page.ts';
 import { screens } from './walk.ts';
 
-const refOf = ({ apiVersion, kind, namespace = '', name, uid }: ObjectItem) => ({ apiVersion, kind, namespace, name, uid });
+const refOf = ({ apiVersion, kind, namespace = '', name, uid }: ObjectItem) => ({
+  apiVersion,
+  kind,
+  namespace,
+  name,
+  uid,
+});
 
 /** Uses the view *Objects* with the pointer, with keys, and beside a lesson. */
 export async function checkObjectsBehaviour(browser: Browser): Promise<void> {
@@ -42,13 +48,21 @@ async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly Ob
   await page.keyboard.press('Escape');
   await page.locator('.ob-details').waitFor({ state: 'detached' });
   assert.match((await focused()) ?? '', /^Pod db-0/);
+  await page.locator('.ob-box:focus').dispatchEvent('contextmenu');
+  const menu = JSON.parse((await page.locator('.ob-pane').getAttribute('data-vscode-context')) ?? '');
+  assert.deepEqual([menu.ref, menu.drydockItem], [refOf(pod), 'object Pod logs forward']);
   await page.keyboard.press('Home');
-  assert.equal(
-    await pointAtLine(page, ':nth-child(1 of .ob-controls)'),
-    'HorizontalPodAutoscaler web sets the number of pods of Deployment web. Written in HorizontalPodAutoscaler web: spec.scaleTargetRef.name: web',
+  await page.setViewportSize({ width: 800, height: 1500 }); // scrolling would close the tooltip
+  await settle(page);
+  assert.match(
+    await pointAtLine(page, '.ob-requests.ob-fine'),
+    /^Service (\w+) selects Pod \S+ by its labels, and sends it requests. Written in Service \1: spec.selector: app=\1$/,
   );
+  await page.setViewportSize({ width: 800, height: 400 });
   await page.locator('.ob-foot button', { hasText: 'As text' }).click();
-  await page.locator('.ob-text li li', { hasText: 'Service typo looks for pods with app=wbe, and finds none.' }).waitFor();
+  await page
+    .locator('.ob-text li li', { hasText: 'Service typo looks for pods with app=wbe, and finds none.' })
+    .waitFor();
   await page.locator('.ob-foot button', { hasText: 'As text' }).click();
 }
 
@@ -69,9 +83,9 @@ async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Prom
   // A riddle's cause is in no text of the page.
   assert.match((await page.locator('.ob-pane').textContent()) ?? '', /setings/);
   await post({ ...noLimits, riddles: ['shop'] });
-  await page.locator('.ob-riddle').last().click();
+  await page.locator('.ob-riddle[data-key^=ConfigMap]').click();
   await page.locator('.ob-details', { hasText: 'The lesson asks you to find out what.' }).waitFor();
-  assert.doesNotMatch(await page.locator('.ob-pane').innerHTML(), /setings|pods have/);
+  assert.doesNotMatch((await page.locator('.ob-pane').textContent()) ?? '', /setings|pods have/);
   await post({ ...noLimits, forbidden: ['Secret', 'Role'] });
   await page.locator('.ob-notices', { hasText: 'you may not list them: Secret, Role' }).waitFor();
   await post({ type: 'diagramItems', reset: false, upserted: [], deleted: [alone.uid], more: false });

@@ -39,7 +39,9 @@ export async function measureObjectsFrames(
   const { page } = panel;
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await showItems(panel, items);
-  await page.evaluate(`globalThis.pods = JSON.parse(${JSON.stringify(JSON.stringify(items.filter(({ kind }) => kind === 'Pod')))}); 0`);
+  await page.evaluate(
+    `globalThis.pods = JSON.parse(${JSON.stringify(JSON.stringify(items.filter(({ kind }) => kind === 'Pod')))}); 0`,
+  );
   const run = (ms: number) =>
     page.evaluate<Record<'changes' | 'starts', number[]>>(`new Promise((resolve) => {
       const times = { changes: [], starts: [] };
@@ -51,7 +53,7 @@ export async function measureObjectsFrames(
       observer.observe(document.querySelector('.ob-pane'), { subtree: true, attributes: true, childList: true });
       const tick = (time) => {
         times.starts.push(time);
-        if (${scrolls}) document.querySelector('.ob-scroller').scrollTop += 8;
+        if (${scrolls}) document.querySelector('.ob-scroller')?.scrollBy(0, 8);
         if (!isOver) requestAnimationFrame(tick);
       };
       requestAnimationFrame(tick);

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { stringify } from 'yaml';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { webApp } from '../editor/graph/objects/scenes.ts';
 import { findFlaws, pointAtLine } from './objects-page.ts';
 import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from './walk.ts';
@@ -88,7 +88,7 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
     await boxes('ReplicaSet').click();
     await graph.locator('.ob-details button', { hasText: 'YAML' }).click();
     await page.locator('.view-line', { hasText: 'kind: ReplicaSet' }).first().waitFor();
-    await runCommand(page, 'View: Close Editor');
+    await closeTab(page, 'web-');
   });
   await step('a rollout adds a ReplicaSet, and the past has only one', async () => {
     await runCommand(page, 'Drydock: Open Graph');
@@ -109,7 +109,7 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
   await step('the picture is saved as a file', async () => {
     const file = path.join(folder, 'objects.svg');
     await graph.locator('.ob-foot button', { hasText: 'Save as SVG' }).click();
-    await page.locator('.quick-input-widget .monaco-list-row', { hasText: 'web.yaml' }).waitFor();
+    await page.locator('.quick-input-widget .monaco-list-row', { hasText: '..' }).waitFor();
     await page.keyboard.press('Enter');
     await page.locator('.explorer-folders-view [aria-label="objects.svg"]').waitFor();
     assert.ok(existsSync(file) && readFileSync(file, 'utf8').includes('>ReplicaSet</text>'));

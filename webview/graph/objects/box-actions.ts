@@ -1,14 +1,18 @@
-import type { Box } from '../../../src/editor/graph/index.ts';
-import { type GraphAction, type GraphPanelMessage, menuWords } from '../../../src/editor/protocol/index.ts';
+import type { Box, ObjectItem } from '../../../src/editor/graph/index.ts';
+import {
+  type GraphAction,
+  type GraphPanelMessage,
+  menuWords,
+  type ObjectRef,
+} from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
 
 /** What the user can do with the object of a box, as in *Apps*. A stack or an object that is not there offers nothing. */
 export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void): Pick<BoxContent, 'buttons' | 'links'> {
-  const [item] = box.items;
-  if (item === undefined || box.form !== 'object' || box.isGone) return { buttons: [], links: [] };
-  const { apiVersion, kind, namespace, name, uid, run, owner } = item;
-  const ref = { apiVersion, kind, name, uid, ...(namespace === undefined ? {} : { namespace }) };
+  const ref = refOf(box);
+  if (ref === undefined) return { buttons: [], links: [] };
+  const { kind, run, owner } = box.items[0] as ObjectItem;
   const act = (text: string, action: GraphAction): BoxButton => ({
     text,
     ...(action === 'scale' || action === 'delete' || action === 'shell' ? { changes: true } : {}),
@@ -23,4 +27,18 @@ export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void):
     act(translate('Delete'), 'delete'),
   ];
   return { buttons: buttons.filter((button) => button !== false), links: [act(translate('Describe'), 'details')] };
+}
+
+/** The right-click menu of a box is that of its object in the tree. */
+export function menuOf(box: Box): string | undefined {
+  const ref = refOf(box);
+  return (
+    ref && JSON.stringify({ ref, drydockItem: menuWords(ref.kind).join(' '), preventDefaultContextMenuItems: true })
+  );
+}
+
+function refOf({ items: [item], form, isGone }: Box): ObjectRef | undefined {
+  if (item === undefined || form !== 'object' || isGone) return undefined;
+  const { apiVersion, kind, namespace, name, uid } = item;
+  return { apiVersion, kind, name, uid, ...(namespace === undefined ? {} : { namespace }) };
 }

@@ -19,7 +19,7 @@ export interface Face {
   readonly corner: string | undefined;
   readonly rows: readonly Row[];
   readonly tone: Tone;
-  /** Where *Why?* stands, if the box has one: beside the kind, or on the lower edge. */
+  /** Where *Why?* stands, if the box has one: beside the kind, or as `?` on the lower edge. */
   readonly why: 'corner' | 'edge' | undefined;
 }
 
@@ -72,7 +72,8 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const cornerRoom = width - kindX - widthOf(kindLines[0] ?? '', 'small') - padding - 16;
   const fitsCorner = (text: string): boolean => widthOf(text, 'small') <= cornerRoom;
   // `2/3 ready` becomes `2/3` before it takes the row of the image.
-  const corner = [state, /^\d+\/\d+/.exec(state)?.[0]].find((text) => text && fitsCorner(text));
+  const states = [state, ...(/^\d+\/\d+/.exec(state) ?? [])];
+  const corner = states.find((text) => text !== '' && fitsCorner(text));
   const isInCorner = corner !== undefined && item !== undefined && box.counts === undefined && !asksWhy;
   const rows: Row[] = [];
   let y = 7 + (kindLines.length + nameLines.length) * lineHeight;
@@ -84,11 +85,11 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     if (text) add({ type: 'text', y, text: cutEnd(text, 'small', room), isState }, height);
   };
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(item?.detail ?? '');
-  const both = `${state} · ${detail}`;
+  const both = states.map((text) => `${text} · ${detail}`).find((text) => widthOf(text, 'small') <= room);
   if (isInCorner || state === '') addText(detail);
   else if (isTrouble || detail === '')
     addText(state, true, containers.length > 0 && !box.counts ? chipHeight : lineHeight);
-  else addText(widthOf(both, 'small') <= room ? both : box.kind === 'Service' ? detail : state);
+  else addText(both ?? (box.kind === 'Service' ? detail : state));
   if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
   // A state that is too long for the corner has taken the row of the first container.
   for (const container of containers.slice(isInCorner || state === '' || box.counts ? 0 : 1, containersMax))

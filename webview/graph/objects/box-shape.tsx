@@ -81,7 +81,13 @@ export function BoxShape({ placed, face, label, standsOut, isTabStop, number, wa
       {face.rows.map((row) => (
         <BoxRow key={row.y} row={row} box={box} room={width - 2 * padding} wanted={wanted} />
       ))}
-      {face.why !== undefined && <Why right={width - 5} top={face.why === 'corner' ? 5 : height - 6} />}
+      {face.why !== undefined && (
+        <Why
+          text={face.why === 'corner' ? translate('Why?') : '?'}
+          right={width - 5}
+          top={face.why === 'corner' ? 5 : height - 6}
+        />
+      )}
       {number !== undefined && (
         <g class="ob-number" transform="translate(-1 -1)">
           <circle r={8} />
@@ -105,8 +111,7 @@ function StateSign({ tone, x }: { readonly tone: Tone; readonly x: number }): JS
   );
 }
 
-function Why({ right, top }: { readonly right: number; readonly top: number }): JSX.Element {
-  const text = translate('Why?');
+function Why({ text, right, top }: { text: string; right: number; top: number }): JSX.Element {
   const width = widthOf(text, 'small') + 12;
   return (
     <g class="ob-why" transform={`translate(${right - width} ${top})`}>

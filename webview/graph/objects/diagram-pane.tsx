@@ -45,6 +45,10 @@ export class DiagramPane {
     hasStyles = true;
     root.classList.add('ob-pane');
     root.addEventListener('click', ({ target }) => this.activate(target as Element));
+    root.addEventListener('contextmenu', ({ target }) => {
+      const box = this.boxAt(target as Element)?.box;
+      root.dataset['vscodeContext'] = (box && this.source?.menuOf?.(box)) ?? '{}';
+    });
     root.addEventListener('keydown', (event) => this.onKey(event));
     root.addEventListener('pointermove', (event) => this.onPointer(event));
     root.addEventListener('pointerleave', (event) => this.onPointer(event));
@@ -60,11 +64,16 @@ export class DiagramPane {
     }).observe(root);
   }
 
-  /** Call this after each change of the source or of its objects. Undefined: draws nothing more. */
+  /** Call this after each change of the source or of its objects. Undefined: empties the element. */
   show(source: DiagramSource | undefined): void {
     const before = this.source?.point;
     if (source !== undefined && source.point.namespace !== before?.namespace) this.folds.clear();
     if (source !== undefined && source.point.about !== before?.about) this.follow(source.point.about);
+    if (source === undefined && this.source !== undefined) {
+      render(null, this.root);
+      this.view = { ...this.view, step: 0 };
+      this.nextLayoutMs = 0;
+    }
     this.source = source;
     this.change();
   }
@@ -232,6 +241,7 @@ export class DiagramPane {
     const step = Math.floor((this.root.querySelector('.ob-scroller')?.scrollTop ?? 0) / overscan);
     if (step === this.view.step && this.tip === undefined) return;
     this.view = { ...this.view, step };
+    if (this.tip !== undefined) this.pointed = undefined; // the next move on the same line shows it again
     this.tip = undefined;
     this.requestFrame();
   }

@@ -16,7 +16,8 @@ export function nextBox(boxes: readonly PlacedBox[], from: PlacedBox, key: strin
   for (const other of boxes) {
     const [columns, pixels] = [other.column - from.column, other.y - from.y];
     const isAhead = columns * direction[0] + pixels * direction[1] > 0;
-    const cost = Math.abs(pixels) + Math.abs(columns) * (direction[0] === 0 ? 200 : 30);
+    // Up and down leave the column only at its end.
+    const cost = Math.abs(pixels) + Math.abs(columns) * (direction[0] === 0 ? 1e9 : 30);
     if (isAhead && cost < bestCost) [best, bestCost] = [other, cost];
   }
   return best;

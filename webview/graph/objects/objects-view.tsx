@@ -18,7 +18,7 @@ import type {
 import { translate } from '../../shared/translate.ts';
 import { ofReason } from '../box/box-content.ts';
 import type { ViewContext, ViewPart } from '../panel-part.ts';
-import { actionsOf } from './box-actions.ts';
+import { actionsOf, menuOf } from './box-actions.ts';
 import { DiagramPane } from './diagram-pane.tsx';
 import { pointingOf } from './pointing.ts';
 import { type DiagramSource, pointingNowhere } from './source.ts';
@@ -52,6 +52,7 @@ class ObjectsView implements ViewPart {
 
   setOpen(isOpen: boolean): void {
     this.isOpen = isOpen;
+    if (!isOpen) this.set = undefined; // at the next opening it would be old, and might solve a riddle
     this.context.post({ type: 'watchObjects', isOpen, revision: this.context.pastRevision() });
     this.show();
   }
@@ -147,6 +148,7 @@ class ObjectsView implements ViewPart {
       },
       // These would open the object as it is now.
       actionsOf: (box) => (isPast ? { buttons: [], links: [] } : actionsOf(box, post)),
+      menuOf: (box) => (isPast ? undefined : menuOf(box)),
       save: (svg) => post({ type: 'savePicture', view: 'objects', svg }),
     };
   }
@@ -167,12 +169,8 @@ class ObjectsView implements ViewPart {
 
 function noticesOf({ forbidden, tooMany }: DiagramLimits): readonly string[] {
   return [
-    ...(forbidden.length === 0
-      ? []
-      : [translate('Not shown, because you may not list them: {0}', listOf(forbidden))]),
-    ...(tooMany.length === 0
-      ? []
-      : [translate('Not all are shown, because there are too many: {0}', listOf(tooMany))]),
+    ...(forbidden.length === 0 ? [] : [translate('Not shown, because you may not list them: {0}', listOf(forbidden))]),
+    ...(tooMany.length === 0 ? [] : [translate('Not all are shown, because there are too many: {0}', listOf(tooMany))]),
   ];
 }
 

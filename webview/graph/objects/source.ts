@@ -36,5 +36,7 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
   whyOf(box: Box): BoxContent | undefined;
   /** The user has clicked a box. For one without an object, this gets the box that names it. */
   chosen?(box: Box): void;
+  /** What tells VS Code which menu a right-click on a box opens. */
+  menuOf?(box: Box): string | undefined;
   save(svg: string): void;
 }

@@ -144,7 +144,8 @@ export class FrameBuilder {
     const isHidden = isRiddle(this.namespace);
     const near = isHidden ? undefined : pods.nearest(selector, !isPreview);
     const form = isListed(pod) || (isPreview && near !== undefined) ? 'missing' : 'unknown';
-    const box = { ...pod, form, items: [], order: holder.order, isSelector: true, near } as const;
+    // It stands last, so that a typo does not push the app down.
+    const box = { ...pod, form, items: [], order: Number.MAX_SAFE_INTEGER, isSelector: true, near } as const;
     const to = this.add(isHidden && form === 'missing' ? { ...box, ...riddle } : box);
     this.connect({ from: holder, to, relation, holder, field, value });
   }

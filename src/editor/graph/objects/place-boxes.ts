@@ -51,6 +51,8 @@ export function placeBoxes(
   return { boxes: placer.boxes, bottom: Math.max(top, placer.bandTop - bandGap) };
 }
 
+const isScaler = ({ kind }: Box): boolean => kind === 'HorizontalPodAutoscaler';
+
 /** Fills columns from the top. A parent stands level with its first child, so it stays when more children come. */
 class Placer {
   readonly boxes: PlacedBox[] = [];
@@ -83,14 +85,15 @@ class Placer {
 
   placeOwner({ box, children }: Tree, column: number, parent: PlacedBox | undefined): void {
     const { pods } = this.columns;
-    const isScaler = box.kind === 'HorizontalPodAutoscaler';
-    const placed = this.put(box, column, isScaler ? column : pods, parent);
+    const placed = this.put(box, column, isScaler(box) ? column : pods, parent);
     const columnOf = (child: Tree): number => {
       if (isPodBox(child.box)) return pods;
       const staysLeft = ['Deployment', 'CronJob', 'HorizontalPodAutoscaler'].includes(child.box.kind);
       return staysLeft ? column : Math.max(column, pods - 1);
     };
-    for (const child of children.toSorted((a, b) => columnOf(b) - columnOf(a)))
+    for (const child of children.toSorted(
+      (a, b) => columnOf(b) - columnOf(a) || Number(isScaler(b.box)) - Number(isScaler(a.box)),
+    ))
       this.placeOwner(child, columnOf(child), placed);
   }
 

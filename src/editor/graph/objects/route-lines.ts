@@ -89,8 +89,9 @@ export function routeLines(
   return routed;
 }
 
-function elbow({ left, right }: Span): Point[] {
-  const x = left.x + indentWidth / 2 - 3;
+/** An autoscaler's arrow points up, so it must not share the way of those that point down. */
+function elbow({ line, left, right }: Span): Point[] {
+  const x = left.x + (line.relation === 'scales' ? indentWidth - 4 : 4);
   const y = right.y + ports.owns[0];
   return [
     [x, left.y + left.height],

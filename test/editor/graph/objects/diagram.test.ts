@@ -25,13 +25,24 @@ const usual: DiagramOptions = {
 const shop = await shopItems();
 const framesOf = (items: readonly ObjectItem[], options: Partial<DiagramOptions> = {}) =>
   buildFrames(new ObjectSet(items), { ...usual, ...options });
-const layoutOf = (frames: readonly Frame[], width = 790) => layOut(frames, width, ({ name }) => 56 + (name.length % 3) * 14, () => false);
+const layoutOf = (frames: readonly Frame[], width = 790) =>
+  layOut(
+    frames,
+    width,
+    ({ name }) => 56 + (name.length % 3) * 14,
+    () => false,
+  );
 /** Without the random parts of names. */
 const nameOf = ({ kind, name, form, items, near }: Box) =>
   `${kind} ${name.replace(/^(web|report|pvc)-(?!reads).*/, '$1-…')}${form === 'object' ? '' : form === 'stack' ? ` ×${items.length}` : ` (${form}${near ? `, near ${near.text}` : ''})`}`;
-const linesOf = (frames: readonly Frame[]) => [
-  ...new Set(frames.flatMap(({ lines }) => lines.map((line) => `${nameOf(line.from)} ${line.relation} ${nameOf(line.to)}: ${line.field}`))),
-].sort();
+const linesOf = (frames: readonly Frame[]) =>
+  [
+    ...new Set(
+      frames.flatMap(({ lines }) =>
+        lines.map((line) => `${nameOf(line.from)} ${line.relation} ${nameOf(line.to)}: ${line.field}`),
+      ),
+    ),
+  ].sort();
 const brokenOf = (frames: readonly Frame[]) => linesOf(frames).filter((line) => line.includes(' ('));
 
 /** Boxes that overlap, and lines that cross a box or run aslant. */
@@ -39,7 +50,9 @@ function flawsOf({ boxes, lines }: Layout): readonly string[] {
   const hit = (left: number, top: number, right: number, bottom: number) =>
     boxes.filter(({ x, y, width, height }) => left < x + width && x < right && top < y + height && y < bottom);
   return [
-    ...boxes.flatMap(({ box, x, y, width, height }) => (hit(x, y, x + width, y + height).length > 1 ? `${box.key} overlaps` : [])),
+    ...boxes.flatMap(({ box, x, y, width, height }) =>
+      hit(x, y, x + width, y + height).length > 1 ? `${box.key} overlaps` : [],
+    ),
     ...lines.flatMap(({ line, points }) =>
       points.slice(1).flatMap(([x, y], index) => {
         const [fromX = 0, fromY = 0] = points[index] ?? [];
@@ -123,10 +136,22 @@ describe('the boxes', () => {
   it('leave out what the cluster has made, unless something refers to it', () => {
     const boxes = framesOf(shop).map(({ namespace, boxes: all }) => [
       namespace,
-      all.filter(({ kind }) => /Role$|Account|ConfigMap|Class/.test(kind)).map(nameOf).sort(),
+      all
+        .filter(({ kind }) => /Role$|Account|ConfigMap|Class/.test(kind))
+        .map(nameOf)
+        .sort(),
     ]);
     expect(boxes).toEqual([
-      ['shop', ['ClusterRole view', 'ConfigMap setings (missing, near settings)', 'ConfigMap settings', 'ConfigMap unused', 'ServiceAccount web']],
+      [
+        'shop',
+        [
+          'ClusterRole view',
+          'ConfigMap setings (missing, near settings)',
+          'ConfigMap settings',
+          'ConfigMap unused',
+          'ServiceAccount web',
+        ],
+      ],
       ['', ['ClusterRole node-reader']],
     ]);
   });
@@ -140,7 +165,10 @@ describe('the boxes', () => {
     const scene = await startScene();
     const [, web] = webApp(12) as { spec: object }[];
     const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Mi' } } };
-    const more = { podManagementPolicy: 'Parallel', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }] };
+    const more = {
+      podManagementPolicy: 'Parallel',
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    };
     await scene.apply([{ ...web, kind: 'StatefulSet', metadata: { name: 'db' }, spec: { ...web?.spec, ...more } }]);
     await scene.advance(20_000);
     const frames = framesOf(await scene.items().finally(scene.stop), { pinned: new Set(['Pod/default/db-3']) });
@@ -179,17 +207,38 @@ describe('the layout', () => {
       const deleted = before.filter(({ uid }) => !items.some((item) => item.uid === uid)).map(({ uid }) => uid);
       set.update(items, deleted, 0);
       before = items;
-      for (const { box, x, y } of layOut(buildFrames(set, usual), 790, () => 56, () => false).boxes)
+      for (const { box, x, y } of layOut(
+        buildFrames(set, usual),
+        790,
+        () => 56,
+        () => false,
+      ).boxes)
         places.set(box.key, (places.get(box.key) ?? new Set<string>()).add(`${x},${y}`));
     }
     expect(places.size).toBe(4 + (pods === 3 ? 6 : 2));
     expect([...places].filter(([, each]) => each.size > 1)).toEqual([]);
   });
 
+  it('does not move an app when its Service stops finding it', async () => {
+    const [items = []] = await rolloutItems(3, 0);
+    const requirements = [{ key: 'app', operator: '=', values: ['wbe'] }] as const;
+    const broken = items.map((item) =>
+      item.selector ? { ...item, selector: { ...item.selector, requirements } } : item,
+    );
+    const [before, after] = [items, broken].map((each) =>
+      layoutOf(framesOf(each)).boxes.map(({ box, y }) => `${box.key} ${y}`),
+    );
+    expect(after).toEqual(expect.arrayContaining(before ?? []));
+    expect(after?.length).toBe(7);
+  });
+
   it('keeps a deleted object until all is quiet, or as long as a lesson speaks of it', () => {
     const set = new ObjectSet(shop);
     const [a, b] = shop.filter(({ kind }) => kind === 'Pod') as [ObjectItem, ObjectItem];
-    const left = (nowMs: number, ...held: string[]) => [set.sweep(nowMs, new Set(held)), ...[a, b].map(({ key }) => set.get(key) !== undefined)];
+    const left = (nowMs: number, ...held: string[]) => [
+      set.sweep(nowMs, new Set(held)),
+      ...[a, b].map(({ key }) => set.get(key) !== undefined),
+    ];
     set.update([], [a.uid], 0);
     set.update([], [b.uid], 1000);
     expect(left(quietMs)).toEqual([true, true, true]);
@@ -204,20 +253,34 @@ describe('the layout', () => {
   it('places each box once and lets no line cross one, whatever owns or names whatever', () => {
     const kinds = [...Object.keys(drawnKinds).slice(1), 'Pod', 'Pod', 'Pod', 'Backup', 'Backup', 'Backup'];
     const spec = fc.record({ kind: fc.constantFrom(...kinds), owner: fc.nat(25), target: fc.nat(25) });
-    const check = fc.property(fc.array(spec, { maxLength: 16, size: 'max' }), fc.integer({ min: 400, max: 1900 }), (specs, width) => {
-      const names = specs.map(({ kind }, index) => nameObject(kind, 'default', `o${index}`, kind === 'Backup' ? 'a.b/v1' : ''));
-      const items = specs.map(({ kind, owner, target }, index): ObjectItem => {
-        const [own, ownerName, to] = [names[index] as ObjectItem, names[owner], names[target]];
-        const relation = kind === 'HorizontalPodAutoscaler' ? 'scales' : 'uses';
-        const references = to === undefined ? [] : [{ to, field: 'spec.name', relation } as const];
-        const pod = kind === 'Pod' ? { labels: {}, containers: [], references } : undefined;
-        return { ...own, uid: own.key, createdAt: '', health: 'none', references, pod, owner: ownerName && { ...ownerName, uid: ownerName.key } };
-      });
-      const frames = framesOf(items);
-      const layout = layoutOf(frames, width);
-      expect(layout.boxes.length).toBe(frames.flatMap(({ boxes }) => boxes).length);
-      expect(flawsOf(layout)).toEqual([]);
-    });
+    const check = fc.property(
+      fc.array(spec, { maxLength: 16, size: 'max' }),
+      fc.integer({ min: 400, max: 1900 }),
+      (specs, width) => {
+        const names = specs.map(({ kind }, index) =>
+          nameObject(kind, 'default', `o${index}`, kind === 'Backup' ? 'a.b/v1' : ''),
+        );
+        const items = specs.map(({ kind, owner, target }, index): ObjectItem => {
+          const [own, ownerName, to] = [names[index] as ObjectItem, names[owner], names[target]];
+          const relation = kind === 'HorizontalPodAutoscaler' ? 'scales' : 'uses';
+          const references = to === undefined ? [] : [{ to, field: 'spec.name', relation } as const];
+          const pod = kind === 'Pod' ? { labels: {}, containers: [], references } : undefined;
+          return {
+            ...own,
+            uid: own.key,
+            createdAt: '',
+            health: 'none',
+            references,
+            pod,
+            owner: ownerName && { ...ownerName, uid: ownerName.key },
+          };
+        });
+        const frames = framesOf(items);
+        const layout = layoutOf(frames, width);
+        expect(layout.boxes.length).toBe(frames.flatMap(({ boxes }) => boxes).length);
+        expect(flawsOf(layout)).toEqual([]);
+      },
+    );
     fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
   });
 });
