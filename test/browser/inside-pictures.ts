@@ -68,7 +68,7 @@ export function layoutProblems(page: Page): Promise<readonly string[]> {
     const holds = (a, b) => a.left <= b.left + 0.5 && a.right >= b.right - 0.5 && a.top <= b.top + 0.5 && a.bottom >= b.bottom - 0.5;
     const nameOf = (each) => each.textContent || each.parentElement.textContent || each.parentElement.getAttribute('class');
     const problems = [];
-    const things = all('.diagram :is(text, .shape, .number circle, .inside-wire .line)').map((each) => [each, boxOf(each)]);
+    const things = all('.diagram :is(text, .shape, .badge circle, .inside-wire .line)').map((each) => [each, boxOf(each)]);
     for (const [index, [one, a]] of things.entries())
       for (const [other, b] of things.slice(index + 1)) {
         const isInside = !one.matches('text') && holds(a, b) && (one.parentElement.contains(other) || one.matches('.node > *, .is-api > *'));

@@ -71,29 +71,35 @@ function threePlanes(): GraphHostMessage {
   };
 }
 
+/** A Deployment and its Service were applied. */
+export const webScene = (replicas: number): Promise<GraphScene> => record(3, applyWeb(replicas));
+
+/** The scheduler, a kube-proxy, a node and one of three control planes are stopped. Then the user has scaled up. */
+export async function faultsScene(): Promise<GraphScene> {
+  const faults = [
+    fault('scheduler', { type: 'ComponentStopped', component: 'kube-scheduler' }),
+    fault('proxy', { type: 'ComponentStopped', component: 'kube-proxy', node: 'node-2' }),
+    fault('plug', { type: 'NodeStopped', node: 'node-3' }),
+  ];
+  const body = { spec: { replicas: 6 } };
+  const scale: ApiRequest = {
+    verb: 'patch',
+    ...deployments,
+    name: 'web',
+    subresource: 'scale',
+    patchType: 'application/merge-patch+json',
+    body,
+    command: 'kubectl scale',
+  };
+  const { items, more = [] } = await record(3, applyWeb(4), faults, [scale]);
+  return { items, more: [...more, threePlanes()] };
+}
+
 /** The clusters of the pictures of *Inside*, by name. */
 export const insideScenes: Readonly<Record<string, () => Promise<GraphScene>>> = {
-  three: () => record(3, applyWeb(3)),
-  thirty: () => record(3, applyWeb(30)),
+  three: () => webScene(3),
+  thirty: () => webScene(30),
   threehundred: () => record(12, applyWeb(300), [fault('plug', { type: 'NodeStopped', node: 'node-9' })]),
   refused: () => record(3, applyWeb(-1).slice(0, 1)),
-  async faults() {
-    const faults = [
-      fault('scheduler', { type: 'ComponentStopped', component: 'kube-scheduler' }),
-      fault('proxy', { type: 'ComponentStopped', component: 'kube-proxy', node: 'node-2' }),
-      fault('plug', { type: 'NodeStopped', node: 'node-3' }),
-    ];
-    const body = { spec: { replicas: 6 } };
-    const scale: ApiRequest = {
-      verb: 'patch',
-      ...deployments,
-      name: 'web',
-      subresource: 'scale',
-      patchType: 'application/merge-patch+json',
-      body,
-      command: 'kubectl scale',
-    };
-    const { items, more = [] } = await record(3, applyWeb(4), faults, [scale]);
-    return { items, more: [...more, threePlanes()] };
-  },
+  faults: faultsScene,
 };

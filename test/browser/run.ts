@@ -23,6 +23,8 @@ import { gitopsWalk } from './gitops.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
+import { checkInsideBehaviour } from './inside-behaviour.ts';
+import { takeInsidePictures } from './inside-pictures.ts';
 import { layoutWalk } from './layout.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
@@ -122,6 +124,7 @@ async function sampleWalk(options: Walk): Promise<void> {
 async function panelsWalk(): Promise<void> {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
   await step('the view Objects explains its lines, follows a lesson, and is saved', () => checkObjectsBehaviour(browser));
+  await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
@@ -134,6 +137,7 @@ async function picturesWalk(): Promise<void> {
     takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'gitops', 'sixhundred']),
   );
   await step('nothing in the view Objects is cut off or overlaps', () => takeObjectsPictures(browser));
+  await step('nothing overlaps or is cut off in the tab Inside', () => takeInsidePictures(browser));
   await step('the Raft view can be read in all themes and sizes', () => takeRaftPictures(browser));
   await step('the graph shows 10,000 pods on 100 nodes while they change', async () => {
     const times = await measureGraphFrames(browser, path.join(screens, '20-graph-10000.png'));

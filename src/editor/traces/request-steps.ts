@@ -14,9 +14,11 @@ export type KindOf = (request: RequestTrace['spec']) => string | undefined;
 
 const objectsNamedMax = 2;
 
-/** `Deployment web`, or the resource if there is no name. */
+/** `Deployment web`. A list has no name, and neither has a new object that could not be read. */
 export function objectOf({ spec }: RequestTrace, kindOf: KindOf): string {
-  return spec.name === undefined ? spec.resource : `${kindOf(spec) ?? spec.resource} ${spec.name}`;
+  const kind = kindOf(spec) ?? spec.resource;
+  if (spec.name !== undefined) return `${kind} ${spec.name}`;
+  return spec.verb === 'create' ? kind : spec.resource;
 }
 
 const endMsOf = (request: RequestTrace): number => startMsOf(request) + (request.status.microseconds ?? 0) / 1000;

@@ -11,11 +11,12 @@ import { commandOf } from './tell-story.ts';
 const roundsTold = 2;
 /** Pods beyond these appear at the end of the replay. */
 const podsMax = 500;
-/** These steps sum up many writes, so they come at the end, with the time of the last one. */
-const toldLast = ['rest', 'endpoints/0'];
+const commandsMax = 2;
+/** These steps sum up many writes, so they have the time of the last one. */
+const summaries = ['rest', 'endpoints/0'];
 const phases: readonly Effect['type'][] = ['created', 'bound', 'started', 'reported', 'ending', 'removed'];
 
-/** Turns a burst and its effects into steps, in the order in which they began. */
+/** Turns a burst and its effects into steps, in the order of time. */
 export function tellReplay(burst: Burst, effects: readonly Effect[], kindOf: KindOf): Replay {
   const [first] = burst;
   const accepted = burst.filter((request) => !isRefused(request));
@@ -23,7 +24,9 @@ export function tellReplay(burst: Burst, effects: readonly Effect[], kindOf: Kin
   const nodeOf = nodeFinder(effects);
   const stepIdOf = (effect: Effect): string => (burst.includes(effect.write) ? 'store' : groupIdOf(effect));
   const told = effects.filter((effect) => stepIdOf(effect) !== 'store' && !isOvertaken(effect, effects));
-  const groups = [...groupEffects(told, groupIdOf)].sort(([a], [b]) => toldLast.indexOf(a) - toldLast.indexOf(b));
+  const order = new Map(effects.map((effect, index) => [effect, index]));
+  const placeOf = ([id, group]: readonly [string, EffectGroup]): number => order.get(timingOf(id, group)) ?? 0;
+  const groups = [...groupEffects(told, groupIdOf)].sort((a, b) => placeOf(a) - placeOf(b));
   const steps = [
     ...acceptedSteps(accepted, kindOf),
     ...(refused === undefined ? [] : refusedSteps(refused, kindOf)),
@@ -32,7 +35,7 @@ export function tellReplay(burst: Burst, effects: readonly Effect[], kindOf: Kin
   const indexes = new Map(steps.map(({ id }, index) => [id, index]));
   return {
     id: `${first.metadata.name} ${first.status.startTime}`,
-    command: commandOf(accepted[0] ?? refused ?? first),
+    command: commandsOf(burst),
     isKubectl: burst.some(({ spec }) => spec.command?.startsWith('kubectl') === true),
     startedAt: first.metadata.creationTimestamp,
     steps: steps.map(({ timeMs, ...step }) => ({ ...step, atMs: Math.max(0, timeMs - startMsOf(first)) })),
@@ -50,6 +53,8 @@ function groupEffects(effects: readonly Effect[], idOf: (effect: Effect) => stri
   return groups;
 }
 
+const timingOf = (id: string, group: EffectGroup): Effect => (summaries.includes(id) && group.at(-1)) || group[0];
+
 function groupIdOf({ type, round, write }: Effect): string {
   if (round >= roundsTold) return 'rest';
   return type === 'owned' ? `${write.spec.resource}/${round}` : `${type}/${round}`;
@@ -64,7 +69,7 @@ function isOvertaken(effect: Effect, effects: readonly Effect[]): boolean {
 
 function stepsOf(id: string, group: EffectGroup, kindOf: KindOf, nodeOf: NodeOf): readonly TimedStep[] {
   const [first] = group;
-  const timeMs = startMsOf((toldLast.includes(id) ? (group.at(-1) ?? first) : first).write);
+  const timeMs = startMsOf(timingOf(id, group).write);
   if (id === 'rest') {
     const count = (type: PodPhase): number => group.filter((effect) => effect.type === type).length;
     const sentence = message(
@@ -121,4 +126,10 @@ function podsOf(effects: readonly Effect[], indexOf: (effect: Effect) => number,
       phases: own.map((effect) => [indexOf(effect), effect.type as PodPhase] as const).sort(([a], [b]) => a - b),
     };
   });
+}
+
+/** Each command once, with the first object that it named. */
+function commandsOf(burst: Burst): string {
+  const firsts = burst.filter(({ spec }, index) => spec.command !== burst[index - 1]?.spec.command || index === 0);
+  return firsts.slice(0, commandsMax).map(commandOf).join('; ');
 }

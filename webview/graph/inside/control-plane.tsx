@@ -92,7 +92,11 @@ export function ControlPlane({ layout, ...props }: DiagramProps & { readonly lay
         {...props}
         part="etcd"
         rect={layout.etcd}
-        below={hasSeveral ? (x, y) => <Members scene={scene} x={x} y={y} of="etcd" /> : undefined}
+        below={
+          hasSeveral
+            ? (x, y) => <EtcdMembers scene={scene} x={x} y={y} right={layout.etcd.x + layout.etcd.width} />
+            : undefined
+        }
       />
     </g>
   );
@@ -159,6 +163,20 @@ function Balancer({ scene, x, y }: RowProps): JSX.Element {
   );
 }
 
+function EtcdMembers({ scene, x, y, right }: RowProps & { readonly right: number }): JSX.Element {
+  const left = x + scene.members.length * memberPitch + 2;
+  const leader = translate('★ leads');
+  const [legend] = fitLines([`${leader} · ${translate('API server only')}`, leader], right - left - 4, 1);
+  return (
+    <g>
+      <Members scene={scene} x={x} y={y} of="etcd" />
+      <text class="note" x={left} y={y + 12}>
+        {legend}
+      </text>
+    </g>
+  );
+}
+
 /** One box for each control plane. One that is down is crossed out, and etcd's leader is filled. */
 function Members({ scene, x, y, of }: RowProps & { readonly of: 'api' | 'etcd' }): JSX.Element {
   const pitch = scene.members.length > 3 ? 21 : memberPitch;
@@ -169,7 +187,7 @@ function Members({ scene, x, y, of }: RowProps & { readonly of: 'api' | 'etcd' }
         const isLeader = of === 'etcd' && !isDown && member.role === 'Leader';
         const left = x + index * pitch;
         return (
-          <g key={member.name} class={classes('copy', isDown && 'down', isLeader && 'leads')}>
+          <g key={member.name} class={classes('plane-copy', isDown && 'down', isLeader && 'leads')}>
             <title>{`${member.name}: ${of === 'api' && isDown ? translate('left out') : roleWord(member)}`}</title>
             <rect class="shape" x={left} y={y} width={pitch - 3} height={16} rx={3} />
             <text class="middle" x={left + (pitch - 3) / 2} y={y + 12}>

@@ -24,30 +24,31 @@ export const insideStyles = `
 .diagram .part.active > .shape { stroke: var(--now); }
 .diagram .part.actor > .shape { fill: color-mix(in srgb, var(--now) calc(22% * var(--tint)), var(--page)); stroke-width: 2; }
 .diagram .part:is(.active, .is-api) > .icon { stroke: var(--vscode-textLink-foreground); }
+.diagram .part.failed > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); }
 .diagram .part.stopped > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); stroke-dasharray: 4 3; }
 .diagram .part.silent > .shape { fill: var(--page); stroke-dasharray: 4 3; }
 .diagram .part.silent > text { fill: var(--muted); }
 .diagram :is([role=button], .inside-pod):hover > .shape { stroke: var(--ink); }
-.diagram .about.about > .shape { stroke: var(--vscode-charts-purple); stroke-width: 3; }
+.diagram .is-about.is-about > .shape { stroke: var(--vscode-charts-purple); stroke-width: 3; }
 .diagram :is([aria-pressed=true], :focus-visible, .selected):is(.part, .node, .inside-pod) > .shape.shape { stroke: var(--ink); stroke-width: 2; }
-.diagram :is(.check, .copy) > .shape { fill: var(--page); stroke: var(--edge); }
+.diagram :is(.check, .plane-copy) > .shape { fill: var(--page); stroke: var(--edge); }
 .diagram .check .sign { fill: none; stroke: var(--muted); stroke-linecap: round; stroke-linejoin: round; }
 .diagram .check.passed .sign { stroke: var(--vscode-charts-green); stroke-width: 2; animation: inside-appear .3s backwards; }
 .diagram .check-1.passed .sign { animation-delay: .5s; }
 .diagram .check-2.passed .sign { animation-delay: 1s; }
-.diagram .check.refused :is(.shape, .sign), .diagram .copy.down > .shape { stroke: var(--red); stroke-width: 2; }
-.diagram .copy.down > text { fill: var(--red); }
-.diagram .copy.leads > .shape { stroke: var(--now); }
+.diagram .check.refused :is(.shape, .sign), .diagram .plane-copy.down > .shape { stroke: var(--red); stroke-width: 2; }
+.diagram .plane-copy.down > text { fill: var(--red); }
+.diagram .plane-copy.leads > .shape { stroke: var(--now); }
 .inside-wire { pointer-events: none; }
 .inside-wire .line { fill: none; stroke: var(--wire); stroke-width: 1.5; }
-.inside-wire .head { position: static; fill: var(--wire); }
+.inside-wire .arrow { fill: var(--wire); }
 .inside-wire.active .line { stroke: var(--now); stroke-width: 2.5; }
-.inside-wire.active .head { fill: var(--now); stroke: var(--now); }
+.inside-wire.active .arrow { fill: var(--now); stroke: var(--now); }
 .inside-wire.down .line { stroke: var(--red); stroke-width: 1; stroke-dasharray: 2 3; }
-.inside-wire.down .head { fill: none; stroke: var(--red); stroke-width: 2; stroke-linecap: round; }
-.inside-wire .number circle { fill: var(--page); stroke: var(--wire); }
-.inside-wire.current .number circle { fill: var(--now-fill); stroke: var(--now); }
-.inside-wire.current .number text { fill: var(--on-now); }
+.inside-wire.down .arrow { fill: none; stroke: var(--red); stroke-width: 2; stroke-linecap: round; }
+.inside-wire .badge circle { fill: var(--page); stroke: var(--wire); }
+.inside-wire.current .badge circle { fill: var(--now-fill); stroke: var(--now); }
+.inside-wire.current .badge text { fill: var(--on-now); }
 .request-dot { fill: var(--vscode-textLink-foreground); stroke: var(--page); stroke-width: 1.5; opacity: 0; pointer-events: none; animation: inside-travel 2.2s ease-in-out; }
 .request-dot.trouble { fill: var(--red); }
 .inside-pod { --pod: var(--vscode-charts-blue); }
@@ -77,7 +78,7 @@ export const insideStyles = `
 .inside-bar .icon-button:focus-visible { outline: 1px solid var(--now); }
 .inside-bar .icon-button[data-do=play] { border-radius: 50%; color: var(--on-now); background: var(--now-fill); }
 .inside-bar .icon-button[aria-disabled=true] { opacity: .4; background: none; cursor: default; }
-.inside-bar .caption { flex: 1; min-width: 0; }
+.inside-caption { flex: 1; min-width: 0; }
 .inside-bar p { margin: 0; }
 .inside-bar .sentence { display: block; padding: 0; border: 0; font-size: 13px; line-height: 18px; }
 .inside-bar .step-number { display: inline-block; min-width: 18px; margin-right: 2px; border-radius: 9px; font-size: 11px; font-weight: 400; text-align: center; vertical-align: top; color: var(--on-now); background: var(--now-fill); }

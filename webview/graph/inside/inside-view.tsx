@@ -157,6 +157,7 @@ class InsideView implements ViewPart {
 
   private readonly save = (): void => {
     const picture = this.canvas.querySelector('svg');
+    for (const animation of picture?.getAnimations({ subtree: true }) ?? []) animation.finish();
     if (picture !== null) this.context.post({ type: 'savePicture', view: 'inside', svg: toSvgFile(picture) });
   };
 
@@ -216,7 +217,7 @@ class InsideView implements ViewPart {
     return (
       <>
         {player.replay && <ReplayControls player={player} step={this.step} playOrPause={this.playOrPause} />}
-        <div class="caption" aria-live="polite">
+        <div class="inside-caption" aria-live="polite">
           {selection === undefined ? (
             <ReplayCaption scene={scene} offered={player.replay} explainChoice={this.explainChoice} />
           ) : (

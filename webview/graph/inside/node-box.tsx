@@ -28,7 +28,7 @@ export function NodeFrame({ node, layout: { name, frame, foot }, ...props }: Nod
     'node',
     isInTrouble(node) && 'troubled',
     node.isSilent && 'silent',
-    about?.kind === 'Node' && about.name === name && 'about',
+    about?.kind === 'Node' && about.name === name && 'is-about',
   );
   return (
     <ShapeButton {...props} selection={{ type: 'node', name }} look={look} label={`${name}: ${words[0]}`}>
@@ -124,7 +124,7 @@ function PodShape({ scene, select, pod, rect, hasName }: PodProps): JSX.Element 
     'inside-pod',
     `is-${pod.look}`,
     pod.isChosen && 'chosen',
-    isAbout && 'about',
+    isAbout && 'is-about',
     isSelected(scene, selection) && 'selected',
   );
   const at = `translate(${hasName ? 9 : rect.width / 2} ${rect.height / 2})`;

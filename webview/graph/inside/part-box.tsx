@@ -103,8 +103,9 @@ export function PartBox({ scene, select, part, rect, node, textWidthMax, below, 
     state,
     isActive && 'active',
     isActive && isActor && 'actor',
+    isActor && scene.steps.at(-1)?.isTrouble === true && 'failed',
     scene.notes.has(part) && 'noted',
-    scene.cluster.aboutPart === part && 'about',
+    scene.cluster.aboutPart === part && 'is-about',
   );
   const label = `${title}${node === undefined ? '' : `, ${node.item.name}`}: ${now[0]}`;
   return (

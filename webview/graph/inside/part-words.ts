@@ -93,7 +93,8 @@ function nowOf({ cluster }: InsideScene, kind: PartKind, node: InsideNode | unde
     case 'runtime': {
       const images = [...new Set(pods.filter(runsContainers).flatMap(({ item }) => item?.image.split(', ') ?? []))];
       const [first] = images.map((image) => image.replace(/^.*\/|[:@].*$/g, ''));
-      if (first === undefined) return [translate('runs containers'), translate('idle')];
+      if (pods.length === 0) return [translate('no containers yet'), translate('idle')];
+      if (first === undefined) return [translate('runs containers'), translate('running')];
       const more = images.length > 1 ? ` +${images.length - 1}` : '';
       return [translate('runs {0}', `${first}${more}`), `${first}${more}`, translate('running')];
     }

@@ -36,7 +36,7 @@ export function SelectionCaption({ scene, selection, post, showNode }: CaptionPr
   return (
     <>
       <p class="sentence">
-        <b>{title}</b> {text}
+        <b>{title}</b> · {text}
       </p>
       <p class="more">
         {links.map(([label, message]) => (

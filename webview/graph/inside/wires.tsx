@@ -43,9 +43,9 @@ export function Wires({ scene, layout }: WiresProps): JSX.Element {
             )}
           >
             <path class="line" d={`M${x} ${fromY}V${toY - way * 5}`} />
-            <path class="head" d={isDead ? `M${x - 4} ${middle - 4}l8 8m0-8-8 8` : `M${x} ${toY}l-4 ${-way * 6}h8z`} />
+            <path class="arrow" d={isDead ? `M${x - 4} ${middle - 4}l8 8m0-8-8 8` : `M${x} ${toY}l-4 ${-way * 6}h8z`} />
             {number !== undefined && (
-              <g class="number">
+              <g class="badge">
                 <circle cx={x + 15} cy={middle} r={8} />
                 <text class="middle" x={x + 15} y={middle + 4}>
                   {number}

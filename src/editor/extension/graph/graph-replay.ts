@@ -126,7 +126,8 @@ export class ReplayFeed implements Disposable {
 
   private async retell(): Promise<void> {
     const { burst, log } = this;
-    if (burst === undefined) return;
+    // Once the log has forgotten the request, the page keeps what it has.
+    if (burst === undefined || !log.traces.includes(burst[0])) return;
     const turn = ++this.turn;
     const effects = await gatherEffects((write, when) => this.read(write, when), [...log.traces], burst);
     if (turn === this.turn && burst === this.burst) this.send(effects);

@@ -70,9 +70,9 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
   const aboutNode = about?.kind === 'Node' ? about.name : aboutPart?.split('/')[1];
   const shown = chooseNodes(all, options, aboutNode, stopped);
   return {
-    nodes: all.filter((node) => shown.has(node)),
+    nodes: all.filter((node) => shown.has(node)).map((node) => ({ ...node, pods: byAge(node.pods) })),
     folded: all.filter((node) => !shown.has(node)),
-    waiting: own.get('') ?? [],
+    waiting: byAge(own.get('') ?? []),
     stopped,
     componentPods: podsByPart(system),
     aboutPart,
@@ -83,6 +83,10 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
 
 const isUsersService = ({ namespace = '', name }: ServiceItem): boolean =>
   !isSystemNamespace(namespace) && `${namespace}/${name}` !== 'default/kubernetes';
+
+/** New pods come last, so the others keep their places. */
+const byAge = (pods: readonly InsidePod[]): readonly InsidePod[] =>
+  pods.toSorted((a, b) => ((a.createdAt === b.createdAt ? a.name < b.name : a.createdAt < b.createdAt) ? -1 : 1));
 
 function describeNode(item: NodeItem, pods: readonly InsidePod[], faults: readonly FaultItem[]): InsideNode {
   const own = faults.filter(({ node, peer }) => node === item.name || peer === item.name);

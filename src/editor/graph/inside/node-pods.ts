@@ -2,7 +2,7 @@ import { isSystemNamespace, type ObjectRef } from '../../../kubernetes/api/index
 import type { Census } from '../census.ts';
 import type { PodItem } from '../graph-item.ts';
 import type { PodLook } from '../pod-set.ts';
-import { phaseAt, type PodPhase, type ReplayFrame, type ReplayPod } from './replay.ts';
+import { phaseAt, type ReplayFrame, type ReplayPod } from './replay.ts';
 
 /** A pod in the diagram. */
 export interface InsidePod {
@@ -12,6 +12,8 @@ export interface InsidePod {
   readonly look: PodLook | 'assigned';
   /** Undefined for a pod of a replay that the cluster does not have at this moment. */
   readonly item: PodItem | undefined;
+  /** In RFC 3339. '' for a pod that is gone, and was there before the replay. */
+  readonly createdAt: string;
   /** The replay or the lesson is about it. */
   readonly isChosen: boolean;
 }
@@ -56,11 +58,18 @@ export function podsByNode(census: Census, { frame, chosen }: PodOptions): PodsB
           if (isSystem) system.push(item);
           // The replay may not know a new pod yet, so its age decides.
           else if (!replayed.has(key) && (frame === undefined || item.createdAt < frame.replay.startedAt))
-            add(node, { namespace, name: item.name, look: census.lookOf(pod), item, isChosen: chosen.has(key) });
+            add(node, {
+              namespace,
+              name: item.name,
+              look: census.lookOf(pod),
+              item,
+              createdAt: item.createdAt,
+              isChosen: chosen.has(key),
+            });
         }
   }
   for (const pod of frame?.replay.pods ?? []) {
-    const shown = replayedPod(census, pod, phaseAt(pod, frame?.index ?? 0));
+    const shown = frame && replayedPod(census, pod, frame);
     if (shown !== undefined) add(...shown);
   }
   return { own, system };
@@ -68,15 +77,18 @@ export function podsByNode(census: Census, { frame, chosen }: PodOptions): PodsB
 
 function replayedPod(
   census: Census,
-  { namespace, name, isNew, node }: ReplayPod,
-  phase: PodPhase | undefined,
+  pod: ReplayPod,
+  { replay, index }: ReplayFrame,
 ): readonly [node: string, pod: InsidePod] | undefined {
+  const { namespace, name, isNew, node } = pod;
+  const phase = phaseAt(pod, index);
   if (phase === 'removed' || (phase === undefined && isNew)) return undefined;
   const live = census.podOf(census.uidOf({ namespace, name }) ?? '');
   const now = live === undefined ? 'ready' : census.lookOf(live);
   // A pod that is deleted later in the replay, or after it, has not ended yet.
   const reported = now === 'ending' || now === 'deleted' ? 'ready' : now;
   const looks = { created: 'waiting', bound: 'assigned', started: 'starting', ending: 'ending', reported } as const;
+  const createdAt = live?.item.createdAt ?? (isNew ? replay.startedAt : '');
   const place = phase === 'created' ? '' : (node ?? live?.item.node ?? '');
-  return [place, { namespace, name, look: looks[phase ?? 'reported'], item: live?.item, isChosen: true }];
+  return [place, { namespace, name, look: looks[phase ?? 'reported'], item: live?.item, createdAt, isChosen: true }];
 }
