@@ -9,7 +9,7 @@ import {
   readLessons,
 } from '../../../scripts/lesson/course.ts';
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
-import { withRecall } from '../../../src/editor/lessons/index.ts';
+import { isBrokenCluster, withRecall } from '../../../src/editor/lessons/index.ts';
 
 const course = await readLessons('en');
 
@@ -54,6 +54,27 @@ describe('the course', () => {
       daemonset: true,
       'node-down': true,
     });
+  });
+
+  it.each([
+    ['en', /tab \*(\w+)\*/g, { Objects: 'objects', Inside: 'inside', Request: 'request' }],
+    ['ko', /\*([^*]+)\* 탭/g, { 오브젝트: 'objects', 내부: 'inside', 요청: 'request' }],
+  ] as const)('opens the tab that a step speaks of, and none for a guess (%s)', async (language, named, views) => {
+    const wrong: string[] = [];
+    for (const lesson of await readLessons(language)) {
+      let open = 'apps';
+      for (const { id, type, view, body, result = '' } of lesson.steps) {
+        open = view ?? open;
+        // A broken cluster tells afterwards where its cause could have been seen.
+        const text = isBrokenCluster(lesson) ? body : body + result;
+        const meant: string[] = [...text.matchAll(named)].flatMap(
+          ([, name = '']) => new Map(Object.entries(views)).get(name) ?? [],
+        );
+        if (type === 'predict' || isBrokenCluster(lesson)) meant.push('apps');
+        if (meant.some((each) => each !== open)) wrong.push(`${lesson.id}/${id} opens ${open}`);
+      }
+    }
+    expect(wrong).toEqual([]);
   });
 
   it('has its right answers in no fixed place', () => {
