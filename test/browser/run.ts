@@ -123,7 +123,9 @@ async function sampleWalk(options: Walk): Promise<void> {
 /** The panels in pages of their own, without VS Code. */
 async function panelsWalk(): Promise<void> {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
-  await step('the view Objects explains its lines, follows a lesson, and is saved', () => checkObjectsBehaviour(browser));
+  await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
+    checkObjectsBehaviour(browser),
+  );
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),

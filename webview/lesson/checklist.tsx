@@ -30,7 +30,14 @@ export function Checklist({ checks, isHeldUp }: ChecklistProps): JSX.Element {
   );
 }
 
-const Check = ({ id, text, isPassed, missing, answer, repeatsReason }: LessonCheckView & { readonly repeatsReason: boolean }) => (
+const Check = ({
+  id,
+  text,
+  isPassed,
+  missing,
+  answer,
+  repeatsReason,
+}: LessonCheckView & { readonly repeatsReason: boolean }) => (
   <li class={isPassed ? 'passed' : 'waiting'}>
     <span class="tick" aria-hidden="true">
       {isPassed && '✓'}

@@ -25,7 +25,12 @@ function boxesOf(items: readonly (ObjectItem | undefined)[]) {
   const none = new Set<string>();
   const options = { pinned: none, unfolded: none, isPreview: true, isListed: () => false, isRiddle: () => false };
   const frames = buildFrames(new ObjectSet(items.flatMap((item) => item ?? [])), options);
-  return layOut(frames, 800, () => 56, () => false).boxes.map(({ box }) => box);
+  return layOut(
+    frames,
+    800,
+    () => 56,
+    () => false,
+  ).boxes.map(({ box }) => box);
 }
 
 it('shows what workloads would make, and calls a reference broken only if it is almost right', () => {
@@ -47,7 +52,14 @@ it('shows what workloads would make, and calls a reference broken only if it is 
 });
 
 it('knows the lines of each manifest', () => {
-  expect(draw(shopText).slice(0, 2).map(({ firstLine, lastLine }) => [firstLine, lastLine])).toEqual([[1, 3], [5, 7]]);
+  expect(
+    draw(shopText)
+      .slice(0, 2)
+      .map(({ firstLine, lastLine }) => [firstLine, lastLine]),
+  ).toEqual([
+    [1, 3],
+    [5, 7],
+  ]);
 });
 
 it('keeps the box of a manifest while it is broken', () => {
@@ -64,7 +76,10 @@ it('draws a manifest with any value in any field', () => {
     JSON.parse(JSON.stringify(manifest, (_, old) => (place-- === 0 ? value : old)));
   const check = fc.property(fc.nat(30), fc.jsonValue({ maxDepth: 2 }), (place, value) => {
     const items = manifests.map((manifest) =>
-      manifestToObjectItem(withValue(manifest, place, value), nameObject(manifest.kind, 'shop', manifest.metadata.name)),
+      manifestToObjectItem(
+        withValue(manifest, place, value),
+        nameObject(manifest.kind, 'shop', manifest.metadata.name),
+      ),
     );
     expect(boxesOf(items).filter(({ form }) => form === 'object')).toHaveLength(manifests.length - 1); // a Namespace is a frame
   });

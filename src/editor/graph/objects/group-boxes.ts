@@ -52,7 +52,8 @@ export function groupBoxes({ boxes, lines }: Frame): Grouping {
     const [parent, child] = relation === 'scales' ? [to, from] : [from, to];
     const hangs = relation === 'scales' || (relation === 'owns' && placed.has(child));
     // Objects can own each other in a circle, and a tree has none.
-    if (!hangs || !placed.has(parent) || children.has(child) || apps.find(child.key) === apps.find(parent.key)) continue;
+    if (!hangs || !placed.has(parent) || children.has(child) || apps.find(child.key) === apps.find(parent.key))
+      continue;
     apps.join(child.key, parent.key);
     treeOf(parent).children.push(treeOf(child));
     children.add(child);

@@ -88,12 +88,19 @@ it('finds a custom kind that comes later, and the owner among its objects', asyn
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
     metadata: { name: 'backups.example.com' },
-    spec: { group: 'example.com', scope: 'Namespaced', names: { kind: 'Backup', plural: 'backups' }, versions: [version] },
+    spec: {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { kind: 'Backup', plural: 'backups' },
+      versions: [version],
+    },
   });
   await expect.poll(() => view.limits().listed).toContain('Backup.example.com');
   await apply(session, { apiVersion: 'example.com/v1', kind: 'Backup', metadata: { name: 'nightly' } });
   await expect.poll(() => view.items().at(-1)?.key).toBe('Backup.example.com/default/nightly');
-  const ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Backup', name: 'nightly', uid: view.items().at(-1)?.uid }];
+  const ownerReferences = [
+    { apiVersion: 'example.com/v1', kind: 'Backup', name: 'nightly', uid: view.items().at(-1)?.uid },
+  ];
   await apply(session, { ...configMap('plan'), metadata: { name: 'plan', ownerReferences } });
   await expect.poll(() => view.items().at(-1)?.owner?.key).toBe('Backup.example.com/default/nightly');
 });
