@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { measureApiServer } from './bench/apiserver/suite.ts';
 import { measureContainers } from './bench/containers.ts';
 import { measureGraph } from './bench/graph.ts';
-import { measureObjectsView } from './bench/objects-view.ts';
+import { measureGraphViews } from './bench/graph-views.ts';
 import { measureHelm } from './bench/helm.ts';
 import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
@@ -29,7 +29,7 @@ import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite
 import { root } from './root.ts';
 
 /*
- * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [editor] [window]
+ * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views] [editor] [window]
  * [terminal] [helm] [containers] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
  * but largest.
  *
@@ -75,7 +75,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   largest: () => bundle('workloads/sample').then(() => measureLargestCluster(folder)),
   yaml: measureYamlBodies,
   graph: measureGraph,
-  objects: measureObjectsView,
+  views: measureGraphViews,
   editor: () => measureEditor(folder),
   window: () => measureWindow(folder),
 };

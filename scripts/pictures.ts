@@ -1,9 +1,10 @@
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { partsOf, startVsCode } from '../test/browser/walk.ts';
-import { activeWebview, closeWelcome, launchChromium, openFile, runCommand, webviewWith } from './browser.ts';
+import { goOn, openLesson } from '../test/browser/take-lesson.ts';
+import { startVsCode } from '../test/browser/walk.ts';
+import { closeWelcome, launchChromium, runCommand, webviewWith } from './browser.ts';
 import { packageVsix } from './package.ts';
 import { root } from './root.ts';
 
@@ -15,20 +16,18 @@ const picture = path.join(root, 'media', 'screenshot.png');
 const vsix = await packageVsix();
 const scratch = mkdtempSync(path.join(tmpdir(), 'dp-'));
 const workspace = path.join(scratch, 'my-first-cluster');
-cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
 const browser = await launchChromium();
 try {
   const code = await startVsCode({ browser, vsix, scratch }, 'pictures');
   try {
     const page = await code.open(workspace);
+    await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
-    await applySample(page);
-    await beginLesson(page);
-    await runCommand(page, 'Drydock: Open Graph');
-    await webviewWith(page, '.summary:has-text("7 of 7 pods ready")');
+    await rollOut(page);
+    await webviewWith(page, '.summary:has-text("4 of 4 pods ready")');
     await runCommand(page, 'Notifications: Clear All Notifications');
     await page.mouse.move(0, 0); // no hover in the picture
-    await page.waitForTimeout(2000); // the graph's marks of a change fade
+    await page.waitForTimeout(4000); // the deleted pods give up their places
     await page.screenshot({ path: picture });
     console.log(path.relative(root, picture));
   } finally {
@@ -39,35 +38,23 @@ try {
   rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
 }
 
-/** Applies the sample's manifests with the line above each. */
-async function applySample(page: Page): Promise<void> {
-  for (const [file, state] of [
-    ['nginx-deployment.yaml', '3/3 ready'],
-    ['kubia-rc.yaml', 'ready'],
-    ['kubia-service.yaml', 'ClusterIP'],
-  ] as const) {
-    await openFile(page, file);
-    await partsOf(page).lens('Apply').click();
-    await page.locator('.codelens-decoration', { hasText: state }).waitFor();
-    await runCommand(page, 'View: Close All Editors');
-  }
-}
-
-/** Takes the first lesson on Kubernetes until its first command has passed its check. */
-async function beginLesson(page: Page): Promise<void> {
-  await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
-  await partsOf(page).row('Your first app').dblclick();
-  const lesson = activeWebview(page);
-  await lesson.locator('.option', { hasText: 'It answers' }).click();
-  await lesson.locator('[data-focus=next]:not([aria-disabled])').click();
-  await lesson.locator('button', { hasText: 'Open the terminal' }).click();
-  await page.locator('.xterm.focus .xterm-rows', { hasText: /[$#%>]/ }).waitFor(); // the prompt
-  // The usual prompt has the names of this machine and its user.
-  await page.keyboard.type("PS1='$ '; clear\n");
-  await page.locator('.xterm.focus .xterm-rows', { hasText: /^\$\s*$/ }).waitFor();
-  await page.keyboard.type('kubectl run kubia --image=luksa/kubia --port=8080\n');
+/** Takes the lesson on rolling updates until the new version runs. */
+async function rollOut(page: Page): Promise<void> {
+  const lesson = await openLesson(page, 'Without a pause');
+  const type = async (line: string): Promise<void> => {
+    await page.locator('.terminal-wrapper.active .xterm-rows', { hasText: '$' }).first().click();
+    await page.keyboard.type(`${line}\n`);
+  };
+  await lesson.locator('.option', { hasText: '4' }).click();
+  await goOn(lesson);
+  await lesson.locator('h1', { hasText: 'Who made the pods?' }).waitFor();
+  await type('kubectl get replicasets');
+  await lesson.locator('.option', { hasText: 'The ReplicaSet' }).click();
+  await goOn(lesson);
+  await lesson.locator('h1', { hasText: 'Release a new version' }).waitFor();
+  await type('clear');
+  await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
+  await type('kubectl rollout status deployment/kubia');
+  await page.locator('.xterm.focus .xterm-rows', { hasText: 'successfully rolled out' }).waitFor();
   await lesson.locator('.result').waitFor();
-  await page.keyboard.type('kubectl scale rc kubia --replicas=3\n');
-  await page.locator('.xterm.focus .xterm-rows', { hasText: 'scaled' }).waitFor();
-  await page.locator('.tab', { hasText: 'Your first app' }).click();
 }

@@ -70,7 +70,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       for (const title of ['Start the cluster', 'See it live', 'Apply a manifest', 'Use kubectl', 'Take a lesson'])
         await page.locator(`[role=checkbox][aria-label="${title}: Completed"]`).waitFor();
       await picture('45-walkthrough');
-      await page.locator('.tab', { hasText: 'Your first app' }).click();
+      await page.locator('.tab[aria-label^="Your first app, Editor Group 1"]').click();
     });
   } finally {
     await code.stop();

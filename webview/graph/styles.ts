@@ -34,7 +34,7 @@ button[disabled] { opacity: .45; cursor: default; }
 body:not([data-shows=apps]) :is(.tools > :not(.tabs, .summary, .problems, .space), .docker, .applications) { display: none; }
 .narrow .tools { gap: 2px; padding: 0 8px; }
 .narrow .tools .tab { padding: 0 6px; }
-.narrow .tools:has(.problems:not([hidden]), .slow:not([hidden])) .summary { display: none; }
+.narrow .tools:has(.problems:not([hidden])) .summary, .narrow[data-shows=apps] .tools:has(.slow:not([hidden])) .summary { display: none; }
 .tools .problems { color: var(--red); font-weight: 600; padding: 2px 6px; border-radius: 3px; }
 .tools .space { flex: 1; }
 .view-menu::after { content: ' ▾' / ''; }

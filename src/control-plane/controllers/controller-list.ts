@@ -12,6 +12,7 @@ import {
   secrets,
   serviceCidrs,
   services,
+  labDriverAccount,
 } from '../../kubernetes/api/index.ts';
 import type { RepoServer, World } from '../../platform/index.ts';
 import {
@@ -61,9 +62,6 @@ import { policyStatusController } from './validatingadmissionpolicystatus/index.
 import type { StartController } from './shared/context.ts';
 import type { ServedResources } from './shared/served-resources.ts';
 import { whenNeeded } from './shared/when-needed.ts';
-
-/** The ServiceAccount of the lab's CSI driver, in kube-system. */
-export const labDriverAccount = 'lab-disk-driver';
 
 /** What some controllers need besides the API. */
 export interface ControllerNeeds {

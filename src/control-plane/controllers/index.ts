@@ -11,7 +11,6 @@ import {
 import { controllerList, type ControllerNeeds } from './controller-list.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
-export { labDriverAccount } from './controller-list.ts';
 export { swapTaints } from './shared/taints.ts';
 export type { CertificateSigner } from './certificates/index.ts';
 export type { ServedResource, ServedResources } from './shared/served-resources.ts';

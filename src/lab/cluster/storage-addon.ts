@@ -5,12 +5,12 @@ import {
   hasReason,
   type KubernetesObject,
   labDriver,
+  labDriverAccount,
   labStorageClass,
   type ResourceRef,
   storageClasses,
 } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
-import { labDriverAccount } from '../../control-plane/controllers/index.ts';
 
 const rule = (group: string, resources: string, verbs: string) => ({
   apiGroups: [group],

@@ -8,7 +8,8 @@ import {
   podKeyOf,
   type Rect,
 } from '../../../src/editor/graph/index.ts';
-import { fitLines, fitName, textWidth } from './fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
+import { fitLines, fitName } from './fit-text.ts';
 import { isSelected } from './inside-scene.ts';
 import { classes, type DiagramProps, Icon, PartBox, ShapeButton } from './part-box.tsx';
 import { foldedWords, nodeWords, podWord } from './part-words.ts';

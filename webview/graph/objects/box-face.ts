@@ -1,7 +1,8 @@
 import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
-import { cutEnd, cutMiddle, widthOf, wrap } from './fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
+import { cutEnd, cutMiddle, wrap } from './fit-text.ts';
 import { elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
 
 /** A row of a box below its name. y: its top. */
@@ -37,11 +38,11 @@ const kindText = ({ kind, form, items }: Box): string => {
   const count = form === 'stack' ? items.length : form === 'planned' && kind === 'Pod' ? (items[0]?.wanted ?? 1) : 1;
   return count > 1 ? `${kind} × ${numberText(count)}` : kind;
 };
-const kindLinesOf = (box: Box, width: number): readonly string[] => wrap(kindText(box), 'small', width - kindX - 4, 8);
+const kindLinesOf = (box: Box, width: number): readonly string[] => wrap(kindText(box), 'note', width - kindX - 4, 8);
 /** The name of what a controller has made begins with that of its owner, which stands beside it. */
 const nameLinesOf = ({ name, items }: Box, width: number): readonly string[] =>
   items[0]?.owner === undefined
-    ? wrap(name.replace(/^(pvc-\w{8})-.{27}$/, '$1…'), 'name', width - 2 * padding, 2)
+    ? wrap(name.replace(/^(pvc-\w{8})-.{27}$/, '$1…'), 'title', width - 2 * padding, 2)
     : [name];
 const containersOf = ({ kind, items }: Box): readonly ContainerItem[] =>
   (kind === 'Pod' && items[0]?.pod?.containers) || [];
@@ -64,13 +65,13 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const room = width - 2 * padding;
   const { text: state, tone } = stateOfBox(box, wording);
   const kindLines = kindLinesOf(box, width);
-  const nameLines = nameLinesOf(box, width).map((line) => cutMiddle(line, 'name', room));
+  const nameLines = nameLinesOf(box, width).map((line) => cutMiddle(line, 'title', room));
   const containers = containersOf(box);
   const isTrouble = tone === 'error' || tone === 'warning';
   const reason = box.isGone ? undefined : wording.reasonOf(box);
   const asksWhy = box.form === 'missing' || (isTrouble && reason !== undefined && reason.isFollowUp !== true);
-  const cornerRoom = width - kindX - widthOf(kindLines[0] ?? '', 'small') - padding - 16;
-  const fitsCorner = (text: string): boolean => widthOf(text, 'small') <= cornerRoom;
+  const cornerRoom = width - kindX - textWidth(kindLines[0] ?? '', 'note') - padding - 16;
+  const fitsCorner = (text: string): boolean => textWidth(text, 'note') <= cornerRoom;
   // `2/3 ready` becomes `2/3` before it takes the row of the image.
   const states = [state, ...(/^\d+\/\d+/.exec(state) ?? [])];
   const corner = states.find((text) => text !== '' && fitsCorner(text));
@@ -82,10 +83,10 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     y += height;
   };
   const addText = (text: string | undefined, isState = false, height = lineHeight): void => {
-    if (text) add({ type: 'text', y, text: cutEnd(text, 'small', room), isState }, height);
+    if (text) add({ type: 'text', y, text: cutEnd(text, 'note', room), isState }, height);
   };
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(item?.detail ?? '');
-  const both = states.map((text) => `${text} · ${detail}`).find((text) => widthOf(text, 'small') <= room);
+  const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   if (isInCorner || state === '') addText(detail);
   else if (isTrouble || detail === '')
     addText(state, true, containers.length > 0 && !box.counts ? chipHeight : lineHeight);

@@ -8,7 +8,8 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { type Face, kindX, lineHeight, padding, type Row } from './box-face.ts';
-import { cutEnd, widthOf } from './fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
+import { cutEnd } from './fit-text.ts';
 import { containerGlyph, glyphOf } from './glyphs.ts';
 import { podTones, type Tone } from './words.ts';
 
@@ -67,7 +68,7 @@ export function BoxShape({ placed, face, label, standsOut, isTabStop, number, wa
       ))}
       {corner !== undefined && (
         <>
-          <StateSign tone={tone} x={width - padding - widthOf(corner, 'small') - 7} />
+          <StateSign tone={tone} x={width - padding - textWidth(corner, 'note') - 7} />
           <text class="ob-state" x={width - padding} y={16} text-anchor="end">
             {corner}
           </text>
@@ -112,7 +113,7 @@ function StateSign({ tone, x }: { readonly tone: Tone; readonly x: number }): JS
 }
 
 function Why({ text, right, top }: { text: string; right: number; top: number }): JSX.Element {
-  const width = widthOf(text, 'small') + 12;
+  const width = textWidth(text, 'note') + 12;
   return (
     <g class="ob-why" transform={`translate(${right - width} ${top})`}>
       <rect width={width} height={14} rx={7} />
@@ -142,9 +143,9 @@ function BoxRow({ row, box, room, wanted }: RowProps): JSX.Element {
 
 function Container({ container, y, room }: { container: ContainerItem; y: number; room: number }): JSX.Element {
   const word = container.isInit ? 'init' : translate('container');
-  const wordWidth = widthOf(word, 'small') + 4;
+  const wordWidth = textWidth(word, 'note') + 4;
   // The name goes before the word, which the icon repeats.
-  const hasWord = container.isInit || wordWidth + widthOf(container.name, 'small') <= room - 15;
+  const hasWord = container.isInit || wordWidth + textWidth(container.name, 'note') <= room - 15;
   const nameX = 18 + (hasWord ? wordWidth : 0);
   return (
     <g class="ob-container" transform={`translate(${padding - 3} ${y + 1})`}>
@@ -156,7 +157,7 @@ function Container({ container, y, room }: { container: ContainerItem; y: number
         </text>
       )}
       <text x={nameX} y={12}>
-        {cutEnd(container.name, 'small', room + 3 - nameX)}
+        {cutEnd(container.name, 'note', room + 3 - nameX)}
       </text>
     </g>
   );

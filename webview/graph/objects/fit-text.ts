@@ -1,28 +1,8 @@
-/** The two fonts of a box: 11 px, and 12 px bold. */
-export type Font = 'small' | 'name';
-
-const widthsMax = 20_000;
-const widths: Readonly<Record<Font, Map<string, number>>> = { small: new Map(), name: new Map() };
-let canvas: CanvasRenderingContext2D | null | undefined;
-let family: string | undefined;
-
-/** The width of a text, in pixels. */
-export function widthOf(text: string, font: Font): number {
-  const known = widths[font].get(text);
-  if (known !== undefined) return known;
-  canvas ??= document.createElement('canvas').getContext('2d');
-  family ??= getComputedStyle(document.body).fontFamily;
-  if (canvas === null) return text.length * 7;
-  canvas.font = `${font === 'name' ? '600 12px' : '11px'} ${family}`;
-  const { width } = canvas.measureText(text);
-  if (widths[font].size >= widthsMax) widths[font].clear();
-  widths[font].set(text, width);
-  return width;
-}
+import { type Font, textWidth } from '../../shared/text-width.ts';
 
 /** No letter is wider than 12 px, so most texts need not be measured. */
 const fits = (text: string, font: Font, width: number): boolean =>
-  text.length * 12 <= width || widthOf(text, font) <= width;
+  text.length * 12 <= width || textWidth(text, font) <= width;
 
 /** The largest count from 0 to countMax that passes. */
 function longest(countMax: number, passes: (count: number) => boolean): number {

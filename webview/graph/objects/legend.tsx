@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { type Layout, type Line, type LineStyle, lineStyles } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
-import { widthOf } from './fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
 
 /** A look of lines, and what it means. */
 export interface LegendEntry {
@@ -31,7 +31,7 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   ] as const;
   return all
     .filter(([style, state]) => used.has(state === 'fine' ? style : state))
-    .map(([style, state, text]) => ({ style, state, text, width: Math.ceil(widthOf(text, 'small')) + 40 }));
+    .map(([style, state, text]) => ({ style, state, text, width: Math.ceil(textWidth(text, 'note')) + 40 }));
 }
 
 /** A short line and its meaning, for an `svg` element. It is 16 px high. */

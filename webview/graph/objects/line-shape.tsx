@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { type Line, lineStyles, type Point, type RoutedLine } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
-import { widthOf } from './fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
 
 const cornerRadius = 5;
 
@@ -45,7 +45,7 @@ export function LineWord({ routed: { line, points, top, bottom } }: { routed: Ro
   if (top !== bottom || line.state === 'idle' || (line.relation !== 'owns' && line.relation !== 'selects')) return null;
   const word = line.relation === 'owns' ? translate('owns') : translate('selects');
   const [[from], [to]] = [points[0], points.at(-1)] as [Point, Point];
-  const width = widthOf(word, 'small');
+  const width = textWidth(word, 'note');
   if (Math.abs(to - from) < width + 6) return null;
   return (
     <g

@@ -133,7 +133,7 @@ function FrameShape({
         <rect width={inner} height={frameHeadHeight} rx={8} />
         <path d={isFolded ? 'M13 9l4 4-4 4' : 'M11 11l4 4 4-4'} />
         <text x={26} y={17}>
-          <tspan class="ob-name">{cutEnd(frameTitle(frame), 'name', inner - 240)}</tspan>
+          <tspan class="ob-name">{cutEnd(frameTitle(frame), 'title', inner - 240)}</tspan>
           <tspan class="ob-note" dx={10}>
             {note}
           </tspan>

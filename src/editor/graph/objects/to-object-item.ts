@@ -3,6 +3,7 @@ import {
   type KubernetesObject,
   labelHelper,
   type Pod,
+  labDriverAccount,
 } from '../../../kubernetes/api/index.ts';
 import { podState } from '../pod-state.ts';
 import { declaredState, detailOf, liveState } from './describe-object.ts';
@@ -103,7 +104,11 @@ function isBuiltIn({ metadata }: KubernetesObject, kind: string): boolean {
       return name === 'kubernetes' && namespace === 'default';
     case 'ClusterRole':
     case 'ClusterRoleBinding':
-      return labels?.['kubernetes.io/bootstrapping'] !== undefined || /^(system|kubeadm):/.test(name);
+      return (
+        labels?.['kubernetes.io/bootstrapping'] !== undefined ||
+        /^(system|kubeadm):/.test(name) ||
+        name === labDriverAccount
+      );
     case 'StorageClass':
       return annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';
     case 'CustomResourceDefinition':

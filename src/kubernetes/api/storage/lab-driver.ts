@@ -1,5 +1,7 @@
 /** The lab's CSI driver and provisioner. Its volumes are like the disks of a cloud: every node can attach them. */
 export const labDriver = 'disk.lab.drydock.dev';
+/** The name of the driver's ServiceAccount in kube-system, and of its ClusterRole and ClusterRoleBinding. */
+export const labDriverAccount = 'lab-disk-driver';
 
 /** The default StorageClass of the lab. */
 export const labStorageClass = 'standard';

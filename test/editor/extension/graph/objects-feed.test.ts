@@ -51,6 +51,14 @@ function follow(session: ClusterSession) {
   };
 }
 
+it('has nothing that counts as the learner’s in a new lab', async () => {
+  const view = follow((await open(server, 'admin')).session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  const own = view.items().filter(({ isBuiltIn, namespace }) => !isBuiltIn && !namespace?.startsWith('kube-'));
+  expect(own.filter(({ kind }) => kind !== 'Namespace').map(({ key }) => key)).toEqual([]);
+});
+
 it('watches and sends only while the view is open and in sight', async () => {
   const { session } = await open(server, 'admin');
   const view = follow(session);
