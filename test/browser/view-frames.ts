@@ -49,7 +49,7 @@ export async function measureInsideFrames(browser: Browser, scene: 'sixhundred' 
   await showInside(panel, { items });
   const pods = items.filter((item) => item.kind === 'Pod' && !item.namespace?.startsWith('kube-'));
   return followChanges(panel, {
-    root: '.inside',
+    root: '.inside-view',
     type: 'objects',
     pods,
     change: '(pod, state) => ({ ...pod, state })',

@@ -213,11 +213,8 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     commandStarted: exitCodes.start,
     commandEnded: exitCodes.end,
     next() {
-      const { step } = state();
-      // An earlier step is open if the lesson has got another order since the progress was kept.
-      const at = lesson.steps.indexOf(step);
-      const following = lesson.steps.find(({ id }, index) => index > at || !progress.doneSteps.includes(id));
-      if (progress.doneSteps.includes(step.id) && following !== undefined) this.open(following.id);
+      const following = followingStepId(state());
+      if (following !== undefined) this.open(following);
     },
     open(stepId) {
       if (mayOpen(lesson, stepId, progress)) beginStep({ ...progress, shownStep: stepId });
@@ -315,4 +312,12 @@ function withFound(progress: LessonProgress, step: LessonStep, view: ClusterView
     if (object !== undefined) found[wanted.id] = object;
   }
   return JSON.stringify(found) === JSON.stringify(progress.found) ? progress : { ...progress, found };
+}
+
+/** The step to which *Next* leads. Undefined while the shown one is not done, and after the last one. */
+function followingStepId({ lesson, progress, step }: LessonState): string | undefined {
+  if (!progress.doneSteps.includes(step.id)) return undefined;
+  // An earlier step is open if the lesson has got another order since the progress was kept.
+  const at = lesson.steps.indexOf(step);
+  return lesson.steps.find(({ id }, index) => index > at || !progress.doneSteps.includes(id))?.id;
 }

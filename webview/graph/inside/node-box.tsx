@@ -8,6 +8,7 @@ import {
   podKeyOf,
   type Rect,
 } from '../../../src/editor/graph/index.ts';
+import { Memo } from '../../shared/memo.tsx';
 import { textWidth } from '../../shared/text-width.ts';
 import { fitLines, fitName } from './fit-text.ts';
 import { isSelected } from './inside-scene.ts';
@@ -88,11 +89,16 @@ export function Pods({
   ...props
 }: DiagramProps & { readonly areas: readonly (readonly [readonly InsidePod[], Rect])[] }): JSX.Element {
   const placed = areas.map(([pods, area]) => placeInsidePods(pods, area));
+  const { about, selection } = props.scene;
   return (
     <g>
       {placed.flatMap(({ level, pods }) =>
         pods.map(({ pod, rect }) => (
-          <PodShape key={podKeyOf(pod)} {...props} pod={pod} rect={rect} hasName={level === 'chip'} />
+          <Memo
+            key={podKeyOf(pod)}
+            values={[pod.item, pod.look, pod.isChosen, level, about, selection, ...Object.values(rect)]}
+            draw={() => <PodShape {...props} pod={pod} rect={rect} hasName={level === 'chip'} />}
+          />
         )),
       )}
       {placed.map(

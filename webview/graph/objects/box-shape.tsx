@@ -13,7 +13,8 @@ import { cutEnd } from './fit-text.ts';
 import { containerGlyph, glyphOf } from './glyphs.ts';
 import { podTones, type Tone } from './words.ts';
 
-interface BoxProps {
+/** A box, and how it stands out. */
+export interface BoxProps {
   readonly placed: PlacedBox;
   readonly face: Face;
   readonly label: string;

@@ -11,6 +11,8 @@ import { diagramStyles } from './styles.ts';
 
 /** So much above and below the screen is drawn too. Scrolling by less than this draws nothing. */
 const overscan = 300;
+/** A layout that takes no longer is made in every frame. */
+const cheapLayoutMs = 8;
 /** For the scroll bar. It is always kept free, so that the columns don't move when it comes. */
 const scrollBarWidth = 10;
 let hasStyles = false;
@@ -24,6 +26,7 @@ export class DiagramPane {
   private isStale = true;
   /** A large layout is made less often, so that scrolling keeps most of the frames. */
   private nextLayoutMs = 0;
+  private layoutTimer: ReturnType<typeof setTimeout> | undefined;
   private frameRequest: number | undefined;
   private view = { width: 0, height: 0, step: 0 };
   private unfolded: ReadonlySet<string> = new Set();
@@ -110,7 +113,8 @@ export class DiagramPane {
       if (this.source === undefined) return;
       if (this.isStale && performance.now() >= this.nextLayoutMs) this.makeLayout(this.source);
       this.draw();
-      if (this.isStale) this.requestFrame();
+      clearTimeout(this.layoutTimer);
+      if (this.isStale) this.layoutTimer = setTimeout(() => this.requestFrame(), this.nextLayoutMs - performance.now());
     });
   }
 
@@ -124,7 +128,7 @@ export class DiagramPane {
     this.legend = legendOf(this.layout);
     this.isStale = false;
     const endMs = performance.now();
-    this.nextLayoutMs = endMs + Math.min(250, 3 * (endMs - startMs));
+    this.nextLayoutMs = endMs + Math.min(1000, 15 * Math.max(0, endMs - startMs - cheapLayoutMs));
   }
 
   private draw(): void {

@@ -6,12 +6,14 @@ import {
   type Layout,
   type Line,
   type ObjectSet,
+  type PlacedBox,
   type PlacedFrame,
 } from '../../../src/editor/graph/index.ts';
+import { Memo } from '../../shared/memo.tsx';
 import { translate } from '../../shared/translate.ts';
 import { numberText } from '../state-words.ts';
 import { faceOf } from './box-face.ts';
-import { BoxShape } from './box-shape.tsx';
+import { type BoxProps, BoxShape } from './box-shape.tsx';
 import { cutEnd } from './fit-text.ts';
 import { isDashed, LineShape, LineWord } from './line-shape.tsx';
 import type { DiagramSource } from './source.ts';
@@ -56,41 +58,62 @@ export function Picture({ layout, source, range: [top, bottom], chosen, pointed,
       {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it takes the focus */}
       <g aria-hidden="true">
         {lines.map(({ routed, index }) => (
-          <LineShape key={routed.line.key} routed={routed} index={index} isLit={isLit(routed.line)} />
+          <Memo
+            key={routed.line.key}
+            values={[routed.line.state, routed.line.holder.key, routed.points.join(), index, isLit(routed.line)]}
+            draw={() => <LineShape routed={routed} index={index} isLit={isLit(routed.line)} />}
+          />
         ))}
         {lines.map(({ routed }) => (
           <LineWord key={routed.line.key} routed={routed} />
         ))}
       </g>
       {layout.boxes.map((placed, index) => {
-        const { box, y, height, width, frame } = placed;
-        if (index !== tabStop && (y > bottom || y + height < top)) return null;
-        const hasNoOwner = box.kind === 'Pod' && box.items[0] !== undefined && box.items[0].owner === undefined;
+        if (index !== tabStop && (placed.y > bottom || placed.y + placed.height < top)) return null;
+        const box = withLatestPod(placed.box, source.set);
+        const looks = {
+          index,
+          standsOut: box.key === chosen || lit.has(box.key),
+          isTabStop: index === tabStop,
+          number: marks.get(box.key),
+          wanted: box.counts === undefined ? 0 : wantedOf(box, source.set),
+        };
+        const content = box.form === 'object' ? [box.items[0], box.isGone] : [box];
+        const place = [placed.x, placed.y, placed.width, placed.height];
         return (
-          <g key={`${frame} ${box.key}`}>
-            {hasNoOwner && (
-              <text
-                class="ob-note ob-aside"
-                style={{ transform: `translate(${placed.x - 10}px, ${y + 24}px)` }}
-                text-anchor="end"
-              >
-                {translate('has no owner')}
-              </text>
-            )}
-            <BoxShape
-              placed={placed}
-              index={index}
-              face={faceOf(box, width, frame, source)}
-              label={summaryOf(box, source)}
-              standsOut={box.key === chosen || lit.has(box.key)}
-              isTabStop={index === tabStop}
-              number={marks.get(box.key)}
-              wanted={box.counts === undefined ? 0 : wantedOf(box, source.set)}
-            />
-          </g>
+          <Memo
+            key={`${placed.frame} ${box.key}`}
+            values={[...content, source.reasonOf(box), ...place, ...Object.values(looks)]}
+            draw={() => drawBox({ ...placed, box }, looks, source)}
+          />
         );
       })}
     </>
+  );
+}
+
+/** A large picture is laid out less often than its pods change. A pod's state does not wait for that. */
+function withLatestPod(box: Box, set: ObjectSet): Box {
+  const item = box.kind === 'Pod' && box.form === 'object' ? set.get(box.key)?.item : undefined;
+  return item === undefined || item === box.items[0] ? box : { ...box, items: [item] };
+}
+
+function drawBox(
+  placed: PlacedBox,
+  looks: Omit<BoxProps, 'placed' | 'face' | 'label'>,
+  source: DiagramSource,
+): JSX.Element {
+  const { box, x, y, width, frame } = placed;
+  const hasNoOwner = box.kind === 'Pod' && box.items[0] !== undefined && box.items[0].owner === undefined;
+  return (
+    <g>
+      {hasNoOwner && (
+        <text class="ob-note ob-aside" style={{ transform: `translate(${x - 10}px, ${y + 24}px)` }} text-anchor="end">
+          {translate('has no owner')}
+        </text>
+      )}
+      <BoxShape {...looks} placed={placed} face={faceOf(box, width, frame, source)} label={summaryOf(box, source)} />
+    </g>
   );
 }
 
