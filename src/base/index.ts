@@ -41,3 +41,5 @@ export * from './text.ts';
 export * from './turns.ts';
 export * from './unified-diff.ts';
 export * from './variable-lines.ts';
+export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-languages.ts';
+export { placeholderFor, placeholderPrefix } from './placeholder-image.ts';

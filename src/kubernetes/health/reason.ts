@@ -90,6 +90,11 @@ export type Fix =
       /** Asks the user to trust the folder that programs wait for. */
       readonly kind: 'trust';
       readonly title: Message;
+    }
+  | {
+      /** Offers the clusters of the user's kubeconfig. */
+      readonly kind: 'chooseCluster';
+      readonly title: Message;
     };
 
 /** Why an object is not as it should be. */

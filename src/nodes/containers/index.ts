@@ -32,7 +32,6 @@ export {
 export { baseName, folderName, joinPath, resolvePath } from './files/path.ts';
 export { kernelRelease } from './files/proc.ts';
 export { Volume } from './files/volume.ts';
-export { otherLanguageText } from './images/not-found.ts';
 export { ContainerLog, type LogStream } from './logs/container-log.ts';
 export { parseSignal, type SignalName } from './process/signals.ts';
 export { containerUser } from './process/user.ts';

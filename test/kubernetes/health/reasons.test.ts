@@ -87,9 +87,29 @@ describe('an image', () => {
       await told('image-not-here', pod('own', 'containers: [{name: main, image: "example.com/team/shop-backend:2"}]')),
     ).toMatchInlineSnapshot(`
       "error Pod own (image not in this lab)
-      This lab does not have the image example.com/team/shop-backend. If you have built it yourself, push it to the registry first.
+      This lab does not have the image example.com/team/shop-backend. Build it yourself under that name: “docker build -t example.com/team/shop-backend:2 .”, then “docker push example.com/team/shop-backend:2”. Or run a placeholder.
       This lab has: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu
+      (Run a placeholder) Pod own: spec.containers.0.image = "lab.drydock.dev/placeholder/example.com/team/shop-backend:2"
       (Open manifest) manifest of Pod"
+    `);
+  });
+  it('that is a learner’s own, and has no owner in its name', async () => {
+    expect(await told('image-not-here', deployment('own', 'image: "shopfront:2"'))).toMatchInlineSnapshot(`
+      "error Pod own-… (image not in this lab)
+      This lab does not have the image shopfront. Build it yourself with an owner in its name: “docker build -t me/shopfront:2 .”, then “docker push me/shopfront:2”. Use that name here. Or run a placeholder.
+      This lab has: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu
+      (Run a placeholder) Deployment own: spec.template.spec.containers.0.image = "lab.drydock.dev/placeholder/shopfront:2"
+      (Open manifest) manifest of Deployment"
+    `);
+  });
+  it('of a language that this lab cannot run', async () => {
+    expect(await told('image-language', deployment('own', 'image: "tomcat:10"'))).toMatchInlineSnapshot(`
+      "error Pod own-… (language not here)
+      This lab cannot run Java programs. Choose a real cluster for them, or go on here with a placeholder.
+      It is set to: image: tomcat:10
+      (Choose Cluster)
+      (Run a placeholder) Deployment own: spec.template.spec.containers.0.image = "lab.drydock.dev/placeholder/tomcat:10"
+      (Open manifest) manifest of Deployment"
     `);
   });
   it('that this lab lacks, but has a similar one', async () => {

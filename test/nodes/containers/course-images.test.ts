@@ -70,6 +70,22 @@ describe('the images of courses', () => {
       'sleep 99 & until killall -q sleep; do :; done; wait $! 2>&-; echo $?; killall sleep',
       '143\nkillall: sleep: no process killed\n',
     ],
+    ['subicura/whoami:2', 'wget -qO- localhost:4567; which apk', 'pod-x (version 2)\n/sbin/apk\n'],
+    ['smlinux/appjs', 'curl -s localhost:8080', 'Container Hostname: pod-x\n'],
+    ['smlinux/app-store', 'curl -sd hi localhost:8080; cat /var/data/*', 'Data stored on pod pod-x\nhi'],
+    ['smlinux/genid:env', 'tail -1 /webdata/index.html', 'OPTION: stone\n'],
+    ['smlinux/cowsay:args', 'wc -l < /webdata/index.html', '2\n'],
+    ['subicura/guestbook-backend', 'curl -s localhost:8000 | cut -d: -f1', 'This is a placeholder\n'],
+    ...[
+      ['debian', 'apt-get install -y curl golang-go', 'E: golang-go', 'Go'],
+      ['alpine', 'apk add openjdk17-jre', 'ERROR: openjdk17-jre', 'Java'],
+      ['centos:7', 'yum install -y nosuch php-fpm', 'ERROR: php-fpm', 'PHP'],
+      ['ubuntu', 'apt install libapache2-mod-php', 'E: libapache2-mod-php', 'PHP'],
+    ].map(([image = '', command = '', start, language]) => [
+      image,
+      command,
+      `${start}: this lab can't run ${language} programs. Use a real Docker or cluster for them: "Drydock: Choose Cluster" in VS Code\n`,
+    ]),
     ['sysnet4admin/echo-hname', 'curl -s localhost', 'pod-x\n'],
     ['alicek106/rr-test:echo-hostname', 'curl -s localhost | grep Hello', '\t<p>Hello,  pod-x</p>\t</blockquote>\n'],
     ['kodekloud/webapp-color', 'curl -s localhost:8080 | grep h1', '<h1>Hello from pod-x!</h1>\n'],
@@ -185,6 +201,14 @@ describe('the images of courses', () => {
     const { sh } = await start('kiamol/ch03-numbers-api', { environment: { FailAfterCallCount: '1' } });
     await soon(() => sh('curl -s localhost/healthz')).toBe('Healthy\n');
     expect(await sh('curl -s localhost/rng; curl -s localhost/healthz')).toMatch(/^\d+\npod-x has failed\.\n$/);
+  });
+
+  it('fail after five answers, for the example on liveness probes', async () => {
+    const { sh } = await start('smlinux/unhealthy');
+    await soon(() => sh('nc -z localhost 8080; echo $?')).toBe('0\n');
+    expect(await sh('for i in $(seq 6); do curl -so /dev/null -w "%{http_code} " localhost:8080; done')).toBe(
+      '200 200 200 200 200 500 ',
+    );
   });
 
   it('keep a to-do list in the file that its settings name', async () => {

@@ -93,7 +93,23 @@ describe('the error for an image that the registry does not have', () => {
       "did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu",
     );
     expect(complaint('vault')).toMatch(/^this lab's registry has among others: alpine, busybox, /);
-    expect(complaint('python')).toMatch(/^this image exists, but the lab runs only Node.js programs/);
+  });
+
+  it.each([
+    ['golang:1.22-alpine', 'Go'],
+    ['public.ecr.aws/docker/library/eclipse-temurin:21', 'Java'],
+    ['gcr.io/distroless/java17-debian12', 'Java'],
+    ['php:8-apache', 'PHP'],
+  ])('names the language of %s first', (name, language) => {
+    expect(() => createRegistry(imageCatalog).resolve(name)).toThrow(
+      new RegExp(`^this lab can't run ${language} programs\\. .*Choose Cluster.*: not found$`),
+    );
+  });
+
+  it("takes pushes of the lectures' apps, which the lectures build, but not of other images of the lab", () => {
+    const names = ['smlinux/appjs', 'me/app', 'luksa/kubia', 'app', 'lab.drydock.dev/placeholder/me/app'];
+    const { takesPush } = createRegistry(imageCatalog);
+    expect(names.filter((name) => takesPush(parseImageReference(name)))).toEqual(['smlinux/appjs', 'me/app']);
   });
 
   it.each([
@@ -128,8 +144,7 @@ describe('the error for an image that the registry does not have', () => {
   ])('does not come for %s, which books use', (name) => expect(complaint(name)).toBe('there it is'));
 
   it('suggests no image if none has a similar name', () => {
-    const others =
-      'python golang java haproxy traefik vault prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
+    const others = 'haproxy traefik vault prom/alertmanager quay.io/coreos/etcd app web node:99 nginx:9.99';
     expect(others.split(' ').filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 

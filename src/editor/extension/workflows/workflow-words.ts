@@ -9,6 +9,7 @@ export const workflowMessages = [
   message('{0} has no commit yet. Run: {1} and {2}'),
   message('Git is not installed, or not on the PATH. Install it from {0}, and restart VS Code.'),
   message('{0} is not set, so the lab has made one up. To set it: {1}'),
+  message('This lab cannot run {0} programs.'),
   message('The lab cannot run {0}.'),
   message(
     'The job has no access to the cluster. To give it some, create the ServiceAccount {0}, with the rights that it needs:',

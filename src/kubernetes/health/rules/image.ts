@@ -1,9 +1,9 @@
 import type { Pod } from '../../api/index.ts';
-import { builtInAddOn } from '../../../base/index.ts';
-import { containersOf, fieldIn } from '../containers-of.ts';
+import { builtInAddOn, otherLanguageIn, placeholderFor } from '../../../base/index.ts';
+import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, changeTo, openSource } from '../fixes.ts';
 import { message, type Message } from '../message.ts';
-import { sourceOf } from '../pod-source.ts';
+import { type PodSource, sourceOf } from '../pod-source.ts';
 import { inManifest, nodeSays, quote, wrongField } from '../proofs.ts';
 import type { Proof, Reason } from '../reason.ts';
 import { similarImage } from '../similar-images.ts';
@@ -77,23 +77,47 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
       short: message('already built in'),
       proof: quote(inManifest, `image: ${image}`),
     };
+  return { ...about, ...missingImage(container, source, said) };
+}
+
+/** An image that the lab's registry does not have. `said` is the node's message. */
+function missingImage(
+  container: ContainerView,
+  source: PodSource | undefined,
+  said: string,
+): Omit<Reason, 'object' | 'health'> {
+  const image = container.spec.image ?? '';
+  const field = fieldIn(source, container, 'image');
+  const open = openSource(source);
+  const runPlaceholder = changeField(message('Run a placeholder'), source?.ref, field, placeholderFor(image));
+  const language = otherLanguageIn(said);
+  if (language !== undefined)
+    return {
+      id: 'image-language',
+      sentence: message('This lab cannot run {0} programs.', language),
+      more: message('Choose a real cluster for them, or go on here with a placeholder.'),
+      short: message('language not here'),
+      proof: quote(inManifest, `image: ${image}`),
+      fixes: [{ kind: 'chooseCluster', title: message('Choose Cluster') }, ...runPlaceholder, ...open],
+    };
   const meant = /did you mean ([^\s?]+)\?/.exec(said)?.[1];
   const [name, tag] = splitImage(image);
   if (meant === undefined) {
     const proof = whatThereIs(said);
     const hasOtherTags = proof?.parts[0]?.text.startsWith(`${name}:`) === true;
     return {
-      ...about,
       id: 'image-not-here',
       sentence: message('This lab does not have the image {0}.', hasOtherTags ? image : name),
-      ...(!hasOtherTags && { more: adviceFor(name) }),
+      ...(!hasOtherTags && { more: adviceFor(name, tag) }),
       short: message('image not in this lab'),
-      proof: proof ?? asItIs,
+      proof: proof ?? nodeSays(withoutRetry(said)),
+      fixes: hasOtherTags ? open : [...runPlaceholder, ...open],
     };
   }
   const hasName = splitImage(meant)[0] === name;
+  // With another owner, it may be no mistake, but an image of that owner.
+  const mayExist = !hasName && name.includes('/');
   return {
-    ...about,
     id: hasName ? 'image-tag' : 'image-name',
     sentence:
       hasName && tag !== ''
@@ -102,15 +126,24 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
     more: message('Did you mean {0}?', meant),
     short: message('no such image'),
     proof: wrongField('image', image, meant),
-    fixes: [...changeTo(meant, source?.ref, fieldIn(source, container, 'image')), ...about.fixes],
+    fixes: [...changeTo(meant, source?.ref, field), ...open, ...(mayExist ? runPlaceholder : [])],
   };
 }
 
-function adviceFor(name: string): Message {
+function adviceFor(name: string, tag: string): Message {
   const similar = similarImage(name);
-  return similar === undefined
-    ? message('If you have built it yourself, push it to the registry first.')
-    : message('It has {0}, which serves a similar purpose.', similar);
+  if (similar !== undefined) return message('It has {0}, which serves a similar purpose.', similar);
+  // Nobody may push to a name without an owner.
+  const hasOwner = /^(?!(?:docker\.io\/)?library\/|docker\.io\/[^/]+$).+\//.test(name);
+  const own = `${hasOwner ? name : `me/${name.slice(name.lastIndexOf('/') + 1)}`}${tag === '' ? '' : `:${tag}`}`;
+  const [build, push] = [`docker build -t ${own} .`, `docker push ${own}`];
+  return hasOwner
+    ? message('Build it yourself under that name: “{0}”, then “{1}”. Or run a placeholder.', build, push)
+    : message(
+        'Build it yourself with an owner in its name: “{0}”, then “{1}”. Use that name here. Or run a placeholder.',
+        build,
+        push,
+      );
 }
 
 /** The lab's registry lists its images. */

@@ -1,8 +1,8 @@
+import { otherLanguageIn, otherLanguageText } from '../../../base/index.ts';
 import { familiarName, ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import {
   buildImage,
   createRegistry,
-  otherLanguageText,
   type Image,
   imageCatalog,
   untrustedText,
@@ -68,10 +68,7 @@ export class Hub {
 
   /** Throws DockerError if nobody may push there. `folders` are those that the request and its image came from. */
   checkPush(reference: ImageReference, folders: readonly string[]): void {
-    const { repository } = reference;
-    const isMirror = this.catalog.originalOf(reference) !== undefined;
-    if (isMirror || repository.startsWith('docker.io/library/') || this.catalog.repositories().has(repository))
-      refuse(403, 'denied: requested access to the resource is denied');
+    if (!this.catalog.takesPush(reference)) refuse(403, 'denied: requested access to the resource is denied');
     // Pods of trusted folders would run it.
     if (!this.around.isTrusted(folders)) refuseUntilTrusted(`denied: ${untrustedText}`);
   }
@@ -101,7 +98,8 @@ export class Hub {
       return this.catalog.resolve(name);
     } catch (error) {
       if (!(error instanceof ImageError)) throw error;
-      if (error.message.endsWith(otherLanguageText)) refuse(404, `${familiarName(repository)}: ${otherLanguageText}`);
+      const language = otherLanguageIn(error.message);
+      if (language !== undefined) refuse(404, `${familiarName(repository)}: ${otherLanguageText(language)}`);
       const meant = /did you mean (\S+\?)/.exec(error.message)?.[1];
       const tags = this.repositories().get(repository);
       const [words, help] =

@@ -1,3 +1,4 @@
+import { placeholderPrefix } from '../../../base/index.ts';
 import { ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import { type ImageFamily, openFamily } from './family.ts';
 import { type Image, type ImageSpec, buildImage } from './image.ts';
@@ -15,6 +16,8 @@ export interface ImageRegistry {
   resolve(name: string): Image;
   /** The reference under the address that a mirror or an old address stands for. Undefined for all others. */
   originalOf(reference: ImageReference): ImageReference | undefined;
+  /** True if a user may push to this repository: it is neither official, nor a mirror, nor another owner's. */
+  takesPush(reference: ImageReference): boolean;
   /** The tags of each repository. */
   repositories(): ReadonlyMap<string, TagList>;
 }
@@ -25,6 +28,10 @@ export interface Catalog {
   readonly listed?: readonly string[];
   /** Beginnings of names that mean the same as another: an old address of a registry, or its mirror. */
   readonly mirrors?: Readonly<Record<string, string>>;
+  /** Beginnings of repositories that users may push to, although the catalog has images there. */
+  readonly openToPush?: readonly string[];
+  /** The image for a name that follows `placeholderPrefix`. */
+  readonly placeholder?: (name: string) => Pick<ImageSpec, 'config' | 'layers'>;
   readonly families: readonly ImageFamily[];
   readonly images: readonly ImageSpec[];
 }
@@ -37,11 +44,12 @@ export function createRegistry(catalog: Catalog): ImageRegistry {
     add: (spec) => opened().add(spec),
     resolve: (name) => opened().resolve(name),
     originalOf: (reference) => opened().originalOf(reference),
+    takesPush: (reference) => opened().takesPush(reference),
     repositories: () => opened().repositories(),
   };
 }
 
-function readCatalog({ listed, mirrors = {}, families, images }: Catalog): ImageRegistry {
+function readCatalog({ listed, mirrors = {}, openToPush = [], placeholder, families, images }: Catalog): ImageRegistry {
   const open = new Map(
     families.map((family) => [parseImageReference(family.repository).repository, openFamily(family)]),
   );
@@ -78,6 +86,14 @@ function readCatalog({ listed, mirrors = {}, families, images }: Catalog): Image
   };
   return {
     originalOf,
+    takesPush(reference) {
+      const { repository } = reference;
+      if (originalOf(reference) !== undefined || repository.startsWith('docker.io/library/')) return false;
+      if (repository.startsWith(placeholderPrefix)) return false;
+      return (
+        openToPush.some((start) => repository.startsWith(start)) || !(named.has(repository) || open.has(repository))
+      );
+    },
     add(spec) {
       const image = { ...buildImage(spec), isPushed: true };
       addNames(spec.names, () => image);
@@ -90,6 +106,8 @@ function readCatalog({ listed, mirrors = {}, families, images }: Catalog): Image
     },
     resolve(name) {
       const reference = parseImageReference(name);
+      if (placeholder !== undefined && name.startsWith(placeholderPrefix))
+        return buildImage(placeholder(reference.name.slice(placeholderPrefix.length)));
       const original = originalOf(reference) ?? reference;
       const image = find(reference) ?? find(original);
       if (image !== undefined) return image;

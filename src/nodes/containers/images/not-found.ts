@@ -1,18 +1,10 @@
-import { builtInAddOn, builtInAddOnText, closest } from '../../../base/index.ts';
+import { builtInAddOn, builtInAddOnText, closest, otherLanguage, otherLanguageText } from '../../../base/index.ts';
 import { familiarName, type ImageReference } from '../../../formats/index.ts';
 import type { TagList } from './tags.ts';
 
 /** A short list, because learners read it in an event. */
 const tagsShownMax = 4;
 const repositoriesShownMax = 15;
-
-/** Images of other languages, whose programs the lab can't run. */
-const otherLanguages =
-  /^(?:python|golang|openjdk|eclipse-temurin|amazoncorretto|maven|gradle|tomcat|php|ruby|rust|gcc|mcr\.microsoft\.com\/dotnet\/.*)$/;
-
-/** What a learner reads about such an image. */
-export const otherLanguageText =
-  'this image exists, but the lab runs only Node.js programs and shell scripts. Write the app for the image node, or use a real Docker for it';
 
 const commonNames = /^(?:app|counter|echo|etcd|goproxy|hello|init|result|vote|worker)$/;
 
@@ -28,7 +20,8 @@ export function notFoundText(
   const { name, repository, tag } = reference;
   const own = repositories.get(repository);
   const notFound = `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${name}: not found`;
-  if (own === undefined && otherLanguages.test(familiarName(repository))) return `${notFound}; ${otherLanguageText}`;
+  const language = own === undefined ? otherLanguage('image', familiarName(repository)) : undefined;
+  if (language !== undefined) return `${otherLanguageText(language)}; ${notFound}`;
   const addOn = own === undefined ? builtInAddOn(repository) : undefined;
   if (addOn !== undefined) return `${notFound}; ${builtInAddOnText(addOn)}`;
   let meant: string | undefined;

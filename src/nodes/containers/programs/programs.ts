@@ -264,6 +264,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['nft', lazyProgram(async () => (await import('./commands/nft.ts')).nft)],
   ['fortune', lazyProgram(async () => (await import('./commands/fortune.ts')).fortune)],
   ['hello-world', lazyProgram(async () => (await import('./apps/hello-world.ts')).helloWorld)],
+  ['named-placeholder', lazyProgram(async () => (await import('./apps/named-placeholder.ts')).namedPlaceholder)],
   ['placeholder-server', lazyProgram(async () => (await import('./apps/placeholder-server.ts')).placeholderServer)],
   ['dig', lazyProgram(async () => (await import('./commands/dig-host-nslookup-getent.ts')).dig)],
   ['getent', lazyProgram(async () => (await import('./commands/dig-host-nslookup-getent.ts')).getent)],

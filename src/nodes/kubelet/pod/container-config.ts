@@ -4,6 +4,7 @@ import { objectTexts } from '../volumes/object-data.ts';
 import { buildEnvironment, environmentRecord, expand } from './environment.ts';
 import type { DrivenPod } from './node-context.ts';
 import { ownPrograms } from './own-programs.ts';
+import { placeholderCommand } from './placeholder-command.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 import { limitsIn } from './resize.ts';
 import { privilegesOf, runAs, verifyRunAsNonRoot } from './security-context.ts';
@@ -44,12 +45,14 @@ export async function containerConfig(
   const privileges = privilegesOf(spec);
   const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;
   const targetId = target === undefined ? undefined : owner.worker.container(target)?.newestRun?.containerId;
+  const placeholder = placeholderCommand(pod, spec);
   return {
     name: spec.name,
     attempt,
     image: spec.image ?? '',
     ...(spec.command?.length ? { command: expanded(spec.command) } : {}),
     ...(spec.args?.length ? { args: expanded(spec.args) } : {}),
+    ...(placeholder === undefined ? {} : { command: placeholder, args: [] }),
     ...(spec.workingDir ? { workingDir: spec.workingDir } : {}),
     mounts: (spec.volumeMounts ?? []).flatMap((mount) => volumes.mountsOf(mount, environment)).slice(), // without room to grow
     environment: environmentRecord(environment),

@@ -1,4 +1,4 @@
-import { ownValue } from '../../../base/index.ts';
+import { otherLanguage, ownValue } from '../../../base/index.ts';
 import type { RunningStep, Texts } from '../run/run.ts';
 import type { Action } from './action.ts';
 import { downloadArtifact, uploadArtifact } from './artifacts.ts';
@@ -44,6 +44,12 @@ const leaveOutWords = 'To leave the step out in the lab only, give it: if: ${{ !
 export const whyMissing = (program: string): readonly string[] =>
   program === 'argocd' ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords] : [];
 
+/** The line that names a language as the cause, if the lab can't run the language of this command or action. */
+export function languageLines(source: 'command' | 'action', name: string): readonly string[] {
+  const language = otherLanguage(source, name);
+  return language === undefined ? [] : [`This lab cannot run ${language} programs.`];
+}
+
 /** What well-known actions do on GitHub, and what to do here. */
 const lacking: readonly (readonly [names: RegExp, words: string])[] = [
   [/^\.\//, 'On GitHub it runs an action of this repository. Put its commands into a run step.'],
@@ -66,6 +72,7 @@ export async function runAction(step: RunningStep, uses: string, inputs: Texts):
   if (action === undefined) {
     throw new Error(
       [
+        ...languageLines('action', name),
         `The lab cannot run ${uses}.`,
         lacking.find(([names]) => names.test(name))?.[1],
         leaveOutWords,

@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { whyMissing } from '../actions/run-action.ts';
+import { languageLines, whyMissing } from '../actions/run-action.ts';
 import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
 import { noServiceAccountLines } from '../container/service-account.ts';
@@ -38,7 +38,8 @@ export async function runScript(running: RunningStep, step: Step, scope: Scope):
   await readCommandFiles(running);
   if (exitCode === 0) return;
   const advice = log.missesCluster ? noServiceAccountLines : whyMissing(log.missingProgram);
-  throw new Error([`Process completed with exit code ${exitCode}.`, ...advice].join('\n'));
+  const cause = languageLines('command', log.missingProgram);
+  throw new Error([...cause, `Process completed with exit code ${exitCode}.`, ...advice].join('\n'));
 }
 
 /** Takes over the variables, outputs, PATH and summary that the script has written to its command files. */

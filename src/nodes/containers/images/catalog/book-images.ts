@@ -1,11 +1,8 @@
 // Stand-ins for the apps of four books. They have the originals' names, ports and settings; programs and texts are ours.
 import type { ImageSpec } from '../image.ts';
-import { words } from '../words.ts';
 import { commandsIn, script } from './base-layers.ts';
-import { app, image, loop, page, placeholder } from './course-parts.ts';
-import { nginxFamily } from './nginx.ts';
+import { app, heading, image, loop, ownVersion, page, placeholder, site } from './course-parts.ts';
 
-const ownVersion = `echo "This is the lab's own version of this image's app."`;
 const stress = { '/bin/stress': { program: 'stress' } };
 
 const kiadaPage = (version: string) => `Version ${version}, in the pod {hostname}
@@ -21,13 +18,6 @@ Node agent: {@NODE_AGENT_URL}
 /** Each version takes what it needs from the pod's variables, so they differ only in their number. */
 const kiada = (tag: string, names = `luksa/kiada:${tag}`) =>
   app(names, 'kiada', 8080, { '/pages/index': kiadaPage(tag), '/pages/healthz/ready': 'Ready\n' });
-
-/** An nginx with files of its own. */
-function site(names: string, pages: Readonly<Record<string, string>>): ImageSpec {
-  const { config, layers } = nginxFamily.image({ version: '1.17.10', variant: 'alpine' });
-  const files = Object.entries(pages).map(([name, text]) => [`/usr/share/nginx/html/${name}`, text]);
-  return { names: words(names), config, layers: [...layers, Object.fromEntries(files)] };
-}
 
 const tlsProxyConfig = `pid /tmp/nginx.pid;
 events {}
@@ -49,8 +39,6 @@ for crt in /etc/certs/*.crt /etc/config/*.crt /etc/envoy/*.crt; do
 done
 openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=example.com -keyout /tmp/tls.key -out /tmp/tls.crt 2> /dev/null
 exec nginx -c /tls-proxy.conf`;
-
-const heading = (text: string) => `<h1>${text}</h1>\n<p>This is the lab's own version of this image's page.</p>\n`;
 
 export const bookImages: readonly ImageSpec[] = [
   // Kubernetes in Action, second edition

@@ -16,6 +16,7 @@ import { courseImages } from './course-images.ts';
 import { databaseFamilies } from './databases.ts';
 import { demoFamilies, demoImages } from './demo.ts';
 import { kubiaImages } from './kubia.ts';
+import { lectureImages } from './lecture-images.ts';
 import { monitoringFamilies } from './monitoring.ts';
 import { nginxFamily } from './nginx.ts';
 import { nodeFamily } from './nodejs.ts';
@@ -24,6 +25,10 @@ import { publishedVersions } from './published.ts';
 /** All images of the lab's registry. */
 export const catalog: Catalog = {
   listed: words('alpine busybox curlimages/curl httpd luksa/kubia nginx node postgres redis ubuntu'),
+  // The lectures build and push their apps under these names.
+  openToPush: words(
+    'docker.io/smlinux/ docker.io/subicura/whoami docker.io/subicura/guestbook- docker.io/subicura/docker-',
+  ),
   mirrors: {
     'k8s.gcr.io/': 'registry.k8s.io/',
     'gcr.io/google_containers/': 'registry.k8s.io/',
@@ -33,6 +38,10 @@ export const catalog: Catalog = {
     'public.ecr.aws/docker/': 'docker.io/',
     'registry.hub.docker.com/': 'docker.io/',
   },
+  placeholder: (name) => ({
+    config: { entrypoint: ['/placeholder', name] },
+    layers: [busyboxLayer, { '/placeholder': { program: 'named-placeholder' } }],
+  }),
   families: [
     nginxFamily,
     nodeFamily,
@@ -104,6 +113,7 @@ export const catalog: Catalog = {
     ...demoImages,
     ...courseImages,
     ...bookImages,
+    ...lectureImages,
     kubectlProxyImage,
     {
       names: [

@@ -2,6 +2,7 @@
 import type { ImageConfig, ImageSpec, Layer } from '../image.ts';
 import { words } from '../words.ts';
 import { busyboxLayer, commandsIn, debianLayer } from './base-layers.ts';
+import { nginxFamily } from './nginx.ts';
 
 const tools = commandsIn('/usr/bin', ['curl', 'wget', 'nc']);
 
@@ -34,3 +35,17 @@ export function placeholder(names: string, what: string, more: string, port?: nu
     ? loop(names, `trap exit TERM; echo "${notice}"; sleep infinity & wait`)
     : app(names, 'placeholder', port, { '/pages/index': `${notice}\n` });
 }
+
+/** An nginx with files of its own. */
+export function site(names: string, pages: Readonly<Record<string, string>>): ImageSpec {
+  const { config, layers } = nginxFamily.image({ version: '1.17.10', variant: 'alpine' });
+  const files = Object.entries(pages).map(([name, text]) => [`/usr/share/nginx/html/${name}`, text]);
+  return { names: words(names), config, layers: [...layers, Object.fromEntries(files)] };
+}
+
+/** The command with which a script says that it is not the original. */
+export const ownVersion = `echo "This is the lab's own version of this image's app."`;
+
+/** A page that says that it is not the original. */
+export const heading = (text: string): string =>
+  `<h1>${text}</h1>\n<p>This is the lab's own version of this image's page.</p>\n`;

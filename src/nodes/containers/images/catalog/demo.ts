@@ -79,7 +79,7 @@ export const demoImages: readonly ImageSpec[] = [
     layers: [alpineLayer, { '/usr/local/bin/stress': { program: 'stress' } }],
   },
   {
-    names: ['vish/stress'],
+    names: ['vish/stress', 'smlinux/vish-stress'],
     config: { entrypoint: ['/stress'] },
     layers: [
       busyboxLayer,

@@ -114,6 +114,11 @@ const apps = new Map(
         );
       };
     },
+    // For the example on liveness probes: after five answers it fails.
+    unhealthy: (process) => {
+      let left = 5;
+      return (request) => (left-- > 0 ? page(process)(request) : text(`${process.system.hostname} has failed.\n`, 500));
+    },
     // The original computes a million square roots for each request. Here that is only reckoned.
     'hpa-example': (process) => async () => {
       await process.compute(100);

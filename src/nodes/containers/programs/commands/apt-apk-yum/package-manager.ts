@@ -1,3 +1,4 @@
+import { otherLanguage, otherLanguageText } from '../../../../../base/index.ts';
 import type { FileSystem } from '../../../files/file-system.ts';
 import { fileBytes } from '../../../files/inodes.ts';
 import { folderName } from '../../../files/path.ts';
@@ -30,6 +31,10 @@ export const packageManager: Program = async (process) => {
     return printResult(process, offer);
   const adds = action === (own === 'apk' ? 'add' : 'install');
   if (!adds && !['remove', 'purge', 'del'].includes(action)) return fail(`Invalid operation ${action}\n${offer}`);
+  for (const name of adds ? names : []) {
+    const language = otherLanguage('package', name);
+    if (language !== undefined) return fail(`${name}: ${otherLanguageText(language)}`);
+  }
   const missing = names.filter((name) => findPackage(name, manager) === undefined);
   // `apk del .build-deps` names a group of packages.
   if (adds && missing.length > 0) return fail(`Unable to locate package ${missing.join(', ')}\n${offer}`);
