@@ -86,6 +86,25 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
   await checkRequests(browser);
   await checkParts(browser);
   await checkMarks(browser);
+  await checkClosedTab(browser);
+}
+
+/** Behind another tab, *Apps* draws nothing. The counts stay right, and the count of problems leads to the first one. */
+async function checkClosedTab(browser: Browser): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 1040, height: 500 });
+  const { page } = panel;
+  await panel.post({ type: 'showView', view: 'inside' });
+  await panel.show({ items: [node('node-1'), pod('a', { node: 'node-1' }), pod('b', { state: 'broken' })] });
+  const object = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'b' };
+  const reason = { id: 'crash', health: 'error', object, sentence: 'It stops.', short: 'crashed', fixes: [] } as const;
+  await panel.post({ type: 'reasons', reasons: [reason], problemCount: 1 });
+  await page.locator('.summary', { hasText: '1 of 2 pods ready' }).waitFor();
+  assert.equal(await page.locator('.grid :is(.head, .row), .narrow').count(), 0);
+  await page.setViewportSize({ width: 545, height: 500 });
+  await page.locator('.narrow .problems').click();
+  await page.locator('.box', { hasText: 'It stops.' }).waitFor();
+  assert.deepEqual(panel.problems, []);
+  await page.context().close();
 }
 
 /** A healthy mark has no element of its own, but it has a name under the pointer, and a click opens it. */
@@ -144,6 +163,10 @@ async function checkRequests(browser: Browser): Promise<void> {
   await panel.post({ type: 'objects', reset: false, upserted, deleted: [], more: false });
   await page.waitForFunction('dots >= 2 && document.querySelector(".dot") === null');
   assert.equal(await page.evaluate('dots'), 2);
+  await page.locator('.slow').waitFor();
+  const others = scene.items.filter(({ kind }) => kind !== 'TrafficFlow');
+  await panel.show({ items: [...others, { ...flow, service: 'kube-system/kube-dns' }] });
+  await page.locator('.slow').waitFor({ state: 'hidden' }); // it would have nothing to slow down
   await page.context().close();
 }
 

@@ -51,6 +51,8 @@ export function findFlaws(page: Pick<Page, 'evaluate'>): Promise<readonly string
     for (const [index, { box, key, card }] of boxes.entries()) {
       if (card.left < 0 || card.right > innerWidth) flaws.push(key + ' is outside of the page');
       for (const other of boxes.slice(0, index)) if (meet(card, other.card, 0, 0)) flaws.push(key + ' covers ' + other.key);
+      for (const why of all('.ob-why rect', box))
+        if (rect(why).bottom > card.bottom) flaws.push(key + ': its Why? reaches into the next box');
       const kind = all('.ob-kind', box).map((text) => text.textContent).join('');
       if (!box.matches('.ob-riddle') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
       const parts = all('text, .ob-sign, .ob-glyph', box).filter((part) => !part.closest('.ob-why, .ob-number') && rect(part).width > 0);

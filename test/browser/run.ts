@@ -306,6 +306,9 @@ async function walk(page: Page): Promise<void> {
     await row('Your first app').dblclick();
     await webviewWith(page, '.checks');
     await webviewWith(page, '.rail');
+    // The lesson's terminal moves from the panel to below the graph. That takes the focus, and would close the palette.
+    await page.locator('.editor-group-container .xterm').waitFor();
+    await page.locator('.part.panel').waitFor({ state: 'hidden' });
     await picture('13-everything');
   });
   await step('lesson and graph follow the theme', async () => {

@@ -1,4 +1,4 @@
-import type { App, AppCount, Plan, PlannedRow } from '../../src/editor/graph/index.ts';
+import type { App, AppCount, PlannedRow } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
 import { progressText } from './state-words.ts';
@@ -22,12 +22,16 @@ export function countAll(rows: readonly Pick<PlannedRow, 'count'>[]): Pick<AppCo
 }
 
 /** Speaks of apps that have gained or lost ready pods. readyByApp is what was known before, and is updated. */
-export function speakOfChanges(plan: Plan, readyByApp: Map<string, number>, announcer: Announcer): void {
+export function speakOfChanges(
+  rows: readonly Pick<PlannedRow, 'app' | 'count'>[],
+  readyByApp: Map<string, number>,
+  announcer: Announcer,
+): void {
   const summary = () => {
-    const { ready, pods } = countAll(plan.rows);
+    const { ready, pods } = countAll(rows);
     return translate('{0} of {1} pods ready', ready, pods);
   };
-  for (const { app, count } of plan.rows) {
+  for (const { app, count } of rows) {
     const before = readyByApp.get(app.id);
     if (before === count.ready) continue;
     readyByApp.set(app.id, count.ready);

@@ -178,6 +178,7 @@ function showView(view: GraphView): void {
   stage.grid.hidden = view !== 'apps';
   stage.list.root.hidden = true;
   request.root.hidden = view !== 'request';
+  stage.requestFrame();
 }
 
 function showPast(shown: ShownPast | undefined): void {

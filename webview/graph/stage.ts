@@ -10,6 +10,7 @@ import {
   type Plan,
   type PlannedRow,
   planRows,
+  wideMin,
 } from '../../src/editor/graph/index.ts';
 import type {
   GraphAbilities,
@@ -33,7 +34,7 @@ import { createHeads, type Heads } from './nodes/heads.ts';
 import { objectKey } from './object-key.ts';
 import { ownRowOf, Reasons } from './reasons.ts';
 import { createPicture } from './rows/picture.ts';
-import { createRequests, requestStepMs } from './rows/request-dots.ts';
+import { createRequests, hasRequests, requestStepMs } from './rows/request-dots.ts';
 import type { Scene, ShownPacket } from './scene.ts';
 import { podsIn } from './screen-reader-texts.ts';
 import { createTools, type Filter, type Tools } from './tools.ts';
@@ -88,6 +89,8 @@ export class Stage {
   private cpu: CpuUse | undefined;
   private plan: Plan | undefined;
   private scene: Scene | undefined;
+  /** Kept by an observer: reading it while drawing would force a layout. */
+  private pageWidth = window.innerWidth;
   private version = 0;
   private seen = '';
   private frame = 0;
@@ -111,9 +114,12 @@ export class Stage {
       switchCpu: (isOn) => this.switchCpu(isOn),
       setLevel: (next) => this.change(() => (this.level = next)),
       nextProblem: () => {
+        if (this.grid.hidden) {
+          this.showView('apps');
+          this.draw();
+        }
         const next = this.boxes.next(this.reasons.troubles);
         if (next === undefined) return;
-        if (this.grid.hidden) this.showView('apps');
         if (next.app === undefined) this.showObject(next.reason.object);
         else this.reveal(next.app);
       },
@@ -185,9 +191,33 @@ export class Stage {
     cancelAnimationFrame(this.frame);
     this.frame = 0;
     if (!this.isLoaded || this.tools === undefined) return;
-    if (this.plan === undefined) setTimeout(() => performance.mark('picture')); // after this frame is painted
-    const { grid, census } = this;
+    const { census } = this;
     const isBusy = census.settle(Date.now());
+    if (this.grid.hidden && this.list.root.hidden) this.showSummary(this.pageWidth >= wideMin);
+    else this.drawTab();
+    clearTimeout(this.timer);
+    if (isBusy || census.nodes.some(({ name }) => census.isSilent(name)))
+      this.timer = setTimeout(() => this.requestFrame(), restMs);
+  }
+
+  /** Draws what all tabs have: the counts of pods and problems. They include the rows that a packet hides. */
+  private showSummary(isWide: boolean, rows?: readonly Pick<PlannedRow, 'app' | 'count'>[]): void {
+    const { census } = this;
+    const counted =
+      rows ??
+      census.apps.filter((app) => this.isShown(app)).map((app) => ({ app, count: countApp(app, census.isLost) }));
+    document.body.classList.toggle('narrow', !isWide);
+    this.tools.showSummary({
+      ...countAll(counted),
+      problems: census === this.live ? this.reasons.count : 0,
+      speed: census.all('Clock')[0]?.speed ?? 1,
+    });
+    speakOfChanges(counted, this.readyByApp, this.announcer);
+  }
+
+  private drawTab(): void {
+    if (this.plan === undefined) setTimeout(() => performance.mark('picture')); // after this frame is painted
+    const { grid } = this;
     // Read first, then written: a browser that must do both in turn lays out the page each time.
     const { clientWidth, clientHeight } = grid.hidden ? this.list.root : grid;
     const view = { top: grid.scrollTop, width: clientWidth, height: clientHeight - headsHeight };
@@ -196,9 +226,6 @@ export class Stage {
     if (this.scene !== undefined) this.checkedRow.keepInSight(this.scene, view);
     if (this.wanted !== undefined) this.showObject(this.wanted);
     keepTabStop(grid);
-    clearTimeout(this.timer);
-    if (isBusy || census.nodes.some(({ name }) => census.isSilent(name)))
-      this.timer = setTimeout(() => this.requestFrame(), restMs);
   }
 
   /** Returns true if it must be called again. */
@@ -244,26 +271,22 @@ export class Stage {
     }
     this.seen = now;
     const scene = (this.scene = this.sceneOf(plan, calls));
-    document.body.classList.toggle('narrow', !isWide);
+    this.showSummary(isWide, packet === undefined ? plan.rows : undefined);
     this.grid.setAttribute('aria-rowcount', String(plan.rows.length + 1));
     this.grid.setAttribute('aria-colcount', String(columns.length + 1));
-    // The heads and the tools also count the rows that a packet hides.
+    // The heads also count the rows that a packet hides.
     const shown =
       packet === undefined ? plan.rows.map(({ app }) => app) : census.apps.filter((app) => this.isShown(app));
     const system = census.apps.filter((app) => isSystem(app) && !this.isShown(app));
     this.heads.update(scene, podsByNode(shown), podsByNode(system), podsByNode(shown, 'finished'));
     this.empty.hidden = plan.rows.length > 0 || !this.isRunning || packet !== undefined;
     this.tools.update({
-      ...countAll(packet === undefined ? plan.rows : shown.map((app) => ({ count: countApp(app, census.isLost) }))),
-      problems: isNow ? reasons.count : 0,
       level: plan.level,
       isEmpty: plan.rows.length === 0,
       isWide,
       isList: !this.list.root.hidden,
-      speed: census.all('Clock')[0]?.speed ?? 1,
-      hasRequests: isNow && census.all('TrafficFlow').length > 0,
+      hasRequests: isNow && hasRequests(census, plan.rows),
     });
-    speakOfChanges(plan, this.readyByApp, this.announcer);
     this.list.update(scene);
     return this.picture.draw(scene, view.top, view.top + view.height);
   }
@@ -437,8 +460,13 @@ export class Stage {
     grid.addEventListener('focusin', () => keepTabStop(grid));
     grid.addEventListener('scroll', () => this.requestFrame(), { passive: true });
     new ResizeObserver(() => this.requestFrame()).observe(grid);
+    new ResizeObserver(([page]) => {
+      this.pageWidth = page?.contentRect.width ?? 0;
+      this.requestFrame();
+    }).observe(document.documentElement);
     setInterval(() => {
-      if (this.scene !== undefined && this.census === this.live) this.requests.step(this.picture.drawn, this.scene);
+      if (this.scene === undefined || this.census !== this.live) return;
+      this.requests.step(grid.hidden ? [] : this.picture.drawn, this.scene);
     }, requestStepMs);
   }
 

@@ -27,7 +27,7 @@ button[disabled] { opacity: .45; cursor: default; }
 .tab { height: 24px; padding: 0 9px; border-radius: 3px; color: var(--muted); }
 .tab[aria-pressed=true] { color: inherit; background: var(--vscode-toolbar-activeBackground, var(--vscode-list-inactiveSelectionBackground)); outline: 1px solid var(--vscode-contrastBorder, transparent); }
 .tabs .tab[aria-pressed=true] { border-radius: 3px 3px 0 0; box-shadow: inset 0 -2px var(--vscode-focusBorder); }
-.tools .summary { margin-left: 4px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
+.tools .summary { margin-left: 4px; padding-left: 10px; border-left: 1px solid var(--line); font-size: 12px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
 /* Requests, etcd and packets can be followed only in the lab. */
 .other-cluster [data-view=request], .other-cluster [data-view=etcd], .other-cluster .follow-packet { display: none; }
 .view { display: flex; flex-direction: column; flex: 1; min-height: 0; }

@@ -19,21 +19,27 @@ export interface Tools {
   readonly caption: HTMLElement;
   /** A line of its own, shown while the cluster's time runs fast. */
   readonly fast: HTMLElement;
+  showSummary(summary: Summary): void;
   update(state: ToolsState): void;
   setTabs(tabs: readonly HTMLElement[]): void;
 }
 
-export interface ToolsState {
+/** What the tools say in every tab. */
+export interface Summary {
   readonly ready: number;
   readonly pods: number;
   readonly problems: number;
+  /** How fast the cluster's time runs. */
+  readonly speed: number;
+}
+
+/** What the tools of the tab *Apps* depend on. */
+export interface ToolsState {
   readonly level: Level;
   readonly isEmpty: boolean;
   readonly isWide: boolean;
   readonly isList: boolean;
-  /** How fast the cluster's time runs. */
-  readonly speed: number;
-  /** The network has counted requests. */
+  /** The network has counted requests that the rows draw. */
   readonly hasRequests: boolean;
 }
 
@@ -57,6 +63,7 @@ export interface ToolsActions {
 /** Makes the tools. */
 export function createTools(actions: ToolsActions): Tools {
   let level: Level = 'card';
+  let ready = 0;
   const tabs = element('span', { class: 'tabs' });
   const summary = element('span', { class: 'summary' });
   const problems = element('button', { class: 'problems', onclick: () => actions.nextProblem() });
@@ -95,8 +102,8 @@ export function createTools(actions: ToolsActions): Tools {
     caption,
     fast,
     setTabs: (all) => tabs.replaceChildren(...all),
-    update(state) {
-      ({ level } = state);
+    showSummary(state) {
+      ({ ready } = state);
       const text =
         state.pods === 0
           ? translate('No running pods')
@@ -111,11 +118,14 @@ export function createTools(actions: ToolsActions): Tools {
       if (problems.textContent !== trouble) problems.textContent = trouble;
       problems.hidden = trouble === '';
       fast.hidden = state.speed === 1;
-      speed.textContent = translate('Time runs {0} times as fast. Back to normal', state.speed);
+      if (!fast.hidden) speed.textContent = translate('Time runs {0} times as fast. Back to normal', state.speed);
+    },
+    update(state) {
+      ({ level } = state);
       const words = level === 'cell' ? translate('stronger: more pods') : translate('rows are apps, columns are nodes');
       if (caption.textContent !== words) caption.textContent = words;
       list.hidden = state.isEmpty;
-      packet.hidden = state.ready === 0 || !state.isWide; // each pod's box has it too
+      packet.hidden = ready === 0 || !state.isWide; // each pod's box has it too
       slow.hidden = !state.hasRequests || state.isList;
       list.setAttribute('aria-pressed', String(state.isList));
     },

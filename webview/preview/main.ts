@@ -43,7 +43,7 @@ function sourceOf({ leftOutCount, isRiddle }: PreviewManifests): DiagramSource {
           ? translate('The last {0} manifests are not drawn.', leftOutCount)
           : translate('What this file asks for. A click on a box goes to its lines.'),
     ],
-    emptyText: translate('It has no Kubernetes manifest.'),
+    emptyText: leftOutCount > 0 ? '' : translate('It has no Kubernetes manifest.'),
     isListed: () => false, // another file or the cluster may have it
     isRiddle: () => isRiddle,
     reasonOf: () => undefined,

@@ -1,5 +1,5 @@
 /** From this width on, texts stand beside the pods and not above them. */
-const wideMin = 760;
+export const wideMin = 760;
 export const margin = 12;
 /** The room for lines between apps, at the far left. */
 const gutterWidth = 22;

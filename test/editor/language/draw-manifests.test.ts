@@ -51,6 +51,23 @@ it('shows what workloads would make, and calls a reference broken only if it is 
   `);
 });
 
+const podText = (metadata: object, container: object = {}): string =>
+  `---\n${JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers: [container] } })}\n`;
+
+it('draws what a file puts into the namespaces of Kubernetes, and takes an empty namespace for none', () => {
+  const text = podText({ name: 'a', namespace: 'kube-system' }) + podText({ name: 'b', namespace: '' });
+  expect(boxesOf(draw(text).map(({ item }) => item)).map(({ key }) => key)).toEqual([
+    'Pod/kube-system/a',
+    'Pod/shop/b',
+  ]);
+});
+
+it('stays small for a huge name, and stops after 2,000 references', () => {
+  expect(JSON.stringify(draw(podText({ name: 'n'.repeat(100_000) }))).length).toBeLessThan(2000);
+  const envFrom = Array.from({ length: 100 }, (_, index) => ({ configMapRef: { name: `c${index}` } }));
+  expect(draw(podText({ name: 'a' }, { envFrom }).repeat(25))).toHaveLength(20);
+});
+
 it('knows the lines of each manifest', () => {
   expect(
     draw(shopText)

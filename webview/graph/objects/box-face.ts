@@ -20,8 +20,8 @@ export interface Face {
   readonly corner: string | undefined;
   readonly rows: readonly Row[];
   readonly tone: Tone;
-  /** Where *Why?* stands, if the box has one: beside the kind, or as `?` on the lower edge. */
-  readonly why: 'corner' | 'edge' | undefined;
+  /** *Why?*, if the box has one. It stands beside the kind, or as `?` on the upper edge if the kind is too long. */
+  readonly why: { readonly text: string; readonly y: number } | undefined;
 }
 
 /** From a box's edge to its text. */
@@ -98,6 +98,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
   addText(nearText(box));
   addText(elsewhereText(box, frame));
-  const why = !asksWhy ? undefined : fitsCorner(translate('Why?')) ? 'corner' : 'edge';
+  const whyText = [translate('Why?'), '?'].find(fitsCorner);
+  const why = asksWhy ? { text: whyText ?? '?', y: whyText === undefined ? -8 : 5 } : undefined;
   return { kindLines, nameLines, corner: isInCorner ? corner : undefined, rows, tone, why };
 }

@@ -83,13 +83,7 @@ export function BoxShape({ placed, face, label, standsOut, isTabStop, number, wa
       {face.rows.map((row) => (
         <BoxRow key={row.y} row={row} box={box} room={width - 2 * padding} wanted={wanted} />
       ))}
-      {face.why !== undefined && (
-        <Why
-          text={face.why === 'corner' ? translate('Why?') : '?'}
-          right={width - 5}
-          top={face.why === 'corner' ? 5 : height - 6}
-        />
-      )}
+      {face.why !== undefined && <Why text={face.why.text} right={width - 5} top={face.why.y} />}
       {number !== undefined && (
         <g class="ob-number" transform="translate(-1 -1)">
           <circle r={8} />

@@ -55,7 +55,7 @@ function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<
   const tone = form === 'missing' ? 'error' : 'none';
   if (isPreview) return { text: translate('not in this file'), tone };
   if (form === 'unknown') return { text: translate('not listed here'), tone };
-  return { text: isSelector ? translate('none has this label') : translate('does not exist'), tone };
+  return { text: isSelector ? translate('no pod has this label') : translate('does not exist'), tone };
 }
 
 function stackState({ counts, items }: Box, reason: GraphReason | undefined): ReturnType<typeof stateOfBox> {

@@ -1,4 +1,4 @@
-import { type PlacedPod, type PlannedRow, wayTo } from '../../../src/editor/graph/index.ts';
+import { type Census, type PlacedPod, type PlannedRow, wayTo } from '../../../src/editor/graph/index.ts';
 import { element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import type { Scene } from '../scene.ts';
@@ -56,6 +56,12 @@ export function createRequests(): Requests {
         else waiting.delete(service);
     },
   };
+}
+
+/** True if the network has counted requests to a Service of these rows. Only those are drawn. */
+export function hasRequests(census: Census, rows: readonly PlannedRow[]): boolean {
+  const asked = new Set(census.all('TrafficFlow').map(({ service }) => service));
+  return rows.some(({ app }) => app.services.some(({ namespace, name }) => asked.has(`${namespace}/${name}`)));
 }
 
 function fly(row: HTMLElement, points: ReturnType<typeof wayTo>, uid: string, slowness: number): void {

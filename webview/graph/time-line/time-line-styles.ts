@@ -21,7 +21,6 @@ export const timeLineStyles = `
 .when b { display: block; font-weight: 400; }
 .when div { display: flex; gap: 8px; font-size: 11px; color: var(--muted); white-space: nowrap; }
 .past b { white-space: nowrap; }
-.narrow .summary:has(+ .problems:not([hidden])) { display: none; }
 .narrow .time { gap: 8px; }
 .narrow .time .legend { display: none; }
 .narrow .when { width: 62px; }

@@ -117,7 +117,6 @@ function layOutNode(name: string, frame: Rect, boxHeight: number, gapY: number):
   // In a tall node the pods stand below their runtime, and in a flat one beside it.
   const belowY = runtime.y + boxHeight + 8;
   const isTall = foot.y - belowY >= 44;
-  const besideY = kubelet.y + boxHeight + 6;
   return {
     name,
     frame,
@@ -126,7 +125,7 @@ function layOutNode(name: string, frame: Rect, boxHeight: number, gapY: number):
     runtime: isTall ? { ...runtime, width } : runtime,
     pods: isTall
       ? { x, y: belowY, width, height: foot.y - belowY }
-      : { ...right, y: besideY, height: foot.y - besideY },
+      : { ...right, y: runtime.y, height: foot.y - runtime.y },
     foot,
   };
 }

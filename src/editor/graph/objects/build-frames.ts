@@ -13,7 +13,7 @@ const oldSetsMax = 2;
 
 /**
  * The frames of a picture: first the namespace `first`, then the others by name, and last what has no namespace. Those
- * of Kubernetes itself are left out, unless they are among `wanted`.
+ * of Kubernetes itself are left out, unless they are among `wanted`. A preview has all that its file has.
  */
 export function buildFrames(
   set: ObjectSet,
@@ -24,8 +24,9 @@ export function buildFrames(
   const declared = outside.filter(({ item }) => item.kind === 'Namespace').map(({ item }) => item.name);
   const own = outside.filter(({ item }) => item.kind !== 'Namespace' && isShown(item, options));
   const top = first ?? 'default';
+  const isWanted = (name: string): boolean => options.isPreview || name === first || wanted.includes(name);
   const names = [...new Set([...declared, ...set.spaces.keys()])]
-    .filter((name) => name !== '' && (!isSystemNamespace(name) || name === first || wanted.includes(name)))
+    .filter((name) => name !== '' && (!isSystemNamespace(name) || isWanted(name)))
     .sort((a, b) => Number(b === top) - Number(a === top) || (a < b ? -1 : 1));
   const frames = names.map((namespace) => buildFrame(namespace, set, options, own));
   const rest = new FrameBuilder('', set, options);
@@ -40,7 +41,7 @@ export function buildFrames(
   );
   for (const entry of own) {
     const { key } = entry.item;
-    if (!drawn.has(key) && (!ofSystem.has(key) || options.pinned.has(key))) rest.add(boxOf(entry));
+    if (!drawn.has(key) && (!ofSystem.has(key) || options.isPreview || options.pinned.has(key))) rest.add(boxOf(entry));
   }
   return [...frames, rest.finish()].filter(
     ({ namespace, boxes }) =>
