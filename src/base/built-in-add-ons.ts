@@ -1,14 +1,10 @@
-// Courses begin by installing add-ons that the lab has built in. Their images can't run here.
+import { addOnAdvice, addOnOfApiVersion, addOnOfImage } from './known-add-ons.ts';
 
-const addOns = [
-  ['ingress-nginx', /(?:^|\/)(?:ingress-nginx\/[\w-]+|nginx-ingress-controller)(?:[:@][^/]*)?$/],
-  ['metrics-server', /(?:^|\/)metrics-server(?:-amd64)?(?:[:@][^/]*)?$/],
-  ['Argo CD', /(?:^|\/)argoproj\/argocd(?:[:@][^/]*)?$/],
-] as const;
-
-/** The add-on that an image belongs to, if the lab has its own in that place. */
+/** What the lab has built in, in place of the add-on that an image belongs to. */
 export function builtInAddOn(image: string): string | undefined {
-  return addOns.find(([, pattern]) => pattern.test(image))?.[0];
+  // The hooks of both charts use this image.
+  if (image.includes('ingress-nginx/kube-webhook-certgen')) return 'ingress-nginx & Prometheus';
+  return addOnOfImage(image)?.builtIn;
 }
 
 /** Marks the lab's own definition of the kind Application. */
@@ -23,7 +19,7 @@ export function builtInAddOnOf(name: string, labels: Readonly<Record<string, str
 
 /** What a learner reads who has installed such an add-on. */
 export function builtInAddOnText(addOn: string): string {
-  return `this lab has its own ${addOn} built in, so nothing needs installing. The installed one can't run, and gets in the way. Undo it with: kubectl delete -f <the same file>`;
+  return `this lab has its own ${addOn} built in, so nothing needs installing. The installed one can't run, and gets in the way. Undo it with helm uninstall, or with kubectl delete -f and the same file`;
 }
 
 /** With this label set to `on`, the namespace kube-system asks the lab to install the Gateway API. */
@@ -38,8 +34,11 @@ export const argoCdLabel = 'lab.drydock.dev/argo-cd';
 /** With this setting in its own git config, Applications may read a repository. */
 export const sharedRepositorySetting = 'drydock.shared';
 
-/** A further line for the error about an unknown kind, if the lab can install it. Otherwise empty. */
+/** A further line for the error about an unknown kind, if the lab can install it or knows its add-on. Otherwise empty. */
 export function unknownKindHint(apiVersion: string): string {
+  const addOn = addOnOfApiVersion(apiVersion);
+  if (addOn !== undefined)
+    return `\nThis kind comes with ${addOn.name}, which a Drydock lab can't run. ${addOnAdvice(addOn)}`;
   if (apiVersion === 'argoproj.io/v1alpha1')
     return `\nA Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace ${argoCdNamespace}`;
   return apiVersion.startsWith('gateway.networking.k8s.io/')

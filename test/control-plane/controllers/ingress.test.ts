@@ -152,6 +152,18 @@ it('uses node ports, also in redirects, if the computer does not give it 80 and 
   );
 });
 
+it('names the Service that has taken port 80, and gets the port when that is deleted', async () => {
+  await shell.run('kubectl create service loadbalancer other --tcp=80');
+  await apply(ingress('shop', {}));
+  await cluster.advance(10_000);
+  const service = await cluster.resource('v1', 'services', 'kube-system').get('lab-ingress');
+  expect((await shell.run('events OtherPorts')).replace(/^.*?: /, '')).toBe(
+    `The Service default/other has the port 80. Delete it, or give it another port. Until then, use the port ${service['spec'].ports[0].nodePort} for http, and 443 for https.\n`,
+  );
+  await shell.run('kubectl delete service other\nsleep 10s');
+  expect(await shell.run('curl shop.localhost:80')).toMatch(/→ 200 a /);
+});
+
 it('follows the annotations of ingress-nginx, and says which it does not', async () => {
   const canary = { canary: 'true', 'canary-weight': '25', 'canary-by-header': 'X-New', 'canary-by-cookie': 'new' };
   await apply(

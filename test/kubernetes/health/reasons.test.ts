@@ -121,7 +121,7 @@ describe('an image', () => {
     const containers = 'containers: [{name: main, image: "k8s.gcr.io/metrics-server/metrics-server:v0.3.7"}]';
     expect(await told('image-built-in', pod('own', containers))).toMatchInlineSnapshot(`
       "error Pod own (already built in)
-      This lab has its own metrics-server built in, so nothing needs installing. The installed one cannot run, and gets in the way. Undo it with kubectl delete -f and the same file.
+      This lab has its own metrics-server built in, so nothing needs installing. The installed one cannot run, and gets in the way. Undo it with helm uninstall, or with kubectl delete -f and the same file.
       It is set to: image: k8s.gcr.io/metrics-server/metrics-server:v0.3.7
       (Open manifest) manifest of Pod"
     `);

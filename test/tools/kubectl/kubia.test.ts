@@ -125,10 +125,10 @@ describe('the course, typed into our kubectl', () => {
       .toBe('No resources found in default namespace.\n');
   }, 90_000);
 
-  it('warns who installs what the lab has built in', async () => {
+  it('warns in a dry run who installs what the lab has built in', async () => {
     const create = 'kubectl create deployment ms --image=registry.k8s.io/metrics-server/metrics-server:v0.8.0';
     expect(await run(`${create} --dry-run=client -o yaml | kubectl apply --dry-run=server -f -`)).toMatch(
-      /^deployment.apps\/ms created \(server dry run\)\nWarning: this lab has its own metrics-server built in, .* kubectl delete -f/,
+      /^Warning: STDIN installs metrics-server, which this lab can't run.\n.* built in, [^]*^deployment.apps\/ms created \(server dry run\)$/m,
     );
   });
 });

@@ -6,6 +6,7 @@ import {
   oldestFirst,
   sameValue,
   secrets,
+  services,
 } from '../../../kubernetes/api/index.ts';
 import { type Disposable, encodeBase64, encodeText } from '../../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
@@ -13,7 +14,15 @@ import type { Tls } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import { defaultCertificate, planSite } from './ingress-site.ts';
-import { applyNginx, collectMs, deleteNginx, type NginxName, onRoutingChange, type Served } from './nginx-objects.ts';
+import {
+  applyNginx,
+  collectMs,
+  deleteNginx,
+  type NginxName,
+  onRoutingChange,
+  ownerOfPort,
+  type Served,
+} from './nginx-objects.ts';
 import { References } from './references.ts';
 
 export { gatewayController } from './gateway.ts';
@@ -96,7 +105,15 @@ export function startIngressController(context: ControllerContext, tls: Tls): Di
     const [http, https] = ports.map(({ port, nodePort, isOpen }) => (isOpen ? port : nodePort));
     const status = { ingress: [{ ip, ports: [http, https].map((port = 0) => ({ port, protocol: 'TCP' })) }] };
     if (!(await setStatus(ingress, status)) || ports.every(({ isOpen }) => isOpen)) return;
-    const message = `This computer does not give the lab the ports 80 and 443. Use the port ${http} for http, and ${https} for https.`;
+    const taken = ports.flatMap(({ port, isOpen }) => {
+      const owner = isOpen ? undefined : ownerOfPort(informers.informer(services).lister.list(), port);
+      return owner === undefined ? [] : [`The Service ${owner} has the port ${port}.`];
+    });
+    const cause =
+      taken.length === 0
+        ? 'This computer does not give the lab the ports 80 and 443. Use'
+        : `${taken.join(' ')} Delete it, or give it another port. Until then, use`;
+    const message = `${cause} the port ${http} for http, and ${https} for https.`;
     recorder.event(objectReference(ingresses, ingress), 'Normal', 'OtherPorts', message);
   }
 

@@ -104,6 +104,14 @@ function servedAt({ spec, status }: Service): Served | undefined {
   return ip === undefined ? undefined : { ip, ports: outside, waitsForTrust };
 }
 
+/** The namespace and name of the Service whose load balancer has a port of the computer. */
+export function ownerOfPort(all: readonly Service[], port: number): string | undefined {
+  const owner = all.find(({ status }) =>
+    status?.loadBalancer?.ingress?.[0]?.ports?.some((each) => each.port === port && each.error === undefined),
+  );
+  return owner && `${owner.metadata.namespace}/${owner.metadata.name}`;
+}
+
 /** Deletes what applyNginx has made. */
 export async function deleteNginx({ client, informers }: ControllerContext, name: NginxName): Promise<void> {
   for (const ref of nginxKinds) {

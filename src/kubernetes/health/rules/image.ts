@@ -71,7 +71,8 @@ export function imageReason(pod: Pod, view: HealthView): Reason | undefined {
       id: 'image-built-in',
       sentence: message('This lab has its own {0} built in, so nothing needs installing.', addOn),
       more: message(
-        'The installed one cannot run, and gets in the way. Undo it with {0} and the same file.',
+        'The installed one cannot run, and gets in the way. Undo it with {0}, or with {1} and the same file.',
+        'helm uninstall',
         'kubectl delete -f',
       ),
       short: message('already built in'),

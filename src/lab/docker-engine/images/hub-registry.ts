@@ -58,6 +58,16 @@ export class Hub {
     return image;
   }
 
+  /** True if a node could pull this image. Unlike `get`, it writes nothing. */
+  has(name: string): boolean {
+    try {
+      return (this.findPushed(parseImageReference(name)) ?? this.catalog.resolve(name)) !== undefined;
+    } catch (error) {
+      if (error instanceof ImageError) return false;
+      throw error;
+    }
+  }
+
   /** A pushed image as a node runs it. */
   async forNode(reference: ImageReference): Promise<Image | undefined> {
     const image = this.findPushed(reference);

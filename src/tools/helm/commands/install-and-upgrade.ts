@@ -1,3 +1,4 @@
+import { isDrydockLab } from '../../kubectl/index.ts';
 import { flag } from '../../shared/index.ts';
 import type { Chart, Values } from '../chart/chart.ts';
 import { fillTable } from '../chart/coalesce.ts';
@@ -10,6 +11,7 @@ import { historyOf, systemLabels } from '../release/secret-storage.ts';
 import { computedValues, contentOf } from '../release/content.ts';
 import { baseOfUpgrade, methodAfter, upgrade as upgradeRelease } from '../release/upgrade-and-rollback.ts';
 import { type Call, command } from './command.ts';
+import { checkForLab, refuseAddOn } from './check-for-lab.ts';
 import { mannerOf, releaseFlags, revisionFlags } from './change-flags.ts';
 import { checkFormat, outputFlag, printAs } from './output.ts';
 import { capabilitiesOf, installableChart, nameAndChart, renderFlags, renderWith } from './render-chart.ts';
@@ -89,18 +91,26 @@ async function installChart(call: SharedCall, name: string, chartName: string, r
   const cluster = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : await call.cluster();
   checkNameForm(name);
   const replaced = cluster && !manner.isDryRun ? await checkName(cluster, name, replaces) : undefined;
+  const namespace = await call.namespace();
+  const render = async (tell: SharedCall['tell']) => {
+    const given = {
+      release: { name, namespace },
+      values,
+      ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
+    };
+    return renderWith({ ...call, tell }, given, cluster, (options) => renderChart(chart, options));
+  };
   if (cluster && !manner.isDryRun && !flags['skip-crds']) {
     const resolved = resolveDependencies(chart, values, () => undefined); // rendering will warn
     const crds = crdsOf(resolved, chart.metadata.name);
+    // An add-on must not leave its definitions behind. A chart that needs them to render is checked below.
+    const mayRefuse = crds.length > 0 && (await isDrydockLab(cluster));
+    const early = mayRefuse ? await render(async () => undefined).catch(() => undefined) : undefined;
+    if (early !== undefined) await refuseAddOn(cluster, early);
     await installDefinitions(cluster, crds, manner.isServerSide ?? true);
   }
-  const namespace = await call.namespace();
-  const given = {
-    release: { name, namespace },
-    values,
-    ...(cluster && { capabilities: await capabilitiesOf(cluster) }),
-  };
-  const rendered = await renderWith(call, given, cluster, (options) => renderChart(chart, options));
+  const rendered = await render(call.tell);
+  if (cluster) await checkForLab(cluster, rendered, manner);
   const now = call.now();
   const release: Release = {
     name,
@@ -142,6 +152,7 @@ async function upgradeChart(
   };
   const asked = manner.isDryRun && flags['dry-run'] !== 'server' ? undefined : cluster;
   const rendered = await renderWith(call, given, asked, (options) => renderChart(chart, options));
+  await checkForLab(cluster, rendered, manner);
   const release: Release = {
     name,
     info: {

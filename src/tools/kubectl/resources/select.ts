@@ -2,7 +2,7 @@ import { apiVersionOf, hasReason, type KubernetesObject, parseLabelSelector } fr
 import { messageOf, unknownKindHint } from '../../../base/index.ts';
 import { fail, throwErrors } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
-import { findSources, type ManifestSources, readObjects } from '../manifests/read-manifests.ts';
+import { findSources, type ManifestObject, type ManifestSources, readObjects } from '../manifests/read-manifests.ts';
 import { type Place, placePath } from '../server/write-objects.ts';
 import { type ListOptions, listPages } from '../server/list-pages.ts';
 import { type Mapping, mappingOfKind } from '../server/mapping.ts';
@@ -39,6 +39,8 @@ export interface Selection extends ManifestSources, ListOptions {
   readonly local?: boolean;
   /** Each page of a list is one target. Otherwise each item is one. */
   readonly wholeLists?: boolean;
+  /** Gets the objects of all files before the first one is used. If it rejects, so does the selection. */
+  readonly checkFiles?: (objects: readonly ManifestObject[]) => Promise<void>;
   /** Continues after an error, and throws all errors at the end. */
   readonly continueOnError?: boolean;
 }
@@ -186,21 +188,37 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
   const sources = await findSources(kubectl, selection);
   const isSingle = sources.length === 1 && sources[0]?.inFolder === undefined && sources[0]?.name !== 'STDIN';
   const matches = selection.labelSelector ? parseLabelSelector(selection.labelSelector) : undefined;
-  return targets(kubectl, selection, isSingle, async function* () {
+  async function* readEntries(): AsyncIterable<FileEntry> {
     // As upstream: an unknown kind costs only its object, and a syntax error only the rest of its file.
     for (const source of sources) {
       try {
         for await (const { object } of readObjects(kubectl, source, selection.isValidated)) {
           if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
-          const read = selection.isTyped ? await typed(object, source.name) : object;
-          yield await targetOf(kubectl, read, source.name, selection.local === true).catch((error) => ({ error }));
+          yield { object: selection.isTyped ? await typed(object, source.name) : object, source: source.name };
         }
       } catch (error) {
         yield { error };
       }
     }
+  }
+  const checked: FileEntry[] = [];
+  if (selection.checkFiles !== undefined) {
+    for await (const entry of readEntries()) checked.push(entry);
+    await selection.checkFiles(checked.filter((entry) => 'object' in entry));
+  }
+  return targets(kubectl, selection, isSingle, async function* () {
+    for await (const entry of selection.checkFiles === undefined ? readEntries() : checked) {
+      if ('error' in entry) yield entry;
+      else
+        yield await targetOf(kubectl, entry.object, entry.source, selection.local === true).catch((error) => ({
+          error,
+        }));
+    }
   });
 }
+
+/** An object of a file, or the error that has ended the file. */
+type FileEntry = ManifestObject | { readonly error: unknown };
 
 async function typed(object: KubernetesObject, source: string): Promise<KubernetesObject> {
   const { decodeTyped } = await import('./decode-typed.ts');

@@ -15,8 +15,11 @@ it.each(readdirSync(testdata).filter((name) => name.endsWith('.txt')))(
   },
 );
 
-it('tells a way out after Ctrl-C and for what it lacks, and its starter chart runs', async () => {
-  const file = path.join(import.meta.dirname, 'own-words.txt');
+it.each([
+  ['tells a way out after Ctrl-C and for what it lacks, and its starter chart runs', 'own-words.txt'],
+  ['refuses add-ons that the lab has built in or cannot run', 'add-ons.txt'],
+])('%s', async (_, name) => {
+  const file = path.join(import.meta.dirname, name);
   const folder = copyCharts();
   const played = await play(readFileSync(file, 'utf8'), folder, (await openHelmShell(folder)).run);
   if (process.env['UPDATE'] === '1') writeFileSync(file, played);

@@ -1,5 +1,4 @@
-import type { Deployment, KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { builtInAddOn, builtInAddOnText } from '../../../../base/index.ts';
+import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, command } from '../../command-line/command.ts';
 import { boolean, text, texts } from '../../../shared/index.ts';
 import {
@@ -13,6 +12,7 @@ import {
 import { dryRunFlag, printFlags, readDryRun, resultPrinter } from '../../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../../command-line/record-flag.ts';
 import { fail, throwErrors, usageError } from '../../errors.ts';
+import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import type { DryRun } from '../../printers/name.ts';
 import { selectByFlags } from '../../resources/select.ts';
 import { deleteObject } from '../../server/write-objects.ts';
@@ -71,7 +71,11 @@ export const apply = command({
     const print = await resultPrinter(kubectl, flags, { dryRun });
     const printsAtOnce = flags.output === '' || flags.output === 'name';
     // Objects that can be read are applied even if other files are broken. --all is only for pruning.
-    const selected = await selectByFlags(call, { all: false, isValidated: fieldValidation !== 'Ignore' });
+    const selected = await selectByFlags(call, {
+      all: false,
+      isValidated: fieldValidation !== 'Ignore',
+      checkFiles: (objects) => refuseAddOns(kubectl, objects, dryRun),
+    });
     const { found: targets, error } = await selected.collect();
     const errors: unknown[] = error === undefined ? [] : [error];
     if (targets.length === 0 && errors.length === 0) fail('no objects passed to apply');
@@ -96,7 +100,6 @@ export const apply = command({
         errors.push(error);
       }
     }
-    for (const addOn of new Set(done.flatMap(addOnsOf))) await kubectl.warn(builtInAddOnText(addOn));
     throwErrors(errors);
     if (!printsAtOnce)
       await print(done.length === 1 ? done[0] : { apiVersion: 'v1', kind: 'List', metadata: {}, items: done }, '');
@@ -112,13 +115,6 @@ export const apply = command({
     }
   },
 });
-
-/** The add-ons that a workload would install, although the lab has them built in. */
-function addOnsOf(object: KubernetesObject): readonly string[] {
-  if (object.apiVersion !== 'apps/v1') return [];
-  const containers = (object as Partial<Deployment>).spec?.template?.spec?.containers;
-  return Array.isArray(containers) ? containers.flatMap((each) => builtInAddOn(String(each?.image)) ?? []) : [];
-}
 
 function check(flags: ApplyCall['flags'], dryRun: DryRun): void {
   const isServerSide = flags['server-side'];

@@ -19,6 +19,7 @@ import {
 } from '../../command-line/print-flags.ts';
 import { recorded, recordFlag } from '../../command-line/record-flag.ts';
 import { describeError, fail, throwWithSource, unmarked, usageError } from '../../errors.ts';
+import { refuseAddOns } from '../../manifests/refuse-add-ons.ts';
 import { withLastApplied, withSavedConfig } from '../../resources/last-applied.ts';
 import { selectByFlags, type Targets } from '../../resources/select.ts';
 import { type ChangeOptions, createObject } from '../../server/write-objects.ts';
@@ -114,7 +115,10 @@ async function createFromFiles(call: Call<typeof createFlags>): Promise<void> {
   const print = await resultPrinter(kubectl, flags, { dryRun });
   requireFiles(flags);
   if (flags.raw !== '') return createRaw(call);
-  const targets = await selectByFlags(call, { isValidated: fieldValidation !== 'Ignore' });
+  const targets = await selectByFlags(call, {
+    isValidated: fieldValidation !== 'Ignore',
+    checkFiles: (objects) => refuseAddOns(kubectl, objects, dryRun),
+  });
   const options = { dryRun, fieldValidation, fieldManager: flags['field-manager'] };
   if (flags.edit) return createEdited(call, targets, options, print);
   const count = await targets.visit(async (target) => {
