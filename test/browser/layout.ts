@@ -97,7 +97,9 @@ async function onLaptop(page: Page, own: Layout, step: Step): Promise<void> {
     const lesson = await openLesson(page);
     await expectLayout(page, (layout) => [inFront(layout), layout.bars], [[title, graph, title], []]);
     await terminal.shows(/heal-and-scale \$$/);
-    assert.deepEqual(await lesson.evaluate('({ width: innerWidth, height: innerHeight })'), laptopPage);
+    const size = await lesson.evaluate<typeof laptopPage>('({ width: innerWidth, height: innerHeight })');
+    const offPx = Math.max(Math.abs(size.width - laptopPage.width), Math.abs(size.height - laptopPage.height));
+    assert.ok(offPx <= 1, `the lesson has ${JSON.stringify(size)}`); // VS Code rounds
     assert.equal(await page.locator('.terminal-wrapper .xterm-rows > div').count(), 9);
     await partsOf(page).picture('70-layout');
   });

@@ -41,7 +41,9 @@ export function toSvgFile(picture: SVGSVGElement): string {
   background.setAttribute('fill', getComputedStyle(picture).getPropertyValue('--vscode-editor-background').trim());
   background.setAttribute('stroke', 'none');
   copy.prepend(background);
-  return `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(copy)}\n`;
+  // XML allows no control characters but these three, and a name that is being typed may have one.
+  const xml = new XMLSerializer().serializeToString(copy).replace(/[^\P{Cc}\t\n\r]/gu, '\ufffd');
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${xml}\n`;
 }
 
 /** Browsers compute a mixed colour as `color(srgb …)`, which drawing programs can't read. */

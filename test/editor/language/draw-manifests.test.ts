@@ -68,6 +68,21 @@ it('stays small for a huge name, and stops after 2,000 references', () => {
   expect(draw(podText({ name: 'a' }, { envFrom }).repeat(25))).toHaveLength(20);
 });
 
+it.each([
+  ['apps/v1', 'Deployment', '3', 'none replicas: 3'],
+  ['apps/v1', 'Deployment', '"3"', 'warning replicas: "3"'],
+  ['apps/v1', 'Deployment', '-1', 'warning replicas: -1'],
+  ['apps/v1', 'deployment', '3', 'warning unknown kind'],
+  ['v1', 'Deployment', '3', 'warning unknown kind'],
+  ['example.com/v1', 'Deployment', '3', 'none undefined'],
+])(
+  'says of %s %s with replicas: %s what is written, and warns of a mistake',
+  (apiVersion, kind, replicas, expected) => {
+    const item = draw(`apiVersion: ${apiVersion}\nkind: ${kind}\nspec: {replicas: ${replicas}}`)[0]?.item;
+    expect(`${item?.health} ${item?.state?.values?.[0] ?? item?.state?.text}`).toBe(expected);
+  },
+);
+
 it('knows the lines of each manifest', () => {
   expect(
     draw(shopText)

@@ -157,8 +157,8 @@ function FrameShape({
         <path d={isFolded ? 'M13 9l4 4-4 4' : 'M11 11l4 4 4-4'} />
         <text x={26} y={17}>
           <tspan class="ob-name">{cutEnd(frameTitle(frame), 'title', inner - 240)}</tspan>
-          <tspan class="ob-note" dx={10}>
-            {note}
+          <tspan class="ob-note" dx={7}>
+            {note && ` ${note}`}
           </tspan>
           <tspan class="ob-trouble" dx={10}>
             {hasTrouble && `✕ ${translate('something is wrong')}`}

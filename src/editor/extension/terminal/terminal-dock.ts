@@ -14,7 +14,13 @@ let withRoom = inPanel;
 /** No API tells where a terminal is. */
 const docked = new WeakSet<vscode.Terminal>();
 
-const run = (command: string) => vscode.commands.executeCommand(command);
+/** By column. */
+const focusCommands: Readonly<Record<number, string>> = {
+  2: 'workbench.action.focusSecondEditorGroup',
+  3: 'workbench.action.focusThirdEditorGroup',
+};
+
+const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
 const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).filter(isTerminalTab);
 
 /** Lets the window's layout decide where terminals open, until the result is disposed. */
@@ -47,11 +53,15 @@ async function moveToColumn(terminal: vscode.Terminal, viewColumn: vscode.ViewCo
   if (isTerminalTab(vscode.window.tabGroups.activeTabGroup.activeTab)) return; // the user keeps it among the editors
   docked.add(terminal);
   // The command moves the active terminal to the active group, unless that is locked.
-  await run('workbench.action.focusFirstEditorGroup');
-  for (let column = 1; column < viewColumn; column++) await run('workbench.action.focusNextGroup');
+  await run(focusCommands[viewColumn] ?? 'workbench.action.focusLastEditorGroup');
   await run('workbench.action.unlockEditorGroup');
   await run('workbench.action.terminal.moveToEditor');
   await untilTabs(() => terminalTabs().length > count);
+  // A webview takes the focus some time after it was given it. Its group may then have got the terminal.
+  await activate(terminal);
+  const { activeTab, viewColumn: reached } = vscode.window.tabGroups.activeTabGroup;
+  if (isTerminalTab(activeTab) && reached !== viewColumn)
+    await run('moveActiveEditor', { by: 'group', to: 'position', value: viewColumn });
   await run('workbench.action.closePanel');
   await run('workbench.action.focusFirstEditorGroup');
 }

@@ -1,6 +1,7 @@
 import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { type Message, message, stateOf } from '../../../kubernetes/health/index.ts';
-import type { ObjectItem } from './object-item.ts';
+import { isDrawnKind, isMistypedKind } from './kinds.ts';
+import type { ObjectItem, ObjectName } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from './read-fields.ts';
 
 type State = Pick<ObjectItem, 'health' | 'state'>;
@@ -28,13 +29,18 @@ export function liveState(object: KubernetesObject, kind: string, wanted: number
     case '':
       return { health, state: verbatim(text) };
     default:
-      return declaredState(object, kind, wanted);
+      return { health: 'none', state: summaryOf(object, kind) };
   }
 }
 
-/** What stands in place of a state, from the manifest alone. */
-export function declaredState(object: unknown, kind: string, wanted: number | undefined): State {
-  return { health: 'none', state: wanted === undefined ? summaryOf(object, kind) : verbatim(`replicas: ${wanted}`) };
+/** What stands in place of a state, from the manifest alone. A mistake that changes the picture is a warning. */
+export function declaredState(manifest: unknown, named: ObjectName, wanted: number | undefined): State {
+  if (isMistypedKind(named)) return { health: 'warning', state: message('unknown kind') };
+  if (wanted === undefined) return { health: 'none', state: summaryOf(manifest, isDrawnKind(named) ? named.kind : '') };
+  const written = valueAt(manifest, 'spec.replicas') ?? wanted;
+  const isCount = written === wanted && Number.isInteger(wanted) && wanted >= 0;
+  const text = typeof written === 'string' ? `"${scalarText(written)}"` : scalarText(written) || '?';
+  return { health: isCount ? 'none' : 'warning', state: verbatim(`replicas: ${text}`) };
 }
 
 function summaryOf(object: unknown, kind: string): Message | undefined {

@@ -52,6 +52,12 @@ export function isDrawnKind({ apiVersion, kind }: Typed): boolean {
   return known === apiVersion || (known !== undefined && groupOf(known) === groupOf(apiVersion));
 }
 
+/** True for `deployment`, or for a Deployment in `v1`. It can't be a custom kind, because their groups have a dot. */
+export function isMistypedKind(object: Typed): boolean {
+  if (isDrawnKind(object) || groupOf(object.apiVersion).includes('.')) return false;
+  return Object.keys(drawnKinds).some((kind) => kind.toLowerCase() === object.kind.toLowerCase());
+}
+
 /** What a kind is for. */
 export const familyOf = (object: Typed): KindFamily =>
   (isDrawnKind(object) ? drawnKinds[object.kind]?.[1] : undefined) ?? 'custom';

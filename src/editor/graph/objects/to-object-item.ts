@@ -41,7 +41,7 @@ export function toObjectItem(object: KubernetesObject, apiVersion: string, kind:
 /** The same for a manifest, whose fields may have any shape. */
 export function manifestToObjectItem(manifest: unknown, named: ObjectName): ObjectItem {
   const parts = declaredParts(manifest, named);
-  const state = declaredState(manifest, isDrawnKind(named) ? named.kind : '', parts.wanted);
+  const state = declaredState(manifest, named, parts.wanted);
   return { ...parts, ...state, uid: named.key, createdAt: '' };
 }
 
