@@ -91,7 +91,6 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
     await closeTab(page, 'web-');
   });
   await step('a rollout adds a ReplicaSet, and the past has only one', async () => {
-    await runCommand(page, 'Drydock: Open Graph');
     await applyInExplorer(page, 'next.yaml');
     await graph.locator('.ob-gone').first().waitFor();
     await picture('86-objects-rollout');

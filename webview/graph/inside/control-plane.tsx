@@ -3,7 +3,7 @@ import { apiChecks, type DiagramLayout, type Rect } from '../../../src/editor/gr
 import { translate } from '../../shared/translate.ts';
 import { roleWord } from '../raft/raft-members.ts';
 import { textWidth } from '../../shared/text-width.ts';
-import { fitLines } from './fit-text.ts';
+import { fitLines } from '../../shared/fit-text.ts';
 import type { InsideScene } from './inside-scene.ts';
 import { classes, type DiagramProps, PartBox } from './part-box.tsx';
 import { checkWords, planeWords, wordsOf } from './part-words.ts';

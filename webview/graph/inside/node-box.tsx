@@ -10,7 +10,7 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { Memo } from '../../shared/memo.tsx';
 import { textWidth } from '../../shared/text-width.ts';
-import { fitLines, fitName } from './fit-text.ts';
+import { fitLines, fitName } from '../../shared/fit-text.ts';
 import { isSelected } from './inside-scene.ts';
 import { classes, type DiagramProps, Icon, PartBox, ShapeButton } from './part-box.tsx';
 import { foldedWords, nodeWords, podWord } from './part-words.ts';

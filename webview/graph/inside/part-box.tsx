@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { InsideNode, PartId, Rect } from '../../../src/editor/graph/index.ts';
 import { textWidth } from '../../shared/text-width.ts';
-import { fitLines } from './fit-text.ts';
+import { fitLines } from '../../shared/fit-text.ts';
 import { type InsideScene, isSelected, type Selection } from './inside-scene.ts';
 import { kindOfPart, wordsOf } from './part-words.ts';
 

@@ -2,7 +2,7 @@ import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
-import { cutEnd, cutMiddle, wrap } from './fit-text.ts';
+import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
 import { elsewhereText, nearText, stateOfBox, type Tone, type Wording } from './words.ts';
 
 /** A row of a box below its name. y: its top. */

@@ -9,7 +9,7 @@ import {
 import { translate } from '../../shared/translate.ts';
 import { type Face, kindX, lineHeight, padding, type Row } from './box-face.ts';
 import { textWidth } from '../../shared/text-width.ts';
-import { cutEnd } from './fit-text.ts';
+import { cutEnd } from '../../shared/fit-text.ts';
 import { containerGlyph, glyphOf } from './glyphs.ts';
 import { podTones, type Tone } from './words.ts';
 

@@ -14,7 +14,7 @@ import { translate } from '../../shared/translate.ts';
 import { numberText } from '../state-words.ts';
 import { faceOf } from './box-face.ts';
 import { type BoxProps, BoxShape } from './box-shape.tsx';
-import { cutEnd } from './fit-text.ts';
+import { cutEnd } from '../../shared/fit-text.ts';
 import { isDashed, LineShape, LineWord } from './line-shape.tsx';
 import type { DiagramSource } from './source.ts';
 import { frameTitle, stateOfBox, summaryOf } from './words.ts';

@@ -96,7 +96,7 @@ export const diagramStyles = `
 .ob-details .proof { display: flex; flex-wrap: wrap; gap: 0 10px; margin-top: 1px; }
 .ob-details .proof span { flex: 0 1 auto; }
 .ob-close { position: absolute; right: 4px; top: 4px; width: 24px; height: 24px; text-align: center; color: var(--muted); }
-.ob-foot { flex: none; display: flex; align-items: center; gap: 2px; min-height: 26px; padding: 0 6px 0 16px; font-size: 12px; white-space: nowrap; }
+.ob-foot { flex: none; display: flex; align-items: center; gap: 2px; min-height: 26px; padding: 2px 6px 2px 16px; font-size: 12px; white-space: nowrap; }
 .ob-foot .tab:hover { color: inherit; }
 .ob-legend { flex: 1; min-width: 0; display: flex; flex-wrap: wrap; align-items: center; }
 .ob-hint { display: none; font-size: 11px; color: var(--muted); }

@@ -1,4 +1,5 @@
 import { shortDuration } from '../../../src/base/index.ts';
+import { wideMin } from '../../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphMoment, GraphStop, GraphStory } from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
@@ -7,8 +8,6 @@ import { joined } from '../time-line/time-scale.ts';
 import { createDecisionTable } from './decision-table.ts';
 import { requestStyles } from './request-styles.ts';
 
-/** The chosen stop stands beside the others if the panel is at least so wide. */
-const wideMin = 760;
 /** The list of other requests has at most so many. */
 const othersMax = 30;
 

@@ -100,9 +100,10 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
               lens(t('Diff'), 'drydock.diff'),
               lens(t('Delete'), 'drydock.deleteManifests'),
               lens(t('Show in Graph'), 'drydock.showInGraph'),
-              ...(at === 0 ? [lens(t('Show as a picture'), 'drydock.showPicture')] : []),
               ...(state === '' || other !== undefined ? [] : [lens(t('Follow'), 'drydock.follow')]),
               ...(state === '' ? [] : [lens(state, 'drydock.openYaml')]),
+              // Last, because beside the graph a laptop's editor cuts the line off, and the state must stay in sight.
+              ...(at === 0 ? [lens(t('Show as a picture'), 'drydock.showPicture')] : []),
             ];
           });
         },
