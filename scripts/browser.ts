@@ -101,7 +101,7 @@ export async function closeTab(page: Page, text: string): Promise<void> {
 
 /** Closes the welcome page, which opens by itself the first time, and the graph beside it. */
 export async function closeWelcome(page: Page): Promise<void> {
-  await webviewWith(page, 'button.start');
+  await webviewWith(page, 'button.start', 180_000); // VS Code starts slowly on a busy machine
   await webviewWith(page, '.summary');
   await page.waitForTimeout(1000); // panels take the focus once they are there, also from a palette that is open
   await runCommand(page, 'View: Close All Editors');

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { goOn, openLesson } from '../test/browser/take-lesson.ts';
+import { terminalOf } from '../test/browser/terminal-parts.ts';
 import { startVsCode } from '../test/browser/walk.ts';
 import { closeWelcome, launchChromium, runCommand, webviewWith } from './browser.ts';
 import { packageVsix } from './package.ts';
@@ -41,9 +42,10 @@ try {
 /** Takes the lesson on rolling updates until the new version runs. */
 async function rollOut(page: Page): Promise<void> {
   const lesson = await openLesson(page, 'Without a pause');
+  const terminal = terminalOf(page);
   const type = async (line: string): Promise<void> => {
-    await page.locator('.terminal-wrapper.active .xterm-rows', { hasText: '$' }).first().click();
-    await page.keyboard.type(`${line}\n`);
+    await terminal.prompt();
+    await terminal.enter(line);
   };
   await lesson.locator('.option', { hasText: '4' }).click();
   await goOn(lesson);
@@ -53,8 +55,10 @@ async function rollOut(page: Page): Promise<void> {
   await goOn(lesson);
   await lesson.locator('h1', { hasText: 'Release a new version' }).waitFor();
   await type('clear');
+  await terminal.shows(/^rollout \$$/);
   await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
+  await terminal.shows('image updated');
   await type('kubectl rollout status deployment/kubia');
-  await page.locator('.xterm.focus .xterm-rows', { hasText: 'successfully rolled out' }).waitFor();
+  await terminal.shows('successfully rolled out');
   await lesson.locator('.result').waitFor();
 }

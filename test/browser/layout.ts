@@ -51,7 +51,6 @@ export async function layoutWalk(walk: Walk): Promise<void> {
   try {
     const page = await code.open(workspace);
     await page.setViewportSize({ width: 1366, height: 768 });
-    await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
     await closeWelcome(page);
     const readSettings = () => readFileSync(path.join(code.lab, '..', '..', '..', 'settings.json'), 'utf8');
     const settings = readSettings();

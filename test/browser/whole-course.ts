@@ -52,7 +52,6 @@ export async function wholeCourseWalk(walk: Walk): Promise<void> {
 async function takeLessons({ scratch, step }: Walk, code: VsCode, waiting: string[]): Promise<void> {
   const page = await code.open(path.join(scratch, 'work'));
   await page.setViewportSize({ width: 1366, height: 768 });
-  await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
   await closeWelcome(page);
   const done: string[] = [];
   for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
