@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { generateSchema } from './generate-schema.ts';
 import { noticeOf } from './notice.ts';
 import { copyPostgresFiles, pgDumpModule } from './postgres-files.ts';
+import { copyPythonFiles, pyodideModules } from './python/python-files.ts';
 import { root } from './root.ts';
 
 const common: BuildOptions = {
@@ -189,6 +190,14 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   {
+    ...node,
+    entryPoints: { 'python/python': 'src/nodes/containers/python/child/main.ts' },
+    plugins: [pyodideModules, plainRequire],
+    supported: {}, // as for PGlite
+    logOverride: { 'direct-eval': 'silent' },
+    outdir: 'dist',
+  },
+  {
     ...browser,
     entryPoints: {
       'webview/course': 'webview/course/main.ts',
@@ -219,6 +228,7 @@ export async function prepareDist(): Promise<void> {
   await mkdir(path.join(root, 'dist', 'postgres'), { recursive: true });
   await generateSchema();
   await copyPostgresFiles(path.join(root, 'dist', 'postgres'));
+  await copyPythonFiles(path.join(root, 'dist', 'python'));
   // The package is an ES module, but VS Code loads extensions with require().
   await writeFile(path.join(root, 'dist', 'package.json'), '{"type":"commonjs"}\n');
   await copyLessons();

@@ -10,6 +10,13 @@ const heading = `Drydock contains parts of the programs below, under their licen
 It follows the API and the messages of Kubernetes (https://kubernetes.io), Copyright The Kubernetes Authors, under the Apache License 2.0, whose text is in LICENSE.
 `;
 
+/** The package pyodide has no file with its licence. */
+const pythonText = `Pyodide is under the Mozilla Public License 2.0 (https://mozilla.org/MPL/2.0/). Its source is at https://github.com/pyodide/pyodide.
+
+It contains CPython, Copyright (c) 2001 Python Software Foundation; All Rights Reserved, under the PSF License (https://docs.python.org/3/license.html).
+
+python/pip.zip and each wheel in python/drydock-wheels contain their own licence and source.`;
+
 /** Returns the licences of all bundled packages as one text. inputs: the bundled files, from esbuild's metafiles. */
 export function noticeOf(inputs: Iterable<string>): string {
   const folders = new Set<string>();
@@ -38,5 +45,6 @@ function section(folder: string): string {
   const texts = files.map((file) => readFileSync(path.join(root, folder, file), 'utf8').trim());
   // The package has only the licence of its JavaScript.
   if (name === 'jq-wasm') texts.push(readFileSync(path.join(root, 'scripts', 'jq-licences.txt'), 'utf8').trim());
+  if (name === 'pyodide') texts.push(pythonText);
   return [`${name} ${version} (${license ?? 'see below'})`, ...texts].join('\n\n').concat('\n');
 }

@@ -7,7 +7,7 @@ import { buildAll } from './build.ts';
 import { root } from './root.ts';
 
 /** The largest VSIX that we ship, in bytes. */
-const vsixBytesMax = 15_000_000;
+const vsixBytesMax = 40_000_000;
 /** The largest extension entry, in bytes: it is read at every start of VS Code. */
 const extensionBytesMax = 100 * 1024;
 

@@ -1,4 +1,4 @@
-/** The port to the npm registry. It is the only way in which the lab fetches something from other computers. */
+/** The port to the npm registry and to Python's package index. It is the only way in which the lab fetches something from other computers. */
 export interface Packages {
   /** The version of the Node.js that runs the lab, e.g. 24.1.0. */
   readonly ownNodeVersion: string;
@@ -14,6 +14,26 @@ export interface Packages {
    * undefined if the machine has no npm. The caller must check the files and arguments: npm has the user's rights.
    */
   runNpm(job: NpmJob): Promise<number | undefined>;
+  /** The index that the machine's pip is configured for, or else the one whose address is in this file. */
+  pythonIndex(defaultUrlFile: string): Promise<PythonIndex>;
+}
+
+/** Python's package index. It takes only names, never addresses. Both methods reject with a reason for the learner. */
+export interface PythonIndex {
+  /** The files of a project. Empty if the index does not know it. Without a network: those that were downloaded. */
+  list(project: string): Promise<readonly PythonFile[]>;
+  /** One of these files. Its checksum is compared, and it is kept for the next time. */
+  fetch(project: string, name: string): Promise<Uint8Array>;
+}
+
+/** A wheel or a source archive. */
+export interface PythonFile {
+  readonly name: string;
+  readonly sha256: string | undefined;
+  /** For example >=3.9. */
+  readonly requiresPython: string | undefined;
+  /** True if its authors have withdrawn it. */
+  readonly isYanked: boolean;
 }
 
 /** totalBytes is 0 if the server does not tell it. */

@@ -183,6 +183,8 @@ export interface ForkSpec {
   readonly folder: ProgramFolder;
   /** The path of another folder, which the program may only read. */
   readonly codeFolder?: string;
+  /** True if the program needs WebAssembly stack switching (JSPI), which older versions have only with a flag. */
+  readonly needsStackSwitching?: boolean;
   /** Limit of the old-space heap, in MiB. */
   readonly heapMiBMax: number;
   /**

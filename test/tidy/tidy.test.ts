@@ -8,6 +8,7 @@ import { readSourceFiles, type SourceFile } from './source-files.ts';
 
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
+  'src/nodes/containers/python/',
   'src/platform/real/',
   'src/control-plane/etcd/door/',
   'src/control-plane/etcd/wire/',
@@ -48,6 +49,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
       'src/editor/extension/',
       'webview/',
       'src/nodes/containers/nodejs/',
+      'src/nodes/containers/python/child/',
       'src/editor/language/server.ts',
     ],
     instead: 'world.clock.schedule()',
@@ -136,7 +138,7 @@ describe('the code keeps to its own rules', () => {
     const everything = [...sources, ...readSourceFiles('test', 'scripts')];
     const imported = new Set(everything.flatMap((source) => source.imports.map((item) => item.target)));
     const files = sources.map((source) => source.path);
-    expect(files.filter((file) => !entries.has(file) && !imported.has(file))).toEqual([]);
+    expect(files.filter((file) => !entries.has(file) && !imported.has(file) && !file.endsWith('.d.ts'))).toEqual([]);
   });
 
   it('exports no function, class or constant that only its own file uses', () => {

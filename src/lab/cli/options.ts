@@ -73,8 +73,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
                       that can be read, and keep a copy of the damaged file
   --restore FILE      replace all objects by those of a snapshot: a file of etcdctl
                       snapshot save, or a folder of etcdctl snapshot restore
-  --no-downloads      fetch nothing from the npm registry: no Node.js for node:18,
-                      no packages for npm install (or set DRYDOCK_DOWNLOADS=off)
+  --no-downloads      download nothing: no Node.js for node:18, no packages for
+                      npm install or pip install (or set DRYDOCK_DOWNLOADS=off)
   --unknown-images    what a pod with an image that the lab does not have gets:
                       an error as from a registry, or a named placeholder
   --bin-packing       the scheduler prefers the fullest node (MostAllocated),

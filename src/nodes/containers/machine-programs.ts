@@ -1,20 +1,25 @@
+import { createNodeProgram } from './nodejs/node-program.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
 import type { Program } from './process/process.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
 
 /** The programs that need the machine: they run real processes. */
-export function machinePrograms({ world, options }: RuntimeSpec, nodeProgram: Program): ReadonlyMap<string, Program> {
+export function machinePrograms({ world, options }: RuntimeSpec): ReadonlyMap<string, Program> {
   const files = options?.processFiles;
   const postgres = lazyProgram(async () =>
     (await import('./postgres/postgres-program.ts')).createPostgresProgram(world, files),
+  );
+  const python = lazyProgram(async () =>
+    (await import('./python/python-program.ts')).createPythonProgram(world, files),
   );
   const dump = lazyProgram(async () => (await import('./postgres/dump-program.ts')).createDumpProgram(world, files));
   const tool = (name: 'kubectl' | 'helm') =>
     lazyProgram(async () => (await import('./tools/tool-program.ts')).createToolProgram(name, world, files));
   return new Map([
     ...createNpmPrograms(files?.packages),
-    ['node', nodeProgram],
+    ['node', createNodeProgram(world, files)],
+    ['python', python],
     ['postgres', postgres],
     ['pg_dump', dump],
     ['kubectl', tool('kubectl')],

@@ -55,7 +55,7 @@ export function execCommand(
   container: Container,
   command: readonly string[],
   io: ExecStreams,
-  node: { readonly nodeProgram: Program; readonly makeId: () => string },
+  node: { readonly interpreters: readonly Program[]; readonly makeId: () => string },
 ): Promise<number> {
   const { system: own } = container;
   const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
@@ -68,7 +68,7 @@ export function execCommand(
       `failed to exec in container: failed to start exec "${node.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
     );
   }
-  if (found.program === node.nodeProgram && !container.isTrustedFor(io))
+  if (node.interpreters.includes(found.program) && !container.isTrustedFor(io))
     throw new RuntimeError('Untrusted', untrustedText);
   const trust = { isGiven: () => container.isTrustedFor(io) };
   return runWithStreams(system, found.program, { args: found.args, environment, workingFolder, trust }, io);
@@ -100,10 +100,10 @@ async function runWithStreams(
 }
 
 /**
- * True if the container would start a Node.js program that is not part of the image and may not run yet. If a script
+ * True if the container would start a Node.js or Python program that is not part of the image and may not run yet. If a script
  * starts such a program, this is noticed only then.
  */
-export function waitsForTrust(container: Container, nodeProgram: Program): boolean {
+export function waitsForTrust(container: Container, interpreters: readonly Program[]): boolean {
   const { config, image, system } = container;
   const { trust } = config;
   if (trust === undefined || trust.isGiven()) return false;
@@ -111,7 +111,7 @@ export function waitsForTrust(container: Container, nodeProgram: Program): boole
   const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
   return commands.some((command) => {
     const found = system.findExecutable(command, searchPathOf(container), workingFolder);
-    return 'program' in found && found.program === nodeProgram;
+    return 'program' in found && interpreters.includes(found.program);
   });
 }
 

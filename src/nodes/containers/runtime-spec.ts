@@ -5,7 +5,7 @@ import type { ImageStore } from './images/image-service.ts';
 import type { Image } from './images/image.ts';
 import type { ImageReference } from '../../formats/index.ts';
 import type { ImageRegistry } from './images/image-registry.ts';
-import type { ProcessFiles } from './nodejs/node-program.ts';
+import type { ProcessFiles } from './nodejs/child-run.ts';
 
 export interface RuntimeOptions {
   /**

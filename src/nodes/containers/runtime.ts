@@ -20,7 +20,6 @@ import { LogFiles } from './logs/log-files.ts';
 import type { Volume } from './files/volume.ts';
 import { type ImageStore, findStoredImage } from './images/image-service.ts';
 import type { User } from './process/capabilities.ts';
-import { createNodeProgram } from './nodejs/node-program.ts';
 import type { Program } from './process/process.ts';
 import { untrustedText } from './process/trust.ts';
 import { containerUser } from './process/user.ts';
@@ -46,13 +45,14 @@ export class Runtime implements RuntimeService {
   /** The processor time of the containers that were removed. */
   private removedCpuMs = 0;
   private logFiles: LogFiles | undefined;
-  private readonly nodeProgram: Program;
+  /** The programs that run the learner's own code. */
+  private readonly interpreters: readonly Program[];
 
   constructor(spec: RuntimeSpec, store: ImageStore) {
     this.spec = spec;
     this.store = store;
-    this.nodeProgram = createNodeProgram(spec.world, spec.options?.processFiles);
-    const ownPrograms = machinePrograms(spec, this.nodeProgram);
+    const ownPrograms = machinePrograms(spec);
+    this.interpreters = ['node', 'python'].flatMap((name) => ownPrograms.get(name) ?? []);
     const bootedAtMs = spec.world.clock.nowMs();
     this.host = {
       clock: spec.world.clock,
@@ -146,7 +146,7 @@ export class Runtime implements RuntimeService {
         }),
     });
     const container = new Container({ id, sandboxId, config, image, system }, this.events);
-    if (waitsForTrust(container, this.nodeProgram)) throw new RuntimeError('Untrusted', untrustedText);
+    if (waitsForTrust(container, this.interpreters)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
     sandbox.containers = sandbox.containers.concat(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
@@ -244,7 +244,7 @@ export class Runtime implements RuntimeService {
   async exec(containerId: string, command: readonly string[], io: ExecStreams): Promise<number> {
     const container = this.container(containerId);
     if (!container.isRunning) throw notRunning('exec in', container);
-    return execCommand(container, command, io, { nodeProgram: this.nodeProgram, makeId: () => this.makeId() });
+    return execCommand(container, command, io, { interpreters: this.interpreters, makeId: () => this.makeId() });
   }
 
   async attach(containerId: string, io: ExecStreams): Promise<number> {

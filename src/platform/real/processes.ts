@@ -5,7 +5,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { ChildProcess, Confinement, ForkSpec, ProcessExit, Processes } from '../world.ts';
 import { readMessages } from './messages.ts';
 import { probeConfinement } from './probe-confinement.ts';
-import { confiningFlags } from './program-flags.ts';
+import { confiningFlags, stackSwitchingFlags } from './program-flags.ts';
 import { makeProgramFolder } from './program-folder.ts';
 import { toByteReader, toByteWriter } from './streams.ts';
 import type { System } from './systems/operating-system.ts';
@@ -55,6 +55,7 @@ export function createProcesses(system: System, electron: string | undefined = o
     const args = [
       `--max-old-space-size=${spec.heapMiBMax}`,
       ...confiningFlags(knownFlags, entryPath, spec.folder.path, codeFolder, spec.confinement),
+      ...(spec.needsStackSwitching === true && spec.node === undefined ? stackSwitchingFlags() : []),
       entryPath,
     ];
     const child = spawn(spec.node?.path ?? executable, args, {

@@ -30,3 +30,10 @@ export function confiningFlags(
     ...(warns ? [knows.has('--disable-warning') ? '--disable-warning=ExperimentalWarning' : '--no-warnings'] : []),
   ];
 }
+
+/** The flags with which the V8 of this process has WebAssembly stack switching. It refuses flags that it does not know. */
+export function stackSwitchingFlags(): readonly string[] {
+  const [major = 0, minor = 0] = process.versions.v8.split('.').map(Number);
+  if ('Suspending' in Reflect.get(globalThis, 'WebAssembly') || major >= 14) return [];
+  return [major * 100 + minor >= 1204 ? '--experimental-wasm-jspi' : '--experimental-wasm-stack-switching'];
+}

@@ -127,7 +127,7 @@ it('a Node.js program more than the lab runs', () => {
   const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(labIsFullText) });
   expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
     'crash-lab-full',
-    'The lab cannot run more Node.js programs at a time. Ask for fewer pods, or delete pods and containers that you do not need.',
+    'The lab cannot run more Node.js or Python programs at a time. Ask for fewer pods, or delete pods and containers that you do not need.',
   ]);
 });
 

@@ -206,9 +206,9 @@ describe("the lab's registry", () => {
 
   it('runs a placeholder for an unknown image if it is set to, and the log says so', async () => {
     const lab = createLab({ unknownImages: 'placeholder' });
-    const { id } = await lab.run({ image: 'python:3', command: ['python'] });
+    const { id } = await lab.run({ image: 'ruby:3', command: ['ruby'] });
     expect(await lab.log(id)).toBe(
-      "This is a placeholder. The lab's registry does not have docker.io/library/python:3, so nothing of it runs here: the container only waits to be stopped.\n",
+      "This is a placeholder. The lab's registry does not have docker.io/library/ruby:3, so nothing of it runs here: the container only waits to be stopped.\n",
     );
     expect(lab.runtime.containerStatus(id)?.state).toBe('running');
   });

@@ -105,7 +105,7 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
   if (exitCode === 126 && view.logOf(pod, container.spec.name)?.line?.includes('this lab runs at most'))
     return {
       id: 'crash-lab-full',
-      sentence: message('The lab cannot run more Node.js programs at a time.'),
+      sentence: message('The lab cannot run more Node.js or Python programs at a time.'),
       more: message('Ask for fewer pods, or delete pods and containers that you do not need.'),
       short: message('lab is full'),
     };

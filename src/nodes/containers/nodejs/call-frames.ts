@@ -2,6 +2,7 @@
  * How a Node.js program asks the runtime for its container's files and processes. It sends one frame and waits for
  * one frame. A frame has two lengths of 4 bytes each, JSON, and the bytes that are read or written.
  */
+import type { PythonFile } from '../../../platform/index.ts';
 
 /** The two lengths at the start of a frame. */
 export const frameHeadBytes = 8;
@@ -110,8 +111,23 @@ export interface ProcessCalls {
   }>;
 }
 
+/** The calls that only Python makes. */
+export interface PythonCalls {
+  /** What saveBytecode has got under this key, from a container of the same image. */
+  loadBytecode(key: string): Uint8Array | undefined;
+  saveBytecode(key: string, bytes: Uint8Array): void;
+  /** Asks the package index for the files of a project. A string is the reason of a failure. */
+  listProject(project: string): Promise<readonly PythonFile[] | string>;
+  /** Downloads one of these files. A string is the reason of a failure. */
+  fetchFile(project: string, name: string): Promise<Uint8Array | string>;
+  /** When the child has ended, its process goes on as another program. The bytes are a SpawnRequest as JSON. */
+  exec(folder: string, request: Uint8Array): void;
+  /** Says that this Node.js can't run Python. The child then ends. */
+  lackStackSwitching(version: string): void;
+}
+
 /** Everything that a program can ask for. */
-export type Calls = FileCalls & ProcessCalls;
+export type Calls = FileCalls & ProcessCalls & PythonCalls;
 
 /** The JSON of an answer. With `isBytes`, the result is the frame's bytes. */
 export interface FileAnswer {

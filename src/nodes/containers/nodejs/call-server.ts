@@ -47,13 +47,19 @@ const parameters: { readonly [Name in keyof Calls]: readonly ((value: unknown) =
   spawn: [text],
   kill: [Number.isSafeInteger, text],
   collect: [count, count, count, text],
+  loadBytecode: [text],
+  saveBytecode: [text],
+  listProject: [text],
+  fetchFile: [text, text],
+  exec: [text],
+  lackStackSwitching: [text],
 };
 
 /**
  * Answers the file calls of a Node.js program until it ends. A write is in the container's files before the program
  * gets its answer, so killing the program loses nothing. Closes the channel if the program breaks the rules.
  */
-export async function serveFiles(process: Process, channel: ByteDuplex, calls: Calls): Promise<void> {
+export async function serveFiles(process: Process, channel: ByteDuplex, calls: Partial<Calls>): Promise<void> {
   try {
     while (true) {
       const frame = await readFrame(channel.reader);
@@ -66,7 +72,7 @@ export async function serveFiles(process: Process, channel: ByteDuplex, calls: C
   channel.reader.cancel();
 }
 
-async function answer(calls: Calls, frame: Buffer): Promise<Uint8Array> {
+async function answer(calls: Partial<Calls>, frame: Buffer): Promise<Uint8Array> {
   try {
     const { value, bytes } = decodeFrame(frame);
     const [name, ...args] = value as [keyof Calls, ...unknown[]];

@@ -13,7 +13,7 @@ import type { ChildMessage, HostMessage } from './node-messages.ts';
 import { DeviceFile, type OpenFile, SocketEnd } from '../process/open-file.ts';
 import type { Process } from '../process/process.ts';
 import { type SignalName, parseSignal, signalNumbers } from '../process/signals.ts';
-import { ProcessLimitError } from '../process/system.ts';
+import { type Executable, ProcessLimitError, type System } from '../process/system.ts';
 
 /** How many pipes and children a Node.js program may have at a time. */
 const pipesMax = 1024;
@@ -102,11 +102,7 @@ export class NodeChildren {
     const { system } = parent;
     while (this.printedBytes < request.printedBytes)
       await parent.block(new Promise<void>((resolve) => (this.onPrinted = resolve)));
-    const { node, path: workingFolder } = system.files.get(folder);
-    if (node.kind !== 'folder') throw new FileError('ENOTDIR');
-    const environment = new Map(request.environment.map(splitVariable));
-    const found = system.findExecutable(request.args, environment.get('PATH'), workingFolder);
-    if ('error' in found) throw new FileError(/^no/.test(found.error) ? 'ENOENT' : 'EACCES');
+    const { found, environment, workingFolder } = findRequested(system, folder, request);
     if (this.children.size >= childrenMax) throw new FileError('EAGAIN');
 
     const pipes = request.stdio.map((): number | null => null);
@@ -217,6 +213,23 @@ export class NodeChildren {
   }
 }
 
+/** A program to start, with its surroundings. */
+export interface RequestedProgram {
+  readonly found: Executable;
+  readonly environment: Map<string, string>;
+  readonly workingFolder: string;
+}
+
+/** Finds the program of a request. Throws FileError like execve(2). */
+export function findRequested(system: System, folder: string, request: SpawnRequest): RequestedProgram {
+  const { node, path: workingFolder } = system.files.get(folder);
+  if (node.kind !== 'folder') throw new FileError('ENOTDIR');
+  const environment = new Map(request.environment.map(splitVariable));
+  const found = system.findExecutable(request.args, environment.get('PATH'), workingFolder);
+  if ('error' in found) throw new FileError(/^no/.test(found.error) ? 'ENOENT' : 'EACCES');
+  return { found, environment, workingFolder };
+}
+
 const answerTo = ({ id }: { readonly id: number }) => ({ type: 'answer', id }) as const;
 
 function splitVariable(pair: string): [string, string] {
@@ -225,7 +238,7 @@ function splitVariable(pair: string): [string, string] {
 }
 
 /** The learner's program can write anything to the channel. */
-function readRequest(bytes: Uint8Array): SpawnRequest {
+export function readRequest(bytes: Uint8Array): SpawnRequest {
   const request = JSON.parse(decodeText(bytes)) as SpawnRequest;
   const isValid =
     [request.args, request.environment].every(

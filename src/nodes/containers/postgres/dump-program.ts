@@ -2,7 +2,7 @@ import { encodeText } from '../../../base/index.ts';
 import { NetworkError } from '../../network/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
 import { FileError } from '../files/inodes.ts';
-import type { ProcessFiles } from '../nodejs/node-program.ts';
+import type { ProcessFiles } from '../nodejs/child-run.ts';
 import type { OpenFile } from '../process/open-file.ts';
 import type { Process, Program } from '../process/process.ts';
 import { refuseUntrusted } from '../process/trust.ts';

@@ -5,7 +5,7 @@ import { refuseUntrusted } from '../process/trust.ts';
 import { type Connection, acceptConnections } from '../programs/connections.ts';
 import { MessageQueue, packMessage } from '../programs/postgres/postgres-messages.ts';
 import { giveWay } from '../programs/cpu-and-memory.ts';
-import type { ProcessFiles } from '../nodejs/node-program.ts';
+import type { ProcessFiles } from '../nodejs/child-run.ts';
 import type { Process, Program } from '../process/process.ts';
 import { type EngineEvent, type FirstStart, eventsOfFile, packEvent, unpackEvent } from './engine-events.ts';
 import { standbyRefusal, standbyWarning } from './standby.ts';

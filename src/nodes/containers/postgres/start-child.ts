@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import type { ChildProcess, World } from '../../../platform/index.ts';
-import { chooseConfinement, type ProcessFiles } from '../nodejs/node-program.ts';
+import { chooseConfinement, type ProcessFiles } from '../nodejs/child-run.ts';
 import type { Process } from '../process/process.ts';
 
 /**

@@ -3,7 +3,7 @@ import { messageOf } from '../../../base/index.ts';
 import type { FromTool, ToTool } from '../../../formats/messages/index.ts';
 import type { ChildProcess, Confinement, World } from '../../../platform/index.ts';
 import { encodeFrame, readFrames } from '../../../platform/real/index.ts';
-import { chooseConfinement, type ProcessFiles } from '../nodejs/node-program.ts';
+import { chooseConfinement, type ProcessFiles } from '../nodejs/child-run.ts';
 import type { Process, Program } from '../process/process.ts';
 import { refuseUntrusted } from '../process/trust.ts';
 import { giveWay } from '../programs/cpu-and-memory.ts';

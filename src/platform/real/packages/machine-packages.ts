@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Packages } from '../../packages.ts';
 import { platform } from '../systems/index.ts';
@@ -5,7 +6,7 @@ import { createMachineNpm } from './machine-npm.ts';
 import { createNodeCache } from './node-cache.ts';
 import type { PackageOptions } from './package-options.ts';
 
-/** The npm registry, as this machine reaches it. Nothing happens until a method is called. */
+/** The npm registry and Python's package index, as this machine reaches them. Nothing happens until a method is called. */
 export function createPackages(options: PackageOptions): Packages {
   const { cacheFolder, environment, downloads } = options;
   const off = {
@@ -16,5 +17,9 @@ export function createPackages(options: PackageOptions): Packages {
     ownNodeVersion: process.versions.node,
     ...(downloads ? createNodeCache(path.join(cacheFolder, `node-${platform}-${process.arch}`), environment) : off),
     runNpm: createMachineNpm(options),
+    async pythonIndex(defaultUrlFile) {
+      const { openPythonIndex } = await import('./python-index.ts');
+      return openPythonIndex(options, await readFile(defaultUrlFile, 'utf8').catch(() => undefined));
+    },
   };
 }

@@ -20,6 +20,7 @@ import { lectureImages } from './lecture-images.ts';
 import { monitoringFamilies } from './monitoring.ts';
 import { nginxFamily } from './nginx.ts';
 import { nodeFamily } from './nodejs.ts';
+import { pythonFamily } from './python.ts';
 import { publishedVersions } from './published.ts';
 
 /** All images of the lab's registry. */
@@ -45,6 +46,7 @@ export const catalog: Catalog = {
   families: [
     nginxFamily,
     nodeFamily,
+    pythonFamily,
     ...demoFamilies,
     ...databaseFamilies,
     ...monitoringFamilies,

@@ -1,11 +1,11 @@
 import { usagePeriodMs } from '../node-messages.ts';
 import { tell } from './channel.ts';
 
-/** Tells the runtime what this process really uses. Node.js knows that on every system. */
-export function reportUsage(): void {
+/** Tells the runtime what this process really uses. Node.js knows that on every system. usedBytes replaces the size of the process. */
+export function reportUsage(usedBytes?: () => number): void {
   // The program may replace these functions.
   const { cpuUsage, hrtime, memoryUsage } = process;
-  const rss = memoryUsage.rss ?? (() => memoryUsage().rss); // the quick one exists from Node.js 14.18 on
+  const rss = usedBytes ?? memoryUsage.rss ?? (() => memoryUsage().rss); // the quick one exists from Node.js 14.18 on
   const measure = () => {
     const { user, system } = cpuUsage();
     return { cpuMicros: user + system, timeMicros: Number(hrtime.bigint()) / 1000 };

@@ -16,6 +16,16 @@ const channel = 4;
 const { readSync, writeSync } = fs;
 const firstPart = Buffer.allocUnsafe(64 * 1024);
 
+/** The calls whose first argument is a string, but not a path. */
+const withoutPath = new Set<keyof Calls>([
+  'symlink',
+  'loadBytecode',
+  'saveBytecode',
+  'listProject',
+  'fetchFile',
+  'lackStackSwitching',
+]);
+
 type Rest<Name extends keyof Calls> = Parameters<Calls[Name]> extends [unknown, ...infer More] ? More : never;
 
 /**
@@ -31,7 +41,7 @@ export function call<Name extends keyof Calls>(
   if (subject === '') throw fileError('ENOENT', syscall, '');
   const args: unknown[] = [...rest];
   const written = args[args.length - 1] instanceof Uint8Array ? (args.pop() as Uint8Array) : undefined;
-  const first = typeof subject === 'number' || name === 'symlink' ? subject : inContainer(subject);
+  const first = typeof subject === 'number' || withoutPath.has(name) ? subject : inContainer(subject);
   const request = encodeFrame([name, first, ...args], written);
   // The runtime would close the channel. Only a path can make a call so long.
   if (request.readUInt32LE(0) > jsonBytesMax) throw fileError('ENAMETOOLONG', syscall, subject);

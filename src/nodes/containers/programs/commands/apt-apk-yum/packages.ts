@@ -2,6 +2,8 @@
 import type { Layer } from '../../../images/image.ts';
 import { commandsIn, script } from '../../../images/catalog/base-layers.ts';
 import { nginxFiles } from '../../../images/catalog/nginx.ts';
+import { pipCommands, pythonCommands } from '../../../images/catalog/python.ts';
+import { pythonVersion } from '../../../python/python-version.ts';
 
 /** The distributions differ in where they put things. */
 export type Manager = 'apt' | 'apk' | 'yum';
@@ -54,8 +56,7 @@ const working = {
 /** Dockerfiles often install these without using them. Their commands only say that they are placeholders. */
 const placeholders = {
   'build-essential build-base alpine-sdk': ['gcc', 'g++', 'make'],
-  'python3 python python2': ['python3', 'python'],
-  'python3-pip py3-pip python-pip': ['pip3', 'pip'],
+  python2: ['python2'],
   'openssh-client openssh openssh-clients': ['ssh'],
   'gnupg gnupg2 gnupg1': ['gpg'],
   'conntrack conntrack-tools': ['conntrack'],
@@ -72,12 +73,16 @@ const withoutEffect =
   /^(?:lib.+|fonts?-.+|ttf-.+|.+-(?:dev|devel|headers)|ca-certificates|tar|gzip|grep|sed|less|gcompat|locales|epel-release|apt-utils|apt-transport-https|software-properties-common|lsb-release|xz-utils|shadow)$/;
 
 /** The packages that work, for messages. */
-export const workingPackages = Object.keys(working).map((names) => names.split(' ')[0]);
+export const workingPackages = [...Object.keys(working).map((names) => names.split(' ')[0]), 'python3', 'python3-pip'];
 
 /** Undefined if the lab does not know the name. */
 export function findPackage(name: string, manager: Manager): SystemPackage | undefined {
   const commandsOf = (table: Readonly<Record<string, readonly string[]>>) =>
     Object.entries(table).find(([names]) => names.split(' ').includes(name))?.[1];
+  if (/^(?:python3?(?:\.\d+)?(?:-(?:pip|venv|full|minimal))?|py3-pip|python-is-python3)$/.test(name)) {
+    const files = { ...pythonCommands('/usr/bin'), ...(/pip|full/.test(name) ? pipCommands('/usr/bin') : {}) };
+    return { files, content: `the lab's Python ${pythonVersion}` };
+  }
   const own = commandsOf(working);
   if (own !== undefined) {
     const layers = own.map((command) => ({

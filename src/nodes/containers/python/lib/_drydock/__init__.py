@@ -1,0 +1,1 @@
+"""Gives Pyodide what a program in a Linux container expects. See the README of the folder above."""

@@ -1,0 +1,49 @@
+"""What the lab knows about single projects. Names are normalized: lower case, with dashes."""
+
+OPTIONAL_NATIVE = set(
+    """
+    aiohttp charset-normalizer coverage frozenlist markupsafe msgpack multidict propcache pymongo pyrsistent pyyaml
+    simplejson sqlalchemy tornado websockets wrapt yarl zope-interface
+    """.split()
+)
+"""These work without their C part, so their wheel for Linux serves as a pure one."""
+
+STAND_INS = {
+    "psycopg2": "2.9.11",
+    "psycopg2-binary": "2.9.11",
+    "psycopg-binary": "3.3.0",
+    "psycopg-c": "3.3.0",
+    "greenlet": "3.2.4",
+    "hiredis": "3.3.0",
+    "httptools": "0.7.1",
+    "uvloop": "0.22.1",
+    "watchfiles": "1.1.1",
+}
+"""The lab makes a wheel for these, in the version that is asked for, or else in this one. Those of psycopg2 lead to the
+lab's own version. The others are empty, because their users work without them."""
+
+INSTEAD = {
+    "asyncpg": "psycopg, which also has an async interface",
+    "bcrypt": "hashlib.scrypt or werkzeug.security",
+    "eventlet": "gunicorn's default worker",
+    "gevent": "gunicorn's default worker",
+    "lxml": "xml.etree.ElementTree or html.parser",
+    "mysqlclient": "psycopg2 with PostgreSQL, or sqlite3",
+    "orjson": "json",
+    "psutil": "the files of /proc",
+    "ujson": "json",
+    "uwsgi": "gunicorn",
+}
+"""Projects with native code, and what does their work here."""
+
+MISSING_DEPENDENCIES = {
+    "django": ("<4.2", ["legacy-cgi", "setuptools<81"]),
+    "gunicorn": ("<21", ["setuptools<81"]),
+}
+"""Versions that import what an older Python or its image had, and the packages that have it now."""
+
+OLDEST_WORKING = {
+    "django": "3.2",
+    "pydantic": "2.12",
+}
+"""Older versions of these are installed without an error, but fail in this Python."""

@@ -1,0 +1,153 @@
+"""Changes to pip's own modules. They fit the one version of pip that the build bundles."""
+
+import io
+import logging
+from types import ModuleType
+from typing import Any
+
+from ..imports import patches
+from . import known
+
+_log = logging.getLogger("pip.drydock")
+
+
+@patches("pip._vendor.packaging.tags")
+def _webassembly_wheels(module: ModuleType) -> None:
+    module.platform_tags = module._emscripten_platforms
+
+
+@patches("pip._internal.cli.index_command")
+def _no_tls_and_no_upgrade(module: ModuleType) -> None:
+    module._create_truststore_ssl_context = lambda: None
+    check = module.IndexGroupCommand.pip_version_check
+
+    def version_check(command: Any, options: Any, *args: object) -> Any:
+        options.disable_pip_version_check = True
+        return check(command, options, *args)
+
+    module.IndexGroupCommand.pip_version_check = version_check
+
+
+@patches("pip._internal.network.session")
+def _downloads(module: ModuleType) -> None:
+    from pip._vendor import requests, urllib3
+
+    from . import sources
+
+    class Adapter(requests.adapters.HTTPAdapter):
+        def send(self, request: Any, **_: object) -> Any:
+            body = sources.read(request.url)
+            raw = urllib3.HTTPResponse(io.BytesIO(body), {"Content-Length": str(len(body))}, 200, preload_content=False)
+            return self.build_response(request, raw)
+
+    get_adapter = module.PipSession.get_adapter
+    module.PipSession.get_adapter = lambda session, url: (
+        Adapter() if url.startswith(sources.PREFIX) else get_adapter(session, url)
+    )
+
+
+@patches("pip._internal.models.search_scope")
+def _only_the_machines_index(module: ModuleType) -> None:
+    module.SearchScope.get_index_urls_locations = lambda *_: []
+    describe = module.SearchScope.get_formatted_locations
+    module.SearchScope.get_formatted_locations = lambda scope: describe(scope).replace(
+        "Looking in indexes: ", "The lab uses the package index of your computer instead of: "
+    )
+
+
+@patches("pip._internal.index.package_finder")
+def _candidates(module: ModuleType) -> None:
+    from . import sources
+
+    finder_class = module.PackageFinder
+    find_local, find_best = finder_class.find_all_candidates, finder_class.find_best_candidate
+
+    def evaluate(finder: Any, project: str, links: list) -> list:
+        return finder.evaluate_links(finder.make_link_evaluator(project), links)
+
+    def find_all_candidates(finder: Any, project_name: str) -> list:
+        project = module.canonicalize_name(project_name)
+        if finder.search_scope.no_index or project == "pip":
+            return find_local(finder, project_name)
+        oldest = module.parse_version(known.OLDEST_WORKING.get(project, "0"))
+        listed = evaluate(finder, project, sources.index_links(project))
+        return find_local(finder, project_name) + [candidate for candidate in listed if candidate.version >= oldest]
+
+    def find_best_candidate(finder: Any, project_name: str, specifier: Any = None, hashes: Any = None) -> Any:
+        """What the lab has itself comes first, so that lessons need no network."""
+        project = module.canonicalize_name(project_name)
+        links = sources.bundled_links(project)
+        if project in known.STAND_INS:
+            named = [one.version for one in specifier or [] if one.operator in ("==", ">=", "~=")]
+            versions = [known.STAND_INS[project], *(version.replace("*", "0") for version in named)]
+            links = [sources.stand_in_link(project, version) for version in versions]
+        if finder.search_scope.no_index:
+            links = []
+        evaluator = finder.make_candidate_evaluator(project_name, specifier, hashes)
+        own = evaluator.compute_best_candidate(evaluate(finder, project, links))
+        return own if own.best_candidate else find_best(finder, project_name, specifier, hashes)
+
+    finder_class.find_all_candidates, finder_class.find_best_candidate = find_all_candidates, find_best_candidate
+
+
+@patches("pip._internal.resolution.resolvelib.factory")
+def _refusals(module: ModuleType) -> None:
+    from . import sources
+
+    collect, report = module.Factory.collect_root_requirements, module.Factory._report_single_requirement_conflict
+
+    def collect_without_pip(factory: Any, wanted: list) -> Any:
+        others = [one for one in wanted if (one.name or "").lower() != "pip"]
+        if len(others) < len(wanted):
+            _log.info("Requirement already satisfied: pip (this lab keeps its own)")
+        return collect(factory, others)
+
+    def explain(factory: Any, requirement: Any, parent: Any) -> Exception:
+        project = requirement.project_name
+        wanted = requirement.format_for_error() + (f" (from {parent.name})" if parent else "")
+        if factory._finder.search_scope.no_index:
+            return report(factory, requirement, parent)
+        versions = [candidate.version for candidate in factory._finder.find_all_candidates(project)]
+        if project in known.OLDEST_WORKING and versions:
+            return module.DistributionNotFound(
+                f"No version of {wanted} works with this lab's Python. Use {project}>={known.OLDEST_WORKING[project]}"
+            )
+        if project in known.OPTIONAL_NATIVE or not sources.is_native(project):
+            return report(factory, requirement, parent)
+        way = f"{project}=={max(versions)}" if versions else known.INSTEAD.get(project, "a package in pure Python")
+        return module.DistributionNotFound(
+            f"{wanted} has native code, which this lab can't run. Use {way} instead, or a real cluster (Choose Cluster)"
+        )
+
+    module.Factory.collect_root_requirements = collect_without_pip
+    module.Factory._report_single_requirement_conflict = explain
+
+
+@patches("pip._internal.metadata.importlib._dists")
+def _missing_dependencies(module: ModuleType) -> None:
+    from pip._vendor.packaging.specifiers import SpecifierSet
+
+    declared = module.Distribution.iter_dependencies
+
+    def iter_dependencies(distribution: Any, *args: object, **kwargs: object) -> Any:
+        yield from declared(distribution, *args, **kwargs)
+        versions, more = known.MISSING_DEPENDENCIES.get(distribution.canonical_name, ("", []))
+        if more and distribution.version in SpecifierSet(versions):
+            yield from map(module.get_requirement, more)
+
+    module.Distribution.iter_dependencies = iter_dependencies
+
+
+@patches("pip._internal.operations.install.wheel")
+def _no_bytecode(module: ModuleType) -> None:
+    install = module.install_wheel
+
+    def install_wheel(name: str, *args: object, **kwargs: object) -> None:
+        project = name.lower().replace("_", "-")
+        if project.startswith("psycopg2"):
+            _log.warning("%s has native code, which this lab can't run. The lab's own version does its work.", name)
+        elif project in known.STAND_INS:
+            _log.warning("%s has native code, which this lab can't run. An empty package stands in for it.", name)
+        install(name, *args, **{**kwargs, "pycompile": False})
+
+    module.install_wheel = install_wheel
