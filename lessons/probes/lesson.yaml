@@ -1,5 +1,5 @@
 id: probes
-minutes: 12
+minutes: 14
 namespace: probes
 start: [start/apps.yaml]
 steps:
@@ -59,6 +59,17 @@ steps:
       - { id: endpoints, endpoints: shop, ready: 3 }
     keeps:
       - { id: three, object: deployments.apps/shop, equals: { spec.replicas: 3 } }
+  - id: deaf
+    type: do
+    files: [files/deaf.yaml]
+    commands:
+      - { run: kubectl apply -f files/deaf.yaml, shown: "" }
+      - { run: kubectl delete pod deaf, shown: "" }
+    options: [once, grace]
+    right: grace
+    checks:
+      - { id: asked, event: Killing, about: pods/deaf }
+      - { id: gone, absent: pods/deaf, after: asked }
   - id: recap
     type: recap
     questions:

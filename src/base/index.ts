@@ -44,3 +44,5 @@ export * from './unified-diff.ts';
 export * from './variable-lines.ts';
 export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-languages.ts';
 export { placeholderFor, placeholderPrefix } from './placeholder-image.ts';
+export { systemUse } from './system-use.ts';
+export { strictInitIn } from './strict-init.ts';

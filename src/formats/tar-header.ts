@@ -10,6 +10,8 @@ export interface TarHeader {
   readonly modifiedMs: number;
   /** The target of a link, or an empty string. */
   readonly target: string;
+  /** Only for writing. Default: root. */
+  readonly owner?: { readonly uid: number; readonly gid: number } | undefined;
 }
 
 /** The names that extension records give to the next entry, in place of those in its header. */
@@ -124,7 +126,8 @@ function extensionBlocks(
   return [headerBlock({ ...header, sizeBytes: data.length, target: '' }, format), data, tarPadding(data.length)];
 }
 
-function headerBlock({ name, flag, sizeBytes, mode, modifiedMs, target }: TarHeader, format: TarFormat): Uint8Array {
+function headerBlock(header: TarHeader, format: TarFormat): Uint8Array {
+  const { name, flag, sizeBytes, mode, modifiedMs, target, owner } = header;
   const block = new Uint8Array(tarBlockBytes);
   const put = (field: Field, text: string): void => {
     const [offset, length] = fields[field];
@@ -134,8 +137,8 @@ function headerBlock({ name, flag, sizeBytes, mode, modifiedMs, target }: TarHea
     put(field, value.toString(8).padStart(fields[field][1] - 1, '0'));
   put('name', name);
   putOctal('mode', mode);
-  putOctal('uid', 0);
-  putOctal('gid', 0);
+  putOctal('uid', owner?.uid ?? 0);
+  putOctal('gid', owner?.gid ?? 0);
   putOctal('size', sizeBytes);
   putOctal('modified', Math.max(0, Math.floor(modifiedMs / 1000)));
   put('flag', flag);

@@ -20,6 +20,7 @@ export interface TarEntry {
   readonly data: Uint8Array;
   /** The target of a link. */
   readonly target?: string;
+  readonly owner?: TarHeader['owner'];
 }
 
 /** An entry of any type, with its long names. Its data is in parts, so that the caller can pause while it joins them. */
@@ -38,9 +39,9 @@ const types: Readonly<Record<string, TarEntry['type']>> = { '0': 'file', '2': 'l
 /**
  * The bytes of an entry. Long names and names with other characters than ASCII get an extra record. POSIX: pax, ustar.
  */
-export function writeEntry({ name, type, mode, modifiedMs, data, target = '' }: TarEntry): Uint8Array {
+export function writeEntry({ name, type, mode, modifiedMs, data, target = '', owner }: TarEntry): Uint8Array {
   const path = type === 'folder' ? `${name}/` : name;
-  const header = { name: path, flag: flags[type], sizeBytes: data.length, mode, modifiedMs, target };
+  const header = { name: path, flag: flags[type], sizeBytes: data.length, mode, modifiedMs, target, owner };
   return concatBytes([writeTarHeader(header, 'pax'), data, tarPadding(data.length)]);
 }
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { systemUse } from '../../src/base/index.ts';
 import { type MonitoringLab, stack, startMonitoringLab } from './lab.ts';
 import { shapesOf } from './shapes.ts';
 
@@ -76,9 +77,12 @@ describe('the monitoring stack', () => {
       `busy   ${Math.round(cores * 1000)}m   ${(await number('container_memory_working_set_bytes{pod="busy"}')) / 2 ** 20}Mi\n`,
     );
     expect(cores).toBeGreaterThan(0.9);
-    expect(await number('1 - rate(node_cpu_seconds_total{node="node-2",mode="idle"}[30s])')).toBeCloseTo(cores, 1);
+    expect(await number('1 - rate(node_cpu_seconds_total{node="node-2",mode="idle"}[30s])')).toBeCloseTo(
+      cores + systemUse.cores,
+      1,
+    );
     expect(await number('node_memory_MemTotal_bytes - node_memory_MemAvailable_bytes{node="node-2"}')).toBeGreaterThan(
-      100 * 2 ** 20,
+      100 * 2 ** 20 + systemUse.memoryBytes,
     );
     expect(
       await lab.query('sum by (pod) (container_network_transmit_bytes_total{namespace="default"}) > bool 0'),

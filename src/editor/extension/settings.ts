@@ -13,6 +13,8 @@ export interface Settings {
   readonly unknownImages: 'error' | 'placeholder';
   /** Whether the scheduler prefers the fullest node. */
   readonly binPacking: boolean;
+  /** Whether PID 1 ignores signals that it does not handle, as in Linux. */
+  readonly strictInit: boolean;
   /** Whether the lab may fetch packages and versions of Node.js. */
   readonly downloads: boolean;
   readonly language: 'auto' | 'en' | 'ko';
@@ -49,6 +51,7 @@ export function readSettings(): Settings {
     dataDir: typeof dataDir === 'string' ? dataDir : '',
     unknownImages: oneOf('unknownImages', ['error', 'placeholder']),
     binPacking: oneOf('binPacking', [false, true]),
+    strictInit: oneOf('strictInit', [false, true]),
     downloads: oneOf('downloads', [true, false]),
     language: oneOf('language', ['auto', 'en', 'ko']),
     terminal: oneOf('terminal', ['auto', 'lab', 'system']),

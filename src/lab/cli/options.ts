@@ -28,6 +28,8 @@ export interface UpOptions {
   readonly unknownImages: 'error' | 'placeholder';
   /** Whether the default scheduler fills nodes one after another. */
   readonly binPacking: boolean;
+  /** Whether PID 1 ignores signals that it does not handle. */
+  readonly strictInit: boolean;
   /** Says which requests to the API server are recorded. Undefined: none. */
   readonly auditPolicyFile: string | undefined;
   /** Undefined: the log is in the data folder. */
@@ -54,7 +56,7 @@ export class UsageError extends Error {}
 
 export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
-           [--unknown-images error|placeholder] [--bin-packing]
+           [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
            [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
            [--encryption-provider-config FILE]
@@ -79,6 +81,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
                       an error as from a registry, or a named placeholder
   --bin-packing       the scheduler prefers the fullest node (MostAllocated),
                       not the emptiest
+  --strict-init       PID 1 of a container ignores signals that it does not handle,
+                      as in Linux (default: it ends at once)
   --audit-policy-file what to record of requests to the API server (default: nothing)
   --audit-log-path    where to (default: audit/audit.log in the data folder)
   --token-auth-file FILE
@@ -187,6 +191,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     'no-downloads': { type: 'boolean' },
     'unknown-images': { type: 'string' },
     'bin-packing': { type: 'boolean' },
+    'strict-init': { type: 'boolean' },
     'audit-policy-file': { type: 'string' },
     'audit-log-path': { type: 'string' },
   });
@@ -216,6 +221,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     downloads: values['no-downloads'] !== true && process.env['DRYDOCK_DOWNLOADS'] !== 'off',
     unknownImages,
     binPacking: values['bin-packing'] === true,
+    strictInit: values['strict-init'] === true,
     auditPolicyFile: fileOf(values['audit-policy-file']),
     auditLogFile: fileOf(values['audit-log-path']),
     tokenFile: fileOf(values['token-auth-file']),

@@ -61,6 +61,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       nodes: options.nodes,
       controlPlanes: options.controlPlanes,
       binPacking: options.binPacking,
+      strictInit: options.strictInit,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       repoServer: createRepoServer(path.join(__dirname, 'repo-server.js')),

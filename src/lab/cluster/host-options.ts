@@ -19,6 +19,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly controlPlanes?: number | undefined;
   /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
   readonly binPacking?: boolean;
+  /** Whether PID 1 ignores signals that it does not handle. */
+  readonly strictInit?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
   readonly preloadPath: string;
   /** A folder on the real machine for the files of pods' Node.js programs. */

@@ -127,7 +127,11 @@ function runtimeOptions(options: HostOptions): Foundation['runtime'] {
   const { unknownImages, preloadPath, programsFolder: rootFolder, packages, log } = options;
   const onUnconfined = sayOnce(log, unconfinedText);
   const notes = { onVersionNote: log, onUnconfined, onAddonsAllowed: sayOnce(log, addonsAllowedText) };
-  return { unknownImages, processFiles: { preloadPath, rootFolder, packages, ...notes } };
+  return {
+    unknownImages,
+    strictInit: options.strictInit === true,
+    processFiles: { preloadPath, rootFolder, packages, ...notes },
+  };
 }
 
 async function startDocker(

@@ -48,6 +48,8 @@ export const createRequest = struct({
     Privileged: flag,
     CapAdd: texts,
     CapDrop: texts,
+    SecurityOpt: orNull(texts),
+    Init: orNull(flag),
     Dns: texts,
     VolumesFrom: texts,
     NetworkMode: text,
@@ -60,11 +62,14 @@ export const createRequest = struct({
 });
 export type CreateRequest = ReturnType<typeof createRequest>;
 
+/** The only entry of SecurityOpt that has an effect. */
+export const noNewPrivilegesOption = /^no-new-privileges(?:[:=](?:true|false))?$/;
+
 /** Warnings about the options of a request that the lab accepts, but does not act on. */
 export function warningsOf({ HostConfig: host, NetworkingConfig }: CreateRequest): readonly string[] {
+  const otherOptions = (host.SecurityOpt ?? []).filter((option) => !noNewPrivilegesOption.test(option));
   const asked = {
-    'Privileged mode': host.Privileged,
-    'A list of capabilities': host.CapAdd.length + host.CapDrop.length > 0,
+    ...Object.fromEntries(otherOptions.map((option) => [`The security option ${option.slice(0, 60)}`, true])),
     'A DNS server': host.Dns.length > 0,
     'A fixed IP address': Object.values(NetworkingConfig.EndpointsConfig).some((one) => one.IPAMConfig.IPv4Address),
   };

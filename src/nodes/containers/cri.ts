@@ -32,7 +32,7 @@ export interface RuntimeService {
   onGrowth(listener: () => void): Disposable;
   /** What a container uses. Undefined if it does not run. */
   containerStats(containerId: string): ContainerStats | undefined;
-  /** What all containers use together. */
+  /** What the node's own system and all containers use together. */
   machineStats(): MachineStats;
   /** What went through a pod's own network interface. Undefined if it has none. */
   sandboxTraffic(sandboxId: string): Traffic | undefined;
@@ -138,6 +138,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly runAs?: RunAs;
   /** Default: containerd's capabilities. */
   readonly privileges?: Privileges;
+  /** True if PID 1 ignores signals that it does not handle, as in Linux. Default: as the runtime's options say. */
+  readonly strictInit?: boolean;
   /** The id of a container whose processes this one sees. */
   readonly targetId?: string;
   /** Says if Node.js programs that are not part of the image may run. Default: they may. */

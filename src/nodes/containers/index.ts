@@ -1,7 +1,7 @@
 export * from './cri.ts';
 export { untrustedText } from './process/trust.ts';
 export { fetchNodeVersion } from './nodejs/node-versions.ts';
-export type { Privileges } from './process/capabilities.ts';
+export { capabilityNames, type Privileges } from './process/capabilities.ts';
 export { createRuntime } from './create-runtime.ts';
 export type { RuntimeOptions, RuntimeSpec } from './runtime-spec.ts';
 export {

@@ -1,4 +1,11 @@
-import { type ByteDuplex, type ByteReader, createSharing, type Disposable, Emitter } from '../../base/index.ts';
+import {
+  type ByteDuplex,
+  type ByteReader,
+  createSharing,
+  type Disposable,
+  Emitter,
+  systemUse,
+} from '../../base/index.ts';
 import type { Traffic } from '../network/index.ts';
 import { containerFiles } from './container-files.ts';
 import { Container } from './container.ts';
@@ -44,6 +51,7 @@ export class Runtime implements RuntimeService {
   private readonly growth = new Emitter<void>();
   /** The processor time of the containers that were removed. */
   private removedCpuMs = 0;
+  private readonly bootedAtMs: number;
   private logFiles: LogFiles | undefined;
   /** The programs that run the learner's own code. */
   private readonly interpreters: readonly Program[];
@@ -53,7 +61,7 @@ export class Runtime implements RuntimeService {
     this.store = store;
     const ownPrograms = machinePrograms(spec);
     this.interpreters = ['node', 'python'].flatMap((name) => ownPrograms.get(name) ?? []);
-    const bootedAtMs = spec.world.clock.nowMs();
+    this.bootedAtMs = spec.world.clock.nowMs();
     this.host = {
       clock: spec.world.clock,
       random: spec.world.random,
@@ -61,7 +69,7 @@ export class Runtime implements RuntimeService {
       programs: { get: (name) => ownPrograms.get(name) ?? programs.get(name) },
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),
-      machine: () => ({ ...spec.machine, bootedAtMs, used: this.machineStats() }),
+      machine: () => ({ ...spec.machine, bootedAtMs: this.bootedAtMs, used: this.machineStats() }),
       dateOffsetMs: 0,
       onGrowth: () => this.growth.fire(),
       onLimit: (containerId, message) => {
@@ -130,6 +138,7 @@ export class Runtime implements RuntimeService {
       network: sandbox.network,
       user: sharedUser(containerUser(image.image.root, image.image.config.user, config.runAs, config.privileges)),
       privileges: config.privileges,
+      strictInit: config.strictInit,
       sharedTable: this.sharedTable(sandbox, config),
       ...this.limitsOf(config),
       imageRoot: image.image.root,
@@ -208,9 +217,10 @@ export class Runtime implements RuntimeService {
 
   machineStats(): MachineStats {
     const all = [...this.containers.values()].map(({ system }) => system.stats());
+    const systemCpuMs = Math.floor((this.spec.world.clock.nowMs() - this.bootedAtMs) * systemUse.cores);
     return {
-      cpuMs: all.reduce((sum, { cpuMs }) => sum + cpuMs, this.removedCpuMs),
-      memoryBytes: all.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0),
+      cpuMs: all.reduce((sum, { cpuMs }) => sum + cpuMs, this.removedCpuMs + systemCpuMs),
+      memoryBytes: all.reduce((sum, { memoryBytes }) => sum + memoryBytes, systemUse.memoryBytes),
     };
   }
 

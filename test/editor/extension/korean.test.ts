@@ -9,7 +9,7 @@ import { root } from '../../../scripts/root.ts';
  */
 const english = new Set(
   `
-  Drydock Kubernetes VS Code Node.js npm YAML JSON SVG UID HTTP HTTPS TCP DNS IP API URL TLS CPU ID OK PATH Git Helm Docker Linux
+  Drydock Kubernetes VS Code Node.js npm YAML JSON SVG UID HTTP HTTPS TCP DNS IP API URL TLS CPU ID PID Python OK PATH Git Helm Docker Linux
   kubectl kubelet kubeconfig containerd etcd etcdctl docker helm k9s curl nginx kube-system kube-proxy kubia hello describe
   ClusterIP NodePort LoadBalancer ExternalName ReplicationController ReplicaSet Deployment Service EndpointSlice Pod
   ConfigMap Secret Namespace Job CronJob kind apiVersion metadata.name imagePullPolicy emptyDir nodePort requests limits status cordon Never ErrImagePull OOMKilled NotReady drain uncordon liveness readiness probe SIGKILL SIGTERM true false app

@@ -45,7 +45,7 @@ describe('the images of courses', () => {
       'debian',
       `export A=a; mkdir /var/www; su nobody -s /bin/sh -c 'whoami; echo $A; su'; su nobody -c id; echo $?
       su - www-data -s /bin/sh -c 'echo $PWD $USER $A'; su x 2>&1 | cut -c -25`,
-      'nobody\na\nsu: Authentication failure\n1\n/var/www www-data\nsu: user x does not exist\n',
+      'nobody\na\nsu: Authentication failure\nThis account is currently not available.\n1\n/var/www www-data\nsu: user x does not exist\n',
     ],
     [
       'debian',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { newService, newSlice, viewOf } from '../network/objects.ts';
-import { createLab, filesMount } from './lab.ts';
+import { createLab, filesMount, logHas } from './lab.ts';
 
 const backend = 'server { listen 8080; return 200 "$http_host $request_uri $http_x_who\\n"; }';
 const front = `server {
@@ -26,6 +26,7 @@ it('nginx sets variables, and looks up the servers that they name in the cluster
     ),
   );
   const { id } = await run(front);
+  await logHas(lab, id, 'start worker processes');
   const get = async (path: string) =>
     (await lab.exec(id, ['curl', '-s', '-w', '%{http_code}', `localhost${path}`])).stdout.replace(
       /<html>.*<\/html>\r\n/s,

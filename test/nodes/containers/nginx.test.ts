@@ -54,6 +54,7 @@ it.each([
     image: 'nginx',
     mounts: [filesMount('/etc/nginx/conf.d', { 'default.conf': conf })],
   });
+  await logHas(lab, id, 'start worker processes');
   const { stdout } = await lab.exec(id, ['curl', '-si', '-H', `Host: ${host}`, `localhost${path}`]);
   const [head = '', body] = stdout.split('\r\n\r\n');
   const location = /^Location: ([^\r\n]*)/m.exec(head)?.[1] ?? '';
@@ -81,6 +82,7 @@ it('nginx gives the servers of an upstream their turns, skips broken ones, and c
     image: 'nginx',
     mounts: [filesMount('/etc/nginx/conf.d', { 'default.conf': proxyConf })],
   });
+  await logHas(lab, id, 'start worker processes');
   const script =
     'for i in 1 2 3 4 5 6 7 8; do curl -s localhost; done; echo; curl -s localhost/own | head -n 1; curl -so /dev/null -w "%{http_code}" localhost/closed';
   expect((await lab.exec(id, ['sh', '-c', script])).stdout).toBe(
@@ -133,6 +135,7 @@ it('nginx’s image fills templates with variables, and leaves nginx’s own', a
       }),
     ],
   });
+  await logHas(lab, id, 'start worker processes');
   expect((await lab.exec(id, ['curl', '-s', 'localhost/x'])).stdout).toBe('Ada Ada /x');
   await lab.runtime.stopContainer(id, 0);
 });

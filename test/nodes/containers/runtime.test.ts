@@ -1,8 +1,17 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../src/base/index.ts';
 import type { ContainerEvent, Mount } from '../../../src/nodes/containers/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
-import { type Lab, containerConfig, createLab, createSimulatedLab, filesMount, podConfig, readText } from './lab.ts';
+import {
+  type Lab,
+  containerConfig,
+  createLab,
+  createSimulatedLab,
+  filesMount,
+  logHas,
+  podConfig,
+  readText,
+} from './lab.ts';
 
 /** A terminal's user: types, and sees everything so far. */
 function openTerminal(lab: Lab, id: string, command: readonly string[]) {
@@ -107,13 +116,32 @@ describe('the container runtime', () => {
     expect(lab.clock.pendingCount).toBe(0);
   });
 
-  it('with strictInit, lets PID 1 ignore signals that it does not handle, as in Linux', async () => {
-    const lab = createSimulatedLab({ strictInit: true });
-    const { id } = await lab.run({ image: 'busybox', command: ['sleep', '3600'] });
+  it.each([
+    [true, undefined, ['sleep', '3600'], 137],
+    [true, false, ['sleep', '3600'], 143],
+    [false, true, ['sh', '-c', 'sleep 3600; echo never'], 137],
+    [false, true, ['sh', '-c', 'apk add tini; exec tini -- sleep 3600'], 143],
+  ])('with strictInit %s, and %s for the container, stops %j with %i', async (ofLab, own, command, exitCode) => {
+    const lab = createSimulatedLab({ strictInit: ofLab });
+    const { id } = await lab.run({ image: 'alpine', command, ...(own === undefined ? {} : { strictInit: own }) });
+    await vi.dynamicImportSettled();
+    await lab.clock.advance(1000);
+    await vi.dynamicImportSettled();
     const stopped = lab.runtime.stopContainer(id, 30_000);
     await lab.clock.advance(30_000);
     await stopped;
-    expect(lab.runtime.containerStatus(id)).toMatchObject({ exitCode: 137, reason: 'Error' });
+    expect(lab.runtime.containerStatus(id)?.exitCode).toBe(exitCode);
+  });
+
+  it("counts the node's own system in what the machine uses", async () => {
+    const lab = createSimulatedLab();
+    await lab.clock.advance(60_000);
+    expect(lab.runtime.machineStats()).toEqual({ cpuMs: 3000, memoryBytes: 256 * 1024 ** 2 });
+    const { id } = await lab.run({ image: 'busybox', command: ['sleep', '3600'] });
+    const asked = lab.exec(id, ['sh', '-c', 'free -m | grep Mem | tr -s " " | cut -d" " -f2-4']);
+    await vi.dynamicImportSettled();
+    await lab.clock.advance(1000);
+    expect((await asked).stdout).toMatch(/^8192 2[56]\d 79[23]\d\n$/);
   });
 
   it('streams the output of a loop as lab time passes, with a time for each line', async () => {
@@ -257,6 +285,7 @@ describe('the container runtime', () => {
         }),
       ],
     });
+    await logHas(lab, front.id, 'start worker processes');
     expect((await lab.exec(front.id, ['curl', '-s', 'localhost/api/any'])).stdout).toBe('hello from web-0\n');
     expect(
       (await lab.exec(web.id, ['curl', '-s', '-o', '/dev/null', '-w', '%{http_code}', 'localhost:8080/x'])).stdout,

@@ -256,7 +256,7 @@ const rows: readonly Row[] = [
   { script: 'date foo', stderr: "date: invalid date 'foo'\n", code: 1 },
   {
     script: 'nproc; free -g | head -n 2 | tail -n 1; grep -c ^processor /proc/cpuinfo',
-    stdout: '4\nMem:              8           0           8           0           0           8\n4\n',
+    stdout: '4\nMem:              8           0           7           0           0           7\n4\n',
   },
   { script: 'ls -Z', stderr: 'ls: unrecognized option: Z\n', code: 1 },
   {

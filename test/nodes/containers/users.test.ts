@@ -57,8 +57,29 @@ describe("a container's user", () => {
     const root = await lab.run({ image: 'busybox', command: ['sleep', '1000'] });
     const script = 'id; touch /a; chown -R nobody:2000 /a; ls -ln /a | cut -c 1-32';
     expect((await lab.exec(root.id, ['sh', '-c', script])).stdout).toBe(
-      'uid=0(root) gid=0(root) groups=0(root)\n-rw-r--r--    1 65534    2000   \n',
+      'uid=0(root) gid=0(root) groups=0(root),10(wheel)\n-rw-r--r--    1 65534    2000   \n',
     );
+  });
+
+  it.each([
+    [
+      'alpine',
+      'id; id guest; id -Gn daemon; id -u 65534; id www-data; echo $?',
+      `uid=0(root) gid=0(root) groups=0(root),1(bin),2(daemon),3(sys),4(adm),6(disk),10(wheel),11(floppy),20(dialout),26(tape),27(video)
+uid=405(guest) gid=100(users) groups=100(users)\nbin daemon adm\nid: unknown user 65534\nid: unknown user www-data\n1\n`,
+    ],
+    ['node:alpine', 'id node; id -u guest', 'uid=1000(node) gid=1000(node) groups=1000(node)\n405\n'],
+    [
+      'debian',
+      'id nobody; id -un 33; id guest; echo $?',
+      "uid=65534(nobody) gid=65534(nogroup) groups=65534(nogroup)\nwww-data\nid: 'guest': no such user\n1\n",
+    ],
+    ['centos:7', 'id nobody', 'uid=99(nobody) gid=99(nobody) groups=99(nobody)\n'],
+    ['alpine', 'addgroup -S app; adduser -S -G app app; id app', 'uid=100(app) gid=101(app) groups=101(app)\n'],
+  ])('is one of the standard users of %s, which id looks up: %s', async (image, script, output) => {
+    const lab = createLab();
+    const { id } = await lab.run({ image, command: ['sleep', '1000'] });
+    expect((await lab.exec(id, ['sh', '-c', `exec 2>&1; ${script}`])).stdout).toBe(output);
   });
 
   it('changes nothing behind the links that chmod -R and chown -R meet', async () => {

@@ -1,3 +1,4 @@
+import { systemUse } from '../../../base/index.ts';
 import { formatDuration } from '../../../formats/index.ts';
 import {
   apiVersionOf,
@@ -56,7 +57,7 @@ export function metricsServer({ clock, pods, nodes, kubelets }: MetricsSources):
     return {
       ...head(nodeMetrics, node),
       window: formatDuration(nodeWindowMs),
-      usage: quantitiesOf(onNode.flatMap(({ object }) => usageOf(object as Pod))),
+      usage: quantitiesOf([systemUse, ...onNode.flatMap(({ object }) => usageOf(object as Pod))]),
     };
   };
   return new Map([
@@ -83,7 +84,7 @@ function measured(
   };
 }
 
-function quantitiesOf(containers: readonly ContainerUsage[]): ResourceUsage {
+function quantitiesOf(containers: readonly Pick<ContainerUsage, 'cores' | 'memoryBytes'>[]): ResourceUsage {
   const sum = (part: 'cores' | 'memoryBytes') => containers.reduce((total, each) => total + each[part], 0);
   return {
     cpu: formatQuantity({ nanos: BigInt(Math.round(sum('cores') * 1e9)), format: 'DecimalSI' }),

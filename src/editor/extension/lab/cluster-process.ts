@@ -13,6 +13,7 @@ export interface ClusterProcessOptions {
   readonly nodes: number;
   readonly unknownImages: 'error' | 'placeholder';
   readonly binPacking?: boolean;
+  readonly strictInit?: boolean;
   /** If false, the host fetches nothing from the npm registry. */
   readonly downloads?: boolean;
   /** If the cluster's data is damaged, start with everything that can be read. */
@@ -78,6 +79,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     '--wait',
     ...(options.downloads === false ? ['--no-downloads'] : []),
     ...(options.binPacking === true ? ['--bin-packing'] : []),
+    ...(options.strictInit === true ? ['--strict-init'] : []),
     ...(options.salvage === true ? ['--salvage'] : []),
   ];
   // The cluster host ends when the message channel closes. This also works if this process crashes, and on Windows,

@@ -45,9 +45,13 @@ export async function openWindowLab(
   places: WindowPlaces,
   onStart: (started: ClusterProcess) => void,
 ): Promise<OpenLab> {
-  const { nodes, unknownImages, binPacking, downloads } = readSettings();
+  const { nodes, unknownImages, binPacking, strictInit, downloads } = readSettings();
   await mkdir(places.dataDir, { recursive: true, mode: 0o700 });
-  const lab = await openOrSalvageLab({ ...places, nodes, unknownImages, binPacking, downloads }, onStart, askToSalvage);
+  const lab = await openOrSalvageLab(
+    { ...places, nodes, unknownImages, binPacking, strictInit, downloads },
+    onStart,
+    askToSalvage,
+  );
   try {
     return { ...lab, session: await withWindowRights(lab.session, places) };
   } catch (error) {

@@ -1,3 +1,4 @@
+import { checkCapabilities } from './container-privileges.ts';
 import { messageOf } from '../../../base/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
@@ -182,5 +183,6 @@ function checkRequest(request: CreateRequest): void {
       400,
       `the lab does not have --network ${host.NetworkMode}. Publish a port with -p, or use docker network create`,
     );
+  checkCapabilities(host);
   wantedPorts({ config: request, host });
 }

@@ -1,9 +1,10 @@
-import { type DisposableStore, encodeText, toDisposable } from '../../../base/index.ts';
+import { type DisposableStore, encodeText, strictInitIn, toDisposable } from '../../../base/index.ts';
 import { type Container, type ContainerConfig, type FolderNode, Volume } from '../../../nodes/containers/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { filesOf } from '../files/file-tree.ts';
 import { toImageConfig } from '../run-config.ts';
+import { privilegesOf } from './container-privileges.ts';
 import type { ContainerRecord } from './container-record.ts';
 
 /**
@@ -52,6 +53,9 @@ export async function createTask(
       tty: config.Tty,
       terminationMessagePath: '/dev/termination-log',
       readOnlyRootFilesystem: host.ReadonlyRootfs,
+      privileges: privilegesOf(host),
+      // Under an init program, the container's own program is not PID 1.
+      ...(host.Init === true ? { strictInit: false } : strictInitIn(config.Labels)),
       ...(host.Memory > 0 ? { memoryLimitBytes: host.Memory } : {}),
       cpuLimitCores: Math.max(0, host.NanoCpus) / 1e9,
       trust: { isGiven, runsImageAsIs: record.runsImageAsIs, commands: [] },

@@ -31,7 +31,7 @@ export function procMount(system: System, machine: Machine): MountPoint {
   const cpuInfo = (cpu: number) => `processor\t: ${cpu}\nmodel name\t: Drydock lab CPU (simulated)\n\n`;
   const files: TextFiles = {
     cpuinfo: () => Array.from({ length: machine.cpus }, (_, cpu) => cpuInfo(cpu)).join(''),
-    meminfo: () => memoryInfo(machine),
+    meminfo: () => memoryInfo(machine, system.host.machine().used.memoryBytes),
     uptime: () => `${uptimeSeconds(system).toFixed(2)} ${uptimeSeconds(system).toFixed(2)}\n`,
     loadavg: () => `0.00 0.00 0.00 1/${pids().length} ${Math.max(0, ...pids())}\n`,
     version: () => `Linux version ${kernelRelease} (simulated)\n`,
@@ -71,9 +71,10 @@ const cgroupFiles = new Map<string, (system: System, machine: Machine) => string
   ['memory.max', ({ spec }) => spec.memoryLimitBytes ?? 'max'],
 ]);
 
-function memoryInfo(machine: Machine): string {
+function memoryInfo(machine: Machine, usedBytes: number): string {
   const total = Math.floor(machine.memoryBytes / 1024);
-  return `MemTotal:       ${total} kB\nMemFree:        ${total} kB\nMemAvailable:   ${total} kB\n`;
+  const free = Math.max(0, total - Math.ceil(usedBytes / 1024));
+  return `MemTotal:       ${total} kB\nMemFree:        ${free} kB\nMemAvailable:   ${free} kB\n`;
 }
 
 /** The lines of /proc/mounts. */

@@ -1,10 +1,11 @@
 /** Linux' capabilities, in the order of their bits. */
-const names = `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE
+export const capabilityNames: readonly string[] =
+  `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE
   NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE
   SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL
   SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`.split(
-  /\s+/,
-);
+    /\s+/,
+  );
 
 /** What root may do in a container that asks for nothing. containerd: oci.defaultUnixCaps. */
 export const defaultCapabilities: readonly string[] =
@@ -28,17 +29,17 @@ export type Capability =
 
 /** The capabilities of a container. ALL counts first, and unknown names have no effect. containerd: WithCapabilities. */
 export function capabilitiesOf({ isPrivileged, add, drop }: Privileges): readonly string[] {
-  if (isPrivileged) return names;
+  if (isPrivileged) return capabilityNames;
   const upper = (list: readonly string[]) => new Set(list.map((name) => name.toUpperCase()));
   const [added, dropped] = [upper(add), upper(drop)];
-  const base = dropped.has('ALL') ? [] : added.has('ALL') ? names : defaultCapabilities;
-  return names.filter((name) => (base.includes(name) || added.has(name)) && !dropped.has(name));
+  const base = dropped.has('ALL') ? [] : added.has('ALL') ? capabilityNames : defaultCapabilities;
+  return capabilityNames.filter((name) => (base.includes(name) || added.has(name)) && !dropped.has(name));
 }
 
 /** A set of capabilities as /proc shows it: 00000000a80425fb. */
 export function capabilityMask(capabilities: readonly string[]): string {
   return capabilities
-    .reduce((sum, name) => sum + 2 ** names.indexOf(name), 0)
+    .reduce((sum, name) => sum + 2 ** capabilityNames.indexOf(name), 0)
     .toString(16)
     .padStart(16, '0');
 }

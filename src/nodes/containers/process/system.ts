@@ -76,6 +76,8 @@ export interface SystemSpec {
   readonly network: PodNetwork;
   readonly user: User;
   readonly privileges: Privileges | undefined;
+  /** Replaces the host's `ignoresSignalsAtInit` for this container. */
+  readonly strictInit?: boolean | undefined;
   /** The processes of other containers that this one joins. */
   readonly sharedTable: ProcessTable | undefined;
   readonly memoryLimitBytes: number | undefined;
@@ -140,7 +142,7 @@ export class System {
   }
 
   get ignoresSignalsAtInit(): boolean {
-    return this.host.ignoresSignalsAtInit;
+    return this.spec.strictInit ?? this.host.ignoresSignalsAtInit;
   }
 
   /** The container's files. They are made when they are first needed, so that a pause container has none. */

@@ -32,8 +32,20 @@ export function containerUser(
   runAs: RunAs | undefined,
   privileges?: Privileges,
 ): User {
-  if (runAs === undefined && privileges === undefined && imageUser === 'root') return rootUser;
-  const accounts = readAccounts((path) => textIn(root, path));
+  if (runAs !== undefined || privileges !== undefined || imageUser !== 'root')
+    return findUser(accountsIn(root), imageUser, runAs, privileges);
+  const user = rootUsers.get(root) ?? { ...findUser(accountsIn(root), 'root'), home: rootUser.home };
+  rootUsers.set(root, user);
+  return user;
+}
+
+/** Most containers run as their image's root, so each image's accounts are read once. */
+const rootUsers = new WeakMap<FolderNode, User>();
+
+const accountsIn = (root: FolderNode) => readAccounts((path) => textIn(root, path));
+
+/** The user for NAME or NAME:GROUP, with all its groups. Names may be numbers. An unknown name is root. */
+export function findUser(accounts: Accounts, imageUser: string, runAs?: RunAs, privileges?: Privileges): User {
   const [name = '', group] = runAs?.uid === undefined ? imageUser.split(':') : [String(runAs.uid)];
   const account = accounts.users.find((user) => user.name === name || String(user.id) === name);
   const gid =
@@ -51,7 +63,7 @@ export function containerUser(
 
 /** Like containerUser, but throws if the name is unknown. */
 export function namedUser(root: FolderNode, text: string): User {
-  const user = containerUser(root, text, undefined);
+  const user = findUser(accountsIn(root), text);
   const [name = ''] = text.split(':');
   if (user.uid === 0 && name !== 'root' && name !== '0')
     throw new Error(`unable to find user ${name}: no matching entries in passwd file`);

@@ -1,7 +1,8 @@
 import { decodeText } from '../../../base/index.ts';
 import { FileError } from '../files/inodes.ts';
 import type { Process } from '../process/process.ts';
-import { readAccounts } from '../process/user.ts';
+import type { User } from '../process/capabilities.ts';
+import { findUser, readAccounts } from '../process/user.ts';
 
 /** Looks up users and groups in the container's /etc/passwd and /etc/group. */
 export interface AccountNames {
@@ -11,6 +12,8 @@ export interface AccountNames {
   /** The number for a name or for a number as text. */
   uid(text: string): number | undefined;
   gid(text: string): number | undefined;
+  /** A user with its groups. Undefined: the file does not list this name. */
+  account(name: string): User | undefined;
   /** The login shell of a user. Undefined: the file does not list this name. */
   shell(name: string): string | undefined;
 }
@@ -32,6 +35,7 @@ export function accountNames(process: Process): AccountNames {
     group: (gid) => groups.find(({ id }) => id === gid)?.name,
     uid: (text) => numberOf(users, text),
     gid: (text) => numberOf(groups, text),
+    account: (wanted) => (users.some(({ name }) => name === wanted) ? findUser({ users, groups }, wanted) : undefined),
     shell: (wanted) => users.find(({ name }) => name === wanted)?.shell,
   };
 }

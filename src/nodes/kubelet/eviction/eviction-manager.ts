@@ -1,4 +1,4 @@
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, systemUse } from '../../../base/index.ts';
 import type { Pod } from '../../../kubernetes/api/index.ts';
 import type { EventRecorder } from '../../../kubernetes/client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
@@ -97,7 +97,7 @@ export class EvictionManager implements Disposable {
     };
     const rests = new Map<Pressure, number>();
     for (const pressure of pressures) {
-      const rest = this.forced.includes(pressure) ? 0 : scarceRest(pressure, uses, memoryBytes);
+      const rest = this.forced.includes(pressure) ? 0 : scarceRest(pressure, uses, memoryBytes - systemUse.memoryBytes);
       if (rest !== undefined) rests.set(pressure, rest);
     }
     this.report([...rests.keys()]);

@@ -1,3 +1,4 @@
+import { strictInitIn } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
 import type { ContainerConfig } from '../../containers/index.ts';
 import { objectTexts } from '../volumes/object-data.ts';
@@ -64,6 +65,7 @@ export async function containerConfig(
     ...(user === undefined ? {} : { runAs: user }),
     ...(privileges === undefined ? {} : { privileges }),
     ...(targetId === undefined ? {} : { targetId }),
+    ...strictInitIn(pod.metadata.annotations),
     trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
     ...limitsIn(owner.worker.allocated, spec.name),
   };

@@ -60,6 +60,7 @@ export async function loadProject(docker: Docker, needs: 'file' | 'name'): Promi
       projectName: name,
       folder,
       variables,
+      top,
       resources: [...resourcesOf(top, 'network', name), ...resourcesOf(top, 'volume', name)],
     };
     const services: ComposeService[] = [];
@@ -110,7 +111,7 @@ export function withDependencies(
   return [...ordered];
 }
 
-/** Secrets and configs have no effect here, but a wrong name should fail as it does with the real Compose. */
+/** Throws if a service names a secret or a config that the file does not define. */
 function checkGrants(top: ComposeValue, service: string): void {
   for (const kind of ['secret', 'config'])
     for (const item of top.at('services').at(service).at(`${kind}s`).items()) {

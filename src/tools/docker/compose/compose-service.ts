@@ -8,6 +8,7 @@ import {
   readRestartPolicy,
   splitVolume,
 } from '../input/parse-flag-values.ts';
+import { grantBinds, readGrants } from './compose-grants.ts';
 import { ComposeValue, isMapping } from './compose-value.ts';
 import { readDotenv, readRawEnv } from './dotenv.ts';
 import type { VariableSource } from './interpolation.ts';
@@ -33,16 +34,17 @@ export interface ServiceSurroundings {
   readonly folder: string;
   readonly variables: VariableSource;
   readonly resources: readonly SharedResource[];
+  /** The whole file. */
+  readonly top: ComposeValue;
 }
 
 export type ComposeService = Awaited<ReturnType<typeof readService>>;
 
 /** The other keys of a service have no effect here. The user gets a warning. */
-const usedKeys = `build command container_name cpus depends_on deploy entrypoint env_file environment expose extra_hosts
-  healthcheck hostname image init labels links mem_limit network_mode networks platform ports privileged profiles
-  pull_policy read_only restart scale stdin_open stop_grace_period stop_signal tmpfs tty user volumes working_dir`.split(
-  /\s+/,
-);
+const usedKeys = `build cap_add cap_drop command configs container_name cpus depends_on deploy entrypoint env_file
+  environment expose extra_hosts healthcheck hostname image init labels links mem_limit network_mode networks platform
+  ports privileged profiles pull_policy read_only restart scale secrets security_opt stdin_open stop_grace_period
+  stop_signal tmpfs tty user volumes working_dir`.split(/\s+/);
 
 /** Reads one service of a Compose file. `config` and `hostConfig` are parts of POST /containers/create. */
 export async function readService(name: string, service: ComposeValue, project: ServiceSurroundings) {
@@ -63,6 +65,7 @@ export async function readService(name: string, service: ComposeValue, project: 
     aliases: options.at('aliases').texts(),
   }));
   const mounts = mountsOf(service, project, (key) => resourceOf('volume', key));
+  const grants = readGrants(service, project.top, project.variables, (path) => hostPathOf(path, project));
   const ports = service.at('ports').items().map(portText);
   const links = service
     .at('links')
@@ -85,7 +88,8 @@ export async function readService(name: string, service: ComposeValue, project: 
     networks,
     resources: [...networks.map(({ resource }) => resource), ...mounts.volumes],
     labels: service.at('labels').pairs(),
-    ignored: service.keys().filter((key) => !usedKeys.includes(key) && !key.startsWith('x-')),
+    grants,
+    ignored: ignoredKeysOf(service),
     config: {
       ...processOf(service),
       Env: await environmentOf(service, project),
@@ -94,7 +98,7 @@ export async function readService(name: string, service: ComposeValue, project: 
     },
     hostConfig: {
       ...limitsOf(service),
-      Binds: mounts.binds,
+      Binds: [...mounts.binds, ...grantBinds(grants)],
       Tmpfs: mounts.tmpfs,
       PortBindings: readPorts(ports),
       NetworkMode: service.at('network_mode').text() ?? networks[0]?.resource.name,
@@ -106,6 +110,20 @@ export async function readService(name: string, service: ComposeValue, project: 
 /** The parts of a file do not fit together. */
 export function invalidProject(problem: string): Error {
   return new Error(`${problem}: invalid compose project`);
+}
+
+function ignoredKeysOf(service: ComposeValue): readonly string[] {
+  const build = service.at('build');
+  const ofBuild = isMapping(build.raw) && build.at('secrets').raw !== undefined ? ['build.secrets'] : [];
+  return [...service.keys().filter((key) => !usedKeys.includes(key) && !key.startsWith('x-')), ...ofBuild];
+}
+
+/** Makes a path of the file absolute. It may begin with ~. */
+function hostPathOf(path: string, { machine, folder }: ServiceSurroundings): string {
+  return machine.files.resolve(
+    folder,
+    path.replace(/^~/, () => machine.homeFolder),
+  );
 }
 
 function processOf(service: ComposeValue) {
@@ -127,6 +145,8 @@ function processOf(service: ComposeValue) {
 function limitsOf(service: ComposeValue) {
   const limits = service.at('deploy').at('resources').at('limits');
   const policy = service.at('deploy').at('restart_policy');
+  // A missing list stays out of the service's hash, so that containers of older versions are not recreated.
+  const listOf = (key: string) => (service.at(key).raw === undefined ? undefined : service.at(key).texts());
   const condition = policy.at('condition').text()?.replace('any', 'always').replace('none', 'no');
   return {
     RestartPolicy: readRestartPolicy(
@@ -137,6 +157,9 @@ function limitsOf(service: ComposeValue) {
     Init: service.at('init').isTrue(),
     Privileged: service.at('privileged').isTrue(),
     ReadonlyRootfs: service.at('read_only').isTrue(),
+    CapAdd: listOf('cap_add'),
+    CapDrop: listOf('cap_drop'),
+    SecurityOpt: listOf('security_opt'),
   };
 }
 
@@ -193,11 +216,7 @@ function portText(port: ComposeValue): string {
   return `${['host_ip', 'published', 'target'].map((key) => port.at(key).text() ?? '').join(':')}/${port.at('protocol').text() ?? 'tcp'}`;
 }
 
-function mountsOf(
-  service: ComposeValue,
-  { machine, folder }: ServiceSurroundings,
-  volumeOf: (key: string) => SharedResource,
-) {
+function mountsOf(service: ComposeValue, project: ServiceSurroundings, volumeOf: (key: string) => SharedResource) {
   const binds: string[] = [];
   const anonymous: string[] = [];
   const volumes: SharedResource[] = [];
@@ -206,12 +225,11 @@ function mountsOf(
   const mounts = service.at('volumes').items().map(mountOf);
   // A later mount replaces an earlier one with the same target.
   const byTarget = new Map(mounts.map((mount) => [mount.target, mount]));
-  const withHome = (path: string) => path.replace(/^~/, () => machine.homeFolder);
   for (const { type, source, target, options } of byTarget.values()) {
     const bind = (from: string) => binds.push(`${from}:${target}:${options || 'rw'}`);
     if (type === 'tmpfs') tmpfs.push([target, '']);
     else if (source === '') anonymous.push(target);
-    else if (type === 'bind') bind(machine.files.resolve(folder, withHome(source)));
+    else if (type === 'bind') bind(hostPathOf(source, project));
     else {
       volumes.push(volumeOf(source));
       bind(volumeOf(source).name);

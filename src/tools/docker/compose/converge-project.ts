@@ -1,3 +1,4 @@
+import { checkGrantSources, copyGrants } from './compose-grants.ts';
 import { encodeText, messageOf } from '../../../base/index.ts';
 import { withComputerPaths } from '../input/bind-sources.ts';
 import { sha256 } from '../../../platform/index.ts';
@@ -138,6 +139,7 @@ export async function createMember(
   number?: number,
   replaced?: Member,
 ): Promise<string> {
+  await checkGrantSources(docker, service.grants);
   const linkNames = project.services.flatMap(({ links }) =>
     links.flatMap(([other, alias]) => (other === service.name && alias ? alias : [])),
   );
@@ -175,6 +177,7 @@ export async function createMember(
     await withComputerPaths(docker.machine.files, body),
   );
   for (const warning of Warnings ?? []) await composeWarning(docker, `${service.name}: ${warning}`);
+  await copyGrants(docker, Id, service.grants);
   for (const [network, endpoint] of endpoints.slice(1))
     await docker.engine.post(`/networks/${network}/connect`, {}, { Container: Id, EndpointConfig: endpoint });
   return Id;
@@ -185,6 +188,6 @@ async function imageIdOf({ engine }: Docker, { image }: ComposeService): Promise
 }
 
 /** Changes when a service needs new containers. */
-function hashOf({ image, containerName, config, hostConfig, networks, labels }: ComposeService): string {
-  return sha256(encodeText(JSON.stringify([image, containerName, config, hostConfig, networks, labels])));
+function hashOf({ image, containerName, config, hostConfig, networks, labels, grants }: ComposeService): string {
+  return sha256(encodeText(JSON.stringify([image, containerName, config, hostConfig, networks, labels, ...grants])));
 }

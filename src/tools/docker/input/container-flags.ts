@@ -2,6 +2,7 @@ import { ownValue } from '../../../base/index.ts';
 import { flag, type FlagValues } from '../../shared/index.ts';
 import { keySet, showInvisible } from '../../../formats/index.ts';
 import { type Docker, flagValue } from '../docker-command.ts';
+import { ignoredFlags, ignoredFlagWarnings } from './ignored-flags.ts';
 import {
   pairsToMap,
   readMemoryBytes,
@@ -25,7 +26,10 @@ export const processFlags = {
 /** The flags of run and create. */
 export const containerFlags = {
   ...processFlags,
+  ...ignoredFlags,
   'add-host': flag.texts('Add a custom host-to-IP mapping (host:ip)'),
+  'cap-add': flag.texts('Add Linux capabilities'),
+  'cap-drop': flag.texts('Drop Linux capabilities'),
   cpus: flag.text('Number of CPUs'),
   entrypoint: flag.text('Overwrite the default ENTRYPOINT of the image'),
   expose: flag.texts('Expose a port or a range of ports'),
@@ -54,6 +58,7 @@ export const containerFlags = {
   'read-only': flag.boolean("Mount the container's root filesystem as read only"),
   restart: flag.text('Restart policy to apply when a container exits', { default: 'no' }),
   rm: flag.boolean('Remove the container and its anonymous volumes when it exits'),
+  'security-opt': flag.texts('Security Options'),
   'stop-signal': flag.text('Signal to stop the container'),
   'stop-timeout': flag.integer('Timeout (in seconds) to stop a container'),
   tmpfs: flag.texts('Mount a tmpfs directory'),
@@ -75,6 +80,7 @@ export async function createBodyOf(
     throw new Error('conflicting options: cannot specify both --restart and --rm');
   if (aliases.length > 0 && ['default', 'bridge', 'host', 'none'].includes(network))
     throw new Error('network-scoped aliases are only supported for user-defined networks');
+  for (const warning of ignoredFlagWarnings(docker.given)) await docker.warn(warning);
   return {
     Image: image,
     Cmd: command.length === 0 ? null : command,
@@ -166,6 +172,9 @@ function hostConfigOf({ machine }: Docker, flags: ContainerFlags): object {
     NanoCpus: flagValue('--cpus', flags.cpus, readNanoCpus),
     Init: flags.init || undefined,
     Privileged: flags.privileged,
+    CapAdd: flags['cap-add'],
+    CapDrop: flags['cap-drop'],
+    SecurityOpt: flags['security-opt'].length === 0 ? null : flags['security-opt'],
     ReadonlyRootfs: flags['read-only'],
     ConsoleSize: machine.output.isTerminal ? [machine.output.rows, machine.output.columns] : [0, 0],
   };

@@ -1,5 +1,6 @@
 import type { Layer, LayerEntry } from '../image.ts';
 import { words } from '../words.ts';
+import { alpineAccounts, busyboxAccounts, debianAccounts } from './accounts.ts';
 
 /** Commands that every image with a shell has. */
 const coreCommands = words(`
@@ -20,21 +21,7 @@ export function commandsIn(folder: string, names: readonly string[]): Layer {
   return Object.fromEntries(names.map((name) => [`${folder}/${name}`, { program: name }]));
 }
 
-const users =
-  'root:x:0:0:root:/root:/bin/sh\nwww-data:x:33:33:www-data:/var/www:/bin/false\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n';
-const groups = 'root:x:0:\nwww-data:x:33:\nnobody:x:65534:\n';
-
-/** Adds a user and its group to an image. */
-export function account(name: string, uid: number, gid: number, group = name): Layer {
-  return {
-    '/etc/passwd': `${users}${name}:x:${uid}:${gid}::/home/${name}:/bin/sh\n`,
-    '/etc/group': `${groups}${group}:x:${gid}:\n`,
-  };
-}
-
-const accounts: Layer = {
-  '/etc/passwd': users,
-  '/etc/group': groups,
+const folders: Layer = {
   '/root/': '',
   '/tmp/': '',
   '/var/log/': '',
@@ -48,7 +35,8 @@ const accounts: Layer = {
 
 /** busybox, with all its commands in /bin. */
 export const busyboxLayer: Layer = {
-  ...accounts,
+  ...folders,
+  ...busyboxAccounts,
   ...commandsIn('/bin', [...coreCommands, ...networkCommands, 'time', 'vi', 'sh', 'ash']),
   ...commandsIn('/usr/sbin', ['adduser', 'addgroup']),
   '/bin/busybox': { program: 'busybox' },
@@ -57,7 +45,7 @@ export const busyboxLayer: Layer = {
 
 /** What Debian's and CentOS' images have in common. */
 export const gnuLayer: Layer = {
-  ...accounts,
+  ...folders,
   ...commandsIn('/usr/bin', [...coreCommands, 'getent', 'column']),
   '/bin': { link: 'usr/bin' },
   '/sbin/': '',
@@ -69,6 +57,7 @@ export const gnuLayer: Layer = {
 /** The commands of Debian's slim images, if the lab has them. */
 export const debianLayer: Layer = {
   ...gnuLayer,
+  ...debianAccounts,
   ...commandsIn('/usr/bin', ['apt', 'apt-get']),
   '/etc/apt/sources.list': '# The apt-get of this lab downloads nothing.\n',
   ...debianRelease('13.6'),
@@ -77,6 +66,7 @@ export const debianLayer: Layer = {
 /** Alpine: busybox and Alpine's own files. */
 export const alpineLayer: Layer = {
   ...busyboxLayer,
+  ...alpineAccounts,
   '/usr/bin/getent': { program: 'getent' },
   '/sbin/apk': { program: 'apk' },
   ...alpineRelease('3.24.1'),

@@ -1,7 +1,7 @@
 import type { Catalog } from '../image-registry.ts';
 import { words } from '../words.ts';
+import { account, centosAccounts } from './accounts.ts';
 import {
-  account,
   alpineLayer,
   alpineRelease,
   busyboxLayer,
@@ -58,6 +58,7 @@ export const catalog: Catalog = {
         config: { command: ['/bin/bash'] },
         layers: [
           gnuLayer,
+          centosAccounts,
           {
             ...commandsIn('/usr/bin', ['yum', 'dnf', 'curl', 'ping']),
             '/etc/redhat-release': `CentOS Linux release ${version}\n`,
@@ -105,7 +106,7 @@ export const catalog: Catalog = {
         layers: [
           alpineLayer,
           { '/usr/bin/curl': { program: 'curl' }, '/entrypoint.sh': { program: 'curl-entrypoint' } },
-          account('curl_user', 100, 101, 'curl_group'),
+          account(alpineLayer, 'curl_user', 100, 101, 'curl_group'),
         ],
       }),
     },

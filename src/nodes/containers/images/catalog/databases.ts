@@ -1,6 +1,7 @@
 import type { ImageFamily } from '../family.ts';
 import type { Layer } from '../image.ts';
-import { account, baseLayer, commandsIn, debianLayer, script } from './base-layers.ts';
+import { account } from './accounts.ts';
+import { baseLayer, commandsIn, debianLayer, script } from './base-layers.ts';
 import { publishedDatabases } from './published-databases.ts';
 
 /** Arguments that are options go to the server. Everything else is a command. */
@@ -45,7 +46,7 @@ export const redisFamily: ImageFamily = {
     },
     layers: [
       baseLayer(variant),
-      account('redis', 999, 999),
+      account(baseLayer(variant), 'redis', 999, variant.includes('alpine') ? 1000 : 999),
       { ...commandsIn('/usr/local/bin', ['redis-server', 'redis-cli']), '/data/': { owner: 999 } },
       entrypointOf('redis-server'),
     ],
@@ -67,7 +68,7 @@ const postgresFamily: ImageFamily = {
       },
       layers: [
         baseLayer(variant),
-        account('postgres', owner, owner),
+        account(baseLayer(variant), 'postgres', owner, owner),
         {
           ...commandsIn('/usr/local/bin', ['postgres', 'psql', 'pg_isready', 'pg_dump', 'createdb', 'dropdb']),
           ...missingPostgresTools,

@@ -1,6 +1,7 @@
 import type { Layer } from '../image.ts';
 import type { ImageFamily } from '../family.ts';
-import { account, baseLayer, commandsIn } from './base-layers.ts';
+import { account } from './accounts.ts';
+import { baseLayer, commandsIn } from './base-layers.ts';
 import { publishedVersions } from './published.ts';
 
 /** The program, its configuration and its first page. */
@@ -87,7 +88,7 @@ export const nginxFamily: ImageFamily = {
       },
       layers: [
         baseLayer(variant),
-        account('nginx', 101, 101),
+        account(baseLayer(variant), 'nginx', 101, 101),
         ...(variant.endsWith('slim') ? [] : [withCurl]),
         ...(variant.includes('alpine') ? [] : [commandsIn('/usr/bin', ['openssl'])]),
         nginxFiles,

@@ -1,6 +1,7 @@
 import type { Layer } from '../image.ts';
 import type { ImageFamily } from '../family.ts';
-import { account, baseLayer, commandsIn } from './base-layers.ts';
+import { account } from './accounts.ts';
+import { baseLayer, commandsIn } from './base-layers.ts';
 import { publishedVersions } from './published.ts';
 
 const nodeLayer: Layer = {
@@ -27,7 +28,7 @@ export const nodeFamily: ImageFamily = {
     },
     layers: [
       baseLayer(variant),
-      account('node', 1000, 1000),
+      account(baseLayer(variant), 'node', 1000, 1000),
       nodeLayer,
       ...(/alpine|slim/.test(variant) ? [] : [tools]),
     ],

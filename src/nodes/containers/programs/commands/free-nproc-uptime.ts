@@ -10,12 +10,15 @@ const readProc = (process: Process, name: string) => decodeText(process.system.f
 export const free: Program = (process) => {
   const options = optionsOf(process, 'bkmgh');
   const power = options.has('b') ? 0 : options.has('m', 'h') ? 2 : options.has('g') ? 3 : 1;
-  const kibibytes = Number(/^MemTotal:\s*(\d+)/m.exec(readProc(process, 'meminfo'))?.[1] ?? '0');
-  const total = Math.floor((kibibytes * 1024) / 1024 ** power);
-  const cells = (...numbers: number[]) => numbers.map((number) => String(number).padStart(11)).join(' ');
+  const info = readProc(process, 'meminfo');
+  const [total = 0, unused = 0] = [/^MemTotal:\s*(\d+)/m, /^MemFree:\s*(\d+)/m].map((line) =>
+    Number(line.exec(info)?.[1] ?? '0'),
+  );
+  const inUnit = (kibibytes: number) => Math.floor((kibibytes * 1024) / 1024 ** power);
+  const cells = (...numbers: number[]) => numbers.map((number) => String(inUnit(number)).padStart(11)).join(' ');
   return printResult(process, [
     '              total        used        free      shared  buff/cache   available',
-    `Mem:    ${cells(total, 0, total, 0, 0, total)}`,
+    `Mem:    ${cells(total, total - unused, unused, 0, 0, unused)}`,
     `Swap:   ${cells(0, 0, 0)}`,
   ]);
 };

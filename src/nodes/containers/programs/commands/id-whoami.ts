@@ -6,10 +6,17 @@ import { optionsOf } from '../parse-options.ts';
 
 export const id: Program = (process) => {
   const options = optionsOf(process, 'ugnGr', { user: 'u', group: 'g', name: 'n', groups: 'G' });
-  const { uid, gid, groups } = process.system.spec.user;
   const names = accountNames(process);
+  const [wanted] = options.operands;
+  const isBusybox = hasBusybox(process);
+  // Debian's id also takes a number.
+  const nameOf = (text: string) => (!isBusybox && /^\d+$/.test(text) ? (names.user(Number(text)) ?? text) : text);
+  const account = wanted === undefined ? process.system.spec.user : names.account(nameOf(wanted));
+  if (account === undefined)
+    return process.complain(isBusybox ? `id: unknown user ${wanted}` : `id: '${wanted}': no such user`);
+  const { uid, gid, groups } = account;
   // Debian's id names the main group first.
-  const all = hasBusybox(process) ? groups : [gid, ...groups.filter((group) => group !== gid)];
+  const all = isBusybox ? groups : [gid, ...groups.filter((group) => group !== gid)];
   const shown = (number: number, name: string | undefined) => {
     if (name === undefined) return `${number}`;
     if (!options.has('u', 'g', 'G')) return `${number}(${name})`;

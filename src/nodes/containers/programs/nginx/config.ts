@@ -148,7 +148,8 @@ function readConnections(directive: Directive | undefined): number {
   return Math.min(Number(text), connectionsMax);
 }
 
-function everywhere(directives: readonly Directive[], name: string): readonly Directive[] {
+/** The directives of a name, at any depth. */
+export function everywhere(directives: readonly Directive[], name: string): readonly Directive[] {
   return directives.flatMap((each) => (each.name === name ? [each] : everywhere(each.block ?? [], name)));
 }
 

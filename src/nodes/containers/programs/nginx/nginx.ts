@@ -13,6 +13,7 @@ import { logAccess, logError, openLogs } from './logs.ts';
 import { errorPage } from './error-pages.ts';
 import { NginxConfigError } from './parse.ts';
 import { passThrough } from './passthrough.ts';
+import { resolveNames } from './resolve-names.ts';
 import { respond } from './respond.ts';
 import { certificateChooser, pickServer } from './servers.ts';
 import { fillTemplates } from './envsubst-templates.ts';
@@ -29,7 +30,7 @@ export const nginx: Program = (process) => {
 
 async function startWithConfig(process: Process): Promise<number> {
   try {
-    runMaster(process, await doWork(process, loadConfig(process, configPath(process))));
+    runMaster(process, await readConfig(process));
   } catch (error) {
     if (error instanceof NginxConfigError) return process.complain(`nginx: [emerg] ${error.message}`);
     throw error;
@@ -97,7 +98,7 @@ function runMaster(process: Process, configured: Config): 'resident' {
   masters.set(process.system, process);
   const reload = async () => {
     try {
-      config = await doWork(process, loadConfig(process, configPath(process)));
+      config = await readConfig(process);
       for (const server of config.servers)
         for (const port of server.ports) if (!ports.has(port)) serve(port), ports.add(port);
       notice('reconfiguring');
@@ -120,6 +121,12 @@ function runMaster(process: Process, configured: Config): 'resident' {
 async function sendToMaster(process: Process, command: string): Promise<number> {
   const signal = ({ reload: 'HUP', stop: 'TERM', quit: 'QUIT', reopen: 'USR1' } as const)[command];
   if (signal === undefined) return process.complain(`nginx: invalid option: "-s ${command}"`);
+  try {
+    if (signal === 'HUP') await readConfig(process);
+  } catch (error) {
+    if (error instanceof NginxConfigError) return process.complain(`nginx: [emerg] ${error.message}`);
+    throw error;
+  }
   const master = masters.get(process.system);
   if (master === undefined || master.exitCode !== undefined)
     return process.complain('nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)');
@@ -133,13 +140,18 @@ async function sendToMaster(process: Process, command: string): Promise<number> 
 
 async function testConfig(process: Process): Promise<number> {
   try {
-    await doWork(process, loadConfig(process, configPath(process)));
+    await readConfig(process);
   } catch (error) {
     await process.write(2, `nginx: [emerg] ${messageOf(error)}\n`);
     return process.complain(`nginx: configuration file ${configPath(process)} test failed`);
   }
   await process.write(2, `nginx: the configuration file ${configPath(process)} syntax is ok\n`);
   return process.complain(`nginx: configuration file ${configPath(process)} test is successful`, 0);
+}
+
+/** Rejects with NginxConfigError. */
+async function readConfig(process: Process): Promise<Config> {
+  return resolveNames(process, await doWork(process, loadConfig(process, configPath(process))));
 }
 
 function configPath({ args }: Process): string {

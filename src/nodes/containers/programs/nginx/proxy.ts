@@ -19,6 +19,7 @@ import { readMs } from './directives.ts';
 import { encodePath, type Exchange } from './exchange.ts';
 import { logRequestError } from './logs.ts';
 import { absoluteUrl, type Outcome, withHeaders } from './error-pages.ts';
+import { implicitUpstreamKey } from './resolve-names.ts';
 import { type Peer, type Upstream, UpstreamError } from './upstream.ts';
 import { cookie, fill } from './variables.ts';
 
@@ -46,7 +47,8 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
     body: exchange.request.body,
     tls: url.scheme === 'https' ? {} : undefined,
   };
-  const upstream = exchange.config.upstreams.get(url.host.toLowerCase());
+  const { upstreams } = exchange.config;
+  const upstream = upstreams.get(url.host.toLowerCase()) ?? upstreams.get(implicitUpstreamKey(url));
   const send = async (sent: ClientRequest) =>
     upstream === undefined
       ? ask(exchange, hasVariables ? { ...sent, host: await resolve(exchange, url.host) } : sent)
