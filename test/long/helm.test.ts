@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { playRepositories, repositoryScript, serveRepository } from '../tools/helm/commands/chart-server.ts';
 import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
 import { firstTurns, releasesIn, saveLine, starterObjects } from '../tools/helm/commands/stored.ts';
 import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
@@ -22,12 +23,12 @@ async function openLab(...helms: readonly (string | undefined)[]) {
   onTestFinished(async () => void (await cluster.stop()));
   const env = { HOME: folder, TZ: 'UTC', DRYDOCK_KUBECONFIG: cluster.kubeconfig, HELM_KUBECONTEXT: 'production' };
   let turn = 0;
-  const run = (line: string) => {
+  const runWithHints = (line: string) => {
     const helm = line.startsWith('helm') ? helms[turn++ % helms.length] : ours;
     const command = `'${process.execPath}' '${program.cliPath}' ${line}`;
-    return runCommand(command, { cwd: folder, env: { ...env, DRYDOCK_HELM: helm } }).then(withoutExtras);
+    return runCommand(command, { cwd: folder, env: { ...env, DRYDOCK_HELM: helm } });
   };
-  return { folder, run };
+  return { folder, runWithHints, run: (line: string) => runWithHints(line).then(withoutExtras) };
 }
 
 function compareOrRecord<T>(name: string, text: string, read: (text: string) => T): void {
@@ -46,6 +47,21 @@ describe.skipIf(helm4 === undefined)('with the real Helm 4 from the PATH', () =>
       compareOrRecord(name, await playBy(helm4), String));
     it('is the same in turns, ours first', async () => expect(await playBy(ours, helm4)).toBe(script()));
     it('is the same in turns, ours second', async () => expect(await playBy(helm4, ours)).toBe(script()));
+  });
+
+  it('prints the recorded output for repositories; UPDATE=1 records it', async () => {
+    const { folder, run } = await openLab(helm4);
+    const played = await playRepositories(folder, run);
+    if (records) writeFileSync(repositoryScript, played);
+    expect(played).toBe(readFileSync(repositoryScript, 'utf8'));
+  });
+
+  it.each([
+    ['first', [ours, helm4]],
+    ['second', [helm4, ours]],
+  ])('shares repositories, indexes and Chart.lock in turns, ours %s', async (_, helms) => {
+    const { folder, run } = await openLab(...helms);
+    expect(await playRepositories(folder, run)).toBe(readFileSync(repositoryScript, 'utf8'));
   });
 
   it('has the recorded starter chart; UPDATE=1 records it', async () => {
@@ -68,6 +84,40 @@ describe.skipIf(helm4 === undefined)('with the real Helm 4 from the PATH', () =>
     await run('helm dependency update parent');
     expect(readdirSync(path.join(folder, 'parent', 'charts'))).toEqual(['web-0.1.0.tgz', 'words-0.1.0.tgz']);
   });
+});
+
+describe.each([
+  ['the built-in helm', ours],
+  ['the real helm', helm4],
+])('in a lab, %s', (_, helm) => {
+  it.skipIf(helm === undefined)('refuses an add-on, unless the values switch it off', async () => {
+    const { run } = await openLab(helm);
+    expect(await run('helm install watch ./watchers')).toMatch(/^Error: .*installs the Prometheus Operator/);
+    expect(await run('helm upgrade -i door ./front-door -o json')).toMatch(/^Error: .*installs ingress-nginx/);
+    expect(await run('kubectl get crds,jobs,secrets -o name')).toBe('');
+    await run('helm dependency update shop-with-door');
+    expect(await run('helm install shop ./shop-with-door --set door.enabled=false')).toContain('STATUS: deployed');
+    expect(await run('helm upgrade shop ./shop-with-door')).toContain('REVISION: 2');
+  });
+
+  it.skipIf(helm === undefined)('names the images that the lab lacks, and installs', async () => {
+    const { run, runWithHints } = await openLab(helm);
+    const upgrade = (image: string) => runWithHints(`helm upgrade -i door ./front-door --set image=${image}`);
+    expect(await upgrade('me/app:1')).toMatch(
+      /^WARNING: This lab can't run these images.*\n {2}me\/app:1\n[^]*STATUS: deployed/m,
+    );
+    expect(await upgrade('nginx:1.27')).not.toContain('WARNING');
+    for (const line of ['login -u me -p secret', 'pull nginx', 'tag nginx me/app:1', 'push me/app:1'])
+      await run(`docker ${line}`);
+    expect(await upgrade('me/app:1')).not.toContain('WARNING');
+  });
+});
+
+it("installs and upgrades from a repository in the lab's terminal", async () => {
+  const { run } = await openLab(ours);
+  const script = `helm repo add a ${await serveRepository()}/charts && helm install shop a/web --version "~0.1" --wait`;
+  expect(await run(`shell -c '${script}'`)).toContain('STATUS: deployed');
+  expect(await run(`shell -c 'helm upgrade shop a/web && helm list'`)).toMatch(/deployed\tweb-0.10.1/);
 });
 
 describe.each([

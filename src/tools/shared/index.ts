@@ -1,4 +1,5 @@
 export * from './complete-words.ts';
+export * from './download.ts';
 export * from './flag.ts';
 export * as flag from './flag.ts';
 export * from './kubeconfig/kubeconfig.ts';

@@ -78,8 +78,10 @@ export function readLock(text: string): Values | undefined {
 }
 
 /** Turns line breaks into spaces and removes characters that can't be printed. */
+export const cleanText = (text: string): string => text.replace(/(?! )\p{White_Space}/gu, ' ').replace(/\p{C}/gu, '');
+
 function oneLine(value: GoValue): GoValue {
-  if (typeof value === 'string') return value.replace(/\p{White_Space}/gu, ' ').replace(/\p{C}/gu, '');
+  if (typeof value === 'string') return cleanText(value);
   if (Array.isArray(value)) return value.map(oneLine);
   const map = mapOf(value);
   return map ? Object.fromEntries(Object.entries(map).map(([key, inner]) => [key, oneLine(inner)])) : value;

@@ -9,6 +9,7 @@ import { install, upgrade } from './install-and-upgrade.ts';
 import { lint } from './lint.ts';
 import { history, list } from './list-and-history.ts';
 import { packageChart, pull, push, registryLogin, registryLogout } from './package-and-registry.ts';
+import { repoAdd, repoList, repoRemove, repoUpdate, searchRepo } from './repo.ts';
 import { showAll, showChart, showCrds, showReadme, showValues } from './show.ts';
 import { status } from './status.ts';
 import { template } from './template.ts';
@@ -36,7 +37,12 @@ export const allCommands: Readonly<Record<string, Command>> = {
   push,
   'registry login': registryLogin,
   'registry logout': registryLogout,
+  'repo add': repoAdd,
+  'repo list': repoList,
+  'repo remove': repoRemove,
+  'repo update': repoUpdate,
   rollback,
+  'search repo': searchRepo,
   'show all': showAll,
   'show chart': showChart,
   'show crds': showCrds,
@@ -70,18 +76,19 @@ const aliases: Readonly<Record<string, string>> = {
   hist: 'history',
   inspect: 'show',
   ls: 'list',
+  rm: 'remove',
   un: 'uninstall',
   up: 'update',
 };
 
 /** The real helm has these too. */
-export const lackingCommands = ['completion', 'env', 'plugin', 'repo', 'search', 'verify'];
+export const lackingCommands = ['completion', 'env', 'plugin', 'repo index', 'search hub', 'verify'];
 
 /** And these flags, in one command or more. */
 export const lackingFlags =
-  `burst-limit ca-file cert-file color colour content-cache disable-openapi-validation enable-dns
-  key key-file keyring kube-apiserver kube-ca-file kube-insecure-skip-tls-verify kube-tls-server-name kube-token
-  name-template pass-credentials passphrase-file post-renderer post-renderer-args prov qps registry-config release-name
+  `allow-deprecated-repos burst-limit color colour content-cache disable-openapi-validation enable-dns
+  key keyring kube-apiserver kube-ca-file kube-insecure-skip-tls-verify kube-tls-server-name kube-token
+  name-template passphrase-file post-renderer post-renderer-args prov qps registry-config release-name
   repository-cache repository-config sign starter template time-format verify with-subcharts`.split(/\s+/);
 
 /** Finds the name of a command or a group, or else the first word. Flags may stand before each of its words. */
@@ -91,7 +98,8 @@ export function findName(args: readonly string[]): { readonly name: string; read
   );
   const places = [...args.keys()].filter((at) => !args[at]?.startsWith('-') && !withValue.includes(args[at - 1] ?? ''));
   const words = places.slice(0, 2).map((at) => ownValue(aliases, args[at] ?? '') ?? args[at]);
-  const count = Object.hasOwn(allCommands, words.join(' ')) ? words.length : 1;
+  const isKnown = Object.hasOwn(allCommands, words.join(' ')) || lackingCommands.includes(words.join(' '));
+  const count = isKnown ? words.length : 1;
   const used = places.slice(0, count);
   return { name: words.slice(0, count).join(' '), rest: args.filter((_, at) => !used.includes(at)) };
 }

@@ -12,13 +12,21 @@ import { nodeChartHost } from '../node/chart-host.ts';
 import { pullChart, referenceOf } from '../registry/registry.ts';
 import { storedChart } from '../release/content.ts';
 import { archiveName, loadChartAt, packChart, writeAnew } from './chart-files.ts';
-import { type Call, command } from './command.ts';
-import { registryFlags, repositoryHint } from './find-chart.ts';
+import { command } from './command.ts';
+import {
+  type DependencyCall,
+  type Downloads,
+  failForVersion,
+  findInRepositories,
+  withAddresses,
+} from './dependency-repositories.ts';
+import { registryFlags } from './find-chart.ts';
 import { tableOf } from './output.ts';
 
-type Desk = Pick<Call, 'machine' | 'now' | 'print' | 'tell'>;
-
-const flags = { ...registryFlags, 'skip-refresh': flag.boolean('has no effect in the lab') };
+const flags = {
+  ...registryFlags,
+  'skip-refresh': flag.boolean('do not download the indexes of your repositories again'),
+};
 
 export const dependencyUpdate = command({
   usage: 'CHART',
@@ -38,11 +46,11 @@ export const dependencyBuild = command({
     const chart = await loadChartAt(call.machine.files, folder);
     if (chart.lock === undefined) return updateDependencies(call, folder);
     const locked = (chart.lock['dependencies'] ?? []) as unknown as readonly Dependency[];
-    if (chart.lock['digest'] !== digestOf(chart, locked))
+    if (chart.lock['digest'] !== digestOf(await withAddresses(call.machine, chart), locked))
       fail(
         "the lock file (Chart.lock) is out of sync with the dependencies file (Chart.yaml). Please update the dependencies with 'helm dependency update'",
       );
-    await fetchAll(call, folder, chart, locked);
+    await fetchAll(call, folder, chart, locked, await findInRepositories(call, locked, true));
   },
 });
 
@@ -65,15 +73,16 @@ export const dependencyList = command({
 });
 
 /** Gets the newest versions that Chart.yaml allows. */
-export async function updateDependencies(desk: Desk, folder: string): Promise<void> {
+export async function updateDependencies(desk: DependencyCall, folder: string): Promise<void> {
   const { files } = desk.machine;
-  const chart = await loadChartAt(files, folder);
+  const chart = await withAddresses(desk.machine, await loadChartAt(files, folder));
   if (chart.metadata.dependencies === undefined) return;
   // Without a version, the lab's registry gives the newest.
   for (const { name, version = '', repository } of chart.metadata.dependencies)
     if (version !== '' || !repository.startsWith('oci://'))
       explained(`dependency "${name}" has an invalid version/constraint format: `, () => parseRange(version));
-  const dependencies = await fetchAll(desk, folder, chart, chart.metadata.dependencies);
+  const downloads = await findInRepositories(desk, chart.metadata.dependencies, false);
+  const dependencies = await fetchAll(desk, folder, chart, chart.metadata.dependencies, downloads);
   const digest = digestOf(chart, dependencies);
   if (chart.lock?.['digest'] === digest) return;
   const name = chart.metadata.apiVersion === 'v1' ? 'requirements.lock' : 'Chart.lock';
@@ -81,7 +90,13 @@ export async function updateDependencies(desk: Desk, folder: string): Promise<vo
 }
 
 /** Writes nothing before it has all of them. Resolves with their exact versions. */
-async function fetchAll(desk: Desk, folder: string, chart: Chart, wanted: readonly Dependency[]) {
+async function fetchAll(
+  desk: DependencyCall,
+  folder: string,
+  chart: Chart,
+  wanted: readonly Dependency[],
+  downloads: Downloads,
+) {
   const { files } = desk.machine;
   const charts = files.join(folder, 'charts');
   if ((await files.linkTarget(charts)) !== undefined) fail(`${charts} is a link`);
@@ -90,7 +105,7 @@ async function fetchAll(desk: Desk, folder: string, chart: Chart, wanted: readon
   const locked: Dependency[] = [];
   for (const dependency of wanted) {
     const { name, repository, version = '' } = dependency;
-    const archive = await archiveOf(desk, folder, dependency);
+    const archive = await archiveOf(desk, folder, dependency, downloads);
     const subchart = archive && loadChart(archive, nodeChartHost);
     if (archive && subchart) archives.set(archiveName(subchart), archive);
     locked.push({ name, version: subchart?.metadata.version ?? version, repository });
@@ -105,15 +120,21 @@ async function fetchAll(desk: Desk, folder: string, chart: Chart, wanted: readon
 }
 
 /** Undefined for a dependency without a repository: the user has put it into charts/. */
-async function archiveOf({ machine, print, tell }: Desk, folder: string, dependency: Dependency) {
+async function archiveOf(
+  { machine, print, tell }: DependencyCall,
+  folder: string,
+  dependency: Dependency,
+  downloads: Downloads,
+) {
   const { name, repository, version = '' } = dependency;
   if (repository === '') {
     await print(`Dependency ${name} did not declare a repository. Assuming it exists in the charts directory`);
     return undefined;
   }
   if (repository.startsWith('file://')) return packLocal(machine, folder, dependency);
-  if (!repository.startsWith('oci://')) fail(`can't download ${name} from ${repository}`, repositoryHint);
   await print(`Downloading ${name} from repo ${repository}`);
+  const download = downloads.get(dependency);
+  if (download !== undefined) return download();
   const address = `${repository.replace(/\/$/, '')}/${name}`;
   const pulled = await pullChart(machine, referenceOf(address), version).catch(
     failWith(`could not download ${address}`),
@@ -126,10 +147,7 @@ async function packLocal({ files, clock }: Machine, folder: string, { name, repo
   const path = files.resolve(folder, repository.slice('file://'.length));
   if ((await files.stat(path))?.isFolder !== true) fail(`directory ${path} not found`);
   const chart = await loadChartAt(files, path);
-  if (!isInRange(version, chart.metadata.version))
-    fail(
-      `can't get a valid version for 1 subchart(s): "${name}" (repository "${repository}", version "${version}"). Make sure a matching chart version exists in the repo, or change the version constraint in Chart.yaml`,
-    );
+  if (!isInRange(version, chart.metadata.version)) failForVersion({ name, repository, version });
   return packChart(chart, clock.nowMs());
 }
 

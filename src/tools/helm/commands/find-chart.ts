@@ -1,54 +1,90 @@
+import { closest, messageOf } from '../../../base/index.ts';
 import { flag } from '../../shared/index.ts';
 import type { Chart } from '../chart/chart.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import { loadChart } from '../chart/load.ts';
-import { fail } from '../errors.ts';
+import { fail, hintOf } from '../errors.ts';
 import { nodeChartHost } from '../node/chart-host.ts';
 import { pullChart, referenceOf } from '../registry/registry.ts';
+import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
+import { downloadArchive, downloadEntry } from '../repository/download-chart.ts';
+import { fetchNewIndex } from '../repository/repository-client.ts';
+import { readRepositories, readSavedIndex } from '../repository/saved-repositories.ts';
 import { loadChartAt } from './chart-files.ts';
 import type { Call } from './command.ts';
+import { accessFlags, addHint, repositoryOfFlags } from './repository-flags.ts';
 
-/** The lab's registry takes any login, and always speaks TLS. */
+/** For commands that may reach a repository or a registry. */
 export const registryFlags = {
-  'insecure-skip-tls-verify': flag.boolean('has no effect in the lab'),
-  password: flag.text('has no effect in the lab'),
-  'plain-http': flag.boolean('has no effect in the lab'),
-  username: flag.text('has no effect in the lab'),
+  ...accessFlags,
+  'plain-http': flag.boolean("use no TLS for a registry that a repository's index names"),
 };
 
 export const sourceFlags = {
   ...registryFlags,
-  devel: flag.boolean('also take prereleases from the registry'),
-  repo: flag.text('', { hidden: true }),
-  version: flag.text('the version in the registry, or a range such as ^1.2 (default: the newest)'),
+  devel: flag.boolean('also take prereleases'),
+  repo: flag.text('the address of a repository that has the chart'),
+  version: flag.text('the version of the chart, or a range such as ^1.2 (default: the newest)'),
 };
 
-/** Why there are no chart repositories, and what to do. */
-export const repositoryHint = `The lab is offline, so its helm has no chart repositories. It installs a folder (./mine), a .tgz that you
-have downloaded, or a chart that you have pushed to oci://. 'helm create mine' starts a chart.
-For repositories, install the real helm. The terminal "Drydock" then uses it for the lab.`;
+type SourceCall = Call<typeof sourceFlags>;
 
-/** Loads the chart that an argument names: a folder, an archive, or oci://…. */
-export async function findChart(call: Call<typeof sourceFlags>, name: string): Promise<Chart> {
+/** Loads the chart that an argument names: a folder, an archive, REPO/CHART, or an address. */
+export async function findChart(call: SourceCall, name: string): Promise<Chart> {
   const { files } = call.machine;
   if (call.flags.repo === '' && (await files.stat(name)) !== undefined) return loadChartAt(files, name);
   if (files.isAbsolute(name) || name.startsWith('.')) fail(`path ${JSON.stringify(name)} not found`);
   return loadChart(await download(call, name), nodeChartHost);
 }
 
-/** The archive of a chart in the registry. */
-export async function download({ machine, flags, tell }: Call<typeof sourceFlags>, name: string): Promise<Uint8Array> {
-  if (flags.repo !== '' || /^https?:/.test(name)) fail(`can't download ${flags.repo || name}`, repositoryHint);
-  if (!name.includes('/'))
-    fail(
-      `non-absolute URLs should be in form of repo_name/path_to_chart, got: ${name}`,
-      `There is no folder or file ${name} here. The name of the release comes first, then the chart.`,
-    );
-  if (!name.startsWith('oci://')) fail(`repo ${name.split('/')[0]} not found`, repositoryHint);
+/** The archive of a chart in a repository, at an address, or in the lab's registry. */
+export async function download(call: SourceCall, name: string): Promise<Uint8Array> {
+  const { machine, flags } = call;
   const range = flags.version || (flags.devel ? '>0.0.0-0' : '');
-  const { archive, report } = await pullChart(machine, referenceOf(name), range);
-  await tell(report);
-  return archive;
+  if (flags.repo !== '') return fromAddress(call, name, range);
+  if (name.startsWith('oci://')) {
+    const { archive, report } = await pullChart(machine, referenceOf(name), range);
+    await call.tell(report);
+    return archive;
+  }
+  if (/^https?:\/\//.test(name)) {
+    const saved = (await readRepositories(machine)).find(({ url }) => name.startsWith(url.replace(/\/?$/, '/')));
+    return downloadArchive(machine, repositoryOfFlags(machine, flags, name, saved), name);
+  }
+  if (name.includes('/')) return fromSaved(call, name, range);
+  return fail(
+    `non-absolute URLs should be in form of repo_name/path_to_chart, got: ${name}`,
+    `There is no folder or file ${name} here. The name of the release comes first, then the chart.`,
+  );
+}
+
+/** For REPO/CHART. It uses the saved index. */
+async function fromSaved({ machine, flags }: SourceCall, both: string, range: string): Promise<Uint8Array> {
+  const [repositoryName, name] = [both.slice(0, both.indexOf('/')), both.slice(both.indexOf('/') + 1)];
+  const saved =
+    (await readRepositories(machine)).find((each) => each.name === repositoryName) ??
+    fail(`repo ${repositoryName} not found`, `There is no folder ${both} here either. ${addHint}`);
+  const index = await readSavedIndex(machine, repositoryName);
+  const missing = `chart "${name}" matching ${range} not found in ${repositoryName} index. (try 'helm repo update')`;
+  const entry = entryOf(index, name, range, (reason) => `${missing}: ${reason}`);
+  return downloadEntry(machine, repositoryOfFlags(machine, flags, saved.url, saved), entry, flags['plain-http']);
+}
+
+/** For --repo. It saves no index. */
+async function fromAddress({ machine, flags }: SourceCall, name: string, range: string): Promise<Uint8Array> {
+  const repository = repositoryOfFlags(machine, flags, flags.repo);
+  const missing = `chart "${name}"${range && ` version "${range}"`} not found in ${flags.repo} repository`;
+  const entry = entryOf(await fetchNewIndex(machine, repository), name, range, () => missing);
+  return downloadEntry(machine, repository, entry, flags['plain-http']);
+}
+
+function entryOf(index: ChartIndex, name: string, range: string, problem: (reason: string) => string): IndexEntry {
+  try {
+    return findVersion(index, name, range);
+  } catch (error) {
+    const meant = index.has(name) ? undefined : closest(name, index.keys());
+    return fail(problem(messageOf(error)), meant === undefined ? hintOf(error) : `Did you mean ${meant}?`);
+  }
 }
 
 /** Throws if Chart.yaml is of a format that Helm does not know. */

@@ -2,24 +2,26 @@ import { dockerVariables, findLabAccess } from '../../docker/index.ts';
 import { noServerError } from '../../kubectl/index.ts';
 import { loadKubeconfig, type Machine } from '../../shared/index.ts';
 import { parseReference, tagsOf } from '../registry/registry.ts';
+import { labHelmFolders } from '../repository/saved-repositories.ts';
 import { loadChartAt } from './chart-files.ts';
+import { checkBeforeInstalledHelm } from './check-installed-helm.ts';
 import { findName } from './command-list.ts';
 
 /** Runs the user's own helm against the lab. Returns its exit code. */
 export async function runInstalledHelm(machine: Machine, command: string, args: readonly string[]): Promise<number> {
-  const { files } = machine;
   await checkServer(machine, args);
   // A shell's profile may name a cluster in production, or files with the user's real logins.
   const ofUser = Object.keys(machine.environment).filter((name) =>
     /^HELM_(KUBE|NAMESPACE|DRIVER|RE|CONTENT)/.test(name),
   );
-  const home = files.resolve(machine.environment['DRYDOCK_LAB'] ?? '', 'helm');
+  const { cache, config } = labHelmFolders(machine);
   const environment = {
     ...Object.fromEntries(ofUser.map((name) => [name, undefined])),
-    HELM_CACHE_HOME: files.join(home, 'cache'),
-    HELM_CONFIG_HOME: files.join(home, 'config'),
+    HELM_CACHE_HOME: cache,
+    HELM_CONFIG_HOME: config,
   };
   const call = { command, args: await withLabRegistry(machine, args), environment };
+  await checkBeforeInstalledHelm(machine, call);
   // The terminal sends Ctrl-C to the other program too, which decides when to end.
   const interrupts = machine.onInterrupt(() => undefined);
   return (await machine.run(call).finally(() => interrupts.dispose())).exitCode;

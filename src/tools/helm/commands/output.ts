@@ -23,8 +23,9 @@ export function printAs({ flags, machine }: Call<typeof outputFlag>, data: unkno
 /** Padded cells with tabs between them. A cell may have several lines. Go: gosuri/uitable. */
 export function tableOf(rows: readonly (readonly unknown[])[]): string {
   const cells = rows.map((row) => row.map((cell) => String(cell).split('\n')));
-  const widths =
-    cells[0]?.map((_, column) => Math.max(...cells.flatMap((row) => row[column] ?? []).map(displayWidth))) ?? [];
+  const widthOf = (column: number) =>
+    cells.flatMap((row) => row[column] ?? []).reduce((most, line) => Math.max(most, displayWidth(line)), 0);
+  const widths = cells[0]?.map((_, column) => widthOf(column)) ?? [];
   return cells
     .flatMap((row) =>
       Array.from({ length: Math.max(...row.map(({ length }) => length)) }, (_, line) =>

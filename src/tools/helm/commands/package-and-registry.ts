@@ -63,8 +63,8 @@ export const push = command({
 });
 
 export const pull = command({
-  usage: '[chart URL] [...]',
-  summary: "get a chart from the lab's registry",
+  usage: '[chart URL | repo/chartname] [...]',
+  summary: "get a chart from a repository, or from the lab's registry",
   takes: [1, Infinity],
   flags: {
     ...destinationFlag,
@@ -99,7 +99,7 @@ export const registryLogin = command({
     insecure: flag.boolean('has no effect in the lab'),
     password: flag.text('any text; do not use a real password', { short: 'p' }),
     'password-stdin': flag.boolean('read the password from stdin'),
-    'plain-http': registryFlags['plain-http'],
+    'plain-http': flag.boolean('has no effect in the lab'),
     username: flag.text('any name', { short: 'u' }),
   },
   async run({ args: [host], flags, machine, tell }) {

@@ -7,7 +7,6 @@ import { type Call, type Command, globalFlags } from './command.ts';
 import { allCommands, findName, lackingCommands, lackingFlags } from './command-list.ts';
 import { completedCommand } from './completion.ts';
 import { createConnection } from './connect.ts';
-import { repositoryHint } from './find-chart.ts';
 import { helpText } from './help.ts';
 import { needsOurs, runInstalledHelm } from './installed-helm.ts';
 
@@ -63,8 +62,6 @@ async function dispatch(machine: Machine, args: readonly string[]): Promise<void
 
 /** Returns the name if it is '' or that of a group, such as `get`. */
 function groupOf(name: string): string {
-  if (name === 'repo' || name === 'search')
-    fail(`Drydock's built-in helm does not have 'helm ${name}'`, repositoryHint);
   if (lackingCommands.includes(name)) lacking(`'helm ${name}'`);
   const words = new Set(Object.keys(allCommands).map((other) => other.replace(/ .*/, '')));
   if (name === '' || words.has(name)) return name;

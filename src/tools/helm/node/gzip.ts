@@ -4,4 +4,5 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 const unpackedBytesMax = 128 * 1024 * 1024;
 
 export const gzip = (bytes: Uint8Array): Uint8Array => gzipSync(bytes, { level: 9 });
-export const gunzip = (bytes: Uint8Array): Uint8Array => gunzipSync(bytes, { maxOutputLength: unpackedBytesMax });
+export const gunzip = (bytes: Uint8Array, bytesMax = unpackedBytesMax): Uint8Array =>
+  gunzipSync(bytes, { maxOutputLength: bytesMax });

@@ -6,6 +6,7 @@ import { findEngine } from '../../docker/index.ts';
 import type { HttpRequest, Machine } from '../../shared/index.ts';
 import { chartLimits } from '../chart/archive.ts';
 import type { Metadata } from '../chart/chart.ts';
+import { explained } from '../chart/chart-error.ts';
 import { isInRange, parseVersion } from '../chart/semver.ts';
 import { fail } from '../errors.ts';
 
@@ -29,10 +30,12 @@ interface Manifest {
   readonly layers?: readonly { readonly mediaType: string; readonly digest: string; readonly size: number }[];
 }
 
-const manifestType = 'application/vnd.oci.image.manifest.v1+json';
+/** The media type of a chart's manifest. */
+export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 const configType = 'application/vnd.cncf.helm.config.v1+json';
 const chartType = 'application/vnd.cncf.helm.chart.content.v1.tar+gzip';
-const offlineHint = "The lab is offline. Its registry has only the charts that you have pushed with 'helm push'.";
+const offlineHint =
+  "Here oci:// means the lab's registry, which has only what you have pushed with 'helm push'. For other charts, use 'helm repo add'.";
 const referencePattern =
   /^oci:\/\/(([a-z\d][\w.-]*)(?::\d+)?((?:\/[a-z\d][a-z\d._-]*)*))\/?(?::([\w.+-]+))?(?:@(sha256:\w+))?$/;
 
@@ -79,12 +82,19 @@ export async function pullChart(machine: Machine, reference: Reference, range: s
   const bytes =
     (await get(machine, `/v2/${name}/manifests/${tag}`)) ??
     fail(`failed to perform "FetchReference" on source: ${place}: not found`, offlineHint);
-  const layer =
-    (JSON.parse(decodeText(bytes)) as Manifest).layers?.find(({ mediaType }) => mediaType === chartType) ??
-    fail(`manifest does not contain a layer with mediatype ${chartType}`, 'This is an image, not a chart.');
-  if (layer.size > chartLimits.chartBytes) fail(`chart is larger than the maximum size ${chartLimits.chartBytes}`);
+  const layer = chartLayerOf(bytes);
   const archive = (await get(machine, `/v2/${name}/blobs/${layer.digest}`)) ?? fail(`${layer.digest}: not found`);
   return { archive, report: `Pulled: ${place}\nDigest: ${digestOf(bytes)}` };
+}
+
+/** The layer of a manifest that is the chart's archive. Throws if there is none, or if it is too large. */
+export function chartLayerOf(manifest: Uint8Array): { readonly digest: string } {
+  const { layers } = explained('invalid manifest: ', () => ({ ...(JSON.parse(decodeText(manifest)) as Manifest) }));
+  const layer =
+    (Array.isArray(layers) ? layers : []).find((each) => each?.mediaType === chartType) ??
+    fail(`manifest does not contain a layer with mediatype ${chartType}`, 'This is an image, not a chart.');
+  if (layer.size > chartLimits.chartBytes) fail(`chart is larger than the maximum size ${chartLimits.chartBytes}`);
+  return layer;
 }
 
 /** The tags of a repository. Undefined if the registry does not have it. */
@@ -106,8 +116,9 @@ async function newestVersion(machine: Machine, reference: Reference, range: stri
 }
 
 /** A tag can't have a plus. */
-const tagOf = (version: string) => version.replaceAll('+', '_');
-const digestOf = (bytes: Uint8Array) => `sha256:${sha256(bytes)}`;
+export const tagOf = (version: string) => version.replaceAll('+', '_');
+/** As a registry writes it. */
+export const digestOf = (bytes: Uint8Array) => `sha256:${sha256(bytes)}`;
 const get = (machine: Machine, path: string) => ask(machine, { method: 'GET', path, headers: {} });
 
 /** Resolves with undefined if a GET finds nothing. */

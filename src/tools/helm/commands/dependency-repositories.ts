@@ -1,0 +1,105 @@
+/** The chart repositories that a chart's dependencies name. Helm: pkg/downloader/manager.go. */
+import type { FlagValues, Machine } from '../../shared/index.ts';
+import type { Chart, Dependency } from '../chart/chart.ts';
+import { fail, failWith, hintOf } from '../errors.ts';
+import { type ChartIndex, findVersion, type IndexEntry } from '../repository/chart-index.ts';
+import { downloadEntry } from '../repository/download-chart.ts';
+import { fetchNewIndex } from '../repository/repository-client.ts';
+import { readRepositories, readSavedIndex, type Repository } from '../repository/saved-repositories.ts';
+import type { Call } from './command.ts';
+import type { registryFlags } from './find-chart.ts';
+import { updateRepositories } from './repo.ts';
+import { repositoryOfFlags } from './repository-flags.ts';
+
+/** A command that gets dependencies. */
+export interface DependencyCall extends Pick<Call, 'machine' | 'now' | 'print' | 'tell'> {
+  readonly flags: FlagValues<typeof registryFlags> & { readonly 'skip-refresh'?: boolean };
+}
+
+/** For each dependency that is in a repository, the function that downloads it. */
+export type Downloads = ReadonlyMap<Dependency, () => Promise<Uint8Array>>;
+
+const isInRepository = ({ repository }: Dependency): boolean => !/^(file:\/\/|oci:\/\/|$)/.test(repository);
+const withoutSlash = (url: string): string => url.replace(/\/$/, '');
+
+function failForMissing(names: string, what: string): never {
+  return fail(`no repository definition for ${names}. Please add ${what} via 'helm repo add'`);
+}
+
+/** Replaces `@name` and `alias:name` with the address of that repository, which is what Chart.lock has. */
+export async function withAddresses(machine: Machine, chart: Chart): Promise<Chart> {
+  const { dependencies: all = [] } = chart.metadata;
+  if (!all.some(isInRepository)) return chart;
+  const saved = await readRepositories(machine);
+  const dependencies = all.map((dependency) => {
+    const alias = /^(?:@|alias:)(.*)/.exec(dependency.repository)?.[1];
+    if (alias === undefined) return dependency;
+    const { url } = saved.find(({ name }) => name === alias) ?? failForMissing(dependency.repository, 'them');
+    return { ...dependency, repository: url };
+  });
+  return { ...chart, metadata: { ...chart.metadata, dependencies } };
+}
+
+/**
+ * Gets the indexes that the dependencies need, and finds a version of each. `mustBeAdded`: rejects for a repository that
+ * the user has not added.
+ */
+export async function findInRepositories(
+  call: DependencyCall,
+  all: readonly Dependency[],
+  mustBeAdded: boolean,
+): Promise<Downloads> {
+  const { machine, flags } = call;
+  const wanted = all.filter(isInRepository);
+  const sources = await openRepositories(call, [...new Set(wanted.map(({ repository }) => repository))], mustBeAdded);
+  const downloads = new Map<Dependency, () => Promise<Uint8Array>>();
+  for (const [url, { repository, index }] of sources)
+    for (const dependency of wanted.filter((each) => each.repository === url)) {
+      const entry = entryOf(index, dependency);
+      const problem = failWith(`could not download ${entry.name} ${entry.version}`);
+      downloads.set(dependency, () => downloadEntry(machine, repository, entry, flags['plain-http']).catch(problem));
+    }
+  return downloads;
+}
+
+async function openRepositories(call: DependencyCall, urls: readonly string[], mustBeAdded: boolean) {
+  const { machine, flags, print } = call;
+  const sources = new Map<string, { readonly repository: Repository; readonly index: ChartIndex }>();
+  const saved = urls.length === 0 ? [] : await readRepositories(machine);
+  const savedAt = (url: string) => saved.find((each) => withoutSlash(each.url) === withoutSlash(url));
+  const unmanaged = urls.filter((url) => savedAt(url) === undefined);
+  if (unmanaged.length > 0 && mustBeAdded) failForMissing(unmanaged.join(', '), 'the missing repos');
+  if (unmanaged.length > 0) await print('Getting updates for unmanaged Helm repositories...');
+  for (const url of unmanaged) {
+    const repository = repositoryOfFlags(machine, flags, url);
+    sources.set(url, { repository, index: await fetchNewIndex(machine, repository) });
+    await print(`...Successfully got an update from the "${url}" chart repository`);
+  }
+  const used = saved.filter((each) => urls.some((url) => savedAt(url) === each));
+  // A failure has been printed, and the saved index may still do.
+  if (used.length > 0 && flags['skip-refresh'] !== true) await updateRepositories(call, used).catch(() => undefined);
+  for (const url of urls) {
+    const known = savedAt(url);
+    if (known === undefined) continue;
+    const repository = repositoryOfFlags(machine, flags, url, known);
+    sources.set(url, { repository, index: await readSavedIndex(machine, known.name) });
+  }
+  return sources;
+}
+
+function entryOf(index: ChartIndex, { name, repository, version = '' }: Dependency): IndexEntry {
+  if (!index.has(name)) fail(`${name} chart not found in repo ${repository}`);
+  try {
+    return findVersion(index, name, version);
+  } catch (error) {
+    return failForVersion({ name, repository, version }, hintOf(error));
+  }
+}
+
+/** Throws Helm's error for a dependency that has no version in its range. */
+export function failForVersion({ name, repository, version = '' }: Dependency, hint = ''): never {
+  return fail(
+    `can't get a valid version for 1 subchart(s): "${name}" (repository "${repository}", version "${version}"). Make sure a matching chart version exists in the repo, or change the version constraint in Chart.yaml`,
+    hint,
+  );
+}

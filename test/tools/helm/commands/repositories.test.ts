@@ -1,0 +1,115 @@
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import type { IncomingHttpHeaders } from 'node:http';
+import path from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { runHelm } from '../../../../src/tools/helm/commands/run-helm.ts';
+import { indexBytesMax, parseIndex } from '../../../../src/tools/helm/repository/chart-index.ts';
+import {
+  ConnectionError,
+  createNodeMachine,
+  createRejectingClient,
+  type Machine,
+} from '../../../../src/tools/shared/index.ts';
+import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
+import { testCertificates } from '../../../control-plane/apiserver/http/harness.ts';
+import { createFakeMachine } from '../../kubectl/fake-machine.ts';
+import { packed, playRepositories, repositoryScript, serve } from './chart-server.ts';
+import { copyCharts, withoutExtras } from './play.ts';
+
+/** Our helm with real files and sockets, and no cluster. */
+const helmIn =
+  (folder: string, more: Partial<Machine> = {}) =>
+  async (line: string): Promise<string> => {
+    const { output, printed } = createFakeMachine();
+    const environment = { DRYDOCK_LAB: path.join(folder, 'lab') };
+    const machine = { ...createNodeMachine(), files: createNodeFiles(folder), environment, output, errors: output };
+    const exitCode = await runHelm({ ...machine, ...more }, line.replaceAll("'", '').split(' ').slice(1));
+    return printed.output + (exitCode === 0 ? '' : `[exit ${exitCode}]\n`);
+  };
+
+const indexOf = (url: string) => `apiVersion: v1\nentries:\n  web: [{ name: web, version: 1.0.0, urls: ["${url}"] }]`;
+
+// UPDATE=1 npm run test:long helm records it with the real helm.
+it('prints what Helm 4 prints for repositories', async () => {
+  const folder = copyCharts();
+  const played = await playRepositories(folder, (line) => helmIn(folder)(line).then(withoutExtras));
+  expect(played).toBe(readFileSync(repositoryScript, 'utf8'));
+});
+
+it('sends a password only to its repository, unless --pass-credentials is given', async () => {
+  const [folder, archive] = [copyCharts(), await packed('web', '1.0.0')];
+  const seen: IncomingHttpHeaders['authorization'][] = [];
+  const other = await serve(({ headers }, answer) => answer.end(seen.push(headers.authorization) && archive));
+  const own = await serve(({ url }, answer) =>
+    url === '/index.yaml' ? answer.end(indexOf('web.tgz')) : answer.writeHead(302, { location: other }).end(),
+  );
+  const helm = helmIn(folder);
+  await helm(`helm repo add a ${own} --username me --password secret`);
+  expect((await helm('helm pull a/web')) + (await helm('helm pull a/web --pass-credentials'))).toBe('');
+  expect(seen).toEqual([undefined, `Basic ${btoa('me:secret')}`]);
+  if (process.platform !== 'win32')
+    expect(statSync(path.join(folder, 'lab/helm/config/repositories.yaml')).mode & 0o777).toBe(0o600);
+});
+
+it("checks a repository's certificate, and remembers --ca-file", async () => {
+  const [folder, { authority, server }] = [copyCharts(), await testCertificates()];
+  const url = await serve((_, answer) => answer.end(indexOf('web.tgz')), {
+    cert: server.certificatePem,
+    key: server.keyPem,
+  });
+  writeFileSync(path.join(folder, 'ca.crt'), authority.certificatePem);
+  const helm = helmIn(folder);
+  expect(await helm(`helm repo add a ${url}`)).toMatch(/signed by unknown authority\nHint: .* --ca-file/);
+  await helm(`helm repo add a ${url} --ca-file ca.crt`);
+  await helm(`helm repo add b ${url} --insecure-skip-tls-verify`);
+  expect(await helm('helm repo update a b')).toMatch(/Update Complete.*\n$/);
+});
+
+it('says what to do offline, and searches the saved index', async () => {
+  const folder = copyCharts();
+  const url = await serve((_, answer) =>
+    answer.setHeader('content-encoding', 'gzip').end(gzipSync(indexOf('web.tgz'))),
+  );
+  await helmIn(folder)(`helm repo add a ${url}`);
+  const offline = helmIn(folder, { connect: () => createRejectingClient(new ConnectionError('no such host')) });
+  const hint = `Hint: The server does not answer. Check the address, and that this computer is online (behind a proxy, set HTTPS_PROXY).
+Offline, helm installs a folder (./mine) or a .tgz file. 'helm create mine' starts a chart.\n[exit 1]\n`;
+  expect(await offline('helm pull a/web')).toBe(`Error: Get "${url}/web.tgz": no such host\n${hint}`);
+  expect(await offline('helm repo update')).toBe(`Hang tight while we grab the latest from your chart repositories...
+...Unable to get an update from the "a" chart repository (${url}):
+\tGet "${url}/index.yaml": no such host
+Error: failed to update the following repositories: [${url}]\n${hint}`);
+  expect(JSON.parse(await offline('helm search repo -o json'))).toMatchObject([{ name: 'a/web', version: '1.0.0' }]);
+});
+
+it('gives up on an index that never ends, and on one that unpacks beyond the limit', async () => {
+  const large = Buffer.concat(Array(indexBytesMax / 1024 ** 2 + 1).fill(gzipSync(Buffer.alloc(1024 ** 2))));
+  const url = await serve((asked, answer) =>
+    asked.url === '/slow/index.yaml'
+      ? answer.write('apiVersion: v1\n')
+      : answer.setHeader('content-encoding', 'gzip').end(large),
+  );
+  const helm = helmIn(copyCharts());
+  expect(await helm(`helm repo add a ${url}/slow --timeout 200ms`)).toMatch(/index.yaml": context deadline exceeded/);
+  expect(await helm(`helm repo add a ${url}`)).toMatch(/index.yaml is larger than 64 MiB, the most that Drydock's/);
+  expect(await helm('helm repo list')).toBe('no repositories to show\n');
+});
+
+it('reads an index with a byte order mark, CRLF, wrong entries and control characters', () => {
+  const text = `\ufeffapiVersion: v1
+entries:
+  none:
+  __proto__: [null, 5, { name: ../a, version: 1.0.0 }, { name: a, version: 2, description: "x\\e[2J\\ny", urls: 5 }]`;
+  expect([...parseIndex(Buffer.from(text.replaceAll('\n', '\r\n')))]).toEqual([
+    ['none', []],
+    ['__proto__', [{ name: 'a', version: '2', appVersion: '', description: 'x[2J y', keywords: [], urls: [] }]],
+  ]);
+});
+
+it('keeps its repositories in the home folder of a container', async () => {
+  const folder = copyCharts();
+  const url = await serve((_, answer) => answer.end(indexOf('web.tgz')));
+  await helmIn(folder, { isContainer: true, homeFolder: folder })(`helm repo add a ${url}`);
+  expect(readFileSync(path.join(folder, '.config/helm/repositories.yaml'), 'utf8')).toContain(`url: ${url}\n`);
+});
