@@ -81,6 +81,10 @@ path:
     lessons: [pod-network, kube-proxy, ingress, network-policy]
   - title: { en: Out to sea, ko: 밖으로 }
     lessons: [real-clusters, web-service, gitops, monitoring]
+# Lessons that can be taken in several ways, with the name on each way's button. The lists above have the first way.
+ways:
+  - { docker-build: Node.js, docker-build-python: Python }
+  - { web-service: Node.js, web-service-python: Python }
 # What the graph offers to read beside a problem: the lesson that explains it. The reasons are those of src/kubernetes/health.
 explains:
   - lesson: pods

@@ -1,11 +1,12 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { listedIn } from '../src/editor/lessons/index.ts';
 import { buildProgram } from '../test/tools/kubectl/cluster.ts';
 import { lessonsFolder, readCourse, readLessons } from './lesson/course.ts';
 import { coverageOf } from './lesson/coverage.ts';
 import { playLessons } from './lesson/play-lessons.ts';
 
-const usage = `npm run lesson -- check [folder …]   plays lessons as a learner would; without a folder, the whole course
+const usage = `npm run lesson -- check [folder …]   plays lessons as a learner would; without a folder, the usual way of each
 npm run lesson -- coverage           writes lessons/coverage.md`;
 
 const [verb, ...names] = process.argv.slice(2);
@@ -14,7 +15,7 @@ if (verb === 'coverage')
 else if (verb === 'check') {
   const folders =
     names.length === 0
-      ? (await readLessons('en')).map(({ id }) => path.join(lessonsFolder, id))
+      ? listedIn(readCourse('en'), await readLessons('en')).map(({ id }) => path.join(lessonsFolder, id))
       : names.map((name) => path.resolve(process.env['INIT_CWD'] ?? '.', name)); // where npm was called
   const program = await buildProgram();
   const failed = await playLessons(folders, { program, log: console.log }).finally(program.remove);

@@ -31,7 +31,7 @@ export async function readLessonAt(folder: string, language: Language): Promise<
   return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
 }
 
-/** All lessons in the recommended order, with the questions from earlier ones that are done. */
+/** All lessons with all their ways, in the recommended order, with the questions from earlier ones that are done. */
 export async function readLessons(
   language: Language,
   isDone: (lesson: Lesson) => boolean = () => true,
@@ -39,5 +39,6 @@ export async function readLessons(
   const folders = readdirSync(lessonsFolder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const read = ({ name }: { readonly name: string }) =>
     readLessonAt(name, language).catch((cause: unknown) => Promise.reject(new Error(`lesson ${name}`, { cause })));
-  return withRecall(inPathOrder(readCourse(language), await Promise.all(folders.map(read))), isDone);
+  const course = readCourse(language);
+  return withRecall(inPathOrder(course, await Promise.all(folders.map(read))), isDone, course.ways);
 }

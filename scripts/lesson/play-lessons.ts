@@ -30,6 +30,7 @@ import { lessonsFolder, readLessonAt } from './course.ts';
 import { LabTerminals } from './lab-terminals.ts';
 import { parseLearnerScript } from './learner-script.ts';
 import { type Desk, inquiryMs, takeStep, until } from './learner.ts';
+import { addRuntimesOfLessons } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms } from './terminal.ts';
 
 /** A lesson mostly waits, so several are played at a time, each on a cluster of its own. */
@@ -66,6 +67,7 @@ export async function playLessons(folders: readonly string[], options: PlayOptio
   const { program, start = startCluster, log } = options;
   const isLab = (options.terminal ?? ((options.kubectl ?? options.helm) === undefined ? 'lab' : 'system')) === 'lab';
   if (isLab) await buildParts(['shell'], path.dirname(program.cliPath));
+  await addRuntimesOfLessons(program, folders);
   const onDisk = folders.filter(killsTheCluster);
   // They are taken first, so that each starts a cluster of its own.
   const waiting = [...folders.filter((source) => !onDisk.includes(source)), ...onDisk];

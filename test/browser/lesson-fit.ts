@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
-import { readCourseFile, readGlossary, readLessons } from '../../scripts/lesson/course.ts';
+import { readCourse, readCourseFile, readGlossary, readLessons } from '../../scripts/lesson/course.ts';
 import { parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
 import { root } from '../../scripts/root.ts';
 import type { ClusterView } from '../../src/editor/lessons/cluster-view.ts';
@@ -94,7 +94,13 @@ async function viewsOfCourse(language: 'en' | 'ko'): Promise<{ init: LessonHostM
   hooks.deregister();
   initialiseLanguage(root, language);
   const lessons = await readLessons(language);
-  const options = { lessons, glossary: readGlossary(language), allButtons: false, terminalNotice: undefined };
+  const options = {
+    lessons,
+    course: readCourse(language),
+    glossary: readGlossary(language),
+    allButtons: false,
+    terminalNotice: undefined,
+  };
   return {
     init: { type: 'init', ...currentLanguage(), cluster: 'running' },
     views: lessons.flatMap(statesOf).map((state) => toLessonView(state, options)),

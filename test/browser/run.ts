@@ -41,6 +41,7 @@ import { terminalWalk } from './terminal.ts';
 import { terminalProfilesWalk } from './terminal-profiles.ts';
 import { twoWindowsWalk } from './two-windows.ts';
 import { countSteps, partsOf, screens, setTheme, startVsCode, type Walk } from './walk.ts';
+import { waysWalk } from './ways.ts';
 import { wholeCourseWalk } from './whole-course.ts';
 import { whyFiles, whyWalk } from './why.ts';
 import { whyFilesWalk } from './why-files.ts';
@@ -65,6 +66,7 @@ const walks = {
   first: firstMinuteWalk,
   restricted: restrictedWalk,
   course: courseWalk,
+  ways: waysWalk,
   layout: layoutWalk,
   windows: twoWindowsWalk,
   reload: reloadWalk,

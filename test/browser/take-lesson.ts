@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
+import { readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
 import { type Action, parseLearnerScript } from '../../scripts/lesson/learner-script.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { fillIn } from '../../src/editor/lessons/fill-in.ts';
-import { type Lesson, type LessonCheck, valueAt } from '../../src/editor/lessons/index.ts';
+import { type Lesson, type LessonCheck, valueAt, waysOf } from '../../src/editor/lessons/index.ts';
 import { partsOf, waitMsMax } from './walk.ts';
 
 /** The time that a person needs to read the answer of a command. */
@@ -20,6 +20,17 @@ export async function openLesson(page: Page, title: string): Promise<Frame> {
   const map = await webviewWith(page, '[role=searchbox]');
   await map.locator('nav button').first().click();
   await map.locator('.lesson strong').getByText(title, { exact: true }).click();
+  return webviewWith(page, `.facts:has-text(${JSON.stringify(title)})`);
+}
+
+/** Opens a lesson that is not begun. For another way than the usual one, it presses that way's button. */
+export async function openWay(page: Page, { id, title }: Lesson, language: 'en' | 'ko'): Promise<Frame> {
+  const [usual, ...others] = waysOf(readCourse(language).ways, id);
+  const way = others.find((other) => other.id === id);
+  if (usual === undefined || way === undefined) return openLesson(page, title);
+  const panel = await openLesson(page, (await readLessonAt(usual.id, language)).title);
+  await panel.locator('.bar button').first().click(); // the usual way may be done
+  await panel.getByRole('button', { name: way.name }).click();
   return webviewWith(page, `.facts:has-text(${JSON.stringify(title)})`);
 }
 
@@ -47,7 +58,7 @@ export async function takeLesson(
   const told = lessons.find((other) => other.id === id) as Lesson;
   const scripts = parseLearnerScript(readCourseFile(id, 'learner.yaml'), told);
   const { steps } = fillIn(told, Object.fromEntries(scripts.flatMap(({ values }) => [...values])));
-  const panel = await openLesson(page, told.title);
+  const panel = await openWay(page, told, language);
   await panel.locator('h1').waitFor();
   const cluster = await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined);
   const act = async (action: Action) => {

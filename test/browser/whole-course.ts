@@ -17,7 +17,7 @@ import { type Lesson, type LessonSession, noProgress, startLessonSession } from 
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder, realClock } from '../../src/platform/real/index.ts';
-import { goOn, openLesson } from './take-lesson.ts';
+import { goOn, openWay } from './take-lesson.ts';
 import { terminalOf } from './terminal-parts.ts';
 import { partsOf, startVsCode, type VsCode, type Walk, waitMsMax } from './walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
@@ -74,7 +74,7 @@ async function assertOnlyGit(page: Page): Promise<void> {
 async function takeLesson(page: Page, lab: string, lesson: Lesson): Promise<void> {
   const store = new DisposableStore();
   const folder = path.join(lab, '..', 'lessons', lesson.id);
-  const panel = await openLesson(page, lesson.title);
+  const panel = await openWay(page, lesson, 'ko');
   const cluster = store.add(await connectSession(path.join(lab, 'kubeconfig'), waitMsMax, () => undefined));
   await waitForScene(cluster, lesson, folder);
   // The learner reads values and checks in a session of its own, which the page has to agree with.

@@ -17,8 +17,8 @@ export async function workflowWalk(walk: Walk): Promise<void> {
       `on: push\njobs:\n  check:\n    runs-on: ubuntu-latest\n    steps:\n${steps}`,
     );
   write(
-    'python.yml',
-    '      - uses: actions/checkout@v5\n      - uses: actions/setup-python@v5\n      - run: pytest\n',
+    'terraform.yml',
+    '      - uses: actions/checkout@v5\n      - uses: hashicorp/setup-terraform@v3\n      - run: terraform plan\n',
   );
   write('endless.yml', '      - run: echo $((6 * 7)) begun; sleep 1000\n');
   for (const line of ['init -qb main', 'add .', '-c user.name=Me -c user.email=me@example.com commit -qm First'])
@@ -60,7 +60,7 @@ export async function workflowWalk(walk: Walk): Promise<void> {
       await picture('72-workflow-step');
     });
     await step('what the lab lacks is told on its line', async () => {
-      await run('python.yml');
+      await run('terraform.yml');
       await page.locator('.squiggly-error').first().waitFor();
       await logged('실습 환경에 있는 액션');
       for (const [theme, name] of [

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
-import { lessonsFolder, readLessons } from '../../scripts/lesson/course.ts';
+import { lessonsFolder, readCourse, readLessons } from '../../scripts/lesson/course.ts';
 import { type PlayOptions, playLessons } from '../../scripts/lesson/play-lessons.ts';
 import { packageVsix } from '../../scripts/package.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
@@ -20,6 +20,11 @@ const play = (ids: readonly string[], options: Partial<PlayOptions>) =>
     ids.map((id) => path.join(lessonsFolder, id)),
     { program, log: console.log, ...options },
   );
+
+it('plays the Python ways in the lab’s terminal', async () => {
+  const ids = readCourse('en').ways.flatMap(([, ...others]) => others.map(({ id }) => id));
+  expect(await play(ids, {})).toEqual([]);
+});
 
 it('plays every lesson with the programs of the system’s terminal', async () => {
   const ids = (await readLessons('en')).map(({ id }) => id);

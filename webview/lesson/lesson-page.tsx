@@ -12,6 +12,7 @@ import { Notice, type Surroundings } from './notice.tsx';
 import { type Post, PostContext } from './post.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Step } from './step.tsx';
+import { WayChoice } from './way-choice.tsx';
 
 /** After this time without progress, the page points to the hints. */
 const offerHintMs = 60_000;
@@ -87,6 +88,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         <main ref={main}>
           <div>
             <Notice {...state} obstacle={obstacle} />
+            <WayChoice lesson={lesson} />
             {obstacle === undefined && <Step step={step} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>

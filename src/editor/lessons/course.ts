@@ -6,10 +6,19 @@ export interface Course {
   readonly chapters: readonly CourseGroup[];
   /** The recommended order, in parts. */
   readonly path: readonly CourseGroup[];
+  /** For each lesson that can be taken in several ways: those ways. Path and chapters list only one of them. */
+  readonly ways: readonly (readonly Way[])[];
   /** Lessons that do not exist yet, by id. */
   readonly coming: ReadonlyMap<string, ComingLesson>;
   /** Which lesson explains a reason of `src/kubernetes/health`, by the reason's id. */
   readonly explanations: ReadonlyMap<string, Explanation>;
+}
+
+export interface Way {
+  /** The id of its lesson. */
+  readonly id: string;
+  /** What its button says, in every language. */
+  readonly name: string;
 }
 
 export interface Explanation {
@@ -35,7 +44,7 @@ export interface ComingLesson {
 /** Reads course.yaml in one language. Throws LessonError, which says where the mistake is. */
 export function parseCourse(source: string, language: 'en' | 'ko'): Course {
   const course = parsePlaces(source, 'course.yaml');
-  course.onlyHas(['chapters', 'path', 'coming', 'explains']);
+  course.onlyHas(['chapters', 'path', 'ways', 'coming', 'explains']);
   const textAt = (place: Place) => {
     place.onlyHas(['en', 'ko']);
     return place.at(language).text();
@@ -62,14 +71,16 @@ export function parseCourse(source: string, language: 'en' | 'ko'): Course {
   return {
     chapters: groupsAt(course.at('chapters')),
     path: groupsAt(course.at('path')),
+    ways: course.at('ways').map((ways) => ways.keys().map((id) => ({ id, name: ways.at(id).text() }))),
     explanations: new Map(course.at('explains').items().flatMap(explanationsAt)),
     coming: new Map(coming.keys().map((id) => [id, comingAt(coming.at(id))])),
   };
 }
 
-/** All lessons in the recommended order. */
+/** All lessons in the recommended order. The ways of a lesson follow each other. */
 export function inPathOrder<T extends { readonly id: string }>(course: Course, lessons: readonly T[]): readonly T[] {
-  const order = course.path.flatMap((part) => part.lessons);
+  const withWays = (id: string) => course.ways.find(([usual]) => usual?.id === id)?.map((way) => way.id) ?? id;
+  const order = course.path.flatMap((part) => part.lessons).flatMap(withWays);
   const place = ({ id }: T) => (order.includes(id) ? order.indexOf(id) : order.length);
   return lessons.toSorted((a, b) => place(a) - place(b));
 }

@@ -28,6 +28,7 @@ export {
 } from './progress.ts';
 export { isInputFor } from './program-input.ts';
 export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
+export { listedIn, usualWayOf, waysOf, withOwnWays } from './ways.ts';
 export { withRecall } from './recap.ts';
 export {
   type LessonScene,

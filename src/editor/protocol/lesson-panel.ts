@@ -103,6 +103,8 @@ export interface LessonStepView {
 export interface LessonView {
   readonly id: string;
   readonly title: string;
+  /** The lessons that are ways of taking this one, itself included. Most lessons have none. */
+  readonly ways?: readonly { readonly id: string; readonly name: string }[];
   readonly steps: readonly {
     readonly id: string;
     readonly title: string;

@@ -9,9 +9,10 @@ import {
   readLessons,
 } from '../../../scripts/lesson/course.ts';
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
-import { isBrokenCluster, withRecall } from '../../../src/editor/lessons/index.ts';
+import { isBrokenCluster, type Lesson, listedIn, usualWayOf, withRecall } from '../../../src/editor/lessons/index.ts';
 
-const course = await readLessons('en');
+const allWays = await readLessons('en');
+const course = listedIn(readCourse('en'), allWays);
 
 /** What a learner learns with a command: the verb and its flags, and the program that it runs in a pod. */
 function skillOf(command: string): string {
@@ -33,10 +34,11 @@ const longLength = 80;
 
 describe('the course', () => {
   it.each(['en', 'ko'] as const)('knows each lesson once: it exists, or it says what is missing (%s)', (language) => {
-    const { chapters, path, coming } = readCourse(language);
-    const existing = course.map(({ id }) => id);
+    const { chapters, path, coming, ways } = readCourse(language);
+    const existing = allWays.map(({ id }) => id);
+    const otherWays = ways.flatMap((group) => group.slice(1)).map(({ id }) => id);
     const inPath = path.flatMap(({ lessons }) => lessons);
-    expect([...existing, ...coming.keys()].toSorted()).toEqual(inPath.toSorted());
+    expect([...existing, ...coming.keys()].toSorted()).toEqual([...inPath, ...otherWays].toSorted());
     const inChapters = chapters.flatMap(({ lessons }) => lessons);
     expect(new Set(inChapters).size).toBe(inChapters.length);
     const broken = inPath.filter((id) => !inChapters.includes(id));
@@ -44,7 +46,7 @@ describe('the course', () => {
   });
 
   it('has a home for every concept of the documents, which coverage.md lists', () => {
-    expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), course));
+    expect(readCourseFile('coverage.md'), 'npm run lesson -- coverage').toBe(coverageOf(readCourse('en'), allWays));
     expect(() => coverageOf(readCourse('en'), course.slice(1))).toThrow(/^concepts\.yaml, line \d+: no lesson covers/);
   });
 
@@ -97,7 +99,11 @@ describe('the course', () => {
   it('lets the learner type what is new, and gives less help each time', () => {
     const lessonsWith = new Map<string, number>();
     const wrong: string[] = [];
-    for (const lesson of course) {
+    const { ways } = readCourse('en');
+    // Another way builds on the lessons before its usual way, and no later lesson builds on it.
+    const otherWaysOf = (usual: Lesson) =>
+      allWays.filter((one) => one !== usual && usualWayOf(ways, one.id) === usual.id);
+    for (const lesson of course.flatMap((usual) => [...otherWaysOf(usual), usual])) {
       if (lesson.id === 'first-app') lessonsWith.clear(); // who knows Docker begins here
       const skills = new Set<string>();
       for (const { run, shown, hasButton } of lesson.steps.flatMap((step) => step.commands)) {
@@ -109,7 +115,8 @@ describe('the course', () => {
         if (shown.includes('___') && before > 1) wrong.push(`${lesson.id}: “${run}” needs no gap, only the goal`);
         skills.add(skill);
       }
-      for (const skill of skills) lessonsWith.set(skill, (lessonsWith.get(skill) ?? 0) + 1);
+      if (course.includes(lesson))
+        for (const skill of skills) lessonsWith.set(skill, (lessonsWith.get(skill) ?? 0) + 1);
     }
     expect(wrong).toEqual([]);
   });

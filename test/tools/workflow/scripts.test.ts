@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { addRuntime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
 import { canPlay } from '../docker/play-docker.ts';
@@ -29,6 +30,7 @@ describe.skipIf(!canPlay)('drydock workflow run', () => {
   let cluster: RunningCluster;
   beforeAll(async () => {
     program = await buildProgram();
+    if (process.env['LONG'] === '1') await addRuntime(program, 'python');
     cluster = await startCluster(program, home, ['--nodes', '1']);
     await writeTerminalFiles(path.join(root, 'media', 'terminal'), path.join(home, 'bin'));
   });

@@ -34,7 +34,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   let wanted: CoursePage | undefined;
 
   const view = async () =>
-    toCourseView(await library.course(), await library.lessons(), await library.glossary(), library.progressOf, t);
+    toCourseView(await library.ownCourse(), await library.lessons(), await library.glossary(), library.progressOf, t);
   const show = async (page?: CoursePage) => {
     const course = await view();
     if (current === undefined) return;

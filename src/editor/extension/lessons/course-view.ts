@@ -6,9 +6,11 @@ import {
   keyOf,
   type Lesson,
   type LessonProgress,
+  listedIn,
   personalLesson,
   type Term,
   termsIn,
+  usualWayOf,
 } from '../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../protocol/index.ts';
 import type { Translate } from '../ui/translate-health.ts';
@@ -17,12 +19,20 @@ const nothingYet = { isBrokenCluster: false, minutes: 0, stepCount: 0, doneCount
 
 /** Converts the course and the learner's progress for the course map. */
 export function toCourseView(
-  { path, chapters, coming }: Course,
+  course: Course,
   lessons: readonly Lesson[],
   glossary: readonly Term[],
   progressOf: (lessonId: string) => LessonProgress,
   text: Translate,
 ): CourseView {
+  const { path, chapters, coming, ways } = course;
+  const entryOf = (lesson: Lesson) => toLessonEntry(lesson, progressOf(lesson.id), glossary);
+  /** The search finds a lesson by the words of all its ways. */
+  const withAllWords = (lesson: Lesson) => {
+    const others = lessons.filter((one) => one !== lesson && usualWayOf(ways, one.id) === usualWayOf(ways, lesson.id));
+    const entry = entryOf(lesson);
+    return { ...entry, words: [entry, ...others.map(entryOf)].map(({ words }) => words).join(' ') };
+  };
   const later = [...coming].map(
     ([id, { title, needs }]): CourseLessonView => ({
       ...nothingYet,
@@ -37,7 +47,7 @@ export function toCourseView(
     path,
     chapters,
     glossary,
-    lessons: [...lessons.map((lesson) => toLessonEntry(lesson, progressOf(lesson.id), glossary)), ...later],
+    lessons: [...listedIn(course, lessons).map(withAllWords), ...later],
     records: lessons.flatMap((lesson) => recordOf(lesson, progressOf(lesson.id), text) ?? []),
   };
 }

@@ -51,7 +51,8 @@ export function lessonCommands({ context, chosen, graph, library, lessonPanel, c
     },
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
     'drydock.newLesson': async () => {
-      const taken = (await library.course()).path.flatMap(({ lessons }) => lessons);
+      const { path, ways } = await library.course();
+      const taken = [...path.flatMap(({ lessons }) => lessons), ...ways.flat().map((way) => way.id)];
       const id = await createWorkspaceLesson(context.extensionPath, [...taken, ...library.allProgress().keys()]);
       if (id === undefined) return;
       library.forget();

@@ -1,6 +1,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore, messageOf, toDisposable } from '../../../base/index.ts';
 import {
+  type Course,
   isBrokenCluster,
   isInputFor,
   isLessonDone,
@@ -70,6 +71,7 @@ export class LessonHost {
   private readonly page: Page<LessonHostMessage>;
   lesson: Lesson;
   private lessons: readonly Lesson[] = [];
+  private course: Course | undefined;
   private glossary: readonly Term[] = [];
   /** The session and its scene. */
   private running = new DisposableStore();
@@ -165,6 +167,7 @@ export class LessonHost {
 
   private async readCourse(): Promise<void> {
     this.lessons = await this.tools.library.lessons();
+    this.course = await this.tools.library.ownCourse();
     this.glossary = await this.tools.library.glossary();
     this.show();
   }
@@ -224,9 +227,15 @@ export class LessonHost {
   /** What the panel shows now. */
   private show(): void {
     if (!this.page.isReady) return;
-    const { lessons, glossary } = this;
+    const { lessons, course, glossary } = this;
     const allButtons = readSettings().lessonButtons === 'all';
-    const view = toLessonView(this.state(), { lessons, glossary, allButtons, terminalNotice: trustQuestionNotice() });
+    const view = toLessonView(this.state(), {
+      lessons,
+      course,
+      glossary,
+      allButtons,
+      terminalNotice: trustQuestionNotice(),
+    });
     const shown = JSON.stringify([view, this.pointed, this.state().progress.found]);
     if (shown === this.shown) return;
     this.shown = shown;

@@ -15,6 +15,7 @@ import {
   parseProgress,
   readLesson,
   type Term,
+  withOwnWays,
   withRecall,
   withTerms,
 } from '../../lessons/index.ts';
@@ -32,7 +33,9 @@ import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lesso
 export interface LessonLibrary extends Disposable {
   /** The chapters, the recommended order, and the lessons that can't be taken, with the reason. */
   course(): Promise<Course>;
-  /** All lessons, in the recommended order. Those of the workspace come last. */
+  /** The same, but with the way of each lesson that the learner has taken. It reads all lessons. */
+  ownCourse(): Promise<Course>;
+  /** All lessons with all their ways, in the recommended order. Those of the workspace come last. */
   lessons(): Promise<readonly Lesson[]>;
   glossary(): Promise<readonly Term[]>;
   /** Call this when the language has changed. The lessons are then read again. */
@@ -112,7 +115,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const workspace = () =>
     (read.workspace ??= course().then((known) =>
-      readShelf(workspaceLessonFolders(), new Set(known.path.flatMap(({ lessons }) => lessons))),
+      readShelf(
+        workspaceLessonFolders(),
+        new Set([...known.path.flatMap(({ lessons }) => lessons), ...known.ways.flat().map(({ id }) => id)]),
+      ),
     ));
   disposables.add(
     watchWorkspaceLessons(() => {
@@ -133,10 +139,13 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const sourceOf = ({ id }: Lesson) => sources.get(id) ?? path.join(builtIn, id);
   const copyOf = ({ id }: Lesson) => path.join(context.globalStorageUri.fsPath, 'lessons', id);
+  const builtInLessons = () => (read.lessons ??= readBuiltIn());
+  const wholeCourse = async () => withWorkspace(await course(), await workspace());
   return {
-    course: async () => withWorkspace(await course(), await workspace()),
+    course: wholeCourse,
+    ownCourse: async () => withOwnWays(await wholeCourse(), await builtInLessons(), progressOf),
     lessons: async () => [
-      ...withRecall(await (read.lessons ??= readBuiltIn()), isDone),
+      ...withRecall(await builtInLessons(), isDone, (await course()).ways),
       ...(await workspace()).lessons,
     ],
     glossary,

@@ -9,6 +9,7 @@ import {
   type Lesson,
   type LessonProgress,
   type LessonStep,
+  listedIn,
 } from '../../lessons/index.ts';
 import { t } from '../ui/l10n.ts';
 import type { LessonLibrary } from './lesson-library.ts';
@@ -39,11 +40,13 @@ export function createLessonTree(
   return {
     async getChildren(entry) {
       switch (entry?.kind) {
-        case undefined:
-          lessons = new Map((await library.lessons()).map((lesson) => [lesson.id, lesson]));
+        case undefined: {
+          const listed = listedIn(await library.ownCourse(), await library.lessons());
+          lessons = new Map(listed.map((lesson) => [lesson.id, lesson]));
           return [{ kind: 'map' }, { kind: 'order', order: 'path' }, { kind: 'order', order: 'chapters' }];
+        }
         case 'order':
-          return (await library.course())[entry.order].map((group, index) => ({
+          return (await library.ownCourse())[entry.order].map((group, index) => ({
             kind: 'group',
             order: entry.order,
             index,

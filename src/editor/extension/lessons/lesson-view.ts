@@ -1,5 +1,6 @@
 import {
   adviceOf,
+  type Course,
   isBrokenCluster,
   type Term,
   termsIn,
@@ -13,8 +14,10 @@ import {
   type LessonQuestion,
   type LessonState,
   type LessonStep,
+  listedIn,
   mayOpen,
   type StepGap,
+  waysOf,
 } from '../../lessons/index.ts';
 import type { LessonCheckView, LessonQuestionView, LessonStepView, LessonView } from '../../protocol/index.ts';
 import { t } from '../ui/l10n.ts';
@@ -29,6 +32,8 @@ export interface LessonViewOptions {
   readonly allButtons: boolean;
   /** All lessons, in the recommended order. */
   readonly lessons: readonly Lesson[];
+  /** With the learner's own ways. Undefined until it is read. */
+  readonly course: Course | undefined;
   readonly glossary: readonly Term[];
   readonly terminalNotice: string | undefined;
 }
@@ -36,10 +41,14 @@ export interface LessonViewOptions {
 /** Converts a lesson's state for its panel. Includes hints and answers only after the learner has opened them. */
 export function toLessonView(state: LessonState, options: LessonViewOptions): LessonView {
   const { lesson, progress } = state;
-  const next = options.lessons[options.lessons.findIndex(({ id }) => id === lesson.id) + 1];
+  const { course, lessons } = options;
+  const ways = waysOf(course?.ways ?? [], lesson.id);
+  const later = lessons.slice(lessons.findIndex(({ id }) => id === (ways.at(-1) ?? lesson).id) + 1);
+  const [next] = course === undefined ? [] : listedIn(course, later);
   return {
     id: lesson.id,
     title: lesson.title,
+    ways,
     steps: lesson.steps.map(({ id, title }) => ({
       id,
       title,
@@ -49,7 +58,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     step: toStepView(state, options),
     isCleanedUp: progress.isCleanedUp,
     note: progress.note,
-    obstacle: obstacleOf(state, options.lessons),
+    obstacle: obstacleOf(state, lessons),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
 }

@@ -6,6 +6,7 @@ import { checkout } from './checkout.ts';
 import { buildPush, login } from './docker-actions.ts';
 import { metadata } from './docker-metadata.ts';
 import { setupNode } from './setup-node.ts';
+import { setupPython } from './setup-python.ts';
 
 /** An action without which the later steps work just as well. It says what it would do. */
 const needless = (inputs: string, words: string): Action => ({
@@ -16,6 +17,7 @@ const needless = (inputs: string, words: string): Action => ({
 const actions: Readonly<Record<string, Action>> = {
   'actions/checkout': checkout,
   'actions/setup-node': setupNode,
+  'actions/setup-python': setupPython,
   'actions/upload-artifact': uploadArtifact,
   'actions/download-artifact': downloadArtifact,
   'actions/cache': needless(
@@ -40,9 +42,12 @@ const actions: Readonly<Record<string, Action>> = {
 const clusterWords = 'On GitHub it works with a cluster. Here, commit the manifest and let an Application apply it.';
 const leaveOutWords = 'To leave the step out in the lab only, give it: if: ${{ !env.DRYDOCK }}';
 
-/** Lines that explain why a script did not find a program for clusters. None for other programs. */
-export const whyMissing = (program: string): readonly string[] =>
-  program === 'argocd' ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords] : [];
+/** Lines that explain why a script did not find Python or a program for clusters. None for other programs. */
+export function whyMissing(program: string): readonly string[] {
+  if (/^(python|pip)3?$/.test(program))
+    return ["The lab's runner has Python only after this step: - uses: actions/setup-python@v6"];
+  return program === 'argocd' ? [`The lab's runner has no ${program}.`, clusterWords, leaveOutWords] : [];
+}
 
 /** The line that names a language as the cause, if the lab can't run the language of this command or action. */
 export function languageLines(source: 'command' | 'action', name: string): readonly string[] {
@@ -61,7 +66,7 @@ const lacking: readonly (readonly [names: RegExp, words: string])[] = [
     /^(aws-actions|azure|google-github-actions)\//,
     'On GitHub it uses an account of a cloud. For the registry of the lab, use docker/login-action.',
   ],
-  [/setup-/, 'On GitHub it installs a language or a tool. The lab runs only Node.js and shell scripts.'],
+  [/setup-/, 'On GitHub it installs a language or a tool. The lab runs only Node.js, Python and shell scripts.'],
   [/./, 'On GitHub it downloads and runs a program of the marketplace.'],
 ];
 

@@ -16,6 +16,8 @@ const commands =
   'build buildx tag push pull login logout images image rmi history inspect run ps logs stop rm port version info --version --help'.split(
     ' ',
   );
+/** The same commands after the word `container`. */
+const containerCommands = 'run ls list ps logs stop rm remove port inspect'.split(' ');
 
 /**
  * Plays `docker` for a step: the lab's built-in one, but with the container's files, variables and logins in place of the
@@ -23,10 +25,13 @@ const commands =
  */
 export async function stepDocker(lab: Lab, container: JobContainer, call: Call, signal: AbortSignal): Promise<number> {
   const [, command = '--help', ...rest] = call.args;
-  if (!commands.includes(command))
+  const isLongForm = command === 'container' && containerCommands.includes(rest[0] ?? '');
+  if (!commands.includes(command) && !isLongForm) {
+    const name = call.args.slice(1, command === 'container' ? 3 : 2).join(' ');
     throw new Error(
-      `docker: a step in the lab can't use 'docker ${command}'. It can use: ${commands.slice(0, -2).join(', ')}`,
+      `docker: a step in the lab can't use 'docker ${name}'. It can use: ${commands.slice(0, -2).join(', ')}`,
     );
+  }
   const run = (...args: readonly string[]) => runDocker(stepMachine(lab, container, call, signal), args);
   if (command !== 'buildx') return run(command, ...rest);
   if (rest[0] !== 'build') {

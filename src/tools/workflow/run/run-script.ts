@@ -13,7 +13,7 @@ const stepFolder = `${runnerFolder}/step`;
 export const commandFiles = Object.fromEntries(
   ['ENV', 'OUTPUT', 'PATH', 'STEP_SUMMARY'].map((name) => [`GITHUB_${name}`, `${stepFolder}/${name.toLowerCase()}`]),
 );
-const shells = { bash: 'bash -e -o pipefail {0}', sh: 'sh -e {0}' };
+const shells = { bash: 'bash -e -o pipefail {0}', sh: 'sh -e {0}', python: 'python {0}' };
 
 /** Runs the script of a `run` step. Rejects if it fails. */
 export async function runScript(running: RunningStep, step: Step, scope: Scope): Promise<void> {
@@ -22,7 +22,7 @@ export async function runScript(running: RunningStep, step: Step, scope: Scope):
   const script = expandText(step.run, scope);
   const shell = expandText(settings.shell, scope) || (job.container === undefined ? 'bash -e {0}' : 'sh');
   const line = ownValue<string>(shells, shell) ?? shell;
-  if (!line.includes('{0}')) throw new Error(`The lab has no shell '${shell}'. Use bash or sh.`);
+  if (!line.includes('{0}')) throw new Error(`The lab has no shell '${shell}'. Use bash, sh or python.`);
   const folder = resolveIn(run.contexts.github.workspace, expandText(settings['working-directory'], scope));
   if (!(await container.has(folder)))
     throw new Error(`The working directory '${folder}' does not exist. Is actions/checkout before this step?`);

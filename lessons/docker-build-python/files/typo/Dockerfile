@@ -1,0 +1,3 @@
+FROM python:3.14-slim
+COPY app.py /app.py
+ENTRYPOINT ["python", "ap.py"]

@@ -1,0 +1,63 @@
+id: docker-build-python
+minutes: 12
+resources:
+  - dockercontainers.lab.drydock.dev/hello-container
+  - dockercontainers.lab.drydock.dev/oops
+  - dockerimages.lab.drydock.dev/machine:hello:latest
+  - dockerimages.lab.drydock.dev/machine:oops:latest
+steps:
+  - id: guess
+    type: predict
+    options: [inner, outer, both]
+    right: outer
+  - id: build
+    type: do
+    ask:
+      - { id: greeting, pattern: "[A-Za-z가-힣]{2,12}" }
+    files: [files/app.py, files/Dockerfile]
+    commands:
+      - docker build -t hello files
+    checks:
+      - { id: image, object: "dockerimages.lab.drydock.dev/machine:hello:latest" }
+    covers: [developer-code-build, dockerfile]
+  - id: run
+    type: do
+    guess: guess
+    commands:
+      - docker run --name hello-container -p 4300:8080 -d hello
+      - curl http://localhost:4300
+    checks:
+      - { id: port, object: dockercontainers.lab.drydock.dev/hello-container, equals: { status.state: running, status.ports.0: "4300:8080" } }
+      - { id: answers, after: port, http: "http://localhost:4300", contains: "{{greeting}}" }
+    picture: pictures/run.svg
+    covers: [run, docker-run-name]
+  - id: change
+    type: observe
+    files: [files/app.py]
+    commands:
+      - curl http://localhost:4300
+    options: [new, none, old]
+    right: old
+  - id: again
+    type: do
+    commands:
+      - { run: docker build -t hello files, shown: docker build ___ }
+      - docker rm -f hello-container
+      - { run: "docker run --name hello-container -p 4300:8080 -d hello", shown: docker run --name hello-container ___ }
+    checks:
+      - { id: answers, http: "http://localhost:4300", contains: v2 }
+  - id: typo
+    type: repair
+    files: [files/typo/Dockerfile]
+    commands:
+      - docker build -t oops files/typo
+      - docker run --name oops -p 4400:8080 -d oops
+      - docker logs oops
+    checks:
+      - { id: runs, object: dockercontainers.lab.drydock.dev/oops, equals: { status.image: oops, status.state: running } }
+      - { id: answers, after: runs, http: "http://localhost:4400" }
+  - id: recap
+    type: recap
+    questions:
+      - { id: change, options: [build, restart, save], right: build }
+      - { id: ended, options: [images, logs, ps], right: logs }

@@ -1,0 +1,77 @@
+id: web-service-python
+minutes: 15
+namespace: web-service-python
+resources:
+  - dockerimages.lab.drydock.dev -l name=visits
+steps:
+  - id: guess
+    type: predict
+    options: [both, variable, database]
+    right: database
+  - id: image
+    type: do
+    ask:
+      - { id: user, pattern: "[a-z][a-z0-9]{3,11}" }
+    files: [files/app/app.py, files/app/Dockerfile, files/app/requirements.txt]
+    commands:
+      - docker build -t {{user}}/visits files/app
+      - docker login -u {{user}}
+      - docker push {{user}}/visits
+    checks:
+      - { id: built, object: "dockerimages.lab.drydock.dev/machine:{{user}}~visits:latest" }
+      - { id: pushed, object: "dockerimages.lab.drydock.dev/registry:{{user}}~visits:latest" }
+  - id: database
+    type: do
+    view: objects
+    about: statefulsets.apps/db
+    files: [files/db.yaml]
+    commands:
+      - { run: kubectl create secret generic db --from-literal=password=anchor, shown: kubectl create secret generic db ___ }
+      - { run: kubectl apply -f files/db.yaml, shown: "" }
+    checks:
+      - { id: secret, object: secrets/db, has: [data.password] }
+      - { id: ready, endpoints: db, ready: 1 }
+  - id: web
+    type: do
+    about: deployments.apps/web
+    files: [files/default.conf, files/web.yaml]
+    commands:
+      - { run: kubectl create configmap nginx --from-file=files/default.conf, shown: "" }
+      - { run: kubectl apply -f files/web.yaml, shown: "" }
+    checks:
+      - { id: settings, object: configmaps/nginx, has: [data.default\.conf] }
+      - { id: image, object: deployments.apps/web, equals: { spec.template.spec.containers.1.image: "{{user}}/visits" } }
+    mistakes:
+      - { id: name, object: deployments.apps/web, equals: { spec.template.spec.containers.1.image: your-name/visits } }
+    leavesRiddle: true
+    covers: [web-service]
+  - id: refused
+    type: repair
+    about: deployments.apps/web
+    files: [files/web.yaml]
+    commands:
+      - { run: kubectl logs deployment/web -c flask, shown: "" }
+      - { run: kubectl apply -f files/web.yaml, shown: "" }
+    checks:
+      - { id: ready, pods: app=web, ready: 1 }
+  - id: entrance
+    type: do
+    about: door
+    guess: guess
+    files: [files/door.yaml]
+    commands:
+      - { run: kubectl scale deployment web --replicas=2, shown: "" }
+      - { run: kubectl apply -f files/door.yaml, shown: "" }
+      - { run: "curl http://localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/visits", hasButton: true }
+    objects:
+      - { id: door, object: ingresses.networking.k8s.io/web }
+    checks:
+      - { id: two, endpoints: web, ready: 2 }
+      - { id: address, object: ingresses.networking.k8s.io/web, has: [status.loadBalancer.ingress.0.ip] }
+      - { id: asked, after: two, logs: app=web, contains: "GET / HTTP", inEach: true }
+    picture: pictures/path.svg
+    covers: [web-service]
+  - id: recap
+    type: recap
+    questions:
+      - { id: cart, options: [variable, database, file], right: database }

@@ -1,0 +1,27 @@
+import type { JSX } from 'preact';
+import type { LessonView } from '../../src/editor/protocol/index.ts';
+import { translate } from '../shared/translate.ts';
+import { usePost } from './post.tsx';
+
+/** At the first step, a button for each way of the lesson. They are no radio buttons, because each opens another page. */
+export function WayChoice({ lesson }: { readonly lesson: LessonView }): JSX.Element | null {
+  const post = usePost();
+  const { ways = [], steps, step } = lesson;
+  if (ways.length === 0 || step.id !== steps[0]?.id) return null;
+  return (
+    <div class="way-choice" role="group" aria-labelledby="way-label">
+      <span id="way-label">{translate('Take this lesson with')}</span>
+      {ways.map(({ id, name }) => (
+        <button
+          key={id}
+          type="button"
+          aria-pressed={id === lesson.id}
+          onClick={() => id !== lesson.id && post({ type: 'openLesson', lessonId: id })}
+        >
+          {name}
+        </button>
+      ))}
+      <span class="muted">{translate('Either one counts.')}</span>
+    </div>
+  );
+}
