@@ -9,7 +9,7 @@ export function WayChoice({ lesson }: { readonly lesson: LessonView }): JSX.Elem
   const { ways = [], steps, step } = lesson;
   if (ways.length === 0 || step.id !== steps[0]?.id) return null;
   return (
-    <div class="way-choice" role="group" aria-labelledby="way-label">
+    <nav class="way-choice" aria-labelledby="way-label">
       <span id="way-label">{translate('Take this lesson with')}</span>
       {ways.map(({ id, name }) => (
         <button
@@ -22,6 +22,6 @@ export function WayChoice({ lesson }: { readonly lesson: LessonView }): JSX.Elem
         </button>
       ))}
       <span class="muted">{translate('Either one counts.')}</span>
-    </div>
+    </nav>
   );
 }
