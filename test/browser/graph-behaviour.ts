@@ -100,6 +100,13 @@ async function checkClosedTab(browser: Browser): Promise<void> {
   await panel.post({ type: 'reasons', reasons: [reason], problemCount: 1 });
   await page.locator('.summary', { hasText: '1 of 2 pods ready' }).waitFor();
   assert.equal(await page.locator('.grid :is(.head, .row), .narrow').count(), 0);
+  // A menu of the tab etcd opens although Apps was never drawn. Any button can stand in for a member's.
+  const ref = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'RaftMember', name: 'etcd-1' };
+  await page
+    .locator('.problems')
+    .evaluate((button, key) => button.setAttribute('data-choices', key), 'RaftMember//etcd-1');
+  await panel.post({ type: 'choices', ref, choices: [{ id: 'stop', label: 'Stop', detail: '', group: 'break' }] });
+  await page.locator('[role=menuitem]', { hasText: 'Stop' }).click();
   await page.setViewportSize({ width: 545, height: 500 });
   await page.locator('.narrow .problems').click();
   await page.locator('.box', { hasText: 'It stops.' }).waitFor();

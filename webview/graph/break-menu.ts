@@ -18,11 +18,14 @@ export function opensChoices(button: HTMLElement, ref: ObjectRef, post: Scene['p
 }
 
 /** Shows the choices below their button. It may have been drawn again meanwhile, or be gone. */
-export function showChoices({ ref, choices }: GraphChoices, { census, can, post }: Scene): void {
+export function showChoices(
+  { ref, choices }: GraphChoices,
+  { census, canHurry, post }: Pick<Scene, 'census' | 'post'> & { readonly canHurry: boolean },
+): void {
   const button = document.querySelector<HTMLElement>(`[data-choices="${CSS.escape(objectKey(ref))}"]`);
   if (button === null) return;
   const items: (MenuItem | undefined)[] = [];
-  if (ref.kind === 'Node' && can.hurry && census.isSilent(ref.name))
+  if (ref.kind === 'Node' && canHurry && census.isSilent(ref.name))
     items.push({
       text: translate('Skip the wait'),
       more: translate('Time runs 20 times as fast.'),

@@ -153,7 +153,8 @@ export class Stage {
 
   /** Shows the menu that the user has asked for. */
   showChoices(choices: GraphChoices): void {
-    if (this.scene !== undefined) showChoices(choices, this.scene);
+    // The tab etcd has such menus too, so there may be no scene yet.
+    showChoices(choices, { census: this.census, canHurry: this.scene?.can.hurry === true, post: this.post });
   }
 
   /** Shows what the pods use, if that is switched on. */
