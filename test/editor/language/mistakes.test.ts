@@ -331,6 +331,16 @@ describe('old versions', () => {
         'pathType: Prefix\n            path: /\n            backend:\n              service:\n                name: web\n                port:\n                  number: 80\n',
       ),
     ));
+  it('an old Ingress without a path', () =>
+    check(
+      ingress('extensions/v1beta1', 'backend: {serviceName: web, servicePort: 80}\n'),
+      'apiVersion: extensions/v1beta1',
+      'Kubernetes no longer has extensions/v1beta1. Ingress is now in networking.k8s.io/v1.',
+      ingress(
+        'networking.k8s.io/v1',
+        'pathType: Prefix\n            path: /\n            backend: {service: {name: web, port: {number: 80}}}\n',
+      ),
+    ));
   for (const [old, next, kind, spec] of [
     [
       'batch/v1beta1',

@@ -42,7 +42,10 @@ function ingress({ text }: ManifestDocument, spec: YAMLMap): readonly TextEdit[]
   for (const rule of mapsAt(spec, 'rules')) {
     for (const path of mapsAt(rule, 'http', 'paths')) {
       edits.push(...backendEdits(text, valueOf(path, 'backend')));
-      if (valueOf(path, 'pathType') === undefined) edits.push(insertField(text, path, ['pathType: Prefix']));
+      if (valueOf(path, 'pathType') !== undefined) continue;
+      // Without a path it took all requests. The type Prefix needs one.
+      if (keyOf(path, 'path') === undefined) edits.push(insertField(text, path, ['path: /']));
+      edits.push(insertField(text, path, ['pathType: Prefix']));
     }
   }
   return edits;

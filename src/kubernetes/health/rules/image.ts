@@ -137,14 +137,13 @@ function adviceFor(name: string, tag: string): Message {
   // Nobody may push to a name without an owner.
   const hasOwner = /^(?!(?:docker\.io\/)?library\/|docker\.io\/[^/]+$).+\//.test(name);
   const own = `${hasOwner ? name : `me/${name.slice(name.lastIndexOf('/') + 1)}`}${tag === '' ? '' : `:${tag}`}`;
-  const [build, push] = [`docker build -t ${own} .`, `docker push ${own}`];
+  // Docker Hub takes a push only from the owner. A first part with a dot or a port is another registry.
+  const [owner = ''] = own.replace(/^docker\.io\//, '').split('/');
+  const login = /[.:]|^localhost$/.test(owner) ? [] : [`docker login -u ${owner}`];
+  const commands = [`docker build -t ${own} .`, ...login, `docker push ${own}`].map((line) => `“${line}”`).join(', ');
   return hasOwner
-    ? message('Build it yourself under that name: “{0}”, then “{1}”. Or run a placeholder.', build, push)
-    : message(
-        'Build it yourself with an owner in its name: “{0}”, then “{1}”. Use that name here. Or run a placeholder.',
-        build,
-        push,
-      );
+    ? message('Build it yourself under that name: {0}. Or run a placeholder.', commands)
+    : message('Build it yourself with an owner in its name: {0}. Use that name here. Or run a placeholder.', commands);
 }
 
 /** The lab's registry lists its images. */

@@ -112,7 +112,7 @@ export const courseImages: readonly ImageSpec[] = [
   placeholder(
     `quay.io/fluentd_elasticsearch/fluentd:v2.5.2 quay.io/fluentd_elasticsearch/fluentd:v2.6.0
     quay.io/fluentd_elasticsearch/fluentd:v5.0.1 fluent/fluentd registry.k8s.io/fluentd-elasticsearch:1.20
-    registry.k8s.io/fluentd-gcp:1.30
+    registry.k8s.io/fluentd-gcp:1.30 registry.k8s.io/fluentd-elasticsearch:1.19 fluentd
     fluent/fluentd-kubernetes-daemonset:elasticsearch
     fluent/fluentd-kubernetes-daemonset:v1-debian-elasticsearch`,
     'Fluentd',
