@@ -257,6 +257,7 @@ export const programs: ReadonlyMap<string, Program> = new Map<string, Program>([
   ['pg_isready', lazyProgram(async () => (await import('./postgres/psql-target.ts')).pgIsReady)],
   ['workflow-agent', lazyProgram(async () => (await import('./apps/workflow-agent.ts')).workflowAgent)],
   ['workflow-call', lazyProgram(async () => (await import('./apps/workflow-agent.ts')).workflowCall)],
+  ['workflow-forward', lazyProgram(async () => (await import('./apps/workflow-forward.ts')).workflowForward)],
   ['course-app', lazyProgram(async () => (await import('./apps/course-apps.ts')).courseApp)],
   ['iptables', withUsage(lazyProgram(async () => (await import('./commands/iptables.ts')).iptables))],
   ['iptables-save', withUsage(lazyProgram(async () => (await import('./commands/iptables.ts')).iptablesSave))],

@@ -62,12 +62,12 @@ export const buildPush: Action = {
 
 /** Runs a docker command. Rejects with what it has printed as errors, which the log gets only then. */
 async function docker(step: RunningStep, args: readonly string[], input = '', folder = '/'): Promise<void> {
-  const { run, container, environment, log, signal } = step;
+  const { run, container, ports, environment, log, signal } = step;
   let errors = '';
   const print: Print = async (descriptor, data) => {
     if (descriptor === 1) return log.print(descriptor, data);
     errors += typeof data === 'string' ? data : decodeText(data);
   };
   const call = { args: ['docker', ...args], folder, environment, print, readInput: async () => encodeText(input) };
-  if ((await stepDocker(run, container, call, signal)) !== 0) throw new Error(errors.trim());
+  if ((await stepDocker(run, { container, ports }, call, signal)) !== 0) throw new Error(errors.trim());
 }

@@ -4,11 +4,18 @@ import { flag, type HttpRequest, type Output, parseFlags } from '../../shared/in
 import type { Call } from './agent-calls.ts';
 import { containerFiles } from './container-files.ts';
 import type { JobContainer } from './job-container.ts';
+import type { PublishedPorts } from './published-ports.ts';
 
 /** The user's machine, and the way from there to the lab. */
 export interface Lab {
   readonly machine: DockerMachine;
   readonly access: LabAccess;
+}
+
+/** The job whose step calls docker. */
+interface Caller {
+  readonly container: JobContainer;
+  readonly ports: PublishedPorts;
 }
 
 /** Others would reach the user's files through a container of theirs, or print the lab's credentials. */
@@ -23,7 +30,7 @@ const containerCommands = 'run ls list ps logs stop rm remove port inspect'.spli
  * Plays `docker` for a step: the lab's built-in one, but with the container's files, variables and logins in place of the
  * machine's. Returns the exit code.
  */
-export async function stepDocker(lab: Lab, container: JobContainer, call: Call, signal: AbortSignal): Promise<number> {
+export async function stepDocker(lab: Lab, caller: Caller, call: Call, signal: AbortSignal): Promise<number> {
   const [, command = '--help', ...rest] = call.args;
   const isLongForm = command === 'container' && containerCommands.includes(rest[0] ?? '');
   if (!commands.includes(command) && !isLongForm) {
@@ -32,7 +39,8 @@ export async function stepDocker(lab: Lab, container: JobContainer, call: Call, 
       `docker: a step in the lab can't use 'docker ${name}'. It can use: ${commands.slice(0, -2).join(', ')}`,
     );
   }
-  const run = (...args: readonly string[]) => runDocker(stepMachine(lab, container, call, signal), args);
+  const run = (...args: readonly string[]) =>
+    runDocker(stepMachine(lab, caller, call, signal), args).finally(() => caller.ports.closeUnused());
   if (command !== 'buildx') return run(command, ...rest);
   if (rest[0] !== 'build') {
     await call.print(2, `docker: the lab has one builder, so 'docker buildx ${rest[0] ?? ''}' has nothing to do\n`);
@@ -49,7 +57,7 @@ function tagsOf(args: readonly string[]): readonly string[] {
   return parseFlags({ tag: flag.texts('', { short: 't' }) }, own).values['tag'] as readonly string[];
 }
 
-function stepMachine({ machine, access }: Lab, container: JobContainer, call: Call, signal: AbortSignal) {
+function stepMachine({ machine, access }: Lab, { container, ports }: Caller, call: Call, signal: AbortSignal) {
   const nothing = () => toDisposable(() => undefined);
   const refuse = () => Promise.reject(new Error('this command does not work in a workflow'));
   const output = (descriptor: 1 | 2): Output => ({
@@ -80,7 +88,12 @@ function stepMachine({ machine, access }: Lab, container: JobContainer, call: Ca
     connect(server) {
       const client = machine.connect(server);
       return {
-        send: async (request) => client.send({ ...withoutBinds(request), signal }),
+        async send(request) {
+          const answer = await client.send({ ...withoutBinds(request), signal });
+          const started = /\/containers\/(\w+)\/start\b/.exec(request.path)?.[1];
+          if (started !== undefined) await ports.open(started, call.print);
+          return answer;
+        },
         openSocket: refuse,
         dispose: () => client.dispose(),
       };

@@ -1,6 +1,7 @@
 import type { WorkflowResult } from '../../../formats/messages/index.ts';
 import { pullImage } from '../container/images.ts';
 import { folderEntry, JobContainer, runnerFolder } from '../container/job-container.ts';
+import { PublishedPorts } from '../container/published-ports.ts';
 import { requestClusterAccess, serviceAccountText } from '../container/service-account.ts';
 import { stepDocker } from '../container/step-docker.ts';
 import { expand, expandTexts, type Scope } from '../file/expressions.ts';
@@ -48,12 +49,13 @@ export async function runJob(run: Run, job: Job, key: string, scope: Scope): Pro
       log.say(serviceAccountText);
     }
     const started: JobContainer = await JobContainer.start(engine, { name, image, cluster }, (call) =>
-      call.args[0] === 'git' ? git.run(call) : stepDocker(run, started, call, current.signal),
+      call.args[0] === 'git' ? git.run(call) : stepDocker(run, { container: started, ports }, call, current.signal),
     );
+    const ports: PublishedPorts = new PublishedPorts(engine, started);
     container = started;
     await container.put([folderEntry(contexts.github.workspace)]);
     const path = [`${runnerFolder}/bin`, ofImage.get('PATH') ?? usualPath];
-    return await runSteps({ run, job, container, git, env, path, current }, key, scope, limit.signal);
+    return await runSteps({ run, job, container, ports, git, env, path, current }, key, scope, limit.signal);
   } finally {
     limit.dispose();
     await container?.remove();

@@ -2,6 +2,7 @@
 import type { EngineClient } from '../../docker/index.ts';
 import type { TarEntry } from '../../../formats/index.ts';
 import type { JobContainer } from '../container/job-container.ts';
+import type { PublishedPorts } from '../container/published-ports.ts';
 import type { Lab } from '../container/step-docker.ts';
 import type { Job, Workflow } from '../file/workflow.ts';
 import type { Repository } from '../git/repository.ts';
@@ -43,6 +44,7 @@ export interface RunningJob {
   readonly run: Run;
   readonly job: Job;
   readonly container: JobContainer;
+  readonly ports: PublishedPorts;
   readonly git: StepGit;
   /** The context `env`, which steps extend. */
   readonly env: Record<string, string>;
