@@ -38,6 +38,8 @@ export function terminalOf(page: Page) {
   const waitFor = async (what: string, holds: (text: string) => boolean): Promise<void> => {
     let last = '';
     const look = async () => {
+      // A new terminal has its element a moment before its xterm.
+      if (await element.evaluate((wrapper) => !('xterm' in wrapper))) return false;
       last = await text();
       return holds(last);
     };
