@@ -19,6 +19,7 @@ import { measureEtcd } from './bench/etcd.ts';
 import { measureLargeStore } from './bench/store.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
+import { measurePython } from './bench/python.ts';
 import { measureTerminal } from './bench/terminal.ts';
 import { measureTraffic } from './bench/traffic.ts';
 import { measureDecisions } from './bench/decisions.ts';
@@ -30,7 +31,7 @@ import { root } from './root.ts';
 
 /*
  * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views] [editor] [window]
- * [terminal] [helm] [containers] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
+ * [terminal] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
  * but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
@@ -67,6 +68,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   terminal: () => measureTerminal(folder),
   helm: () => measureHelm(folder),
   containers: async () => [...(await measureContainers(folder)), await manyContainers()],
+  python: () => measurePython(folder),
   traffic: measureTraffic,
   network: () => measureNetwork(folder),
   prometheus: measurePrometheus,

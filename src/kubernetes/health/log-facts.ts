@@ -12,7 +12,7 @@ export interface LogFacts {
 const noise =
   /^\s*(at |\^+\s*$|Node\.js v\d|[{}\])]*\s*$|goroutine \d|exit status \d|File "|npm (ERR!|error))|^\s+\w+: .*,?$/;
 const error = /\b(\w*Error|\w*Exception|panic|fatal|ERROR|FATAL|cannot|can't|could not|not found|No such)\b/;
-const listens = /\b(?:listen\w*|running|started|serving|ready)\b.*?(?:\bport\W{1,3}|[:\]]|\bon )(\d{2,5})\b/i;
+const listens = /\b(?:listen\w*|running|started|serving|ready|development server)\b.*?(?:\bport\W{1,3}|[:\]]|\bon )(\d{2,5})\b/i;
 /** Longer lines are cut after this many characters. */
 const lengthMax = 300;
 
@@ -20,6 +20,7 @@ const lengthMax = 300;
 export function logFacts(logEnd: string): LogFacts {
   const lines = logEnd.split('\n').filter((line) => line.trim() !== '');
   const line = (
+    pythonException(lines) ??
     lines.findLast((candidate) => error.test(candidate) && !noise.test(candidate)) ??
     lines.findLast((candidate) => !noise.test(candidate)) ??
     lines.at(-1)
@@ -29,4 +30,11 @@ export function logFacts(logEnd: string): LogFacts {
     ...(line === undefined ? {} : { line: shortText(line, lengthMax) }),
     ...(port === undefined ? {} : { port: Number(port) }),
   };
+}
+
+/** The line that ends the last traceback, unless another error follows. What gunicorn says after it does not count. */
+function pythonException(lines: readonly string[]): string | undefined {
+  const lastFrame = lines.findLastIndex((line) => line.startsWith('  File "'));
+  const [exception, ...later] = lastFrame < 0 ? [] : lines.slice(lastFrame).filter((line) => !line.startsWith(' '));
+  return later.some((line) => error.test(line) && !line.includes('Worker failed to boot')) ? undefined : exception;
 }

@@ -120,6 +120,7 @@ export class ChildRun {
     const { process } = this;
     const { system } = process;
     const memoryBytesMax = system.spec.memoryLimitBytes ?? memoryBytesDefault;
+    const processBytesMax = memoryBytesMax + (spec.ownBytes ?? 0);
     const node = await spec.chooseNode();
     const confinement = node === undefined ? await chooseConfinement(this.world, this.files, process) : 'full';
     // Without any confinement, even an unchanged image of the lab waits for trust.
@@ -132,8 +133,8 @@ export class ChildRun {
       needsStackSwitching: spec.needsStackSwitching === true,
       folder,
       codeFolder,
-      heapMiBMax: Math.max(16, Math.floor((memoryBytesMax / 1024 / 1024) * 0.8)),
-      memoryBytesMax: memoryBytesMax + (spec.ownBytes ?? 0),
+      heapMiBMax: Math.max(16, Math.floor((processBytesMax / 1024 / 1024) * 0.8)),
+      memoryBytesMax: processBytesMax,
       onMessage: (value) => {
         const message = parseChildMessage(value);
         if (message?.type === 'usage') onUsage(message);
@@ -168,7 +169,7 @@ export class ChildRun {
       nameservers: system.network.nameservers,
       workingFolder: process.workingFolder,
       codeFolder,
-      hasTerminal: process.file(0)?.terminal !== undefined,
+      terminals: [0, 1, 2].filter((descriptor) => process.file(descriptor)?.terminal !== undefined),
       socketPrefix: folder.socketPrefix,
       token: this.token,
       ignoresSignals: system.ignoresSignalsAtInit && process.pid === 1,

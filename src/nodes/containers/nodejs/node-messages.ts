@@ -40,8 +40,8 @@ export interface StartMessage {
   readonly workingFolder: string;
   /** The machine's folder with a copy of the container's modules. */
   readonly codeFolder: string;
-  /** True if standard input is a terminal. */
-  readonly hasTerminal: boolean;
+  /** Those of the descriptors 0, 1 and 2 that are a terminal. */
+  readonly terminals: readonly number[];
   /** The names of local sockets begin with this on Windows, where they are not files. */
   readonly socketPrefix: string | undefined;
   /** Every connection from the runtime to the child starts with this token. The child closes all others. */

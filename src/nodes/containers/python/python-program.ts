@@ -45,8 +45,8 @@ export function createPythonProgram(world: World, files: ProcessFiles | undefine
     let end: number | RequestedProgram;
     lab.running.add(process);
     try {
-      if (minorVersion(named) !== minorVersion(pythonVersion) && !lab.told.has(process.system.spec.kernel)) {
-        lab.told.add(process.system.spec.kernel);
+      if (minorVersion(named) !== minorVersion(pythonVersion) && !lab.told.has(process.system.table)) {
+        lab.told.add(process.system.table);
         await process.complain(
           `drydock: Python ${pythonVersion} runs instead of ${named}. The lab has only this version.`,
         );

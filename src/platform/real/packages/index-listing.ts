@@ -56,7 +56,7 @@ function linksOf(html: string): readonly JsonFile[] {
         url,
         hashes: sha256 === undefined ? {} : { sha256 },
         'requires-python': attribute('data-requires-python') ?? null,
-        yanked: /\sdata-yanked\b/.test(tag),
+        yanked: /(?:^|\s)data-yanked\b/.test(tag),
       };
     });
 }

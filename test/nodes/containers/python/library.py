@@ -33,7 +33,8 @@ class Files(unittest.TestCase):
                 os.mkdir(f"{folder}/한글/{number}")
             Path(folder, "한글/39/big").write_bytes(b"x" * 3_000_000)
             shutil.copytree(f"{folder}/한글", f"{folder}/copy")
-            self.assertEqual(len(Path(folder, "copy/39/big").read_bytes()), 3_000_000)
+            with open(f"{folder}/copy/39/big", "rb", buffering=0) as file:
+                self.assertEqual(len(file.read(4_000_000)), 3_000_000)
         self.assertFalse(os.path.exists(folder))
 
     def test_has_sqlite(self):

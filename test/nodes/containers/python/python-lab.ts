@@ -8,7 +8,7 @@ import { buildParts } from '../../../tools/kubectl/cluster.ts';
 import { createLab } from '../lab.ts';
 
 /** A lab that runs Python, for the tests of one file. With an environment, its pip downloads as that says. */
-export function usePython(environment?: NodeJS.ProcessEnv, fill = async (_dist: string) => {}) {
+export function usePython(environment?: NodeJS.ProcessEnv) {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-python-'));
   const built = process.env['DRYDOCK_TEST_DIST'];
   const dist = built ?? folder;
@@ -26,7 +26,6 @@ export function usePython(environment?: NodeJS.ProcessEnv, fill = async (_dist: 
     if (built !== undefined) return;
     await buildParts(['python/python'], join(dist, 'python'));
     await copyPythonFiles(join(dist, 'python'));
-    await fill(dist);
   }, 300_000);
   afterAll(async () => {
     for (const pod of pods) await lab.runtime.removePodSandbox(pod);
@@ -44,5 +43,5 @@ export function usePython(environment?: NodeJS.ProcessEnv, fill = async (_dist: 
     const { id } = await run({ image: 'python:3.14-slim', command: ['sleep', 'infinity'], ...config, environment });
     return async (script: string) => (await lab.exec(id, ['sh', '-c', `exec 2>&1\n${script}`])).stdout;
   };
-  return { lab, run, shell };
+  return { lab, run, shell, dist };
 }

@@ -36,7 +36,7 @@ export function runProgram(message: StartMessage): void {
   }
   if (code !== undefined) return runText(code, prints, args);
   const main = args.shift();
-  if (main === undefined && message.hasTerminal) return runPrompt();
+  if (main === undefined && message.terminals.includes(0)) return runPrompt();
   if (main === undefined || main === '-') {
     let text = '';
     process.stdin

@@ -89,9 +89,13 @@ function fileOperations(module: EmscriptenModule, ask: Call): StreamOperations<F
     read({ node }, heap, offset, length, position) {
       const view = viewOf(heap, offset, length);
       if (node.descriptor < firstDescriptor) return readSync(node.descriptor, view, 0, length, position);
-      const bytes = ask('read', node.descriptor, length, position);
-      view.set(bytes);
-      return bytes.length;
+      // The loader of libraries reads a whole file at once.
+      for (let filled = 0; ; ) {
+        const bytes = ask('read', node.descriptor, length - filled, position + filled);
+        view.set(bytes, filled);
+        filled += bytes.length;
+        if (bytes.length < callBytesMax || filled === length) return filled;
+      }
     },
     write({ node }, heap, offset, length, position) {
       for (let done = 0; done < length; done += callBytesMax)

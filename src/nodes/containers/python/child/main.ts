@@ -33,7 +33,7 @@ async function main(): Promise<number> {
   enterContainer(message);
   process.env['TZ'] ??= 'UTC'; // Emscripten asks JavaScript for the local time
   useContainerFiles(module);
-  openStandardStreams(module, message.hasTerminal);
+  openStandardStreams(module, message.terminals);
   // The container is charged for what the program adds to the interpreter's memory.
   const freeBytes = module._sbrk(0) - startBytes;
   bytesMax = freeBytes + message.memoryBytesMax;
@@ -44,9 +44,10 @@ async function main(): Promise<number> {
     .run.callPromising(createHost(module), JSON.stringify({ ...message, token: undefined }));
 }
 
-main().then(process.exit, (error: unknown) => {
-  process.stderr.write(
-    `python: the interpreter has failed: ${error instanceof Error ? error.message : String(error)}\n`,
-  );
+function fail(error: unknown): never {
+  process.stderr.write(`python: the interpreter has failed: ${error instanceof Error ? error.message : String(error)}\n`);
   process.exit(134);
-});
+}
+
+process.on('uncaughtException', fail); // Node.js would print the bundle's line, which is a megabyte long
+main().then(process.exit, fail);

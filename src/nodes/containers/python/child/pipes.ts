@@ -19,9 +19,9 @@ class StandardStream extends Endpoint {
 }
 
 /** Replaces the descriptors 0, 1 and 2. */
-export function openStandardStreams(module: EmscriptenModule, hasTerminal: boolean): void {
+export function openStandardStreams(module: EmscriptenModule, terminals: readonly number[]): void {
   for (const number of [0, 1, 2])
-    openEndpoint(module, new StandardStream(number), number, hasTerminal ? { tty: { ops: {} } } : {});
+    openEndpoint(module, new StandardStream(number), number, terminals.includes(number) ? { tty: { ops: {} } } : {});
 }
 
 /** pipe(2), or socketpair(2) if it goes both ways. Returns the two descriptors. */
