@@ -11,8 +11,8 @@ const flaskApp = `cat > app.py <<'END'
 import time
 from flask import Flask
 app = Flask(__name__)
-app.get("/", endpoint="a")(lambda: "hello\\n")
-app.get("/slow", endpoint="b")(lambda: time.sleep(2) or "slow\\n")
+app.route("/", endpoint="a")(lambda: "hello\\n")
+app.route("/slow", endpoint="b")(lambda: time.sleep(2) or "slow\\n")
 END`;
 
 /** Starts a server, waits for an answer, runs more commands, and stops it. Prints the answer and the exit code. */
@@ -26,13 +26,18 @@ describe('Python without downloads', () => {
 
   it('runs Flask and gunicorn, which ends a request before it stops', async () => {
     const sh = await shell({ image: 'python:3.14', workingDir: '/app' });
-    expect(await sh(`${flaskApp}\npip install -q --upgrade pip flask gunicorn; pip freeze | grep -ci flask`)).toBe('1\n');
+    expect(await sh(`${flaskApp}\npip install -q --upgrade pip flask gunicorn; pip freeze | grep -ci flask`)).toBe(
+      '1\n',
+    );
     const slow = 'curl -s localhost:8000/slow & sleep 1';
     expect(await sh(serve('gunicorn -w 2 app:app', 'localhost:8000', slow))).toBe('hello\nslow\nexit 0\n');
-    const change = 'sleep 2; sed -i s/hello/again/ app.py; until curl -s localhost:5000 | grep again; do sleep 0.3; done';
+    const change =
+      'sleep 2; sed -i s/hello/again/ app.py; until curl -s localhost:5000 | grep again; do sleep 0.3; done';
     expect(await sh(serve('flask run --debug', 'localhost:5000', change))).toBe('hello\nagain\nexit 0\n');
     expect(await sh('gunicorn nothing:app; echo $?')).toMatch(/No module named 'nothing'\n.*failed to boot\.\n3\n$/);
-    expect(await sh('pip install requests')).toMatch(/^ERROR: The lab can't fetch requests: downloads are switched off/);
+    expect(await sh('pip install requests')).toMatch(
+      /^ERROR: The lab can't fetch requests: downloads are switched off/,
+    );
   });
 
   it('comes with apk, and installs into a venv from requirements that PowerShell has saved', async () => {
@@ -71,7 +76,9 @@ describe('Python with downloads', () => {
       environment: { DATABASE: ipOf(database.id) },
       mounts: [filesMount('/tests', { 'drivers.py': drivers })],
     });
-    expect(await sh('pip install django==4.2.7 gunicorn==20.1.0 psycopg2==2.9.9 sqlalchemy')).toMatch(/Successfully installed/);
+    expect(await sh('pip install django==4.2.7 gunicorn==20.1.0 psycopg2==2.9.9 sqlalchemy')).toMatch(
+      /Successfully installed/,
+    );
     expect(await sh('python /tests/drivers.py')).toMatch(/Ran 8 tests in .*\n\nOK\n$/);
     expect(
       await sh(`django-admin startproject shop . && cat >> shop/settings.py <<END

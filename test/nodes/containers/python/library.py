@@ -4,6 +4,7 @@ import asyncio
 import concurrent.futures
 import getpass
 import hashlib
+import multiprocessing
 import os
 import platform
 import shutil
@@ -49,7 +50,7 @@ class Files(unittest.TestCase):
     def test_can_not_reach_the_machine(self):
         import js
 
-        self.assertFalse(js.process.permission.has("fs.read", "/"))
+        self.assertFalse(js.process.permission.has("fs.read", "/etc/hostname"))
         self.assertFalse(js.process.permission.has("child"))
 
 
@@ -122,6 +123,15 @@ class Processes(unittest.TestCase):
 
     def test_says_that_it_can_not_fork(self):
         self.assertRaisesRegex(OSError, "can't fork", os.fork)
+        self.assertRaisesRegex(OSError, "can't fork", multiprocessing.Process().start)
+        self.assertRaisesRegex(OSError, "can't fork", multiprocessing.Pool)
+
+    def test_survives_endless_recursion(self):
+        class Endless:
+            def __repr__(self):
+                return repr(self)
+
+        self.assertRaises(RecursionError, repr, Endless())
 
     def test_hashes_passwords(self):
         self.assertEqual(hashlib.pbkdf2_hmac("sha1", b"password", b"salt", 2).hex()[:16], "ea6c014dc72d6f8c")  # RFC 6070

@@ -24,7 +24,8 @@ export function onStart(listener: (message: StartMessage) => void): void {
 
 /** Replaces the parts of Node.js that reach the machine. */
 export function enterContainer(message: StartMessage): void {
-  tell({ type: 'ready', isConfined: process.permission?.has('fs.read', '/') === false });
+  // Not the root: Node.js 20 allows that one folder if two allowed paths share nothing else.
+  tell({ type: 'ready', isConfined: process.permission?.has('fs.read', process.execPath) === false });
   place.codeFolder = message.codeFolder;
   place.workingFolder = message.workingFolder;
   hideElectron();

@@ -1,10 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import v8 from 'node:v8';
 import { type PyodideAPI, loadPyodide } from 'pyodide';
 import createModule from 'pyodide/pyodide.asm.mjs';
 import type { EmscriptenModule } from './emscripten.ts';
 import { busyMs } from './waiting.ts';
 
+/** The machine's stack of a thread. With V8's default, endless recursion through C is fatal, not a RecursionError. */
+const stackKiB = 4 * 1024;
 /** A signal that no container gets: SIGVTALRM. lib/_drydock/signals.py handles it. */
 const timeSliceSignal = 26;
 const timeSliceMs = 20;
@@ -30,6 +33,7 @@ interface Settings {
 export async function loadInterpreter(folder: string, onGrowth: (bytes: number) => void): Promise<Interpreter> {
   // Emscripten asks process.binding for the flags of open(2), which the permission model refuses.
   Object.assign(process, { binding: () => ({ fs: fs.constants }) });
+  for (const flag of ['stack-size', 'wasm-stack-switching-stack-size']) v8.setFlagsFromString(`--${flag}=${stackKiB}`);
   let module: EmscriptenModule | undefined;
   const pyodide = await loadPyodide({
     indexURL: folder,

@@ -115,6 +115,8 @@ def _run_program(options: dict[str, str], args: list[str]) -> None:
         exec(compile(options["-c"], "<string>", "exec"), namespace)
     elif "-m" in options:
         begin(["-m", *args], os.getcwd())
+        if not hasattr(sys.modules.get(options["-m"]), "__path__"):
+            sys.modules.pop(options["-m"], None)  # the snapshot may have it, as http.server
         runpy._run_module_as_main(options["-m"])
     elif args and args[0] != "-" and pkgutil.get_importer(os.path.abspath(args[0])):
         begin(args, os.path.abspath(args[0]))

@@ -11,6 +11,7 @@ from typing import Any, NoReturn
 
 from . import host, scheduler
 from .descriptors import error_of
+from .imports import patches
 from .signals import raise_signal
 
 NO_FORK = "Python in this lab can't fork. Use threads or subprocess instead of multiprocessing"
@@ -81,8 +82,13 @@ def _execve(path: Any, args: Sequence[Any], env: Mapping[Any, Any]) -> NoReturn:
     os._exit(0)
 
 
-def _refuse_fork(*_: object) -> NoReturn:
+def _refuse_fork(*_: object, **__: object) -> NoReturn:
     raise OSError(errno.ENOSYS, NO_FORK)
+
+
+@patches("multiprocessing.process")
+def _refuse_processes(module: types.ModuleType) -> None:
+    module.BaseProcess.start = _refuse_fork
 
 
 def _change_user(number: int, *_: int) -> None:
@@ -95,6 +101,7 @@ def install() -> None:
     sys.modules["_posixsubprocess"] = module = types.ModuleType("_posixsubprocess")
     module.fork_exec = _fork_exec
     sys.modules["_multiprocessing"] = module = types.ModuleType("_multiprocessing")
+    module.SemLock = type("SemLock", (), {"SEM_VALUE_MAX": 2**31 - 1, "__new__": _refuse_fork})
     module.sem_unlink, module.flags = _refuse_fork, {}
     functions = dict(
         waitpid=_waitpid,

@@ -37,6 +37,7 @@ def index_links(project: str) -> list[Link]:
     return list({link.filename: link for link in (_link("index", project, file) for file in files)}.values())
 
 
+@functools.cache
 def is_native(project: str) -> bool:
     names = (file["name"] for file in _listing(project))
     return project in known.INSTEAD or any(name.endswith(".whl") and not name.endswith("-any.whl") for name in names)
