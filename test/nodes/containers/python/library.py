@@ -11,6 +11,7 @@ import shutil
 import socket
 import sqlite3
 import subprocess
+import sys
 import tempfile
 import threading
 import time
@@ -18,6 +19,19 @@ import unittest
 from datetime import datetime
 from pathlib import Path
 from zoneinfo import ZoneInfo
+
+
+def open_first_pipe_slowly():
+    """Pyodide calls Python from JavaScript to make a class for the first array. No time slice can end there."""
+
+    def compute(*_):
+        end = time.monotonic() + 0.03
+        while time.monotonic() < end:
+            pass
+
+    sys.setprofile(lambda frame, event, _: event == "call" and compute())
+    os.pipe()
+    sys.setprofile(None)
 
 
 class Files(unittest.TestCase):
@@ -137,4 +151,5 @@ class Processes(unittest.TestCase):
         self.assertEqual(hashlib.pbkdf2_hmac("sha1", b"password", b"salt", 2).hex()[:16], "ea6c014dc72d6f8c")  # RFC 6070
 
 
+open_first_pipe_slowly()
 unittest.main()

@@ -28,10 +28,8 @@ _USAGE = "usage: python [option] ... [-c cmd | -m mod | file | -] [arg] ..."
 
 def run(js: Any, start: str) -> int:
     """Runs the program that the StartMessage names. Returns its exit code."""
-    host.js, host.start, scheduler.is_running = js, json.loads(start), True
+    _leave_snapshot(js, json.loads(start))
     executable, *sys.orig_argv = host.start["args"]
-    _asyncio._set_running_loop(None)
-    _leave_snapshot()
     try:
         options, rest = _read_options(sys.orig_argv[1:])
         _open_streams("-u" in options or bool(os.environ.get("PYTHONUNBUFFERED")))
@@ -50,8 +48,10 @@ def run(js: Any, start: str) -> int:
     return code
 
 
-def _leave_snapshot() -> None:
+def _leave_snapshot(js: Any, start: dict[str, Any]) -> None:
     """Replaces what was the build's."""
+    host.js, host.start, scheduler.is_running = js, start, True
+    _asyncio._set_running_loop(None)
     os.environ.clear()
     os.environ.update(host.start["environment"])
     random.seed()

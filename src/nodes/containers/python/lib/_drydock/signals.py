@@ -7,6 +7,8 @@ import sys
 from types import FrameType
 from typing import Any
 
+from pyodide.ffi import can_run_sync
+
 from . import host, scheduler
 
 _TIME_SLICE = _signal.SIGVTALRM
@@ -52,7 +54,7 @@ def _handle_waiting() -> None:
 
 def _end_time_slice(_: int, frame: FrameType | None) -> None:
     global _refusal_count
-    if not scheduler.is_running or frame is None or frame.f_globals.get("__package__") == __package__:
+    if not scheduler.is_running or frame is None or _is_own(frame) or _is_called_by_javascript(frame):
         return
     if frame.f_code.co_code[frame.f_lasti] in _SAFE_INSTRUCTIONS:
         scheduler.pause(0)
@@ -61,6 +63,17 @@ def _end_time_slice(_: int, frame: FrameType | None) -> None:
     _refusal_count += 1
     for _ in range(_refusal_count % 7):
         pass
+
+
+def _is_own(frame: FrameType) -> bool:
+    return frame.f_globals.get("__package__") == __package__
+
+
+def _is_called_by_javascript(frame: FrameType | None) -> bool:
+    """A stack with JavaScript in it can't be suspended. Pyodide runs Python code while it converts what host.js returns."""
+    while frame is not None and not ("js" in frame.f_code.co_names and frame.f_globals.get("host") is host):
+        frame = frame.f_back
+    return frame is not None or not can_run_sync()
 
 
 def install() -> None:
