@@ -28,6 +28,8 @@ interface Sources {
   readonly words: Words;
   readonly namespace: string;
   readonly files: LessonFiles;
+  /** If true, a step without a type is a `do` step. */
+  readonly isFirstForm: boolean;
   /** The paths in `{{id.path}}`, by id. */
   readonly told: ReadonlyMap<string, ReadonlySet<string>>;
 }
@@ -38,7 +40,9 @@ export type LessonFiles = ReadonlyMap<string, string>;
 /** Reads lesson.yaml and the texts of one language. Throws LessonError, which says where the mistake is. */
 export function parseLesson(structureText: string, wordsText: string, files: LessonFiles = new Map()): Lesson {
   const structure = parsePlaces(structureText);
-  structure.onlyHas(fields.lesson);
+  // Only lessons for the first release have a chapter. Their steps have no type, and they need no minutes.
+  const isFirstForm = structure.has('chapter');
+  structure.onlyHas(isFirstForm ? [...fields.lesson, 'chapter'] : fields.lesson);
   const words = parseWords(wordsText);
   const namespace = structure.has('namespace') ? structure.at('namespace').like(plainName, 'my-lesson') : 'default';
   if (namespace.startsWith('kube-'))
@@ -49,16 +53,16 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
   const steps: LessonStep[] = [];
   const told = pathsIn([structureText, wordsText, ...files.values()].join('\n'));
   for (const place of structure.at('steps').items())
-    steps.push(parseStep(place, steps, { words, namespace, files, told }));
+    steps.push(parseStep(place, steps, { words, namespace, files, told, isFirstForm }));
   if (steps.length === 0) structure.fail('the lesson has no steps');
   for (const section of words.sections.values())
     if (!steps.some((step) => step.id === section.id))
       throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);
   checkNames(wordsText, steps);
-  const minutes = structure.at('minutes');
+  const minutes = structure.at('minutes').value ?? (isFirstForm ? 0 : undefined);
   return {
     id: structure.at('id').like(plainName, 'my-lesson'),
-    minutes: typeof minutes.value === 'number' ? minutes.value : minutes.fail('minutes has to be a number'),
+    minutes: typeof minutes === 'number' ? minutes : structure.at('minutes').fail('minutes has to be a number'),
     title: words.title,
     summary: words.summary,
     namespace,
@@ -123,13 +127,13 @@ function checkNames(wordsText: string, steps: readonly LessonStep[]): void {
 function parseStep(
   place: Place,
   before: readonly LessonStep[],
-  { words, namespace, files, told }: Sources,
+  { words, namespace, files, told, isFirstForm }: Sources,
 ): LessonStep {
   place.onlyHas(fields.steps);
   const id = place.at('id').text();
   if (before.some((step) => step.id === id)) place.at('id').fail(`there are two steps "${id}"`);
   const section = words.sections.get(id) ?? place.at('id').fail(`the texts have no step "${id}"`);
-  const type = place.at('type').text() as StepType;
+  const type = isFirstForm && !place.has('type') ? 'do' : (place.at('type').text() as StepType);
   if (!stepTypes.includes(type)) place.at('type').fail(`"${type}" is not one of ${stepTypes.join(', ')}`);
   const used = new Set<string>();
   const textOf = (at: Place) => (name: string) => {
@@ -207,7 +211,8 @@ function checkForm(place: Place, step: LessonStep): void {
     ids.add(id);
   }
   if (type === 'predict' && questions.length !== 1) place.fail('a predict step needs options');
-  if ((type === 'do' || type === 'repair') && checks.length === 0) place.fail(`a ${type} step needs checks`);
+  if (place.has('type') && (type === 'do' || type === 'repair') && checks.length === 0)
+    place.fail(`a ${type} step needs checks`);
   if (type === 'observe' && questions.length + checks.length === 0)
     place.fail('an observe step needs options or checks');
   if (type === 'explain' && compare === undefined)

@@ -30,6 +30,8 @@ export interface UpOptions {
   readonly binPacking: boolean;
   /** Whether PID 1 ignores signals that it does not handle. */
   readonly strictInit: boolean;
+  /** If true, no program of a container starts as a process of this machine. */
+  readonly untrusted: boolean;
   /** Says which requests to the API server are recorded. Undefined: none. */
   readonly auditPolicyFile: string | undefined;
   /** Undefined: the log is in the data folder. */
@@ -57,7 +59,7 @@ export class UsageError extends Error {}
 export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
            [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
-           [--audit-policy-file FILE [--audit-log-path FILE]]
+           [--untrusted] [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
            [--encryption-provider-config FILE]
            [--etcd-servers URL,… [--etcd-cafile FILE]
@@ -83,6 +85,8 @@ export const usage = `drydock up [--nodes N] [--data-dir DIR | --memory] [--port
                       not the emptiest
   --strict-init       PID 1 of a container ignores signals that it does not handle,
                       as in Linux (default: it ends at once)
+  --untrusted         start no programs of containers as processes of this machine:
+                      no Node.js, Python, PostgreSQL, kubectl or helm
   --audit-policy-file what to record of requests to the API server (default: nothing)
   --audit-log-path    where to (default: audit/audit.log in the data folder)
   --token-auth-file FILE
@@ -192,6 +196,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     'unknown-images': { type: 'string' },
     'bin-packing': { type: 'boolean' },
     'strict-init': { type: 'boolean' },
+    untrusted: { type: 'boolean' },
     'audit-policy-file': { type: 'string' },
     'audit-log-path': { type: 'string' },
   });
@@ -222,6 +227,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     unknownImages,
     binPacking: values['bin-packing'] === true,
     strictInit: values['strict-init'] === true,
+    untrusted: values.untrusted === true,
     auditPolicyFile: fileOf(values['audit-policy-file']),
     auditLogFile: fileOf(values['audit-log-path']),
     tokenFile: fileOf(values['token-auth-file']),

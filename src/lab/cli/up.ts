@@ -62,6 +62,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       controlPlanes: options.controlPlanes,
       binPacking: options.binPacking,
       strictInit: options.strictInit,
+      untrusted: options.untrusted,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       repoServer: createRepoServer(path.join(__dirname, 'repo-server.js')),

@@ -21,6 +21,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly binPacking?: boolean;
   /** Whether PID 1 ignores signals that it does not handle. */
   readonly strictInit?: boolean;
+  /** If true, no program of a container starts as a process of this machine. */
+  readonly untrusted?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
   readonly preloadPath: string;
   /** A folder on the real machine for the files of pods' Node.js programs. */

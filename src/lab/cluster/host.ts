@@ -130,7 +130,9 @@ function runtimeOptions(options: HostOptions): Foundation['runtime'] {
   return {
     unknownImages,
     strictInit: options.strictInit === true,
-    processFiles: { preloadPath, rootFolder, packages, ...notes },
+    ...(options.untrusted === true
+      ? { untrusted: true }
+      : { processFiles: { preloadPath, rootFolder, packages, ...notes } }),
   };
 }
 

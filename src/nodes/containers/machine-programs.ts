@@ -1,6 +1,7 @@
 import { createNodeProgram } from './nodejs/node-program.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
 import type { Program } from './process/process.ts';
+import { refusedProgram } from './process/trust.ts';
 import { lazyProgram } from './programs/lazy-program.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
 
@@ -16,7 +17,7 @@ export function machinePrograms({ world, options }: RuntimeSpec): ReadonlyMap<st
   const dump = lazyProgram(async () => (await import('./postgres/dump-program.ts')).createDumpProgram(world, files));
   const tool = (name: 'kubectl' | 'helm') =>
     lazyProgram(async () => (await import('./tools/tool-program.ts')).createToolProgram(name, world, files));
-  return new Map([
+  const programs = new Map([
     ...createNpmPrograms(files?.packages),
     ['node', createNodeProgram(world, files)],
     ['python', python],
@@ -25,4 +26,8 @@ export function machinePrograms({ world, options }: RuntimeSpec): ReadonlyMap<st
     ['kubectl', tool('kubectl')],
     ['helm', tool('helm')],
   ]);
+  if (options?.untrusted === true)
+    // The entrypoint of the node image also starts shells and scripts.
+    for (const name of programs.keys()) if (name !== 'node-entrypoint') programs.set(name, refusedProgram);
+  return programs;
 }

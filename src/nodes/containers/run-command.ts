@@ -7,7 +7,7 @@ import { DeviceFile, StreamInput, StreamOutput } from './process/open-file.ts';
 import type { ProcessSpec, Program } from './process/process.ts';
 import { parseSignal } from './process/signals.ts';
 import { Terminal } from './process/terminal.ts';
-import { untrustedText } from './process/trust.ts';
+import { refusedProgram, untrustedLabText, untrustedText } from './process/trust.ts';
 import { namedUser } from './process/user.ts';
 import type { FindResult, System } from './process/system.ts';
 
@@ -32,6 +32,7 @@ export function startMain(container: Container): void {
     throw fail(`error during container init: ${messageOf(error)}`);
   }
   if ('error' in found) throw fail(execErrorText(args, found.error));
+  if (found.program === refusedProgram) throw fail(untrustedLabText);
   container.start(found, () => containerEnvironment(container), workingFolder);
 }
 

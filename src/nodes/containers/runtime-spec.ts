@@ -19,6 +19,8 @@ export interface RuntimeOptions {
    * If true, PID 1 ignores signals that it does not handle, as in Linux. By default it ends, as under an init program.
    */
   readonly strictInit?: boolean;
+  /** If true, the programs that would run as processes of this machine are refused. */
+  readonly untrusted?: boolean;
   /** Where Node.js programs get their files. Without this, they can't run. */
   readonly processFiles?: ProcessFiles;
 }

@@ -54,6 +54,22 @@ describe('drydock up', () => {
   };
   const configMap = (name: string) => ({ namespace, body: { metadata: { name } } });
 
+  it('with --untrusted, starts no Node.js program, and says why', async () => {
+    const cluster = await startCluster(program, await newHome(), ['--memory', '--nodes=1', '--untrusted']);
+    try {
+      const core = coreOf(cluster.kubeconfig);
+      const spec = { restartPolicy: 'Never', containers: [{ name: 'kubia', image: 'luksa/kubia' }] };
+      await eventually(() => core.createNamespacedPod({ namespace, body: { metadata: { name: 'kubia' }, spec } }));
+      const state = async () =>
+        (await core.readNamespacedPod({ namespace, name: 'kubia' })).status?.containerStatuses?.[0]?.state?.terminated;
+      await expect
+        .poll(state, { timeout: 20_000 })
+        .toMatchObject({ reason: 'StartError', message: expect.stringContaining('started with --untrusted') });
+    } finally {
+      await cluster.stop();
+    }
+  }, 60_000);
+
   it('ends with exit code 1 and says why if another process takes over its etcd', async () => {
     const served = await serveEtcd();
     const { ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = served.variables();

@@ -1,4 +1,4 @@
-import type { Process } from './process.ts';
+import type { Process, Program } from './process.ts';
 
 /** Learners read this text when a Node.js program waits for trust. */
 export const untrustedText = 'Your own programs run once you trust this folder';
@@ -9,3 +9,10 @@ export async function refuseUntrusted(process: Process, program: string): Promis
   process.trust?.onRefused?.();
   return 126;
 }
+
+/** Why a lab that was started with --untrusted refuses a program. */
+export const untrustedLabText =
+  'this lab was started with --untrusted, so it starts no programs of containers as processes of this machine';
+
+/** Stands for each program that needs a process of this machine, in a lab that was started with --untrusted. */
+export const refusedProgram: Program = (process) => process.complain(`${process.args[0]}: ${untrustedLabText}`, 126);
