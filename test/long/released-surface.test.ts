@@ -1,0 +1,24 @@
+/** Builds each release, and compares what it offers with its recorded list. UPDATE=1 records the list. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { buildRelease, hasReleases } from '../releases/build-release.ts';
+import { recordedFile, releases } from '../releases/releases.ts';
+import { formatSurface, readSurface } from '../releases/surface.ts';
+import { startCluster } from '../tools/kubectl/cluster.ts';
+
+it.for(releases)('the recorded surface is that of %s', async (release, { skip, onTestFinished }) => {
+  skip(!hasReleases, 'this clone lacks the released commits');
+  const program = buildRelease(release);
+  const home = mkdtempSync(path.join(tmpdir(), 'drydock-surface-'));
+  const cluster = await startCluster(program, home);
+  onTestFinished(async () => {
+    await cluster.stop();
+    rmSync(home, { recursive: true, force: true });
+  });
+  const text = formatSurface(await readSurface(program.checkout, cluster.kubeconfig));
+  const file = recordedFile(release, 'surface.txt');
+  if (process.env['UPDATE'] === '1') writeFileSync(file, text);
+  expect(text).toBe(readFileSync(file, 'utf8'));
+});

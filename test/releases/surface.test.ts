@@ -1,0 +1,33 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { beforeAll, expect, it } from 'vitest';
+import { root } from '../../scripts/root.ts';
+import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { recordedFile, releases } from './releases.ts';
+import { lostSince, readSurface, type Surface } from './surface.ts';
+
+let today: Surface;
+beforeAll(async () => {
+  const home = mkdtempSync(path.join(tmpdir(), 'drydock-surface-'));
+  const program = await buildProgram();
+  const cluster = await startCluster(program, home);
+  try {
+    today = await readSurface(root, cluster.kubeconfig);
+  } finally {
+    await cluster.stop();
+    await program.remove();
+    rmSync(home, { recursive: true, force: true });
+  }
+}, 60_000);
+
+it.each(releases)('has every command, flag, setting, export, route and field of %s', (release) => {
+  expect(lostSince(readFileSync(recordedFile(release, 'surface.txt'), 'utf8'), today)).toEqual([]);
+});
+
+it('notices a command or a flag that is gone', () => {
+  expect(lostSince('drydock down:\ndrydock up: --nodes --sails\n', today)).toEqual([
+    'drydock down',
+    'drydock up: --sails',
+  ]);
+});
