@@ -41,3 +41,4 @@ export {
 export { adviceOf, isLessonDone, personalLesson, choiceOf, gapOf, keyOf, mayOpen, type StepGap } from './step-goals.ts';
 export { hasOwnWords } from './own-words.ts';
 export { sayMissing } from './field-words.ts';
+export { NewerLessonError } from './format-version.ts';

@@ -16,6 +16,7 @@ export const fields = {
     'repository',
     'needsSuccess',
     'steps',
+    'formatVersion',
   ],
   steps: [
     'id',

@@ -1,5 +1,6 @@
 import { compileRegex, messageOf } from '../../base/index.ts';
 import { placeholder } from './fill-in.ts';
+import { checkLessonFormat } from './format-version.ts';
 import type { LessonResource } from './lesson-check.ts';
 import { fields } from './lesson-fields.ts';
 import {
@@ -40,6 +41,7 @@ export type LessonFiles = ReadonlyMap<string, string>;
 /** Reads lesson.yaml and the texts of one language. Throws LessonError, which says where the mistake is. */
 export function parseLesson(structureText: string, wordsText: string, files: LessonFiles = new Map()): Lesson {
   const structure = parsePlaces(structureText);
+  checkLessonFormat(structure);
   // Only lessons for the first release have a chapter. Their steps have no type, and they need no minutes.
   const isFirstForm = structure.has('chapter');
   structure.onlyHas(isFirstForm ? [...fields.lesson, 'chapter'] : fields.lesson);

@@ -119,7 +119,7 @@ export class Place {
   }
 
   /** The line of this value, or of the nearest thing around it that exists. */
-  private line(): number {
+  line(): number {
     for (let length = this.path.length; length >= 0; length--) {
       const node = this.document.getIn(this.path.slice(0, length), true);
       if (isNode(node) && node.range) return this.lines.linePos(node.range[0]).line;

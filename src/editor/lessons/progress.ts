@@ -92,17 +92,21 @@ export function mergeProgress(here: LessonProgress, imported: LessonProgress): L
 }
 
 const fileKind = 'DrydockProgress';
+/** Raise it if an earlier release would misread the file. A file without one has version 1. */
+const fileFormatVersion = 1;
 
 /** The text of a file with the progress of all lessons, by id. */
 export function formatProgressFile(lessons: ReadonlyMap<string, LessonProgress>): string {
-  return `${JSON.stringify({ kind: fileKind, lessons: portable([...lessons]) }, undefined, 2)}\n`;
+  return `${JSON.stringify({ kind: fileKind, formatVersion: fileFormatVersion, lessons: portable([...lessons]) }, undefined, 2)}\n`;
 }
 
-/** Reads a text of formatProgressFile. Returns undefined for every other text. */
-export function parseProgressFile(text: string): ReadonlyMap<string, LessonProgress> | undefined {
+/** Reads a text of formatProgressFile. Returns 'newer' for one of a newer Drydock, and undefined for every other text. */
+export function parseProgressFile(text: string): ReadonlyMap<string, LessonProgress> | 'newer' | undefined {
   try {
-    const { kind, lessons } = JSON.parse(text.trim()) as { readonly kind: unknown; readonly lessons: object };
-    return kind === fileKind ? new Map(Object.entries(portable(Object.entries(lessons)))) : undefined;
+    const { kind, formatVersion = 1, lessons } = JSON.parse(text.trim()) as Readonly<Record<string, unknown>>;
+    if (kind !== fileKind || !isNumber(formatVersion)) return undefined;
+    if (formatVersion > fileFormatVersion) return 'newer';
+    return new Map(Object.entries(portable(Object.entries(lessons as object))));
   } catch {
     return undefined; // not JSON, or JSON without lessons
   }

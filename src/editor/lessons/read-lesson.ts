@@ -1,3 +1,4 @@
+import { NewerLessonError } from './format-version.ts';
 import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { LessonError } from './place.ts';
@@ -21,7 +22,7 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
     if (lesson.id !== name) throw new LessonError('lesson.yaml', 1, `id has to be the name of the folder, "${name}"`);
     return lesson;
   } catch (error) {
-    if (!(error instanceof LessonError)) throw error;
+    if (!(error instanceof LessonError) || error instanceof NewerLessonError) throw error;
     // The parser does not know which file has the texts.
     throw new LessonError(
       error.file === 'lesson.yaml' ? error.file : texts,

@@ -7,6 +7,8 @@ const messages = {
   ready: { kubeconfig: parseText },
   /** The cluster's data is damaged. `report` says where, and what is lost. The host ends. */
   damaged: { report: parseText },
+  /** A newer Drydock has made the cluster's data. The host has changed nothing, and ends. */
+  newer: { message: parseText },
   /** The host can't start, and ends. */
   failed: { message: parseText },
 };

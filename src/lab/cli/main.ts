@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/index.ts';
-import { DamagedDataError, folderKubeconfig } from '../cluster/index.ts';
+import type { ClusterHostMessage } from '../../formats/messages/index.ts';
+import { DamagedDataError, folderKubeconfig, NewerDataError } from '../cluster/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
 import { printEtcdVariables } from './etcd-env.ts';
 import { printFiles } from './list-etcd-files.ts';
@@ -28,14 +29,15 @@ async function orExit(run: () => Promise<void>): Promise<void> {
   try {
     await run();
   } catch (error) {
-    await tellWindow(
-      error instanceof DamagedDataError
-        ? { type: 'damaged', report: error.report }
-        : { type: 'failed', message: messageOf(error) },
-    );
+    await tellWindow(failureMessage(error));
     if (error instanceof UsageError) exit(2, error.message);
     exit(1, messageOf(error));
   }
+}
+
+function failureMessage(error: unknown): ClusterHostMessage {
+  if (error instanceof DamagedDataError) return { type: 'damaged', report: error.report };
+  return { type: error instanceof NewerDataError ? 'newer' : 'failed', message: messageOf(error) };
 }
 
 function exit(code: number, message: string): never {

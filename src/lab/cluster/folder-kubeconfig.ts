@@ -6,6 +6,7 @@ import {
 } from '../../control-plane/apiserver/http/index.ts';
 import { decodeText } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
+import { refuseNewerData } from './format-version.ts';
 import { portFile } from './host-port.ts';
 
 /**
@@ -14,6 +15,7 @@ import { portFile } from './host-port.ts';
  * there.
  */
 export async function folderKubeconfig(world: World, folder: string): Promise<string> {
+  await refuseNewerData(world.disk);
   const port = await world.disk.read(portFile);
   if (port === undefined) throw new Error('there is no saved cluster in this folder');
   const { authority } = await loadOrCreateCertificates(world.disk, 'pki', world);

@@ -20,6 +20,7 @@ import type { ClusterSpec } from './cluster-spec.ts';
 import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { type OuterEtcd, openOuterEtcd } from './external-etcd.ts';
+import { noteFormatVersion, refuseNewerData } from './format-version.ts';
 import type { HostOptions } from './host-options.ts';
 import { listenAsBefore, portFile } from './host-port.ts';
 import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-docker.ts';
@@ -103,8 +104,11 @@ interface Foundation {
 /** Locks the lab's folder, and loads or makes its certificates. */
 export async function openLabFolder(options: HostOptions, onOpen: OnOpen): Promise<Start> {
   const { world } = options;
+  await refuseNewerData(world.disk); // even the lock would change the folder
   const lock = await world.disk.lock();
   onOpen(() => lock.dispose());
+  await refuseNewerData(world.disk); // a newer Drydock may have held the lock until now
+  if (options.persistent) await noteFormatVersion(world.disk, options.salvage === true);
   const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
   const hasRun = (await world.disk.read(portFile)) !== undefined; // it is written after the store's first data
   return { options, onOpen, certificates, hasRun };

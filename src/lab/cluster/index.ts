@@ -5,3 +5,4 @@ export { type ClusterHost, startHost } from './host.ts';
 export type { HostOptions } from './host-options.ts';
 export { DamagedDataError } from './open-in-order.ts';
 export { startFurtherApiServer } from './further-api-server.ts';
+export { NewerDataError } from './format-version.ts';

@@ -28,7 +28,8 @@ describe('a file with progress', () => {
 
   it('remembers that a lesson was skipped', () => {
     const file = formatProgressFile(new Map([['docker-build', { ...noProgress, isSkipped: true }]]));
-    expect(mergeProgress(noProgress, parseProgressFile(file)?.get('docker-build') ?? noProgress).isSkipped).toBe(true);
+    const imported = parseProgressFile(file) as ReadonlyMap<string, typeof noProgress>;
+    expect(mergeProgress(noProgress, imported.get('docker-build') ?? noProgress).isSkipped).toBe(true);
   });
 
   it('cannot put words into the commands of a lesson', async () => {

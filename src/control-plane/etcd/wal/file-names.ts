@@ -23,6 +23,11 @@ export function storeFiles(names: readonly string[], kind: StoreFile['kind']): r
   return files.sort((a, b) => a.revision - b.revision || a.format - b.format);
 }
 
+/** The highest format that the names of a store's files state, also one of a later release. 0 if none states one. */
+export function newestFormatOf(names: readonly string[]): number {
+  return Math.max(0, ...names.map((name) => Number(/^(?:log|snapshot)-\d+\.v(\d+)$/.exec(name)?.[1] ?? 0)));
+}
+
 /** True for a file that was not finished before the process ended. */
 export function isUnfinished(name: string): boolean {
   return /^(log|snapshot)-.*\.tmp$/.test(name);

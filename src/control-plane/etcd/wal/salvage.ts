@@ -43,8 +43,8 @@ export async function writeStoreFiles(disk: Disk, contents: Contents): Promise<v
   await writeAnew(disk, Machine.from(contents).mvcc, ledger);
 }
 
-/** Returns the length of the snapshot. */
-async function writeAnew(disk: Disk, mvcc: Mvcc, ledger: Ledger): Promise<number> {
+/** Writes a snapshot of the newest revision, and the log after it. Returns the length of the snapshot. */
+export async function writeAnew(disk: Disk, mvcc: Mvcc, ledger: Ledger): Promise<number> {
   await disk.writeAtomic(logName(mvcc.revision), startOfLog(ledger)); // recovery expects it beside the snapshot
   return writeSnapshot(disk, mvcc, mvcc.revision);
 }

@@ -38,6 +38,9 @@ export interface ClusterProcess {
   stop(): Promise<void>;
 }
 
+/** A newer Drydock has made the cluster's data. */
+export class NewerLabError extends Error {}
+
 /** The cluster's data is damaged. */
 export class DamagedLabError extends Error {
   /** Says which file is damaged, where, and what is lost. */
@@ -111,6 +114,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
         const message = parseClusterHostMessage(value);
         if (message.type === 'waiting') waiting.fire(message.holderPid);
         else if (message.type === 'ready') resolve(message.kubeconfig);
+        else if (message.type === 'newer') reject(new NewerLabError(message.message));
         else reject(message.type === 'damaged' ? new DamagedLabError(message.report) : new Error(message.message));
       } catch (error) {
         options.onLog(messageOf(error));

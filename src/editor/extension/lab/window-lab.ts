@@ -6,7 +6,7 @@ import { type LabSession, connectSession } from '../connection/session.ts';
 import { readSettings } from '../settings.ts';
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
-import { type ClusterProcess, type DamagedLabError, readFolderKubeconfig } from './cluster-process.ts';
+import { type ClusterProcess, type DamagedLabError, NewerLabError, readFolderKubeconfig } from './cluster-process.ts';
 import { windowKubeconfig } from './folder-trust.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
@@ -51,7 +51,7 @@ export async function openWindowLab(
     { ...places, nodes, unknownImages, binPacking, strictInit, downloads },
     onStart,
     askToSalvage,
-  );
+  ).catch(translateNewer);
   try {
     return { ...lab, session: await withWindowRights(lab.session, places) };
   } catch (error) {
@@ -72,6 +72,15 @@ async function withWindowRights(admin: LabSession, places: WindowPlaces): Promis
   } finally {
     if (!isKept) admin.dispose();
   }
+}
+
+function translateNewer(error: unknown): never {
+  if (!(error instanceof NewerLabError)) throw error;
+  throw new Error(
+    t(
+      "The cluster's data was made by a newer Drydock, nothing was changed. Update Drydock, or choose another folder in the setting drydock.dataDir.",
+    ),
+  );
 }
 
 async function askToSalvage({ lost }: DamagedLabError): Promise<boolean> {

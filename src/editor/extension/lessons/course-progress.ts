@@ -51,6 +51,8 @@ export async function importProgress(library: LessonLibrary, lessonPanel: Lesson
     (await vscode.workspace.fs.stat(uri)).size > fileBytesMax ? undefined : parseProgressFile(await readUserText(uri));
   if (imported === undefined)
     throw new Error(t('This file has no progress of Drydock. Choose a file that “Export…” has saved.'));
+  if (imported === 'newer')
+    throw new Error(t('This file was made by a newer Drydock, nothing was changed. Update Drydock to import it.'));
   await lessonPanel.close(); // it would write its own progress over the new one
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const { id } of known)

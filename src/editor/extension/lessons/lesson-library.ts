@@ -10,6 +10,7 @@ import {
   type Lesson,
   type LessonProgress,
   type LessonScene,
+  NewerLessonError,
   parseCourse,
   parseGlossary,
   parseProgress,
@@ -101,7 +102,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
           sources.set(name, folder);
         } catch (error) {
           log.error(`lesson ${name}: ${messageOf(error)}`);
-          problems.set(`${name}/`, sayReadError(error));
+          problems.set(`${name}/`, sayLessonError(error));
         }
       }
     }
@@ -178,6 +179,12 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     },
     dispose: () => disposables.dispose(),
   };
+}
+
+function sayLessonError(error: unknown): string {
+  return error instanceof NewerLessonError
+    ? t('This lesson was made by a newer Drydock, nothing was changed. Update Drydock to take it.')
+    : sayReadError(error);
 }
 
 /** Adds the workspace's lessons as the last part. One with a mistake is listed as coming, with the mistake. */

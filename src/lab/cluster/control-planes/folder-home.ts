@@ -2,6 +2,7 @@ import { decodeText, encodeText, messageOf } from '../../../base/index.ts';
 import { keysWithoutPast, reviveStoredValue } from '../../../control-plane/apiserver/index.ts';
 import {
   type Contents,
+  convertFirstFormat,
   type DiskStoreOptions,
   onlyMember,
   openDiskStore,
@@ -11,8 +12,10 @@ import {
 import { type Clock, type Disk, subDisk } from '../../../platform/index.ts';
 import { Archive } from './archive.ts';
 import { type EtcdHome, type EtcdWorld, loadRaft, openRaft } from './etcd-home.ts';
+import { setOlderStoreAside } from './older-store.ts';
 
-const storeFolder = 'etcd';
+/** The files of the store in a lab's folder. */
+export const storeFolder = 'etcd';
 const raftFolder = 'raft';
 const asideFolder = 'damaged';
 /** The old revisions and their moments. */
@@ -42,17 +45,7 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
     isFullSaid = true;
   };
   const openStore = (machineClock: Clock, options: Partial<DiskStoreOptions>) =>
-    openDiskStore({
-      disk: subDisk(disk, storeFolder),
-      revive: reviveStoredValue,
-      past: {
-        disk: subDisk(disk, pastFolder),
-        clock: machineClock,
-        leaveOut: keysWithoutPast,
-        onProblem: (line) => log(`${pastFolder}: ${line}`),
-      },
-      ...options,
-    });
+    openStoreIn(disk, machineClock, log, options);
   const openOne = async ({ clock, machineClock }: EtcdWorld) => {
     const onFailure = (cause: string) =>
       log(
@@ -155,6 +148,16 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
       return archived(world).follow(members);
     },
   };
+}
+
+/** Opens etcd/ of a lab's folder, also if the first release has written there. */
+async function openStoreIn(lab: Disk, clock: Clock, log: (line: string) => void, options: Partial<DiskStoreOptions>) {
+  const disk = subDisk(lab, storeFolder);
+  const onProblem = (line: string) => log(`${pastFolder}: ${line}`);
+  const past = { disk: subDisk(lab, pastFolder), clock, leaveOut: keysWithoutPast, onProblem };
+  await setOlderStoreAside(lab, storeFolder, log);
+  await convertFirstFormat(disk, reviveStoredValue, past);
+  return openDiskStore({ disk, revive: reviveStoredValue, past, ...options });
 }
 
 /** Copies the files of the members to a new folder, and returns its name. Undefined: there are none. */
