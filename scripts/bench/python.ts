@@ -43,7 +43,12 @@ export async function measurePython(folder: string): Promise<Row[]> {
   const middle = (part: keyof Sample) => middleOf(later.map((sample) => sample[part]));
   const peerMs = timePlainPyodide();
   return [
-    costRow('Flask, first start of an image: CPU to the first answer; peer: plain Pyodide', first?.cpuMs ?? 0, 'ms', peerMs),
+    costRow(
+      'Flask, first start of an image: CPU to the first answer; peer: plain Pyodide',
+      first?.cpuMs ?? 0,
+      'ms',
+      peerMs,
+    ),
     costRow('Flask, later starts: CPU to the first answer; peer: plain Pyodide', middle('cpuMs'), 'ms', peerMs),
     costRow('Flask: size of the process', middle('memoryMiB'), 'MiB'),
     costRow('Flask: one request on a new connection', middle('requestMs'), 'ms'),
@@ -67,7 +72,9 @@ async function timeFlask(lab: Lab, id: string): Promise<Sample> {
 
 function measureChild(): Omit<Sample, 'requestMs'> {
   const read = (pid: string | number, name: string) => readFileSync(`/proc/${pid}/${name}`, 'utf8');
-  const children = readdirSync('/proc/self/task').flatMap((task) => read('self', `task/${task}/children`).match(/\d+/g) ?? []);
+  const children = readdirSync('/proc/self/task').flatMap(
+    (task) => read('self', `task/${task}/children`).match(/\d+/g) ?? [],
+  );
   const pid = children.find((child) => read(child, 'cmdline').includes('python.js')) ?? '';
   const [user = 0, system = 0] = read(pid, 'stat').split(') ')[1]?.split(' ').slice(11, 13).map(Number) ?? [];
   return { cpuMs: (user + system) * tickMs, memoryMiB: Number(/VmRSS:\s+(\d+)/.exec(read(pid, 'status'))?.[1]) / 1024 };
