@@ -6,6 +6,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { measureApiServer } from './bench/apiserver/suite.ts';
 import { measureContainers } from './bench/containers.ts';
+import { measureControlPlane } from './bench/control-plane/suite.ts';
 import { measureGraph } from './bench/graph.ts';
 import { measureGraphViews } from './bench/graph-views.ts';
 import { measureHelm } from './bench/helm.ts';
@@ -30,9 +31,9 @@ import { measureLargestCluster, measureWorkloads } from './bench/workloads/suite
 import { root } from './root.ts';
 
 /*
- * bench [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views] [editor] [window]
- * [terminal] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]: runs these benchmarks; without a name, all
- * but largest.
+ * bench [control-plane] [cluster] [start] [store] [etcd] [apiserver] [kubectl] [traffic] [decisions] [graph] [views]
+ * [editor] [window] [terminal] [helm] [containers] [python] [network] [prometheus] [workloads] [yaml] [largest]: runs
+ * these benchmarks; without a name, all but largest.
  *
  * cluster compares Drydock with webernetes, the other Kubernetes in TypeScript. Both run the same Deployment without
  * simulated delays, and an informer counts the pods. Both are bundled, take turns, and use a new process for each
@@ -59,6 +60,7 @@ const run = promisify(execFile);
 const folder = await mkdtemp(path.join(tmpdir(), 'drydock-bench-'));
 const rows: Row[] = [];
 const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
+  'control-plane': () => measureControlPlane(folder),
   cluster: measureCluster,
   start: () => measureProcessStart(folder),
   store: measureDisk,

@@ -169,9 +169,14 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       start: clusterCidr === undefined ? undefined : nodeIpamController(clusterCidr),
     },
     { name: 'node-lifecycle', account: 'node-controller', start: startNodeLifecycleController },
-    { name: 'taint-eviction', account: 'node-controller', start: startTaintEvictionController },
+    {
+      name: 'taint-eviction',
+      account: 'node-controller',
+      component: 'taint-eviction-controller',
+      start: startTaintEvictionController,
+    },
     { name: 'clusterrole-aggregation', start: startClusterRoleAggregationController },
-    { name: 'disruption', start: disruptionController(resources) },
+    { name: 'disruption', component: 'controllermanager', start: disruptionController(resources) },
     {
       name: 'horizontal-pod-autoscaler',
       account: 'horizontal-pod-autoscaler',

@@ -1,5 +1,13 @@
 import { DisposableStore } from '../../base/index.ts';
-import { defaultScheduler, formatTime, hasReason, type Pod, podCondition, pods } from '../../kubernetes/api/index.ts';
+import {
+  defaultScheduler,
+  formatTime,
+  hasReason,
+  observedGenerationOf,
+  type Pod,
+  podCondition,
+  pods,
+} from '../../kubernetes/api/index.ts';
 import {
   type Client,
   createEventRecorder,
@@ -40,11 +48,14 @@ export class Reports {
     this.recorderOf(pod).event(objectReference(pods, pod), 'Warning', 'FailedScheduling', message);
     const old = podCondition(pod, 'PodScheduled');
     const isNominationNew = nominated !== undefined && nominated !== (pod.status?.nominatedNodeName ?? '');
-    if (old?.status === 'False' && old.reason === reason && old.message === message && !isNominationNew) return;
+    const isSame = old?.status === 'False' && old.reason === reason && old.message === message;
+    if (isSame && old.observedGeneration === pod.metadata.generation && !isNominationNew) return;
     const since = old?.status === 'False' ? old.lastTransitionTime : undefined;
     const lastTransitionTime = since ?? formatTime(this.clock.nowMs());
     this.patchStatus(pod, {
-      conditions: [{ type: 'PodScheduled', status: 'False', reason, message, lastTransitionTime }],
+      conditions: [
+        { type: 'PodScheduled', status: 'False', reason, message, lastTransitionTime, ...observedGenerationOf(pod) },
+      ],
       ...(isNominationNew ? { nominatedNodeName: nominated === '' ? null : nominated } : {}),
     }).catch(this.onErrorUnlessGone);
   }
@@ -63,6 +74,7 @@ export class Reports {
       reason: 'PreemptionByScheduler',
       message: `${schedulerNameOf(preemptor)}: preempting to accommodate a higher priority pod`,
       lastTransitionTime: formatTime(this.clock.nowMs()),
+      ...observedGenerationOf(victim),
     };
     try {
       await this.patchStatus(victim, { conditions: [condition] });

@@ -87,7 +87,7 @@ ${more}`;
   });
 
   it('log in as who asked for them', async () => {
-    const { key, request } = await newRequest('O=developers, CN=jane');
+    const { key, request } = await newRequest('CN=jane, E=jane@example.com, O=developers');
     expect(await kubectl(['create', '-f', '-'], manifest('jane', request, '  expirationSeconds: 3600'))).toMatchObject({
       code: 0,
       stdout: 'certificatesigningrequest.certificates.k8s.io/jane created\n',

@@ -134,7 +134,7 @@ describe('the disruption controller', () => {
     expect((await status())?.disruptedPods).toBeUndefined();
     expect((await all())[0]?.status?.conditions).toEqual([
       { type: 'Ready', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' },
-      { type: 'DisruptionTarget', status: 'False', lastTransitionTime: '2026-01-01T00:02:01Z' },
+      { type: 'DisruptionTarget', status: 'False', lastTransitionTime: '2026-01-01T00:02:01Z', observedGeneration: 1 },
     ]);
     expect(await eventTexts()).toEqual([
       'NoPods No matching pods found',

@@ -44,7 +44,7 @@ describe('a ReplicaSet', () => {
     await settle(1000);
     expect([api.all(pods).length, get(replicaSets, 'rs').status]).toEqual([
       10,
-      { replicas: 10, fullyLabeledReplicas: 10, observedGeneration: 1 },
+      { replicas: 10, fullyLabeledReplicas: 10, terminatingReplicas: 0, observedGeneration: 1 },
     ]);
   });
 

@@ -3,7 +3,7 @@ import type { ReplicaSet, ReplicaSetFamily } from '../../../kubernetes/api/index
 export const replicasOf = (replicaSet: ReplicaSet) => replicaSet.spec.replicas ?? 1;
 export const isActive = (replicaSet: ReplicaSet) => replicasOf(replicaSet) > 0;
 
-type Count = 'replicas' | 'readyReplicas' | 'availableReplicas';
+type Count = 'replicas' | 'readyReplicas' | 'availableReplicas' | 'terminatingReplicas';
 
 /** The sum of the replicas that the ReplicaSets want. */
 export function sumDesired(replicaSets: readonly ReplicaSet[]): number {

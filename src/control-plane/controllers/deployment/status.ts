@@ -35,6 +35,7 @@ export function calculateStatus(deployment: Deployment, family: ReplicaSetFamily
       availableReplicas: available,
       unavailableReplicas: Math.max(0, sumDesired(all) - available),
     }),
+    terminatingReplicas: sumStatus(all, 'terminatingReplicas'),
     ...(collisionCount === undefined ? {} : { collisionCount }),
     conditions: withCondition(deployment.status?.conditions ?? [], condition),
   };

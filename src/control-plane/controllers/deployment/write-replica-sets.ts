@@ -19,6 +19,7 @@ import {
 import { objectKey, objectReference } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { isNamespaceTerminating } from '../shared/errors.ts';
+import { withoutEmpty } from '../shared/patch-options.ts';
 import { isControlledBy, newControllerReference } from '../shared/owners.ts';
 import { podTemplateHash } from '../shared/pod-template-hash.ts';
 import { annotated } from '../shared/patch-options.ts';
@@ -60,10 +61,11 @@ export class DeploymentPass {
       annotations !== (current.metadata.annotations ?? annotations) ||
       (current.spec.minReadySeconds ?? 0) !== minReadySeconds
     ) {
+      const { minReadySeconds: _old, ...spec } = current.spec;
       await this.updateReplicaSet({
         ...current,
         metadata: { ...current.metadata, annotations },
-        spec: { ...current.spec, minReadySeconds },
+        spec: { ...spec, ...withoutEmpty({ minReadySeconds }) },
       });
       return;
     }

@@ -1,5 +1,6 @@
 import {
   formatTime,
+  observedGenerationOf,
   hasReason,
   isPodTerminal,
   type LabelSelector,
@@ -145,7 +146,12 @@ export function disruptionController(resources: ServedResources): StartControlle
       const waitMs = pod === undefined ? undefined : staleAfterMs(pod, nowMs);
       if (pod === undefined || waitMs === undefined) return reconciled;
       if (waitMs > 0) return { requeueAfterMs: waitMs };
-      const cleared = { type: 'DisruptionTarget', status: 'False', lastTransitionTime: formatTime(nowMs) };
+      const cleared = {
+        type: 'DisruptionTarget',
+        status: 'False',
+        lastTransitionTime: formatTime(nowMs),
+        ...observedGenerationOf(pod),
+      };
       const conditions = (pod.status?.conditions ?? []).map((condition) =>
         condition.type === cleared.type ? cleared : condition,
       );

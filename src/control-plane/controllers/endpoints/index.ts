@@ -41,6 +41,14 @@ export const startEndpointsController: StartController = (context) => {
   const replaced = new ReplacedVersions();
 
   const servicePods = loop.add(watchServicePods(informers, (key, delayMs) => loop.queue.addAfter(key, delayMs)));
+  /** The Services whose deletion this controller has seen, until their Endpoints are gone too. */
+  const deleted = new Set<string>();
+  loop.on(serviceInformer, {
+    onDelete(service) {
+      deleted.add(objectKey(service));
+      loop.enqueue(service);
+    },
+  });
   loop.on(endpointsInformer, {
     // The Service may have changed meanwhile, or may have been deleted while no controller ran.
     onAdd: loop.enqueue,
@@ -65,9 +73,12 @@ export const startEndpointsController: StartController = (context) => {
       if (!serviceInformer.hasSynced) return reconciled;
       triggerTimes.forget(key);
       membersOf.delete(key);
-      if (current !== undefined && isManaged(current)) await unlessGone(resource.delete(current.metadata));
+      if (current !== undefined && (deleted.has(key) || isManaged(current)))
+        await unlessGone(resource.delete(current.metadata));
+      deleted.delete(key);
       return reconciled;
     }
+    deleted.delete(key);
     if (current !== undefined && replaced.isBehind(key, current)) return reconciled;
     // Somebody else writes its endpoints.
     if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return reconciled;
@@ -124,5 +135,5 @@ function wantedEndpoints(
   return { apiVersion: 'v1', kind: 'Endpoints', metadata: { name, namespace, labels, annotations }, subsets };
 }
 
-/** Only Endpoints from this controller are deleted with their Service. Upstream deletes any of that name. */
+/** Other Endpoints may come before their Service, so they go only if the Service's deletion was seen. */
 const isManaged = (object: Endpoints) => object.metadata.labels?.[labelManagedBy] === manager;

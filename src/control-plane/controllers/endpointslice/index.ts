@@ -93,12 +93,12 @@ export const startEndpointSliceController: StartController = (context) => {
     const zoneChangesBefore = zoneChanges;
     const results = await Promise.allSettled([
       ...managed.create(services, service, created),
-      ...plan.update.map(({ slice, endpoints }) => {
+      ...plan.update.map(({ slice, ...content }) => {
         const { [annotationLastChangeTriggerTime]: _old, ...rest } = slice.metadata.annotations ?? {};
         return managed.update({
           ...slice,
           metadata: { ...slice.metadata, labels, annotations: { ...rest, ...annotations } },
-          endpoints,
+          ...content,
         });
       }),
       ...plan.remove.map((slice) => managed.delete(slice).then(() => [])),

@@ -8,7 +8,7 @@ const endpointsPerSliceMax = 100;
 /** The writes after which the slices contain what they should. */
 export interface SlicePlan {
   readonly create: readonly SliceContent[];
-  readonly update: readonly { readonly slice: EndpointSlice; readonly endpoints: readonly Endpoint[] }[];
+  readonly update: readonly (Pick<EndpointSlice, 'ports' | 'endpoints'> & { readonly slice: EndpointSlice })[];
   readonly remove: readonly EndpointSlice[];
 }
 
@@ -44,8 +44,10 @@ export function planSlices(
   if (groups.size === 0 && slices.length > 0 && remove.length === slices.length) {
     // A Service always has at least one slice. An existing slice is emptied and kept, instead of a new empty one.
     const kept = remove.shift() as EndpointSlice;
-    if (kept.endpoints.length > 0 || labelsWrong(kept)) update.set(kept, []);
-  } else if (groups.size === 0 && slices.length === 0) create.push({ ports: [], endpoints: [] });
+    const isRight = kept.endpoints.length === 0 && (kept.ports ?? []).length === 0 && !labelsWrong(kept);
+    return { create, update: isRight ? [] : [{ slice: kept, ports: [], endpoints: [] }], remove };
+  }
+  if (groups.size === 0 && slices.length === 0) create.push({ ports: [], endpoints: [] });
   return { create, update: [...update].map(([slice, endpoints]) => ({ slice, endpoints })), remove };
 }
 

@@ -123,7 +123,7 @@ export function startTaintEvictionController(context: ControllerContext): Dispos
     const startedMs = clock.elapsedMs();
     tell(pod, `Marking for deletion Pod ${objectKey(pod)}`);
     const message = 'Taint manager: deleting due to NoExecute taint';
-    const status = { conditions: [disruptionTarget('DeletionByTaintManager', message, clock.nowMs())] };
+    const status = { conditions: [disruptionTarget(pod, 'DeletionByTaintManager', message, clock.nowMs())] };
     const { uid } = pod.metadata;
     const patched = await unlessGone(podClient.patch(pod.metadata, { metadata: { uid }, status }, strategicStatus));
     const deleted = patched && (await unlessGone(podClient.delete(pod.metadata, { preconditions: { uid } })));

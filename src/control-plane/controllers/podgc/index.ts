@@ -3,6 +3,7 @@ import {
   isNodeReady,
   isPodReady,
   isPodTerminal,
+  observedGenerationOf,
   nodes,
   type Pod,
   pods,
@@ -97,8 +98,8 @@ export const startPodGarbageCollector: StartController = (context) => {
   async function forceDelete(pod: Pod, disruption?: string): Promise<void> {
     const { uid } = pod.metadata;
     if (!isPodTerminal(pod)) {
-      const condition = disruption && disruptionTarget('DeletionByPodGC', disruption, clock.nowMs());
-      const status = { phase: 'Failed', ...(condition && { conditions: [condition] }) };
+      const condition = disruption && disruptionTarget(pod, 'DeletionByPodGC', disruption, clock.nowMs());
+      const status = { phase: 'Failed', ...observedGenerationOf(pod), ...(condition && { conditions: [condition] }) };
       const patched = await unlessGone(podClient.patch(pod.metadata, { metadata: { uid }, status }, strategicStatus));
       if (patched === undefined) return;
     }

@@ -1,5 +1,5 @@
 import { type Disposable, messageOf } from '../../../base/index.ts';
-import { controllerOf, type Pod, pods } from '../../../kubernetes/api/index.ts';
+import { controllerOf, isPodTerminal, type Pod, pods } from '../../../kubernetes/api/index.ts';
 import {
   byControllerUid,
   type EventHandler,
@@ -82,8 +82,11 @@ export function startReplicaController<T extends ReplicaOwner>(
     rests.delete(key);
     const selector = kind.selectorOf(owner);
     const candidates: Pod[] = [];
-    for (const pod of podInformer.lister.byIndex(byControllerUid, owner.metadata.uid))
+    let terminating = 0;
+    for (const pod of podInformer.lister.byIndex(byControllerUid, owner.metadata.uid)) {
       if (isPodActive(pod)) candidates.push(pod);
+      else if (!isPodTerminal(pod) && selector.matches(pod.metadata.labels)) terminating++;
+    }
     for (const pod of podInformer.lister.byIndex(byControllerUid, orphansIn(owner.metadata.namespace))) {
       if (isPodActive(pod) && selector.matches(pod.metadata.labels)) candidates.push(pod);
     }
@@ -102,7 +105,7 @@ export function startReplicaController<T extends ReplicaOwner>(
         ? undefined
         : { reason: difference < 0 ? 'FailedCreate' : 'FailedDelete', message: messageOf(error) };
     const nowMs = clock.nowMs();
-    const status = calculateStatus(owner, replicas, failure, nowMs);
+    const status = calculateStatus(owner, replicas, kind.countsTerminating ? terminating : undefined, failure, nowMs);
     if (status !== owner.status) await unlessGone(client.resource(kind.ref).updateStatus({ ...owner, status }));
     if (error !== undefined) return retryLater(error);
     if (replicas.length >= burstReplicas && owner.metadata.deletionTimestamp === undefined)

@@ -16,14 +16,18 @@ export type ReplicaOwner = ReplicaSet | ReplicationController;
 export interface ReplicaKind<T extends ReplicaOwner> {
   readonly ref: ResourceRef<T>;
   readonly selectorOf: (owner: T) => Selector;
+  /** True if its status has terminatingReplicas. */
+  readonly countsTerminating: boolean;
 }
 
 export const replicaSetKind: ReplicaKind<ReplicaSet> = {
   ref: replicaSets,
   selectorOf: (owner) => selectorOf(owner.spec.selector),
+  countsTerminating: true,
 };
 
 export const replicationControllerKind: ReplicaKind<ReplicationController> = {
   ref: replicationControllers,
   selectorOf: (owner) => selectorOfMap(owner.spec.selector),
+  countsTerminating: false,
 };

@@ -14,6 +14,7 @@ import type { ReplicaOwner } from './kind.ts';
 export function calculateStatus(
   owner: ReplicaOwner,
   pods: readonly Pod[],
+  terminatingReplicas: number | undefined,
   failure: ManageFailure | undefined,
   nowMs: number,
 ): ReplicaSetStatus {
@@ -37,12 +38,14 @@ export function calculateStatus(
     (old.fullyLabeledReplicas ?? 0) === fullyLabeledReplicas &&
     (old.readyReplicas ?? 0) === readyReplicas &&
     (old.availableReplicas ?? 0) === availableReplicas &&
+    old.terminatingReplicas === terminatingReplicas &&
     (old.observedGeneration ?? 0) === observedGeneration &&
     (old.conditions ?? noConditions) === conditions;
   if (same) return old as ReplicaSetStatus;
   return {
     replicas: pods.length,
     ...withoutEmpty({ fullyLabeledReplicas, readyReplicas, availableReplicas }),
+    ...(terminatingReplicas === undefined ? {} : { terminatingReplicas }),
     observedGeneration,
     ...(conditions.length === 0 ? {} : { conditions }),
   };

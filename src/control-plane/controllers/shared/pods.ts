@@ -1,5 +1,6 @@
 import {
   formatTime,
+  observedGenerationOf,
   isPodReady,
   isPodTerminal,
   parseOptionalTime,
@@ -55,6 +56,13 @@ export function podsWithNodeIndex(informers: InformerFactory): Informer<Pod> {
 }
 
 /** The condition that tells why a pod is about to be deleted. */
-export function disruptionTarget(reason: string, message: string, nowMs: number): PodCondition {
-  return { type: 'DisruptionTarget', status: 'True', reason, message, lastTransitionTime: formatTime(nowMs) };
+export function disruptionTarget(pod: Pod, reason: string, message: string, nowMs: number): PodCondition {
+  return {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason,
+    message,
+    lastTransitionTime: formatTime(nowMs),
+    ...observedGenerationOf(pod),
+  };
 }

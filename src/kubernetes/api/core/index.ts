@@ -14,6 +14,7 @@ export {
   isPodReady,
   isPodTerminal,
   lastingContainers,
+  observedGenerationOf,
   podCondition,
   podStatusText,
   podSummary,

@@ -1,149 +1,93 @@
-import { sameValue } from '../same-value.ts';
+import { unifiedDiff } from '../../../base/index.ts';
+import { sortedMap } from '../field-error.ts';
+import type { JsonObject } from '../json-object.ts';
+import { type Field, type ObjectSchema, type ScalarType, type Schema, schemaOf } from '../schema/index.ts';
 import type { PodSpec } from '../types.ts';
+import { difflibSteps } from './difflib.ts';
+
+/**
+ * Shows how a pod's spec has changed, for an error message. Like upstream's, it compares the JSON of Go's internal
+ * types, which has Go's field names and also the fields that are not set. Kubernetes: util/diff, Diff.
+ */
+export function podSpecDiff(old: PodSpec, next: PodSpec): string {
+  return unifiedDiff(goPodSpec(old), goPodSpec(next), difflibSteps);
+}
 
 /** Go's field names that differ from the JSON name by more than the first letter. */
-const goNames = new Map([
-  ['dnsPolicy', 'DNSPolicy'],
-  ['dnsConfig', 'DNSConfig'],
-  ['os', 'OS'],
-  ['serviceAccount', 'DeprecatedServiceAccount'],
-  ['tty', 'TTY'],
-  ['tcpSocket', 'TCPSocket'],
-  ['httpGet', 'HTTPGet'],
-  ['grpc', 'GRPC'],
-  ['httpHeaders', 'HTTPHeaders'],
-  ['hostIP', 'HostIP'],
-]);
+const goNames = new Map(
+  `APIGroup APIVersion AWSElasticBlockStore CephFS CSI DNSConfig DNSPolicy FC FSGroup FSGroupChangePolicy FSType
+  GCEPersistentDisk GMSACredentialSpec GMSACredentialSpecName GRPC HTTPGet HTTPHeaders IP ISCSI NFS OS RBD
+  SELinuxChangePolicy SELinuxOptions StorageOS TCPSocket TTY`
+    .split(/\s+/)
+    .map((name) => [name.toLowerCase(), name]),
+);
 
-/** The order of fields in Go's PodSpec and Container. Other fields come last. */
-const fieldOrder = [
-  'name',
-  'image',
-  'command',
-  'args',
-  'workingDir',
-  'ports',
-  'envFrom',
-  'env',
-  'resources',
-  'volumeMounts',
-  'livenessProbe',
-  'readinessProbe',
-  'startupProbe',
-  'lifecycle',
-  'volumes',
-  'initContainers',
-  'containers',
-  'ephemeralContainers',
-  'restartPolicy',
-  'terminationGracePeriodSeconds',
-  'activeDeadlineSeconds',
-  'dnsPolicy',
-  'nodeSelector',
-  'serviceAccountName',
-  'automountServiceAccountToken',
-  'nodeName',
-  'securityContext',
-  'imagePullSecrets',
-  'hostname',
-  'subdomain',
-  'affinity',
-  'schedulerName',
-  'tolerations',
-  'hostAliases',
-  'priorityClassName',
-  'priority',
-];
-const goTypes = new Map([
-  ['containers', '[]core.Container'],
-  ['initContainers', '[]core.Container'],
-  ['volumes', '[]core.Volume'],
-]);
+/** The fields of the spec that the internal type has in its security context. */
+const hostFields = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'hostUsers'];
 
-/** Shows removed and added fields of a pod's spec in an error message, similar to upstream's cmp.Diff. */
-export function podSpecDiff(old: PodSpec, next: PodSpec): string {
-  const lines = ['  core.PodSpec{'];
-  diffFields(old as unknown as Fields, next as unknown as Fields, 1, lines);
-  lines.push('  }', '');
-  return lines.join('\n');
-}
+/** Where the internal types have another order than v1: each field, and the field that it follows. */
+const movedFields: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  PodSpec: { setHostnameAsFQDN: 'subdomain', preemptionPolicy: 'priority', overhead: 'runtimeClassName' },
+  PodSecurityContext: { fsGroupChangePolicy: 'fsGroup' },
+  Volume: { quobyte: 'rbd' },
+};
 
-type Fields = Readonly<Record<string, unknown>>;
+const zeroValues: Partial<Record<ScalarType, unknown>> = {
+  string: '',
+  boolean: false,
+  int32: 0,
+  int64: 0,
+  quantity: '0',
+};
 
-function diffFields(old: Fields, next: Fields, depth: number, lines: string[]): void {
-  let sameCount = 0;
-  const flush = () => {
-    if (sameCount > 0)
-      lines.push(indent(' ', depth, `... // ${sameCount} identical field${sameCount === 1 ? '' : 's'}`));
-    sameCount = 0;
-  };
-  for (const name of sortedNames(old, next)) {
-    const before = old[name];
-    const after = next[name];
-    if (sameValue(before, after)) {
-      sameCount += 1;
-      continue;
-    }
-    flush();
-    if (isListOfObjects(before) && isListOfObjects(after) && before.length === after.length) {
-      lines.push(indent(' ', depth, `${goName(name)}: ${goTypes.get(name) ?? '[]'}{`));
-      diffItems(before, after, depth + 1, lines);
-      lines.push(indent(' ', depth, '},'));
-      continue;
-    }
-    lines.push(
-      indent('-', depth, `${goName(name)}: ${goValue(before, after)},`),
-      indent('+', depth, `${goName(name)}: ${goValue(after, before)},`),
-    );
+function goPodSpec(spec: PodSpec): string {
+  const schema = schemaOf('io.k8s.api.core.v1.PodSpec') as ObjectSchema;
+  const fields = goStruct(spec as unknown as JsonObject, schema);
+  const host: Record<string, unknown> = {};
+  for (const name of hostFields.map(goName)) {
+    host[name] = fields[name];
+    delete fields[name];
   }
-  flush();
+  delete fields['ServiceAccount']; // the deprecated name of serviceAccountName
+  fields['SecurityContext'] = { ...host, ...(fields['SecurityContext'] as object | null) };
+  return JSON.stringify(fields, undefined, 1).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
 }
 
-function diffItems(before: readonly Fields[], after: readonly Fields[], depth: number, lines: string[]): void {
-  before.forEach((item, index) => {
-    const other = after[index] as Fields;
-    if (sameValue(item, other)) {
-      lines.push(indent(' ', depth, `{Name: ${JSON.stringify(item['name'])}, ...},`));
-      return;
-    }
-    lines.push(indent(' ', depth, '{'));
-    diffFields(item, other, depth + 1, lines);
-    lines.push(indent(' ', depth, '},'));
-  });
+function goStruct(value: JsonObject, schema: ObjectSchema): Record<string, unknown> {
+  return Object.fromEntries(
+    inGoOrder(schema).map(({ name, pointer, schema: inner }) => [
+      goName(name),
+      pointer && value[name] === undefined ? null : goValue(value[name], inner),
+    ]),
+  );
 }
 
-function indent(sign: ' ' | '-' | '+', depth: number, text: string): string {
-  return `${sign} ${'\t'.repeat(depth)}${text}`;
+function goValue(value: unknown, schema: Schema): unknown {
+  switch (schema.type) {
+    case 'object':
+      // The types of metav1 have no internal form.
+      if (!schema.name.startsWith('io.k8s.api.core.')) return value ?? {};
+      return goStruct((value ?? {}) as JsonObject, schema);
+    case 'list':
+      return Array.isArray(value) && value.length > 0 ? value.map((item) => goValue(item, schema.items)) : null;
+    case 'map':
+      return sortedMap((value ?? undefined) as JsonObject | undefined);
+    case 'any':
+      return value ?? null;
+    default:
+      return value ?? zeroValues[schema.type] ?? null;
+  }
 }
 
-function sortedNames(old: Fields, next: Fields): readonly string[] {
-  const rank = (name: string) => (fieldOrder.includes(name) ? fieldOrder.indexOf(name) : fieldOrder.length);
-  return [...new Set([...Object.keys(old), ...Object.keys(next)])].sort((a, b) => rank(a) - rank(b));
+function inGoOrder({ fields, shortName }: ObjectSchema): readonly Field[] {
+  const moved = movedFields[shortName];
+  if (moved === undefined) return [...fields.values()];
+  const names = [...fields.keys()];
+  const rank = ({ name }: Field) =>
+    moved[name] === undefined ? names.indexOf(name) : names.indexOf(moved[name]) + 0.5;
+  return [...fields.values()].sort((a, b) => rank(a) - rank(b));
 }
 
 function goName(name: string): string {
-  return goNames.get(name) ?? name.charAt(0).toUpperCase() + name.slice(1);
-}
-
-function isListOfObjects(value: unknown): value is readonly Fields[] {
-  return Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'object' && item !== null);
-}
-
-/**
- * Formats a value in Go's notation, as far as JSON shows its type. `other`, the other side, shows it for unset values.
- */
-function goValue(value: unknown, other: unknown): string {
-  if (value === undefined || value === null) return typeof other === 'string' ? '""' : 'nil';
-  if (Array.isArray(value) && value.every((item) => typeof item === 'string'))
-    return `[]string{${value.map((item) => JSON.stringify(item)).join(', ')}}`;
-  if (
-    typeof value === 'object' &&
-    !Array.isArray(value) &&
-    Object.values(value).every((item) => typeof item === 'string')
-  ) {
-    return `map[string]string{${Object.entries(value)
-      .map(([key, item]) => `${JSON.stringify(key)}: ${JSON.stringify(item)}`)
-      .join(', ')}}`;
-  }
-  return typeof value === 'number' ? `&${value}` : JSON.stringify(value);
+  return goNames.get(name.toLowerCase()) ?? name.charAt(0).toUpperCase() + name.slice(1);
 }

@@ -12,6 +12,11 @@ export interface PodSummary {
   readonly lastRestart: string;
 }
 
+/** The field of a status or condition that says which generation of the pod its writer saw. */
+export function observedGenerationOf({ metadata: { generation } }: Pod): { readonly observedGeneration?: number } {
+  return generation === undefined ? {} : { observedGeneration: generation };
+}
+
 /** Finds a pod's condition by type. */
 export function podCondition(pod: Pod, type: string): PodCondition | undefined {
   const conditions = pod.status?.conditions;

@@ -71,13 +71,9 @@ export function createCertificateSigner(
         false,
         ['sign'],
       );
-      const subject = new x509.Name(ownBuffer(request.subject));
       const certificate = await x509.X509CertificateGenerator.create({
         serialNumber: serialNumber(port.random),
-        subject:
-          groups.length === 0
-            ? subject
-            : new x509.Name([...subject.toJSON(), ...groups.map((group) => ({ O: [group] }))]),
+        subject: subjectOf(x509, request, groups),
         issuer: issuer.subjectName,
         ...validity(port.clock.nowMs(), durationMs, issuer.notAfter.getTime()),
         signingKey: key,
@@ -88,6 +84,26 @@ export function createCertificateSigner(
       return `${certificate.toString('pem')}\n`;
     },
   };
+}
+
+/** The attributes that Go keeps of a subject, in its order: C, ST, L, street, postal code, O, OU, CN, serial number. */
+const subjectAttributes = [6, 8, 7, 9, 17, 10, 11, 3, 5].map((last) => `2.5.4.${last}`);
+const organization = '2.5.4.10';
+/** Of the common name and the serial number, only the last value counts. */
+const singleAttributes = new Set(['2.5.4.3', '2.5.4.5']);
+
+/** Go: pkix.Name, ToRDNSequence. Several values of one attribute are written one after the other, not as a set. */
+function subjectOf(x509: typeof X509, request: CertificateRequest, groups: readonly string[]): X509.Name {
+  return new x509.Name(
+    subjectAttributes.flatMap((type) => {
+      const values = [...(request.subjectNames.get(type) ?? []), ...(type === organization ? groups : [])];
+      const kept = singleAttributes.has(type) ? values.slice(-1).filter((value) => value !== '') : values;
+      // With the type of string given, the library takes a value as it is, even with quotes or a leading #.
+      return kept.map((value) => ({
+        [type]: [/^[A-Za-z0-9 '()+,./:=?-]*$/.test(value) ? { printableString: value } : { utf8String: value }],
+      }));
+    }),
+  );
 }
 
 function validity(nowMs: number, durationMs: number, authorityEndMs: number): { notBefore: Date; notAfter: Date } {
