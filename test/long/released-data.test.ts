@@ -1,0 +1,140 @@
+/**
+ * Builds each release, lets it store data, and opens that with today's Drydock. Then it goes back and forward again.
+ * UPDATE=1 also records the data for test/releases/stored-data.test.ts.
+ */
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeEach, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { buildRelease, hasReleases } from '../releases/build-release.ts';
+import {
+  checkObjects,
+  checkPastAndBackup,
+  checkPod,
+  checkPostgres,
+  checkRaft,
+  checkTools,
+} from '../releases/check-lab.ts';
+import { fillPostgres, fillRaft, fillStore, fillTools, noteObjects } from '../releases/fill-lab.ts';
+import { type Release, recordedFile, releases } from '../releases/releases.ts';
+import { StoredLab } from '../releases/stored-lab.ts';
+import { addRuntime } from '../../scripts/lesson/runtimes.ts';
+import { buildProgram } from '../tools/kubectl/cluster.ts';
+
+const isRecording = process.env['UPDATE'] === '1';
+const today = await buildProgram();
+afterAll(today.remove);
+beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
+
+/** Packs a stopped lab without its keys. */
+function record(lab: StoredLab, release: Release, name: string, parts: readonly string[]): void {
+  if (!isRecording) return;
+  const args = ['-c', '-z', '--owner=0', '--group=0', '--exclude=lab/pki', '--exclude=lab/lock*', '-f'];
+  execFileSync('tar', [...args, recordedFile(release, name), 'objects.json', ...parts], { cwd: lab.home });
+}
+
+it('opens a lab of d8aef317, and loses nothing on the way back and forward', async () => {
+  const [old, lab] = [buildRelease('d8aef317'), new StoredLab(today)];
+  await lab.start(old);
+  await fillStore(lab, 16);
+  await noteObjects(lab);
+  await lab.stop('SIGKILL');
+  record(lab, 'd8aef317', 'lab.tar.gz', ['lab']);
+  cpSync(lab.file('kubeconfig'), lab.file('old-kubeconfig'));
+  const { server } = await lab.start(today);
+  await checkObjects(lab);
+  await checkPod(lab);
+  await lab.run('kubectl --kubeconfig old-kubeconfig get nodes --server', server);
+  await noteObjects(lab, 'by-today');
+
+  await lab.start(old);
+  await lab.run('kubectl create configmap by-old');
+  await lab.start(today);
+  await checkObjects(lab);
+  await lab.start(today, lab.file('lab', 'older-1'));
+  expect(await lab.run('kubectl get configmap by-old -o name')).toBe('configmap/by-old\n');
+});
+
+it('loses nothing of a lab that each release has used in turn', async () => {
+  const lab = new StoredLab(today);
+  const [first, second] = [buildRelease('d8aef317'), buildRelease('b1c1bcab')];
+  await lab.start(first);
+  await fillStore(lab, 0);
+  await lab.start(second);
+  await lab.run('kubectl create configmap between --from-literal=word=past');
+  const revision = await lab.run('kubectl get configmap between -o jsonpath={.metadata.resourceVersion}');
+  await lab.run('kubectl delete configmap between');
+  await noteObjects(lab);
+  for (const program of [today, first, today, second, today]) await lab.start(program);
+  await checkObjects(lab);
+  await lab.run('restore --revision', revision);
+  expect(await lab.soon('kubectl get configmap between -o jsonpath={.data.word}')).toBe('past');
+});
+
+it('opens a lab of b1c1bcab, and loses nothing on the way back and forward', async () => {
+  const old = buildRelease('b1c1bcab');
+  const lab = new StoredLab(old);
+  await lab.start(old);
+  await fillStore(lab, 4);
+  await fillTools(lab);
+  await noteObjects(lab);
+  await lab.stop();
+  record(lab, 'b1c1bcab', 'lab.tar.gz', ['lab', 'revision', 'backup.db']);
+  lab.tools = today;
+  for (const [index, program] of [today, old, today].entries()) {
+    await lab.start(program);
+    await checkObjects(lab);
+    await checkTools(lab);
+    await noteObjects(lab, `turn-${index}`);
+  }
+  await checkPastAndBackup(lab);
+});
+
+it('opens three control planes of b1c1bcab, also after d8aef317 has run there', async () => {
+  const old = buildRelease('b1c1bcab');
+  const lab = new StoredLab(today);
+  await lab.start(old);
+  await fillStore(lab, 0);
+  await fillRaft(lab);
+  await noteObjects(lab);
+  await lab.stop('SIGKILL');
+  for (const program of [today, old, buildRelease('d8aef317'), today]) await lab.start(program);
+  await checkObjects(lab);
+  await checkRaft(lab);
+});
+
+it('opens a PostgreSQL database of b1c1bcab', async () => {
+  const lab = new StoredLab(today);
+  await addRuntime(today, 'postgres');
+  await lab.start(buildRelease('b1c1bcab'));
+  await fillPostgres(lab);
+  await lab.start(today);
+  await checkPostgres(lab);
+});
+
+it.each(releases)('the recorded progress is what %s stores when all lessons are done', async (release) => {
+  const { checkout } = buildRelease(release);
+  const source = ['editor/lessons', 'lessons'].map((folder) => path.join(checkout, 'src', folder)).find(existsSync);
+  const { parseProgress, formatProgressFile } = await import(pathToFileURL(`${source}/progress.ts`).href);
+  const lessons = new Map(
+    globSync('lessons/*/lesson.yaml', { cwd: checkout })
+      .sort()
+      .map((file) => {
+        const { id, steps } = parse(readFileSync(path.join(checkout, file), 'utf8'));
+        const doneSteps = steps.map((step: { id: string }) => step.id);
+        const [first] = doneSteps;
+        const written = { note: '메모', texts: { [first]: '답' }, choices: { [`${first}/`]: 'a' } };
+        return [id, parseProgress({ doneSteps, hints: { [first]: 1 }, solutions: [], ...written })];
+      }),
+  );
+  const files = {
+    'progress.json': `${JSON.stringify(Object.fromEntries(lessons))}\n`,
+    ...(formatProgressFile && { 'progress-export.json': formatProgressFile(lessons) }),
+  };
+  for (const [name, text] of Object.entries<string>(files)) {
+    if (isRecording) writeFileSync(recordedFile(release, name), text);
+    expect(text).toBe(readFileSync(recordedFile(release, name), 'utf8'));
+  }
+});

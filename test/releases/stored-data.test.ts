@@ -1,0 +1,87 @@
+/** Opens what the releases have stored. test/long/released-data.test.ts records it. */
+import { execFileSync } from 'node:child_process';
+import { cpSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { afterAll, describe, expect, it } from 'vitest';
+import { readLessonAt } from '../../scripts/lesson/course.ts';
+import { carryOver, parseProgress, parseProgressFile } from '../../src/editor/lessons/index.ts';
+import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { checkObjects, checkPastAndBackup, checkPod, checkTools } from './check-lab.ts';
+import { type Release, recordedFile } from './releases.ts';
+import { StoredLab } from './stored-lab.ts';
+
+const today = await buildProgram();
+afterAll(today.remove);
+
+function unpack(release: Release, name: string): StoredLab {
+  const lab = new StoredLab(today);
+  execFileSync('tar', ['-x', '-z', '-f', '-'], { cwd: lab.home, input: readFileSync(recordedFile(release, name)) });
+  return lab;
+}
+
+const firstFormatFiles = (folder: string) => readdirSync(folder).filter((name) => /-\d{16}$/.test(name));
+
+describe('a lab', { timeout: 120_000 }, () => {
+  it('of d8aef317 opens whole, and keeps no file that this release would change', async () => {
+    const lab = unpack('d8aef317', 'lab.tar.gz');
+    await lab.start(today);
+    await checkObjects(lab);
+    await checkPod(lab);
+    expect(firstFormatFiles(lab.file('lab', 'etcd'))).toEqual([]);
+  });
+
+  it('of b1c1bcab opens whole, also with the files of d8aef317 in it', async () => {
+    const [lab, older] = [unpack('b1c1bcab', 'lab.tar.gz'), unpack('d8aef317', 'lab.tar.gz')];
+    cpSync(older.file('lab', 'etcd'), lab.file('lab', 'etcd'), { recursive: true });
+    await lab.start(today);
+    await checkObjects(lab);
+    await checkTools(lab);
+    await checkPastAndBackup(lab);
+    expect(readdirSync(lab.file('lab', 'older-1', 'etcd'))).toEqual(firstFormatFiles(older.file('lab', 'etcd')));
+  });
+
+  it('is recorded without a private key, also in base64', () => {
+    const forms = ['PRIVATE KEY', 'UFJJVkFURSBLRV', 'BSSVZBVEUgS0VZ', 'QUklWQVRFIEtFW'];
+    const archives = globSync(path.join(import.meta.dirname, 'testdata', '*', '*.tar.gz').replaceAll('\\', '/'));
+    expect(archives.length).toBeGreaterThan(0);
+    for (const archive of archives) {
+      const bytes = gunzipSync(readFileSync(archive));
+      expect(
+        forms.filter((form) => bytes.includes(form)),
+        archive,
+      ).toEqual([]);
+    }
+  });
+});
+
+describe('progress', () => {
+  const read = (release: Release, name: string) => readFileSync(recordedFile(release, name), 'utf8');
+
+  it("in VS Code of d8aef317 is carried over to the lessons that have that lesson's steps", async () => {
+    const old = parseProgress(JSON.parse(read('d8aef317', 'progress.json'))['first-app']);
+    const lesson = await readLessonAt('rollout', 'en');
+    const lastShared = lesson.steps.findLast(({ was }) => was !== undefined);
+    expect(lastShared).toBeDefined();
+    expect(carryOver(lesson, old)?.doneSteps.at(-1)).toBe(lastShared?.id);
+  });
+
+  it('in VS Code of b1c1bcab, and its export, are read whole', () => {
+    const stored: object = JSON.parse(read('b1c1bcab', 'progress.json'));
+    expect(Object.fromEntries(Object.entries(stored).map(([id, each]) => [id, parseProgress(each)]))).toMatchObject(
+      stored,
+    );
+    const imported = parseProgressFile(read('b1c1bcab', 'progress-export.json')) as ReadonlyMap<string, unknown>;
+    expect(Object.fromEntries(imported)).toMatchObject(stored);
+  });
+
+  it('of b1c1bcab names only lessons and steps that still exist', async () => {
+    const stored: Record<string, { doneSteps: string[] }> = JSON.parse(read('b1c1bcab', 'progress.json'));
+    const gone: string[] = [];
+    for (const [id, { doneSteps }] of Object.entries(stored)) {
+      const { steps } = await readLessonAt(id, 'en');
+      gone.push(...doneSteps.filter((done) => !steps.some((step) => step.id === done)).map((done) => `${id}/${done}`));
+    }
+    expect(gone).toEqual([]);
+  });
+});

@@ -1,0 +1,78 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+import { type Program, type RunningCluster, sharedCacheFolder, startCluster } from '../tools/kubectl/cluster.ts';
+
+/** A folder with a lab's data in `lab`, on which any release can be started. It is deleted when the test ends. */
+export class StoredLab {
+  readonly home = mkdtempSync(path.join(tmpdir(), 'drydock-stored-'));
+  /** Whose kubectl, docker, helm and etcdctl are used. */
+  tools: Program;
+  private running: RunningCluster | undefined;
+
+  constructor(tools: Program) {
+    this.tools = tools;
+    onTestFinished(async () => {
+      await this.stop();
+      rmSync(this.home, { recursive: true, force: true, maxRetries: 3 });
+    });
+  }
+
+  /** The path of a file in the folder. */
+  file(...parts: readonly string[]): string {
+    return path.join(this.home, ...parts);
+  }
+
+  /** Stops the release that runs, and starts this one. */
+  async start(program: Program, dataFolder = this.file('lab')): Promise<RunningCluster> {
+    await this.stop();
+    return (this.running = await startCluster(program, this.home, ['--data-dir', dataFolder]));
+  }
+
+  async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {
+    this.running?.process.kill(signal);
+    await this.running?.exited;
+    this.running = undefined;
+  }
+
+  /** Runs `drydock` with these words, which are split at spaces, and further ones. Rejects if it fails. */
+  run(words: string, ...more: readonly string[]): Promise<string> {
+    const env = {
+      PATH: process.env['PATH'],
+      SystemRoot: process.env['SystemRoot'],
+      HOME: this.home,
+      XDG_CACHE_HOME: sharedCacheFolder,
+      DRYDOCK_DOWNLOADS: 'off',
+      DRYDOCK_LAB: this.file('lab'),
+      DRYDOCK_KUBECONFIG: this.file('kubeconfig'),
+    };
+    const args = ['--', this.tools.cliPath, ...words.split(' '), ...more];
+    return new Promise((resolve, reject) => {
+      const options = { cwd: this.home, env, timeout: 90_000 };
+      execFile(process.execPath, args, options, (error, output) =>
+        error ? reject(error) : resolve(output),
+      ).stdin?.end();
+    });
+  }
+
+  /** Repeats a command until it succeeds. */
+  soon(words: string, ...more: readonly string[]): Promise<string> {
+    return vi.waitFor(() => this.run(words, ...more), { timeout: 90_000, interval: 500 });
+  }
+
+  /** The objects with the label `kept`, by kind and name: each one's uid, and all that the user has written. */
+  async keptObjects(): Promise<Record<string, unknown>> {
+    const { items } = JSON.parse(await this.run(`kubectl get -A -l kept=yes -o json ${keptKinds}`));
+    return Object.fromEntries(
+      items.map(({ metadata: { namespace = '', name, uid, labels }, status, ...written }: any) => [
+        `${written.kind}/${namespace}/${name}`,
+        { uid, labels, ...written },
+      ]),
+    );
+  }
+}
+
+const keptKinds =
+  'ns,rc,deploy,sts,ds,job,svc,cm,secret,sa,role,rolebinding,clusterrole,quota,limitrange,pvc,ingress,pdb,crd,ships,validatingadmissionpolicy,validatingadmissionpolicybinding';
