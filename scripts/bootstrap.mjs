@@ -2,7 +2,7 @@
 // JavaScript without dependencies, because it must run with any Node.js ≥ 20 before anything is installed.
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -13,6 +13,16 @@ const stamp = path.join(root, 'node_modules', '.drydock-installed');
 const lockHash = createHash('sha256')
   .update(readFileSync(path.join(root, 'package-lock.json')))
   .digest('hex');
+
+// npm also runs `prepare` after it has installed the packages. A clone needs no build then; another project does.
+if (
+  name === 'prepare' &&
+  process.env.npm_command !== 'pack' &&
+  existsSync(path.join(root, 'node_modules', 'esbuild'))
+) {
+  writeFileSync(stamp, lockHash);
+  if (realpathSync(process.env.INIT_CWD ?? root) === realpathSync(root)) process.exit(0);
+}
 
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== lockHash) {
   const what = 'Installing the packages of package-lock.json (about 450 MB on disk, once) …';

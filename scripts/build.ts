@@ -136,6 +136,7 @@ export const bundles: readonly BuildOptions[] = [
     },
     outdir: 'dist',
   },
+  { ...node, entryPoints: { library: 'src/lab/library/start-cluster.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { helm: 'src/tools/helm/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'container-tools': 'src/tools/in-container/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
@@ -231,6 +232,7 @@ export async function prepareDist(): Promise<void> {
   await copyPythonFiles(path.join(root, 'dist', 'python'));
   // The package is an ES module, but VS Code loads extensions with require().
   await writeFile(path.join(root, 'dist', 'package.json'), '{"type":"commonjs"}\n');
+  await cp(path.join(root, 'src', 'lab', 'library', 'library.d.ts'), path.join(root, 'dist', 'library.d.ts'));
   await copyLessons();
 }
 

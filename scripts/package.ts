@@ -1,8 +1,10 @@
 import { createVSIX } from '@vscode/vsce';
-import { readFileSync, statSync } from 'node:fs';
-import { cp, rm } from 'node:fs/promises';
+import { existsSync, statSync } from 'node:fs';
+import { cp, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import manifest from '../package.json' with { type: 'json' };
 import { buildAll } from './build.ts';
 import { root } from './root.ts';
 
@@ -14,34 +16,44 @@ const extensionBytesMax = 100 * 1024;
 const packed = [
   'dist',
   'media',
-  'package.json',
   'package.nls.json',
   'package.nls.ko.json',
   'README.md',
   'README.ko.md',
   'docs',
   'CHANGELOG.md',
+  'CONTRIBUTING.md',
   'LICENSE',
   '.vscodeignore',
 ];
 
 /**
  * Builds everything and packs drydock-<version>.vsix. Resolves with its path. Throws if a file is larger than allowed.
+ * repository: the web address of this repository. The extension's page needs it for its picture and links.
  */
-export async function packageVsix(): Promise<string> {
+export async function packageVsix(repository?: string): Promise<string> {
+  if (repository !== undefined && !/^https:\/\/\S+$/.test(repository))
+    throw new Error(`--repository takes an address that begins with https://, not ${repository}`);
+  const url = repository?.replace(/(?:\.git)?\/?$/, '');
   await buildAll();
-  const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string };
-  const vsix = path.join(root, `drydock-${version}.vsix`);
+  if (url !== undefined && !existsSync(path.join(root, 'dist', 'python', 'pip.zip')))
+    throw new Error('a package to publish needs pip: see the warning above');
+  const vsix = path.join(root, `drydock-${manifest.version}.vsix`);
   // vsce reads every file in its folder, so it gets a folder that contains only the files to pack.
   const folder = path.join(root, '.vscode-test', 'package');
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   for (const name of packed) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
+  // These fields are for the npm package and the clone.
+  const { files: _, scripts: __, ...extension } = manifest;
+  const published = url === undefined ? extension : { ...extension, repository: { type: 'git', url }, homepage: url };
+  await writeFile(path.join(folder, 'package.json'), JSON.stringify(published, null, 2));
   await createVSIX({
     cwd: folder,
     packagePath: vsix,
     dependencies: false,
     allowMissingRepository: true,
-    rewriteRelativeLinks: false,
+    rewriteRelativeLinks: url !== undefined,
+    ...(url === undefined ? {} : { baseContentUrl: `${url}/blob/HEAD`, baseImagesUrl: `${url}/raw/HEAD` }),
     skipLicense: false,
   });
   checkSize(vsix, vsixBytesMax);
@@ -55,6 +67,6 @@ function checkSize(file: string, bytesMax: number): void {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const vsix = await packageVsix();
+  const vsix = await packageVsix(parseArgs({ options: { repository: { type: 'string' } } }).values.repository);
   console.log(`${path.relative(root, vsix)}: ${(statSync(vsix).size / 1e6).toFixed(2)} MB`);
 }

@@ -46,3 +46,4 @@ export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-langu
 export { placeholderFor, placeholderPrefix } from './placeholder-image.ts';
 export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
+export * from './version.ts';

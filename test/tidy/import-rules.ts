@@ -42,6 +42,7 @@ const parts: Readonly<Record<string, string>> = {
   'lab/cluster': 'controllers docker-engine apiserver etcd scheduler containers kubelet network api client platform',
   'lab/controllers': 'apiserver etcd scheduler controllers containers kubelet network api client platform',
   'lab/docker-engine': 'containers network api platform',
+  'lab/library': 'messages',
   'lab/terminal': 'containers network shared kubectl docker helm etcdctl messages platform',
   'tools/docker': 'shared template api platform',
   'tools/etcdctl': 'shared etcd template api platform',

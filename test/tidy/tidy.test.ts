@@ -20,6 +20,7 @@ const mayUseNode = [
   'src/lab/docker-engine/http/',
   'src/tools/workflow/git/',
   'src/lab/cli/',
+  'src/lab/library/',
   'src/lab/terminal/',
   'src/tools/helm/node/',
   'src/tools/repo-server/',

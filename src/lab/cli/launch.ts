@@ -1,3 +1,5 @@
+#!/usr/bin/env -S node --
+// Without the dashes, Node.js would take `docker run --env-file` for its own flag.
 import path from 'node:path';
 import { defaultDataFolder } from './data-folder.ts';
 import { collectGarbageAtExit } from '../../platform/real/garbage/index.ts';

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { drydockVersion, messageOf } from '../../base/index.ts';
 import type { ClusterHostMessage } from '../../formats/messages/index.ts';
 import { DamagedDataError, folderKubeconfig, NewerDataError } from '../cluster/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
@@ -13,6 +13,7 @@ if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOp
 else if (verb === 'kubeconfig' && !args.includes('--help')) void orExit(printKubeconfig);
 else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
 else if (verb === 'files' && !args.includes('--help')) void orExit(() => printFiles(args));
+else if (verb === '--version') process.stdout.write(`drydock ${drydockVersion}\n`);
 else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
   exit(verb === undefined ? 2 : 0, usage);
 else if (verb === 'etcdutl')

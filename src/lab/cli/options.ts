@@ -122,6 +122,7 @@ drydock kubectl …     kubectl, built in, for the cluster in ~/.drydock/lab
 drydock helm …        helm, built in, for the same lab
 drydock docker …      docker, built in, for the same lab
 drydock etcdctl …     etcdctl, built in, for the same lab
+drydock --version     the version of Drydock
 drydock docker-env    the variables that point other Docker tools at that lab
 drydock workflow run [FILE]
                       runs a workflow of .github/workflows in that lab

@@ -1,4 +1,4 @@
-import { createDeferred, type Disposable, DisposableStore, joinDuplexes } from '../../base/index.ts';
+import { drydockVersion, createDeferred, type Disposable, DisposableStore, joinDuplexes } from '../../base/index.ts';
 import { hasReason } from '../../kubernetes/api/index.ts';
 import type { Transport } from '../../kubernetes/client/index.ts';
 import {
@@ -21,7 +21,7 @@ import type { ComponentPorts, OpenPorts } from './component-ports.ts';
 import { ControlWire, type Damage } from '../controllers/index.ts';
 import { apiAddress, nodeSettings } from './node-settings.ts';
 import { createSwitch, type Switch } from './switch.ts';
-import { drydockVersion, type RunningPlane, type SystemLogs } from './system-pods.ts';
+import type { RunningPlane, SystemLogs } from './system-pods.ts';
 
 /** The part of a cluster's spec that describes its nodes. */
 export interface MachinesSpec {

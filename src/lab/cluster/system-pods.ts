@@ -1,3 +1,4 @@
+import { drydockVersion } from '../../base/index.ts';
 import type { LogOptions } from '../../kubernetes/client/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
 import { dnsPodIp } from '../../nodes/network/index.ts';
@@ -7,9 +8,6 @@ import type { PlaneLogs } from './control-planes/index.ts';
 /** Tutorials run etcdctl inside etcd's pod. */
 const etcdHint =
   'Type etcdctl in a Drydock terminal, or drydock etcdctl elsewhere. It needs no address and no certificates';
-
-/** The version of Drydock. Kubelets report it as the version of their container runtime. */
-export const drydockVersion = '0.1.0';
 
 /** The logs of the components that run as pods, besides those of the control planes. */
 export type SystemLogs = Readonly<Record<'dns' | 'proxy', ComponentLog>>;

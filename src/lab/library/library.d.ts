@@ -1,0 +1,19 @@
+export interface ClusterOptions {
+  /** How many nodes, from 1 to 5,000. Default: 3. */
+  readonly nodes?: number;
+  /** A folder in which the cluster keeps its data for a later start. Default: it keeps nothing. */
+  readonly dataDir?: string;
+}
+
+export interface Cluster {
+  /** The path of an administrator's kubeconfig. */
+  readonly kubeconfig: string;
+  /** Ends the cluster and its containers. Without `dataDir`, its files are deleted. It can be called again. */
+  stop(): Promise<void>;
+}
+
+/**
+ * Starts a Kubernetes cluster in a process of its own, on a free port of 127.0.0.1. Resolves when all nodes are Ready,
+ * and rejects with the reason if it can't start. A cluster that is not stopped ends with this process.
+ */
+export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;

@@ -1,0 +1,46 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import path from 'node:path';
+import { parseClusterHostMessage } from '../../formats/messages/index.ts';
+import type * as library from './library.d.ts';
+
+/** library.d.ts describes it. */
+export const startCluster: typeof library.startCluster = async ({ nodes = 3, dataDir, ...others } = {}) => {
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) throw new TypeError(`startCluster has no option ${unknown}. It has nodes and dataDir`);
+  const flags = [`--nodes=${nodes}`, dataDir === undefined ? '--memory' : `--data-dir=${dataDir}`];
+  const child = spawn(process.execPath, ['--', path.join(__dirname, 'cli.js'), 'up', ...flags], {
+    // Test runners put their loaders, coverage and debuggers into these.
+    env: { ...process.env, NODE_OPTIONS: undefined, NODE_V8_COVERAGE: '' },
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    windowsHide: true,
+  });
+  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  const kubeconfig = await whenReady(child);
+  child.unref();
+  child.channel?.unref();
+  return {
+    kubeconfig,
+    stop() {
+      child.ref();
+      if (child.connected) child.disconnect(); // Windows has no signal for a normal end
+      return exited;
+    },
+  };
+};
+
+/** Resolves with the path of the kubeconfig. Rejects when the process has ended. */
+function whenReady(child: ChildProcess): Promise<string> {
+  return new Promise((resolve, reject) => {
+    let reason: string | undefined;
+    child.on('message', (value) => {
+      const message = parseClusterHostMessage(value);
+      if (message.type === 'ready') resolve(message.kubeconfig);
+      else if (message.type === 'failed') reason = message.message;
+      else if (message.type === 'damaged') reason = 'its data is damaged. `drydock up --data-dir` tells more';
+    });
+    child.once('error', reject);
+    child.once('close', (code, signal) =>
+      reject(new Error(`The cluster did not start: ${reason ?? `its process ended with ${signal ?? code}`}`)),
+    );
+  });
+}

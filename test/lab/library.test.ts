@@ -1,0 +1,53 @@
+import { execFile } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import manifest from '../../package.json' with { type: 'json' };
+import type * as Library from '../../src/lab/library/library.d.ts';
+import { buildParts } from '../tools/kubectl/cluster.ts';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'drydock-library-'));
+const run = (args: readonly string[], env = process.env) =>
+  promisify(execFile)(process.execPath, args, { cwd: folder, env });
+let startCluster: typeof Library.startCluster;
+beforeAll(async () => {
+  await buildParts(['library', 'cli', 'yaml', 'kubectl'], folder);
+  ({ startCluster } = createRequire(import.meta.url)(path.join(folder, 'library.js')));
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+
+async function nodeCount({ kubeconfig }: Library.Cluster): Promise<number> {
+  const config = new KubeConfig();
+  config.loadFromFile(kubeconfig);
+  return (await config.makeApiClient(CoreV1Api).listNode()).items.length;
+}
+
+it('runs several clusters at once, and deletes their files', async () => {
+  const clusters = await Promise.all([startCluster(), startCluster({ nodes: 1 })]);
+  expect(await Promise.all(clusters.map(nodeCount))).toEqual([3, 1]);
+  await Promise.all([...clusters, ...clusters].map((cluster) => cluster.stop()));
+  expect(clusters.filter(({ kubeconfig }) => existsSync(path.dirname(kubeconfig)))).toEqual([]);
+});
+
+it('ends a cluster with the program that forgot it', async () => {
+  const scratch = mkdtempSync(path.join(folder, 'tmp-'));
+  writeFileSync(
+    path.join(folder, 'forget.mjs'),
+    "import { startCluster } from './library.js'; await startCluster({ nodes: 1 });",
+  );
+  await run(['forget.mjs'], { ...process.env, TMPDIR: scratch, TEMP: scratch });
+  await expect.poll(() => readdirSync(scratch)).toEqual([]);
+});
+
+it('says why a cluster does not start', async () => {
+  await expect(startCluster({ nodes: 0 })).rejects.toThrow(/^The cluster did not start: --nodes takes/);
+  await expect(startCluster({ node: 1 } as object)).rejects.toThrow('startCluster has no option node');
+});
+
+it("prints package.json's version", async () => {
+  expect((await run(['--', 'cli.js', '--version'])).stdout).toBe(`drydock ${manifest.version}\n`);
+});
