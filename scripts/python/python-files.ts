@@ -33,6 +33,7 @@ export async function copyPythonFiles(folder: string): Promise<void> {
   const { info } = JSON.parse(await readFile(path.join(pyodideFolder, 'pyodide-lock.json'), 'utf8'));
   if (info.python !== pythonVersion) throw new Error(`pyodide has Python ${info.python}: change python-version.ts`);
   const wheels = await fetchWheels(cacheFolder).catch((error: unknown): readonly Wheel[] => {
+    if (messageOf(error).includes('checksum')) throw error;
     console.warn(`This build has no pip, and no Flask for lessons: ${messageOf(error)}. See docs/fidelity/python.md.`);
     return [];
   });
@@ -58,7 +59,9 @@ async function cached(inputs: readonly string[], make: (folder: string) => Promi
   const own = await mkdtemp(`${folder}-`);
   try {
     await make(own);
-    await rename(own, folder).catch(() => undefined); // another build was quicker
+    await rename(own, folder).catch((error: unknown) => {
+      if (!existsSync(folder)) throw error; // else another build was quicker
+    });
   } finally {
     await rm(own, { recursive: true, force: true });
   }

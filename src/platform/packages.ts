@@ -34,6 +34,8 @@ export interface PythonFile {
   readonly requiresPython: string | undefined;
   /** True if its authors have withdrawn it. */
   readonly isYanked: boolean;
+  /** Why the index was not reached, if the file is listed only because it was downloaded before. */
+  readonly offlineReason?: string;
 }
 
 /** totalBytes is 0 if the server does not tell it. */

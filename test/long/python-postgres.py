@@ -7,6 +7,7 @@ import unittest
 
 import psycopg
 import psycopg2
+import psycopg2.errorcodes
 import psycopg2.extras
 import psycopg2.pool
 import sqlalchemy
@@ -30,14 +31,16 @@ class Psycopg2(unittest.TestCase):
 
     def test_inserts_many_and_copies(self):
         psycopg2.extras.execute_values(self.cursor, "insert into notes (text) values %s", [("a",), ("b%",)])
-        self.cursor.copy_expert("copy notes (text) from stdin", io.StringIO("c\n"))
+        self.cursor.copy_from(io.StringIO("c\n"), "notes", columns=["text"])
         self.cursor.copy_expert("copy notes (text) to stdout", copied := io.StringIO())
         self.assertEqual(copied.getvalue(), "a\nb%\nc\n")
+        self.cursor.callproc("upper", ["a"])
+        self.assertEqual(next(self.cursor), ("A",))
 
     def test_names_errors(self):
         with self.assertRaises(psycopg2.IntegrityError) as caught:
             self.cursor.execute("insert into notes (id) values (1), (1)")
-        self.assertEqual(caught.exception.pgcode, "23505")
+        self.assertEqual((caught.exception.pgcode, psycopg2.errorcodes.UNIQUE_VIOLATION), ("23505", "23505"))
 
 
 class Others(unittest.TestCase):

@@ -32,7 +32,7 @@ describe('Python without downloads', () => {
     const slow = 'curl -s localhost:8000/slow & sleep 1';
     expect(await sh(serve('gunicorn -w 2 app:app', 'localhost:8000', slow))).toBe('hello\nslow\nexit 0\n');
     const change =
-      'sleep 2; sed -i s/hello/again/ app.py; until curl -s localhost:5000 | grep again; do sleep 0.3; done';
+      'sleep 2; echo "(" >> app.py; until grep -q Waiting /tmp/log; do sleep 0.3; done; sleep 1; sed -i "s/hello/again/; \\$d" app.py; until curl -s localhost:5000 | grep again; do sleep 0.3; done';
     expect(await sh(serve('flask run --debug', 'localhost:5000', change))).toBe('hello\nagain\nexit 0\n');
     expect(await sh('gunicorn nothing:app; echo $?')).toMatch(/No module named 'nothing'\n.*failed to boot\.\n3\n$/);
     expect(await sh('pip install requests')).toMatch(
@@ -109,6 +109,7 @@ END`);
 
   it.each([
     ['flask==1.1.4 markupsafe==2.0.1', 'flask run', 'localhost:5000'],
+    ['flask werkzeug==2.2.2', 'env -i /usr/local/bin/flask run', 'localhost:5000'],
     ['flask==2.0.3 werkzeug==2.0.3', 'flask run', 'localhost:5000'],
     ['flask==2.3.1 gunicorn==20.0.4', 'gunicorn app:app', 'localhost:8000'],
     ['django==3.2.25', 'django-admin startproject a . && python manage.py runserver', 'localhost:8000/admin/login/'],
@@ -123,5 +124,7 @@ END`);
     expect(await sh('pip install -q uwsgi')).toMatch(/^ERROR: uwsgi has native code, .* Use gunicorn instead/);
     expect(await sh('pip install -q pydantic-core==2.14.5')).toMatch(/native code, .* Use pydantic-core==2\.\d+/);
     expect(await sh('pip install -q django==2.2')).toMatch(/Use django>=3\.2\n$/);
+    for (const typo of ['django==4.2.70', 'black==99'])
+      expect(await sh(`pip install -q ${typo}`)).toMatch(/No matching distribution found for \S+\n$/);
   });
 });

@@ -41,14 +41,20 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function open(indexUrl: string | undefined, { downloads = true, cacheFolder = mkdtempSync(join(folder, 'cache-')) } = {}) {
+function open(
+  indexUrl: string | undefined,
+  { downloads = true, cacheFolder = mkdtempSync(join(folder, 'cache-')) } = {},
+) {
   return openPythonIndex({ cacheFolder, downloads, environment: { PIP_CONFIG_FILE: '/dev/null' } }, indexUrl);
 }
 
 describe("Python's package index", () => {
   it('lists a project in both formats, without addresses', async () => {
     expect(await (await open(`http://${host}/json`)).list('a')).toEqual([listed]);
-    expect(await (await open(`http://${host}/html/`)).list('a')).toEqual([listed, { name: 'a-0.1.tar.gz', isYanked: true }]);
+    expect(await (await open(`http://${host}/html/`)).list('a')).toEqual([
+      listed,
+      { name: 'a-0.1.tar.gz', isYanked: true },
+    ]);
     expect(await (await open(`http://${host}/json`)).list('unknown')).toEqual([]);
   });
 
@@ -58,12 +64,18 @@ describe("Python's package index", () => {
     await online.list('a');
     expect(String(await online.fetch('a', wheel))).toBe('wheel');
     const offline = await open(undefined, { downloads: false, cacheFolder });
-    expect(await offline.list('a')).toEqual([listed]);
+    expect(await offline.list('a')).toEqual([{ ...listed, offlineReason: expect.stringContaining('switched off') }]);
     expect(String(await offline.fetch('a', wheel))).toBe('wheel');
     await expect(offline.list('b')).rejects.toThrow('downloads are switched off');
     writeFileSync(join(cacheFolder, 'pip', 'a', wheel), 'wheeL');
     await expect(offline.fetch('a', wheel)).rejects.toThrow("can't be downloaded now");
     expect(String(await online.fetch('a', wheel))).toBe('wheel');
+  });
+
+  it('goes on if an extra index fails', async () => {
+    const environment = { PIP_CONFIG_FILE: '/dev/null', PIP_EXTRA_INDEX_URL: `http://${host}/locked` };
+    const index = await openPythonIndex({ cacheFolder: folder, downloads: true, environment }, `http://${host}/json`);
+    expect(await index.list('a')).toEqual([listed]);
   });
 
   it('sends the login of its address, and never shows it', async () => {

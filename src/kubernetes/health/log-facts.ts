@@ -12,7 +12,8 @@ export interface LogFacts {
 const noise =
   /^\s*(at |\^+\s*$|Node\.js v\d|[{}\])]*\s*$|goroutine \d|exit status \d|File "|npm (ERR!|error))|^\s+\w+: .*,?$/;
 const error = /\b(\w*Error|\w*Exception|panic|fatal|ERROR|FATAL|cannot|can't|could not|not found|No such)\b/;
-const listens = /\b(?:listen\w*|running|started|serving|ready|development server)\b.*?(?:\bport\W{1,3}|[:\]]|\bon )(\d{2,5})\b/i;
+const listens =
+  /\b(?:listen\w*|running|started|serving|ready|development server)\b.*?(?:\bport\W{1,3}|[:\]]|\bon )(\d{2,5})\b/i;
 /** Longer lines are cut after this many characters. */
 const lengthMax = 300;
 

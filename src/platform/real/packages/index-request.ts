@@ -65,7 +65,7 @@ async function send(url: URL, accept: string, config: PipConfig, environment: No
     rejectUnauthorized: !isTrusted,
     timeout: silenceMsMax,
     signal: AbortSignal.timeout(requestMsMax),
-    ...(config.cert === undefined ? {} : { secureContext: await authoritiesOf(config.cert) }),
+    ...(url.protocol === 'https:' ? { secureContext: await authoritiesOf(config.cert) } : {}),
   };
   return new Promise<http.IncomingMessage>((resolve, reject) => {
     const request = client.get(url, options, resolve);
@@ -77,16 +77,24 @@ async function send(url: URL, accept: string, config: PipConfig, environment: No
 }
 
 /** Reading a file of authorities takes tens of milliseconds, so each is read once. */
-const contexts = new Map<string, tls.SecureContext>();
+const contexts = new Map<string | undefined, tls.SecureContext>();
 
-async function authoritiesOf(file: string): Promise<tls.SecureContext> {
+/** Without a file: those of Node.js and, where it can read them, of the system, as in pip. */
+async function authoritiesOf(file: string | undefined): Promise<tls.SecureContext> {
   try {
-    const context = contexts.get(file) ?? tls.createSecureContext({ ca: await readFile(file) });
+    const context =
+      contexts.get(file) ??
+      tls.createSecureContext(file === undefined ? usualAuthorities() : { ca: await readFile(file) });
     contexts.set(file, context);
     return context;
   } catch (error) {
     throw new Error(`the certificates that pip is configured with can't be read: ${messageOf(error)}`);
   }
+}
+
+function usualAuthorities(): tls.SecureContextOptions {
+  if (typeof tls.getCACertificates !== 'function') return {};
+  return { ca: [...tls.getCACertificates('default'), ...tls.getCACertificates('system')] };
 }
 
 async function bodyOf(response: http.IncomingMessage, url: URL): Promise<Buffer> {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -30,7 +31,7 @@ export async function readPipConfig(environment: NodeJS.ProcessEnv): Promise<Pip
   return {
     indexUrl: get('index-url')?.trim(),
     extraIndexUrls: list('extra-index-url'),
-    cert: get('cert') ?? environment['REQUESTS_CA_BUNDLE'],
+    cert: get('cert') || environment['REQUESTS_CA_BUNDLE'] || undefined,
     proxy: get('proxy'),
     trustedHosts: list('trusted-host'),
     hasNoIndex: /^(?:1|y|yes|t|true|on)$/i.test(get('no-index') ?? ''),
@@ -43,17 +44,20 @@ function configFiles(environment: NodeJS.ProcessEnv): readonly string[] {
   if (chosen === '/dev/null' || chosen === 'nul') return [];
   const home = environment['HOME'] ?? homedir();
   const below = (folder: string | undefined, name: string) => (folder ? [path.join(folder, name)] : []);
-  return [
+  const shared = [
     '/etc/xdg/pip/pip.conf',
     '/etc/pip.conf',
     '/Library/Application Support/pip/pip.conf',
     ...below(environment['ProgramData'], 'pip/pip.ini'),
+  ];
+  if (chosen && existsSync(chosen)) return [...shared, chosen];
+  return [
+    ...shared,
     ...['.pip/pip.conf', 'pip/pip.ini', 'Library/Application Support/pip/pip.conf'].flatMap((name) =>
       below(home, name),
     ),
     ...below(environment['XDG_CONFIG_HOME'] || path.join(home, '.config'), 'pip/pip.conf'),
     ...below(environment['APPDATA'], 'pip/pip.ini'),
-    ...(chosen ? [chosen] : []),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { randomUUID, subtle } from 'node:crypto';
 import { mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { messageOf } from '../../../base/index.ts';
 import type { PythonFile, PythonIndex } from '../../packages.ts';
 import { system } from '../systems/index.ts';
 import { type ListedFile, listingTypes, packageFileName, readListing } from './index-listing.ts';
@@ -29,19 +30,23 @@ export async function openPythonIndex(
     return path.join(options.cacheFolder, 'pip', project);
   };
   const listed = new Map<string, readonly ListedFile[]>();
+  const askOne = async (index: string, project: string): Promise<readonly ListedFile[]> => {
+    if (!URL.canParse(index)) throw new Error("the index-url of this machine's pip is not an address");
+    const answer = await get(new URL(`${index.replace(/\/$/, '')}/${project}/`), listingTypes);
+    if (answer === undefined) return [];
+    return readListing(answer).map((file) => ({ ...file, url: withLogin(new URL(file.url), answer.url).href }));
+  };
   const ask = async (project: string) => {
     const indexUrl = config.indexUrl ?? defaultUrl;
     if (!options.downloads) throw new Error(offText);
     if (config.hasNoIndex) throw new Error("this machine's pip is configured with no-index");
     if (indexUrl === undefined) throw new Error(noIndexText);
-    const files: ListedFile[] = [];
-    for (const index of [indexUrl, ...config.extraIndexUrls]) {
-      if (!URL.canParse(index)) throw new Error("the index-url of this machine's pip is not an address");
-      const answer = await get(new URL(`${index.replace(/\/$/, '')}/${project}/`), listingTypes);
-      if (answer === undefined) continue;
-      for (const file of readListing(answer))
-        files.push({ ...file, url: withLogin(new URL(file.url), answer.url).href });
-    }
+    const answers = await Promise.allSettled(
+      [indexUrl, ...config.extraIndexUrls].map((index) => askOne(index, project)),
+    );
+    const files = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
+    const failure = answers.find((answer) => answer.status === 'rejected');
+    if (failure !== undefined && files.length === 0) throw failure.reason;
     listed.set(project, files);
     return files.map(withoutUrl);
   };
@@ -51,7 +56,7 @@ export async function openPythonIndex(
       return ask(project).catch(async (error: unknown) => {
         const kept = await keptFiles(folder);
         if (kept.length === 0) throw error;
-        return kept;
+        return kept.map((file) => ({ ...file, offlineReason: messageOf(error) }));
       });
     },
     async fetch(project, name) {

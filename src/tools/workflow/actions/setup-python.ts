@@ -1,6 +1,6 @@
 import { decodeText, messageOf } from '../../../base/index.ts';
 import { pullImage } from '../container/images.ts';
-import { fileEntry, folderEntry, runnerFolder, textIn } from '../container/job-container.ts';
+import { fileEntry, runnerFolder, textIn } from '../container/job-container.ts';
 import { resolveIn } from '../container/paths.ts';
 import type { RunningStep } from '../run/run.ts';
 import { type Action, linesOf } from './action.ts';
@@ -25,7 +25,6 @@ export const setupPython: Action = {
         fileEntry(`${folder}/python${end}`, '#!drydock python\n', 0o755),
         fileEntry(`${folder}/pip${end}`, pipScript, 0o755),
       ]),
-      folderEntry(`/usr/local/lib/python${minor}/site-packages`),
     ]);
     if (!path.join(':').split(':').includes(scriptsFolder)) path.push(scriptsFolder);
     path.unshift(folder);

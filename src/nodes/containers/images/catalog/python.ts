@@ -40,7 +40,7 @@ export function pipCommands(folder: string, ...moreNames: readonly string[]): La
   return Object.fromEntries(['pip', 'pip3', ...moreNames].map((name) => [`${folder}/${name}`, { text, mode: 0o755 }]));
 }
 
-/** python. All tags run the lab's one version. PYTHON_VERSION decides the paths of packages. */
+/** python. All tags run the lab's one version. The name of the command python3.N decides the paths of packages. */
 export const pythonFamily: ImageFamily = {
   repository: 'python',
   published,

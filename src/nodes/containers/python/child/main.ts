@@ -45,7 +45,9 @@ async function main(): Promise<number> {
 }
 
 function fail(error: unknown): never {
-  process.stderr.write(`python: the interpreter has failed: ${error instanceof Error ? error.message : String(error)}\n`);
+  process.stderr.write(
+    `python: the interpreter has failed: ${error instanceof Error ? error.message : String(error)}\n`,
+  );
   process.exit(134);
 }
 

@@ -3,36 +3,13 @@
 import os
 import sys
 import threading
-import time
 import types
 from collections.abc import Callable
 from typing import Any
 
 from . import scheduler
 from .imports import patches
-
-_POLL_SECONDS = 1
-
-
-def _restart_on_change() -> None:
-    """Starts the program again when one of its own modules changes."""
-    folder, environment = os.getcwd(), dict(os.environ)
-
-    def watch() -> None:
-        times: dict[str, float] = {}
-        while True:
-            paths = [getattr(module, "__dict__", {}).get("__file__") for module in list(sys.modules.values())]
-            for path in paths:
-                if not path or path.startswith("/lib/") or "/site-packages/" in path or not os.path.exists(path):
-                    continue
-                if times.setdefault(path, os.path.getmtime(path)) != os.path.getmtime(path):
-                    sys.stdout.flush()
-                    print(f" * Detected change in {path!r}, reloading", file=sys.stderr)
-                    os.chdir(folder)
-                    os.execve(sys.executable, sys.orig_argv, environment)
-            time.sleep(_POLL_SECONDS)
-
-    threading.Thread(target=watch, daemon=True).start()
+from .reloader import restart_on_change
 
 
 def _exit_on_sigterm() -> None:
@@ -45,7 +22,7 @@ def _exit_on_sigterm() -> None:
 def _flask_debug(module: types.ModuleType) -> None:
     def run_with_reloader(main: Callable[[], None], *_: object, **__: object) -> None:
         _exit_on_sigterm()
-        _restart_on_change()
+        restart_on_change()
         main()
 
     module.run_with_reloader = run_with_reloader
@@ -62,7 +39,7 @@ def _runserver(module: types.ModuleType) -> None:
     def run_with_reloader(main: Callable[..., None], *args: object, **kwargs: object) -> None:
         _exit_on_sigterm()
         module.logger.info("Watching for file changes with StatReloader")
-        _restart_on_change()
+        restart_on_change()
         try:
             main(*args, **kwargs)
         except KeyboardInterrupt:
@@ -80,7 +57,7 @@ def _uvicorn(module: types.ModuleType) -> None:
         if config.workers > 1:
             module.logger.info("This lab runs one worker process, not %d", config.workers)
         if config.reload:
-            _restart_on_change()
+            restart_on_change()
         config.workers, config.reload = 1, False
 
     module.Config.__init__ = __init__
@@ -95,7 +72,7 @@ def _gunicorn(module: types.ModuleType) -> None:
         config, log = master.cfg, master.log
         if config.reload:
             config.set("reload", False)
-            _restart_on_change()
+            restart_on_change()
         worker = master.worker_class(1, os.getppid(), master.LISTENERS, master.app, master.timeout / 2, config, log)
         worker.pid = os.getpid()
         worker.tmp.notify = lambda: None  # no master watches it

@@ -1,6 +1,8 @@
 """Where Python is installed, and where its packages are. The paths have the version that the image names."""
 
+import functools
 import os
+import re
 import site
 import sys
 import sysconfig
@@ -9,9 +11,16 @@ RUNNING = "%d.%d" % sys.version_info[:2]
 _BUNDLED = ["/lib/python%d%d.zip" % sys.version_info[:2], "/lib/drydock.zip"]
 
 
+@functools.cache
+def image_version() -> str | None:
+    """3.11 in the image python:3.11.6, from the name of a command. None in an image of another kind."""
+    names = os.listdir("/usr/local/bin") if os.path.isdir("/usr/local/bin") else []
+    return next((name.removeprefix("python") for name in names if re.fullmatch(r"python3\.\d+", name)), None)
+
+
 def named_version() -> str:
-    """3.11 in the image python:3.11.6. Dockerfiles copy folders such as /usr/local/lib/python3.11/site-packages."""
-    return ".".join(os.environ.get("PYTHON_VERSION", RUNNING).split(".")[:2])
+    """The version in paths. Dockerfiles copy folders such as /usr/local/lib/python3.11/site-packages."""
+    return image_version() or RUNNING
 
 
 def set_paths(executable: str, reads_environment: bool, has_user_site: bool) -> None:

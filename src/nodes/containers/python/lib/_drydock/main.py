@@ -21,7 +21,7 @@ import warnings
 from importlib.machinery import SourceFileLoader
 from typing import Any
 
-from . import host, installation, old_python, scheduler
+from . import host, installation, old_python, reloader, scheduler
 
 _USAGE = "usage: python [option] ... [-c cmd | -m mod | file | -] [arg] ..."
 
@@ -38,6 +38,8 @@ def run(js: Any, start: str) -> int:
         old_python.restore()
         warnings._processoptions(filter(None, [*os.environ.get("PYTHONWARNINGS", "").split(","), options.get("-W")]))
         code = _exit_code_of(lambda: _run_program(options, rest))
+        if code not in (0, 130):
+            _exit_code_of(reloader.wait_for_repair)
     except getopt.GetoptError as error:
         os.write(2, f"Unknown option: -{error.opt}\n{_USAGE}\n".encode())
         code = 2
@@ -49,7 +51,7 @@ def run(js: Any, start: str) -> int:
 
 
 def _leave_snapshot(js: Any, start: dict[str, Any]) -> None:
-    """Replaces what was the build's."""
+    """The snapshot has the environment, time and random state of the build. This sets those of the container."""
     host.js, host.start, scheduler.is_running = js, start, True
     _asyncio._set_running_loop(None)
     os.environ.clear()

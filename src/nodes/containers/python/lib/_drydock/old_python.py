@@ -3,7 +3,6 @@
 import ast
 import asyncio
 import importlib.util
-import os
 import pkgutil
 import threading
 import types
@@ -11,11 +10,11 @@ import warnings
 from typing import Any
 
 from .imports import patches
-from .installation import RUNNING, named_version
+from .installation import RUNNING, image_version
 
 
 def restore() -> None:
-    if "PYTHON_VERSION" in os.environ and named_version() == RUNNING:
+    if image_version() == RUNNING:
         return
     pkgutil.get_loader = pkgutil.find_loader = _get_loader
     pkgutil.ImpImporter = type("ImpImporter", (), {})

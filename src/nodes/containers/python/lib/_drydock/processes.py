@@ -123,5 +123,5 @@ def install() -> None:
         setgid=_change_user,
         uname=lambda: os.uname_result(("Linux", host.start["hostname"], "6.8.0", "#1", "wasm32")),
     )
-    # Classes keep such functions, and C functions don't become methods there.
+    # Some classes have these as attributes. Without staticmethod, they would get `self` there.
     vars(os).update({name: staticmethod(function) for name, function in functions.items()})

@@ -5,9 +5,7 @@ import importlib
 import sys
 import sysconfig
 
-from pyodide.ffi import to_js
-
-from . import descriptors, host, imports, processes, signals, sockets, threads
+from . import descriptors, host, imports, password_hashes, processes, signals, sockets, threads
 
 # Pyodide has imported these for a browser, and has changed some.
 _IMPORTED_AGAIN = "threading _threading_local queue socket selectors asyncio concurrent logging signal subprocess ssl"
@@ -26,25 +24,11 @@ def prepare() -> None:
     for name in list(sys.modules):
         if name.split(".")[0] in _IMPORTED_AGAIN.split():
             del sys.modules[name]
-    for part in threads, descriptors, sockets, signals, processes, imports:
+    for part in threads, descriptors, sockets, signals, processes, imports, password_hashes:
         part.install()
     host.start.update(hostname="", pid=1)
     for name in *_IMPORTED_AHEAD.split(), "_drydock.main", "_drydock.frameworks", "_drydock.old_python":
         importlib.import_module(name)
-    _add_password_hashes()
     sys.modules["platform"]._uname_cache = None
     gc.collect()
     gc.freeze()  # later collections skip all this
-
-
-def _add_password_hashes() -> None:
-    import hashlib
-
-    def pbkdf2_hmac(hash_name: str, password: bytes, salt: bytes, iterations: int, dklen: int | None = None) -> bytes:
-        length = dklen or hashlib.new(hash_name).digest_size
-        return host.js.pbkdf2(hash_name, to_js(bytes(password)), to_js(bytes(salt)), iterations, length).to_bytes()
-
-    def scrypt(password: bytes, *, salt: bytes, n: int, r: int, p: int, maxmem: int = 0, dklen: int = 64) -> bytes:
-        return host.js.scrypt(to_js(bytes(password)), to_js(bytes(salt)), n, r, p, dklen).to_bytes()
-
-    vars(hashlib).update(pbkdf2_hmac=pbkdf2_hmac, scrypt=scrypt)

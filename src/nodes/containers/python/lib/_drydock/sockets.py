@@ -3,7 +3,6 @@
 import _socket
 import errno
 import os
-import time
 from typing import Any
 
 from pyodide.ffi import to_js
@@ -236,4 +235,3 @@ def install() -> None:
         SO_REUSEADDR=2,
         SO_REUSEPORT=15,
     )
-    time.sleep = staticmethod(scheduler.sleep)

@@ -2,6 +2,7 @@
 
 import _thread
 import sys
+import time
 import traceback
 from collections.abc import Callable
 
@@ -114,6 +115,7 @@ def install() -> None:
         _get_main_thread_ident=lambda: scheduler.MAIN_THREAD,
         _shutdown=_join_all,
     )
+    time.sleep = staticmethod(scheduler.sleep)
     # These are written in C, which sees only one thread. The standard library also has each in Python.
     sys.modules["_queue"] = None
     import threading

@@ -9,8 +9,8 @@ OPTIONAL_NATIVE = set(
 """These work without their C part, so their wheel for Linux serves as a pure one."""
 
 STAND_INS = {
-    "psycopg2": "2.9.11",
-    "psycopg2-binary": "2.9.11",
+    "psycopg2": "2.7.7 2.8.6 2.9.11",
+    "psycopg2-binary": "2.7.7 2.8.6 2.9.11",
     "psycopg-binary": "3.3.0",
     "psycopg-c": "3.3.0",
     "greenlet": "3.2.4",
@@ -19,17 +19,20 @@ STAND_INS = {
     "uvloop": "0.22.1",
     "watchfiles": "1.1.1",
 }
-"""The lab makes a wheel for these, in the version that is asked for, or else in this one. Those of psycopg2 lead to the
+"""The lab makes a wheel for these, in the version that is asked for, or else in one of these. Those of psycopg2 lead to the
 lab's own version. The others are empty, because their users work without them."""
 
 INSTEAD = {
     "asyncpg": "psycopg, which also has an async interface",
     "bcrypt": "hashlib.scrypt or werkzeug.security",
+    "cryptography": "hashlib, hmac and secrets",
     "eventlet": "gunicorn's default worker",
     "gevent": "gunicorn's default worker",
     "lxml": "xml.etree.ElementTree or html.parser",
     "mysqlclient": "psycopg2 with PostgreSQL, or sqlite3",
     "orjson": "json",
+    "pandas": "csv and statistics",
+    "pillow": "pypng or SVG",
     "psutil": "the files of /proc",
     "ujson": "json",
     "uwsgi": "gunicorn",
@@ -46,4 +49,4 @@ OLDEST_WORKING = {
     "django": "3.2",
     "pydantic": "2.12",
 }
-"""Older versions of these are installed without an error, but fail in this Python."""
+"""Older versions of these fail in this Python, so pip refuses them."""

@@ -9,6 +9,12 @@ from ..imports import patches
 from . import known
 
 _log = logging.getLogger("pip.drydock")
+_prefers_bundle = True
+"""While true, a bundled wheel that fits is the only candidate, so that lessons need no network."""
+
+
+class _Conflict(Exception):
+    """Other versions than the bundled ones may fit together."""
 
 
 @patches("pip._vendor.packaging.tags")
@@ -74,12 +80,11 @@ def _candidates(module: ModuleType) -> None:
         return find_local(finder, project_name) + [candidate for candidate in listed if candidate.version >= oldest]
 
     def find_best_candidate(finder: Any, project_name: str, specifier: Any = None, hashes: Any = None) -> Any:
-        """What the lab has itself comes first, so that lessons need no network."""
         project = module.canonicalize_name(project_name)
-        links = sources.bundled_links(project)
+        links = sources.bundled_links(project) if _prefers_bundle else []
         if project in known.STAND_INS:
             named = [one.version for one in specifier or [] if one.operator in ("==", ">=", "~=")]
-            versions = [known.STAND_INS[project], *(version.replace("*", "0") for version in named)]
+            versions = [*known.STAND_INS[project].split(), *(version.replace("*", "0") for version in named)]
             links = [sources.stand_in_link(project, version) for version in versions]
         if finder.search_scope.no_index:
             links = []
@@ -92,7 +97,7 @@ def _candidates(module: ModuleType) -> None:
 
 @patches("pip._internal.resolution.resolvelib.factory")
 def _refusals(module: ModuleType) -> None:
-    from . import sources
+    from .refusals import refusal_of
 
     collect, report = module.Factory.collect_root_requirements, module.Factory._report_single_requirement_conflict
 
@@ -103,24 +108,38 @@ def _refusals(module: ModuleType) -> None:
         return collect(factory, others)
 
     def explain(factory: Any, requirement: Any, parent: Any) -> Exception:
-        project = requirement.project_name
-        wanted = requirement.format_for_error() + (f" (from {parent.name})" if parent else "")
-        if factory._finder.search_scope.no_index:
+        _, wanted = requirement.get_candidate_lookup()
+        if wanted is None or factory._finder.search_scope.no_index:
             return report(factory, requirement, parent)
-        versions = [candidate.version for candidate in factory._finder.find_all_candidates(project)]
-        if project in known.OLDEST_WORKING and versions:
-            return module.DistributionNotFound(
-                f"No version of {wanted} works with this lab's Python. Use {project}>={known.OLDEST_WORKING[project]}"
-            )
-        if project in known.OPTIONAL_NATIVE or not sources.is_native(project):
+        usable = [candidate.version for candidate in factory._finder.find_all_candidates(requirement.project_name)]
+        if not (refusal := refusal_of(requirement.project_name, wanted.specifier, usable)):
             return report(factory, requirement, parent)
-        way = f"{project}=={max(versions)}" if versions else known.INSTEAD.get(project, "a package in pure Python")
-        return module.DistributionNotFound(
-            f"{wanted} has native code, which this lab can't run. Use {way} instead, or a real cluster (Choose Cluster)"
-        )
+        origin = f" (from {parent.name})" if parent else ""
+        return module.DistributionNotFound(f"{requirement.format_for_error()}{origin} {refusal}")
 
+    def describe_failure(factory: Any, failure: Any, *args: object) -> Exception:
+        if _prefers_bundle and len(failure.causes) > 1:
+            raise _Conflict
+        return describe(factory, failure, *args)
+
+    describe, module.Factory.get_installation_error = module.Factory.get_installation_error, describe_failure
     module.Factory.collect_root_requirements = collect_without_pip
     module.Factory._report_single_requirement_conflict = explain
+
+
+@patches("pip._internal.resolution.resolvelib.resolver")
+def _second_try(module: ModuleType) -> None:
+    resolve = module.Resolver.resolve
+
+    def resolve_twice(resolver: Any, *args: object, **kwargs: object) -> Any:
+        global _prefers_bundle
+        try:
+            return resolve(resolver, *args, **kwargs)
+        except _Conflict:
+            _prefers_bundle = False
+        return resolve(resolver, *args, **kwargs)
+
+    module.Resolver.resolve = resolve_twice
 
 
 @patches("pip._internal.metadata.importlib._dists")
@@ -139,7 +158,7 @@ def _missing_dependencies(module: ModuleType) -> None:
 
 
 @patches("pip._internal.operations.install.wheel")
-def _no_bytecode(module: ModuleType) -> None:
+def _install_without_compiling(module: ModuleType) -> None:
     install = module.install_wheel
 
     def install_wheel(name: str, *args: object, **kwargs: object) -> None:

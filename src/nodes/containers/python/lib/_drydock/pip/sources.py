@@ -33,13 +33,13 @@ def stand_in_link(project: str, version: str) -> Link:
 
 def index_links(project: str) -> list[Link]:
     """The sources of a project with native code are left out, because nothing here compiles C."""
-    files = [file for file in _listing(project) if file["name"].endswith(".whl") or not is_native(project)]
+    files = [file for file in listing(project) if file["name"].endswith(".whl") or not _is_native(project)]
     return list({link.filename: link for link in (_link("index", project, file) for file in files)}.values())
 
 
 @functools.cache
-def is_native(project: str) -> bool:
-    names = (file["name"] for file in _listing(project))
+def _is_native(project: str) -> bool:
+    names = (file["name"] for file in listing(project))
     return project in known.INSTEAD or any(name.endswith(".whl") and not name.endswith("-any.whl") for name in names)
 
 
@@ -65,7 +65,7 @@ def _link(source: str, project: str, file: dict) -> Link:
 
 
 @functools.cache
-def _listing(project: str) -> list[dict]:
+def listing(project: str) -> list[dict]:
     return _or_raise(project, json.loads(host.js.listProject(project)))
 
 

@@ -8,7 +8,7 @@ from typing import Any
 def load_psycopg2(namespace: dict[str, Any], version: str) -> None:
     """Fills the package psycopg2 that pip has installed."""
     modules = {name: f"psycopg.{name}" for name in ("errors", "sql")}
-    modules |= {name: f"{__name__}.psycopg2.{name}" for name in ("extensions", "extras", "pool")}
+    modules |= {name: f"{__name__}.psycopg2.{name}" for name in ("errorcodes", "extensions", "extras", "pool")}
     for name, source in modules.items():
         namespace[name] = sys.modules[f"psycopg2.{name}"] = importlib.import_module(source)
     top = vars(importlib.import_module(f"{__name__}.psycopg2"))

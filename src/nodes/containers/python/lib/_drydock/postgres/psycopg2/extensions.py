@@ -81,6 +81,12 @@ def _all_adapted(values: Any) -> Any:
     return [_adapted(value) for value in values] if values else None
 
 
+def _copy_statement(table: str, columns: Any, direction: str, separator: str, null: str) -> sql.Composed:
+    names = sql.SQL("({})").format(sql.SQL(", ").join(map(sql.Identifier, columns))) if columns else sql.SQL("")
+    parts = sql.Identifier(table), names, sql.SQL(direction), separator, null
+    return sql.SQL("COPY {} {} {} WITH DELIMITER AS {} NULL AS {}").format(*parts)
+
+
 class cursor:
     _row_factory = staticmethod(rows.tuple_row)
 
@@ -100,6 +106,9 @@ class cursor:
     def __iter__(self) -> Iterator[Any]:
         return iter(self._inner)
 
+    def __next__(self) -> Any:
+        return next(iter(self._inner))
+
     def mogrify(self, query: Any, vars: Any = None) -> bytes:
         return self._inner.mogrify(query, _all_adapted(vars)).encode()
 
@@ -114,6 +123,16 @@ class cursor:
 
     def fetchmany(self, size: int | None = None) -> list:
         return self._inner.fetchmany(size or self.arraysize)
+
+    def callproc(self, name: str, values: Any = ()) -> Any:
+        self.execute(f"SELECT * FROM {name}({', '.join(['%s'] * len(values))})", values)
+        return values
+
+    def copy_from(self, file: Any, table: str, sep: str = "\t", null: str = "\\N", size: int = 8192, columns: Any = None) -> None:
+        self.copy_expert(_copy_statement(table, columns, "FROM STDIN", sep, null), file, size)
+
+    def copy_to(self, file: Any, table: str, sep: str = "\t", null: str = "\\N", columns: Any = None) -> None:
+        self.copy_expert(_copy_statement(table, columns, "TO STDOUT", sep, null), file)
 
     def copy_expert(self, statement: str, file: Any, size: int = 8192) -> None:
         with self._inner.copy(statement) as copy:
@@ -154,6 +173,10 @@ class connection:
     def isolation_level(self) -> int | None:
         name = getattr(self._inner.isolation_level, "name", None)
         return next((number for number in _LEVELS if _LEVELS[number] == name), None)
+
+    @isolation_level.setter
+    def isolation_level(self, level: Any) -> None:
+        self.set_session(isolation_level=level or "DEFAULT")
 
     def cursor(self, name: str | None = None, cursor_factory: Any = None, **_: object) -> cursor:
         return (cursor_factory or self.cursor_factory or cursor)(self, name)
