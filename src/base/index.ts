@@ -47,3 +47,4 @@ export { placeholderFor, placeholderPrefix } from './placeholder-image.ts';
 export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';
+export { createLogFilter, withoutControls, withoutLinks, withoutMarkdownLinks } from './foreign-text.ts';

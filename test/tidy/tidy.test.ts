@@ -66,6 +66,21 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     allowed: ['src/kubernetes/api/api-version.ts'],
     instead: 'splitApiVersion',
   },
+  {
+    call: /\bshow(Error|Warning|Information)Message\b/,
+    allowed: ['src/editor/extension/ui/notifications.ts', 'src/editor/extension/ui/ask.ts'],
+    instead: 'ui/notifications.ts, which shows no links,',
+  },
+  {
+    call: /\bProgressLocation\b|\b(show|create)InputBox\b/,
+    allowed: ['src/editor/extension/ui/short-notices.ts', 'src/editor/extension/ui/ask.ts'],
+    instead: 'withProgress and askText, which show no links,',
+  },
+  {
+    call: /\bMarkdownString\((?!\s*withoutMarkdownLinks\()|\bappendMarkdown\(|\bMarkupKind\.Markdown\b/,
+    allowed: ['src/editor/language/lsp-forms.ts'],
+    instead: 'withoutMarkdownLinks or toMarkdown',
+  },
   { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },
   { call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/, allowed: [], instead: 'sharing the frozen object' },
   { call: /\bas any\b|: any\b|<any>/, allowed: [], instead: 'unknown, narrowed at the door' },

@@ -16,6 +16,7 @@ import {
 import type { Completion } from './completion/completion.ts';
 import type { Fix, Problem } from './problem.ts';
 import type { TextFile } from './text-file.ts';
+import { withoutMarkdownLinks } from '../../base/index.ts';
 
 const severities: Readonly<Record<Problem['severity'], DiagnosticSeverity>> = {
   error: DiagnosticSeverity.Error,
@@ -101,4 +102,8 @@ export function toCompletionItem(item: Completion, file: TextFile): CompletionIt
   };
 }
 
-export const toMarkdown = (value: string): MarkupContent => ({ kind: MarkupKind.Markdown, value });
+/** All Markdown of the server goes through here, because a CustomResourceDefinition brings its own descriptions. */
+export const toMarkdown = (text: string): MarkupContent => ({
+  kind: MarkupKind.Markdown,
+  value: withoutMarkdownLinks(text),
+});

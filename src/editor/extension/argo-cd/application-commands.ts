@@ -13,6 +13,7 @@ import { firstTextColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { diffTexts } from './application-diff.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /** The commands for Argo CD's Applications. They write what Argo CD's own page writes, so they work with it, too. */
 export function applicationCommands({ context, texts, withObject }: Parts) {
@@ -50,7 +51,7 @@ async function showDiff(texts: Texts, application: Application): Promise<unknown
   const { name } = application.metadata;
   const { live, desired } = diffTexts(application, t);
   if (application.status?.sync?.status !== 'OutOfSync')
-    return void vscode.window.showInformationMessage(t('{0} has no differences to show.', name));
+    return void showInformation(t('{0} has no differences to show.', name));
   const sides = [texts.show(`${name} (${t('in the cluster')}).yaml`, live), texts.show(`${name} (Git).yaml`, desired)];
   const options = { preview: true, viewColumn: firstTextColumn() };
   return vscode.commands.executeCommand('vscode.diff', ...sides, t('{0}: in the cluster ↔ in Git', name), options);
@@ -64,8 +65,7 @@ async function rollBack(session: ClusterSession, application: Application): Prom
     description: index === 0 ? t('synced last') : '',
     detail: new Date(deployed.deployedAt).toLocaleString(vscode.env.language),
   }));
-  if (items.length === 0)
-    return void vscode.window.showInformationMessage(t('{0} has not been synced yet.', application.metadata.name));
+  if (items.length === 0) return void showInformation(t('{0} has not been synced yet.', application.metadata.name));
   const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose the commit to roll back to') });
   if (picked === undefined) return undefined;
   const { revision, source } = picked.deployed;

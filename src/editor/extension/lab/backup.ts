@@ -4,6 +4,7 @@ import type { Restore, RestoredObjects } from '../../../kubernetes/api/index.ts'
 import { agrees } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /** Runs `drydock …` with this window's rights. Resolves with its output, and rejects with its error. */
 export type RunDrydock = (args: readonly string[]) => Promise<string>;
@@ -24,7 +25,7 @@ export async function backUp(run: RunDrydock, given: vscode.Uri | undefined): Pr
     }));
   if (file === undefined) return;
   await withProgress(t('Backing up the cluster'), () => run(['etcdctl', 'snapshot', 'save', file.fsPath]));
-  void vscode.window.showInformationMessage(
+  void showInformation(
     t(
       'Saved {0}. It holds all objects and Secrets, so keep it out of Git. It does not hold the files of volumes.',
       path.basename(file.fsPath),
@@ -52,7 +53,7 @@ async function restoreAfterAsking(run: RunDrydock, source: readonly string[], me
   const undo = t('Undo');
   const offerWayBack = async () => {
     const done = t('The cluster was restored, and its pods start anew. Before, it was at revision {0}.', undoRevision);
-    if ((await vscode.window.showInformationMessage(done, undo)) === undo)
+    if ((await showInformation(done, undo)) === undo)
       await vscode.commands.executeCommand('drydock.restoreRevision', undoRevision);
   };
   void offerWayBack();

@@ -5,6 +5,7 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { withProgress } from '../ui/short-notices.ts';
 import { childEnvironment } from './cluster-process.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /** The doctor gives up on each check after 30 seconds. */
 const doctorMsMax = 60_000;
@@ -25,9 +26,9 @@ export async function checkComputer(places: DoctorPlaces, texts: Texts): Promise
   const report = `${appName} ${vscode.version}, ${place}, ${trust}\n${findings}`;
   await vscode.window.showTextDocument(texts.show('drydock-doctor.txt', report), { preview: false });
   const copy = t('Copy');
-  void vscode.window
-    .showInformationMessage(t('This text is for a bug report. It has no secrets, user names or paths.'), copy)
-    .then((choice) => (choice === copy ? vscode.env.clipboard.writeText(report) : undefined));
+  void showInformation(t('This text is for a bug report. It has no secrets, user names or paths.'), copy).then(
+    (choice) => (choice === copy ? vscode.env.clipboard.writeText(report) : undefined),
+  );
 }
 
 /** Resolves with the doctor's report. If there is none, it says why: that is a finding too. */

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen, withoutLinks } from '../../../base/index.ts';
 import { type Client, createClient } from '../../../kubernetes/client/index.ts';
 import { untrustedFoldersOf } from '../../../kubernetes/health/index.ts';
 import type { TrustNotice } from '../../protocol/index.ts';
@@ -12,6 +12,7 @@ import { createHttpsTransport } from '../connection/https-transport.ts';
 import { type ClusterCredentials, parseCredentials, readKubeconfigText } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /**
  * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
@@ -168,10 +169,10 @@ export function showMissingTrust(trust: MissingTrust, view: Pick<vscode.TreeView
   let hasAsked = false;
   return trust.onDidChange(() => {
     const { notice } = trust;
-    view.message = notice?.text ?? '';
+    view.message = withoutLinks(notice?.text ?? '');
     if (notice === undefined || !trust.isHere || hasAsked) return;
     hasAsked = true;
-    void vscode.window.showInformationMessage(notice.text, notice.button).then((choice) => {
+    void showInformation(notice.text, notice.button).then((choice) => {
       if (choice !== undefined) void vscode.commands.executeCommand('drydock.trustFolder');
     });
   });

@@ -2,6 +2,7 @@ import * as vscode from 'vscode';
 import type { Reason } from '../../../kubernetes/health/index.ts';
 import { t } from '../ui/l10n.ts';
 import { say, sayWhy } from '../ui/translate-health.ts';
+import { showWarning } from '../ui/notifications.ts';
 
 /** Without a quorum, a request fails only after a long wait. After this time the user is told why it waits. */
 export const outageAfterMs = 1500;
@@ -10,7 +11,7 @@ export const outageAfterMs = 1500;
 export function showOutage(reason: Reason | undefined): boolean {
   const fix = reason?.fixes[0];
   if (reason?.id !== 'no-quorum' || fix === undefined) return false;
-  void vscode.window.showWarningMessage(sayWhy(reason, t), say(fix.title, t)).then((choice) => {
+  void showWarning(sayWhy(reason, t), say(fix.title, t)).then((choice) => {
     if (choice !== undefined) void vscode.commands.executeCommand('drydock.fix', fix);
   });
   return true;

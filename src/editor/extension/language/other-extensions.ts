@@ -4,6 +4,7 @@ import { looksLikeManifest } from '../manifests/looks-like-manifest.ts';
 import { readSettings } from '../settings.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { t } from '../ui/l10n.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /** Extensions that also check manifests, by id. */
 const others: ReadonlyMap<string, string> = new Map([
@@ -43,7 +44,7 @@ const showsManifest = ({ document }: vscode.TextEditor): boolean =>
 
 async function offer(name: string): Promise<void> {
   const turnOff = t('Turn off Drydock’s checks');
-  const choice = await vscode.window.showInformationMessage(
+  const choice = await showInformation(
     t(
       'The extension {0} also checks manifests, so you may see a mistake twice. Turn off Drydock’s problems, suggestions and hovers? Apply keeps working. The setting is drydock.editorHelp.',
       name,

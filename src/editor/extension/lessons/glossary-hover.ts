@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, withoutMarkdownLinks } from '../../../base/index.ts';
 import type { Term } from '../../lessons/index.ts';
 import { looksLikeManifest } from '../manifests/looks-like-manifest.ts';
 import { readSettings } from '../settings.ts';
@@ -19,7 +19,10 @@ export function createGlossaryHover(glossary: () => Promise<readonly Term[]>): D
       const [, key, value] = /^[\s-]*(\w+):\s*(\w*)/.exec(document.lineAt(position).text) ?? [];
       if (word !== (key === 'kind' || key === 'type' ? value : key)) return undefined;
       const term = (await glossary()).find(({ inManifests }) => inManifests.includes(word));
-      return term && new vscode.Hover(new vscode.MarkdownString(`**${term.name}**: ${term.meaning}`), range);
+      return (
+        term &&
+        new vscode.Hover(new vscode.MarkdownString(withoutMarkdownLinks(`**${term.name}**: ${term.meaning}`)), range)
+      );
     },
   });
 }

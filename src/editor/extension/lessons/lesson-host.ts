@@ -48,6 +48,7 @@ import {
 import { keptDownBy, type LessonScope, type Riddle, riddleOf, scopeOf } from './riddle.ts';
 import { makeRoom, mayStartOver } from './start-over.ts';
 import type { WindowLayout } from './window-layout.ts';
+import { showWarning } from '../ui/notifications.ts';
 
 /** The parts of the extension that a lesson uses. */
 export interface LessonTools extends PanelTools, Workplace {
@@ -367,7 +368,7 @@ export class LessonHost {
     await saveLessonFiles(this.tools, this.lesson);
     if (terminal.sendInput(text, lesson.id, (running) => isInputFor(lesson, command, running))) return;
     if (command.isInput === true)
-      return void vscode.window.showWarningMessage(
+      return void showWarning(
         t('Not run: this line is for a program that does not run. Run the lesson’s earlier command first.'),
       );
     if (isDoneWithFile(text)) this.uncover(); // not every shell reports the end of a command

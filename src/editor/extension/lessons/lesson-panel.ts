@@ -9,6 +9,7 @@ import { LessonHost, type LessonTools } from './lesson-host.ts';
 import { closeLessonFiles, terminalPlaceOf } from './lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from './start-over.ts';
 import { WindowLayout } from './window-layout.ts';
+import { showError } from '../ui/notifications.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
@@ -54,7 +55,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>): LessonPan
   /** Shows a lesson in the open panel. Without one, it calls `createFor`. */
   const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
     const lesson = await find(lessonId);
-    if (lesson === undefined) return void vscode.window.showErrorMessage(t('There is no lesson {0}.', lessonId));
+    if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
     await context.workspaceState.update(openLessonKey, lessonId);
     terminal.leaveOtherLessons(lessonId);
     if (host === undefined) return createFor(lesson);

@@ -3,8 +3,8 @@ import type { ObjectRef } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
-import { withoutLinks } from '../ui/without-links.ts';
 import { canFixAll } from './fix-all.ts';
+import { showError } from '../ui/notifications.ts';
 
 /** What became of one manifest. */
 export type ApplyOutcome = { readonly name: string; readonly result: 'created' | 'configured' | 'unchanged' } | Failure;
@@ -43,23 +43,21 @@ export function tellOutcomes(outcomes: readonly ApplyOutcome[], install: (kind: 
 
 async function tellFailure({ name, message, uri }: Failure): Promise<void> {
   const buttons = (await canFixAll(uri)) ? [t('Fix all problems')] : [];
-  if (await vscode.window.showErrorMessage(withoutLinks(`${name}: ${message}`), ...buttons))
-    await vscode.commands.executeCommand('drydock.fixAll', uri);
+  if (await showError(`${name}: ${message}`, ...buttons)) await vscode.commands.executeCommand('drydock.fixAll', uri);
 }
 
 async function tellOfMore(failures: readonly Failure[]): Promise<void> {
   const names = failures.map(({ name }) => name).join(', ');
-  if (await vscode.window.showErrorMessage(withoutLinks(t('Not applied either: {0}', names)), t('Show all')))
+  if (await showError(t('Not applied either: {0}', names), t('Show all')))
     await vscode.commands.executeCommand('workbench.actions.view.problems');
 }
 
 async function offer({ addOn, kind }: MissingKind, install: (kind: ObjectRef) => Promise<void>): Promise<void> {
-  const choice = await vscode.window.showErrorMessage(
+  const choice = await showError(
     t('The kind {0} comes with {1}, which this lab has not installed yet.', kind.kind, addOn),
     t('Install {0} and apply', addOn),
   );
-  if (choice !== undefined)
-    await install(kind).catch((error: unknown) => vscode.window.showErrorMessage(messageOf(error)));
+  if (choice !== undefined) await install(kind).catch((error: unknown) => showError(messageOf(error)));
 }
 
 function resultText(result: 'created' | 'configured' | 'unchanged'): string {

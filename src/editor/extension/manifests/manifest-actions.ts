@@ -13,7 +13,6 @@ import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { OnlyInLab } from '../ui/report-errors.ts';
 import { tell } from '../ui/short-notices.ts';
-import { withoutLinks } from '../ui/without-links.ts';
 import { rememberAppliedFile } from './applied-files.ts';
 import { type ApplyOutcome, tellOutcomes } from './apply-outcomes.ts';
 import type { ApplyProblems } from './apply-problems.ts';
@@ -22,6 +21,7 @@ import { installKind, missingAddOn } from './install-kind.ts';
 import { type ManifestInFile, refOfFile } from './manifest-in-file.ts';
 import type { RefusedManifests } from './refused-manifests.ts';
 import { sendManifest, type Target, targetIn } from './send-manifest.ts';
+import { showError } from '../ui/notifications.ts';
 
 /** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
 const newKindMsMax = 5000;
@@ -153,7 +153,7 @@ export function createManifestActions(
         await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: true });
       } catch (error) {
         await problems.report(file.uri, file.text, file.manifest.index, error);
-        void vscode.window.showErrorMessage(withoutLinks(messageOf(error)));
+        void showError(messageOf(error));
       }
     },
     async remove(asking, manifests) {
@@ -169,7 +169,7 @@ export function createManifestActions(
             await session.client.resource(resource).delete(place, { propagationPolicy: 'Background' });
             done.push(name);
           } catch (error) {
-            void vscode.window.showErrorMessage(withoutLinks(`${titleOf(file)}: ${messageOf(error)}`));
+            void showError(`${titleOf(file)}: ${messageOf(error)}`);
           }
         }
       });

@@ -2,9 +2,9 @@ import * as vscode from 'vscode';
 import { shortText } from '../../../base/index.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
-import { withoutLinks } from '../ui/without-links.ts';
 import { canFixAll } from './fix-all.ts';
 import type { Skipped } from './read-manifests.ts';
+import { showWarning } from '../ui/notifications.ts';
 
 /** A notification has room for so many. A list has all of them. */
 const namedMax = 3;
@@ -22,7 +22,7 @@ export async function tellSkipped(skipped: readonly Skipped[]): Promise<void> {
   if (all.length > namedMax) entries.push(t('Skipped {0} more.', all.length - namedMax));
   const fixAll = t('Fix all problems');
   const buttons = [...((await canFixAll(first.uri)) ? [fixAll] : []), all.length === 1 ? t('Show') : t('Show all')];
-  const choice = await vscode.window.showWarningMessage(withoutLinks(entries.join(' · ')), ...buttons);
+  const choice = await showWarning(entries.join(' · '), ...buttons);
   if (choice === undefined) return;
   if (choice === fixAll) return vscode.commands.executeCommand('drydock.fixAll', first.uri);
   const items = all.map((entry) => ({ entry, label: placeOf(entry), detail: entry.reason }));

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore } from '../../../base/index.ts';
+import { type Disposable, DisposableStore, createLogFilter, withoutControls } from '../../../base/index.ts';
 import { type ClusterSession, podPath } from '../connection/session.ts';
 import { createTerminal } from '../terminal/terminal-dock.ts';
 import { editorColumn } from '../ui/editor-column.ts';
@@ -12,7 +12,7 @@ const textLengthMax = 200_000;
 const refreshMs = 300;
 
 /** Text of ours in a terminal. It is dim, so that it looks different from the program's output. */
-export const dim = (text: string) => `\u001b[2m${text}\u001b[0m\r\n`;
+export const dim = (text: string) => `\u001b[2m${withoutControls(text)}\u001b[0m\r\n`;
 
 /** A terminal stays open when the choice changes, so that of another cluster has its name. */
 export const terminalName = ({ other }: ClusterSession, { pod, container }: PodContainer) =>
@@ -46,7 +46,8 @@ async function openInTerminal(session: ClusterSession, target: PodContainer): Pr
     pty: {
       onDidWrite: write.event,
       open() {
-        const onText = (text: string) => write.fire(text.replace(/\r?\n/g, '\r\n'));
+        const filter = createLogFilter();
+        const onText = (text: string) => write.fire(filter(text).replace(/\r?\n/g, '\r\n'));
         stream = followLog(session, target, onText, (why) => write.fire(dim(why)));
       },
       close() {

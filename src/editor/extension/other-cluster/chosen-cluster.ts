@@ -8,6 +8,7 @@ import { t } from '../ui/l10n.ts';
 import { withProgress } from '../ui/short-notices.ts';
 import { type Choice, type Connection, openConnection } from './connection.ts';
 import type { UserPlaces } from './contexts.ts';
+import { showInformation } from '../ui/notifications.ts';
 
 /** The cluster that the tree, the graph and the editor work with: the lab, or a context of the user's kubeconfig. */
 export interface ChosenCluster extends Pick<Cluster, 'state' | 'onDidChange'>, Disposable {
@@ -47,7 +48,7 @@ export function createChosenCluster(lab: Cluster, log: vscode.LogOutputChannel):
       places: userPlaces(),
       log: (line) => log.warn(`${choice.context}: ${line}`),
       onPluginText: (text) => log.info(`${choice.context}: ${text.trim()}`),
-      onPluginPrompt: (text) => void vscode.window.showInformationMessage(`${choice.context}: ${text}`),
+      onPluginPrompt: (text) => void showInformation(`${choice.context}: ${text}`),
       onChange: tell,
     });
     const { first } = other;

@@ -4,7 +4,7 @@ import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
 import { t } from '../ui/l10n.ts';
 import { tell, tellUntilDisposed } from '../ui/short-notices.ts';
-import { withoutLinks } from '../ui/without-links.ts';
+import { showError } from '../ui/notifications.ts';
 
 /** Tells the user when the lab has crashed, and when it is back. */
 export function tellOfLab(cluster: Cluster): Disposable {
@@ -17,7 +17,7 @@ export function tellOfLab(cluster: Cluster): Disposable {
       if (wasLost) tell(t('The cluster is back.'));
       wasLost = false;
     } else if (state === 'stopped' && message !== undefined && wasLost)
-      void vscode.window.showErrorMessage(t('The cluster does not start again: {0}', message));
+      void showError(t('The cluster does not start again: {0}', message));
   });
 }
 
@@ -35,8 +35,6 @@ export function tellOfOtherCluster(chosen: ChosenCluster): Disposable {
       [t('Try Again'), 'drydock.reconnect'],
       [t('Choose Cluster'), 'drydock.chooseCluster'],
     ]);
-    void vscode.window
-      .showErrorMessage(withoutLinks(message), ...ways.keys())
-      .then((way) => way && vscode.commands.executeCommand(ways.get(way) ?? ''));
+    void showError(message, ...ways.keys()).then((way) => way && vscode.commands.executeCommand(ways.get(way) ?? ''));
   });
 }

@@ -1,6 +1,6 @@
 /** The lab's terminal as VS Code sees it. This file is a bundle of its own, which is loaded for the first terminal. */
 import * as vscode from 'vscode';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, withoutControls } from '../../../base/index.ts';
 import type { ShellEvent, ShellPlace, ShellSettings, ShellSize } from '../../../formats/messages/index.ts';
 import { CommandQueue } from './command-queue.ts';
 import { type ShellEnd, type ShellProcess, startShellProcess } from './shell-process.ts';
@@ -164,6 +164,6 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   /** Writes a line of our own. It may quote a file's name, so control characters are taken out. */
   private say(line: string): void {
-    this.written.fire(`\x1b[33m${line.replaceAll(/\p{Cc}/gu, ' ')}\x1b[0m\r\n`);
+    this.written.fire(`\x1b[33m${withoutControls(line)}\x1b[0m\r\n`);
   }
 }

@@ -5,13 +5,13 @@ import { realClock } from '../../../platform/real/index.ts';
 import type { Cluster } from '../lab/cluster-lifecycle.ts';
 import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
-import { withoutLinks } from '../ui/without-links.ts';
 import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { quoteCommand, syntaxOf } from './quote-command.ts';
 import { dockTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
+import { showInformation, showWarning } from '../ui/notifications.ts';
 
 /** A button's command waits so long for the one before it. Then the user is offered another terminal. */
 const patienceMs = 5000;
@@ -169,7 +169,7 @@ export class Terminals implements Disposable {
   private async ensureOurs(tab: TerminalTab): Promise<TerminalTab | undefined> {
     if (await tab.isOurs) return tab;
     const plain = t('Use a Plain Shell');
-    const choice = await vscode.window.showWarningMessage(
+    const choice = await showWarning(
       t('Not run: the settings of your shell may send kubectl to another cluster. A plain shell does not read them.'),
       plain,
     );
@@ -184,8 +184,8 @@ export class Terminals implements Disposable {
   private async offerOtherTerminal({ queue, place }: TerminalTab, command: QueuedCommand): Promise<void> {
     await realClock.sleep(patienceMs);
     if (!queue.has(command) || queue.running === undefined) return;
-    const choice = await vscode.window.showInformationMessage(
-      withoutLinks(t('“{0}” runs when “{1}” has ended.', command.text, queue.running.slice(0, 200))),
+    const choice = await showInformation(
+      t('“{0}” runs when “{1}” has ended.', command.text, queue.running.slice(0, 200)),
       t('Run in Another Terminal'),
     );
     if (choice === undefined || !queue.withdraw(command)) return;

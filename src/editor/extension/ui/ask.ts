@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { withoutLinks } from '../../../base/index.ts';
 
 /** A question that the user must answer before anything happens. */
 export interface Question {
@@ -40,7 +41,8 @@ export async function agrees({ yes, ...question }: Action): Promise<boolean> {
 export async function askText(
   options: vscode.InputBoxOptions & { readonly title: string },
 ): Promise<string | undefined> {
-  if (answerInstead === undefined) return vscode.window.showInputBox(options);
+  if (answerInstead === undefined)
+    return vscode.window.showInputBox({ ...options, ...(options.prompt && { prompt: withoutLinks(options.prompt) }) });
   const answer = answerInstead({ message: options.title, choices: [] });
   return answer === undefined || (await options.validateInput?.(answer)) !== undefined ? undefined : answer;
 }

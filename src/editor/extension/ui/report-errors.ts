@@ -2,7 +2,7 @@ import * as vscode from 'vscode';
 import { outageAfterMs } from '../lab/quorum-warning.ts';
 import { t } from './l10n.ts';
 import { sayReadError } from './user-text.ts';
-import { withoutLinks } from './without-links.ts';
+import { showError, showWarning } from './notifications.ts';
 
 /** The user has asked for something of the lab while another cluster is chosen. */
 export class OnlyInLab extends Error {}
@@ -20,12 +20,12 @@ export function createReporter(log: vscode.LogOutputChannel, warnOfOutage: () =>
   const complain = (error: unknown) => {
     if (error instanceof vscode.CancellationError) return;
     if (error instanceof OnlyInLab)
-      return void vscode.window
-        .showWarningMessage(error.message, t('Back to the Lab'))
-        .then((choice) => choice && vscode.commands.executeCommand('drydock.chooseLab'));
+      return void showWarning(error.message, t('Back to the Lab')).then(
+        (choice) => choice && vscode.commands.executeCommand('drydock.chooseLab'),
+      );
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const showLog = t('Show Log');
-    void vscode.window.showErrorMessage(withoutLinks(sayReadError(error)), showLog).then((choice) => {
+    void showError(sayReadError(error), showLog).then((choice) => {
       if (choice === showLog) log.show();
     });
   };

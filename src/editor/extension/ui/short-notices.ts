@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, withoutLinks } from '../../../base/index.ts';
 
 const toldMs = 10_000;
 
@@ -13,5 +13,6 @@ export const tellUntilDisposed = (text: string): Disposable => vscode.window.set
 
 /** Shows in the status bar what is going on, until `work` has ended. */
 export async function withProgress<T>(title: string, work: () => Promise<T>): Promise<T> {
-  return vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, work);
+  // A click on it shows the title as a notification.
+  return vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title: withoutLinks(title) }, work);
 }

@@ -4,7 +4,7 @@ import { decodeExactText, decodeText, messageOf } from '../../../base/index.ts';
 import { cleanText, decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
 import { openDocumentOf } from './documents.ts';
 import { t } from './l10n.ts';
-import { withoutLinks } from './without-links.ts';
+import { showWarning } from './notifications.ts';
 
 /** What a decoder puts in place of bytes that it can't read. */
 export const replacementCharacter = '\ufffd';
@@ -63,9 +63,7 @@ export async function isMisread(document: vscode.TextDocument): Promise<boolean>
 export async function saveUnlessMisread(document: vscode.TextDocument): Promise<boolean> {
   if (!(await isMisread(document))) return document.save();
   const name = path.posix.basename(document.uri.path);
-  void vscode.window.showWarningMessage(
-    withoutLinks(t('{0} was not saved: it is not UTF-8, and saving would destroy the letters shown as �.', name)),
-  );
+  void showWarning(t('{0} was not saved: it is not UTF-8, and saving would destroy the letters shown as �.', name));
   return false;
 }
 

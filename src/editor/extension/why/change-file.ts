@@ -8,7 +8,7 @@ import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { isMisread, replacementCharacter } from '../ui/user-text.ts';
-import { withoutLinks } from '../ui/without-links.ts';
+import { showWarning } from '../ui/notifications.ts';
 
 /** An edit of a document, and the manifest after it. */
 interface FileChange {
@@ -83,9 +83,7 @@ async function saveOrWarn(document: vscode.TextDocument): Promise<void> {
   const save = async (): Promise<boolean> => (await document.save()) || !document.isDirty;
   if ((await save()) || (await save())) return;
   const name = path.posix.basename(document.uri.path);
-  void vscode.window.showWarningMessage(
-    withoutLinks(t('{0} could not be saved. On the disk, it still has the old value.', name)),
-  );
+  void showWarning(t('{0} could not be saved. On the disk, it still has the old value.', name));
 }
 
 /** Shows a document in a column that has no panel, if there is one. */

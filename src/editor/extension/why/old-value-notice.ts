@@ -8,8 +8,8 @@ import { findPossibleManifests } from '../manifests/find-manifest.ts';
 import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
-import { withoutLinks } from '../ui/without-links.ts';
 import { changeFile, hasChanges, planFileChange } from './change-file.ts';
+import { showError, showInformation, showWarning } from '../ui/notifications.ts';
 
 /** A notification has room for so many files. */
 const namedMax = 3;
@@ -26,10 +26,8 @@ export async function tellOfOldValue(
   const title = `${ref.kind} ${ref.name}`;
   const all = await findPossibleManifests(language, ref);
   if (all.length === 0)
-    return void vscode.window.showInformationMessage(
-      withoutLinks(
-        t('Only the live {0} was changed. If it came from a file, that file still has the old value.', title),
-      ),
+    return void showInformation(
+      t('Only the live {0} was changed. If it came from a file, that file still has the old value.', title),
     );
   const old = all.filter(({ manifest }) => !hasChanges(manifest, changes));
   const [first] = old;
@@ -49,10 +47,9 @@ export async function tellOfOldValue(
     title,
     names,
   );
-  void vscode.window
-    .showWarningMessage(withoutLinks(message), ...buttons.keys())
+  void showWarning(message, ...buttons.keys())
     .then((choice) => buttons.get(choice ?? '')?.())
-    .then(undefined, (error: unknown) => vscode.window.showErrorMessage(withoutLinks(messageOf(error))));
+    .then(undefined, (error: unknown) => showError(messageOf(error)));
 }
 
 const nameOf = ({ uri }: ManifestInFile): string =>

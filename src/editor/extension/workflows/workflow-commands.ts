@@ -7,6 +7,7 @@ import { t } from '../ui/l10n.ts';
 import { readUserText, saveUnlessMisread } from '../ui/user-text.ts';
 import { runWorkflowProgram } from './workflow-process.ts';
 import { createWorkflowView, type WorkflowView } from './workflow-view.ts';
+import { showWarning } from '../ui/notifications.ts';
 
 const pattern = '**/.github/workflows/*.{yml,yaml}';
 
@@ -47,12 +48,10 @@ export function workflowCommands({ context, keep, ready, report }: Parts): Pick<
 }
 
 function askForTrust(): void {
-  void vscode.window
-    .showWarningMessage(
-      t('A workflow runs programs and can commit to your repository. So it runs only in a folder that you trust.'),
-      t('Trust this folder'),
-    )
-    .then((choice) => choice && vscode.commands.executeCommand('workbench.trust.manage'));
+  void showWarning(
+    t('A workflow runs programs and can commit to your repository. So it runs only in a folder that you trust.'),
+    t('Trust this folder'),
+  ).then((choice) => choice && vscode.commands.executeCommand('workbench.trust.manage'));
 }
 
 /** The workflow in the editor, or else one of the workspace. */

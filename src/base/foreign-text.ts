@@ -1,0 +1,28 @@
+/* Text from a server, a file or a program is shown as text. It must not act where it is shown. */
+
+/**
+ * For notifications. A link can run a command of VS Code or hide its address, and an image is fetched
+ * without a click. The words and the address stay readable.
+ */
+export const withoutLinks = (text: string): string => text.replaceAll('](', '] (');
+
+/** For Markdown, which also has links and images by reference: `[name]: address`. */
+export const withoutMarkdownLinks = (text: string): string => withoutLinks(text).replaceAll(']:', '] :');
+
+/** For one line in a terminal. A control character could move the cursor, or begin an escape sequence. */
+export const withoutControls = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
+
+/**
+ * Returns a filter for the chunks of a log that is shown in a terminal. Colours and cursor movements pass. Sequences
+ * that make links, set the clipboard or speak for the shell are shown as text.
+ */
+export function createLogFilter(): (chunk: string) => string {
+  const esc = '\x1b';
+  const unwanted = new RegExp(`${esc}(?![[(])|[\x80-\x9f]`, 'g');
+  let held = '';
+  return (chunk) => {
+    const text = held + chunk;
+    held = text.endsWith(esc) ? esc : ''; // the next chunk says what it begins
+    return text.slice(0, text.length - held.length).replace(unwanted, '␛');
+  };
+}
