@@ -33,7 +33,7 @@ export function openEtcdDoor({ world, etcd, ready, log }: EtcdDoorOptions): () =
   const { disk } = world;
   const inTurn = createTurns();
   let loading: Promise<EtcdCertificates> | undefined;
-  const certificates = () => (loading ??= loadOrCreateEtcdCertificates(disk, etcdCertificatesFolder, world));
+  const certificates = () => (loading ??= loadOrCreateEtcdCertificates(disk, etcdCertificatesFolder, world, log));
   const tls = async () => {
     const { ca, server } = await certificates();
     return { ca: ca.certificatePem, cert: server.certificatePem, key: server.keyPem };

@@ -109,7 +109,7 @@ export async function openLabFolder(options: HostOptions, onOpen: OnOpen): Promi
   onOpen(() => lock.dispose());
   await refuseNewerData(world.disk); // a newer Drydock may have held the lock until now
   if (options.persistent) await noteFormatVersion(world.disk, options.salvage === true);
-  const certificates = await loadOrCreateCertificates(world.disk, 'pki', world);
+  const certificates = await loadOrCreateCertificates(world.disk, 'pki', world, options.log);
   const hasRun = (await world.disk.read(portFile)) !== undefined; // it is written after the store's first data
   return { options, onOpen, certificates, hasRun };
 }

@@ -5,8 +5,8 @@ export {
   createCertificates,
   issueClientCertificate,
   type KeyPair,
-  loadOrCreateCertificates,
 } from './crypto/certificates.ts';
+export { loadOrCreateCertificates } from './crypto/cluster-certificates.ts';
 export { type EtcdCertificates, loadOrCreateEtcdCertificates } from './crypto/etcd-certificates.ts';
 export { jsonWebSignatures } from './crypto/json-web-signatures.ts';
 export { kubeconfigText } from './kubeconfig.ts';

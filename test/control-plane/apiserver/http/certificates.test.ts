@@ -61,16 +61,42 @@ describe('certificates', () => {
     expect(await loadOrCreateCertificates(world.disk, 'pki', world)).toEqual(renewed);
   });
 
-  it('are made anew where a file is broken or missing', async () => {
+  it('are made anew where a file is missing, and a new authority signs the others again', async () => {
     const world = createSimulatedWorld(2);
     const first = await loadOrCreateCertificates(world.disk, 'pki', world);
-    await world.disk.writeAtomic('pki/apiserver.crt', encodeText('nonsense'));
-    const second = await loadOrCreateCertificates(world.disk, 'pki', world);
-    expect(second.authority).not.toEqual(first.authority);
-    await world.disk.remove('pki/sa.key');
-    const third = await loadOrCreateCertificates(world.disk, 'pki', world);
-    expect(third.tokenKeyPem).not.toBe(second.tokenKeyPem);
-    expect(decodeText((await world.disk.read('pki/ca.crt')) ?? new Uint8Array(0))).toBe(third.authority.certificatePem);
+    await world.disk.remove('pki/ca.crt');
+    const { authority, admin, tokenKeyPem } = await loadOrCreateCertificates(world.disk, 'pki', world);
+    const isSigned = ({ certificatePem }: typeof admin) =>
+      new X509Certificate(certificatePem).verify(new X509Certificate(authority.certificatePem).publicKey);
+    expect([isSigned(first.admin), isSigned(admin), tokenKeyPem]).toEqual([false, true, first.tokenKeyPem]);
+    expect(decodeText((await world.disk.read('pki/ca.crt')) ?? new Uint8Array(0))).toBe(authority.certificatePem);
+  });
+
+  const lostAuthority = ' The authority is a new one, so older kubeconfigs and certificates of users no longer work.';
+  it.each([
+    ['ca.crt', 'ca.crt', ''],
+    ['ca.key', 'admin.crt admin.key apiserver.crt apiserver.key ca.crt ca.key', lostAuthority],
+    ['apiserver.crt', 'apiserver.crt apiserver.key', ''],
+    ['admin.key', 'admin.crt admin.key', ''],
+    ['front-proxy-client.crt', 'front-proxy-client.crt front-proxy-client.key', ''],
+    ['sa.key', 'sa.key', ' Older tokens of ServiceAccounts no longer work.'],
+  ])('name %s if a bit of it has flipped, and replace only %s', async (file, replaced, loss) => {
+    const world = createSimulatedWorld(5);
+    await loadOrCreateCertificates(world.disk, 'pki', world);
+    const names = await world.disk.list('pki');
+    const readAll = () => Promise.all(names.map(async (name) => String(await world.disk.read(`pki/${name}`))));
+    // In a key these are the header, the private half and the public half.
+    for (const share of [0.02, 0.4, 0.5, 0.75]) {
+      const [before, lines] = [await readAll(), [] as string[]];
+      const bytes = (await world.disk.read(`pki/${file}`)) ?? new Uint8Array();
+      const at = Math.floor(bytes.length * share);
+      await world.disk.writeAtomic(`pki/${file}`, bytes.map((byte, index) => (index === at ? byte ^ 1 : byte)));
+      const repaired = await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line));
+      expect(await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line))).toEqual(repaired);
+      expect(lines).toEqual([`pki/${file} was damaged, and has been made anew.${loss}`]);
+      const after = await readAll();
+      expect(names.filter((_, index) => after[index] !== before[index]).join(' ')).toBe(replaced);
+    }
   });
 
   it("are made anew after a start with the machine's date ahead", async () => {

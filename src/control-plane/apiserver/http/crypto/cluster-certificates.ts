@@ -1,0 +1,34 @@
+import type { Disk } from '../../../../platform/index.ts';
+import {
+  type Certificates,
+  hasServerAddresses,
+  issueAdminCertificate,
+  issueFrontProxyCertificate,
+  issueOwnCertificate,
+  type Port,
+} from './certificates.ts';
+import { KeyFiles } from './key-files.ts';
+
+/**
+ * Reads the certificates in a folder, so that a kubeconfig stays valid after a restart. Makes those anew that are
+ * missing, damaged or expire soon, and logs the damaged ones.
+ */
+export async function loadOrCreateCertificates(
+  disk: Disk,
+  folder: string,
+  port: Port,
+  log?: (line: string) => void,
+): Promise<Certificates> {
+  const files = new KeyFiles(disk, folder, port, log);
+  const [ca, proxyCa, tokenKeyPem] = await Promise.all([
+    files.authority('ca', 'kubernetes'),
+    files.authority('front-proxy-ca', 'front-proxy-ca'),
+    files.key('sa', 'Older tokens of ServiceAccounts no longer work.'),
+  ]);
+  const [server, admin, client] = await Promise.all([
+    ca.leaf('apiserver', (authority) => issueOwnCertificate(authority, port), hasServerAddresses),
+    ca.leaf('admin', (authority) => issueAdminCertificate(authority, port)),
+    proxyCa.leaf('front-proxy-client', (authority) => issueFrontProxyCertificate(authority, port)),
+  ]);
+  return { authority: ca.pair, server, admin, tokenKeyPem, frontProxy: { authority: proxyCa.pair, client } };
+}
