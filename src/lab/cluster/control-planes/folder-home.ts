@@ -69,7 +69,7 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
       ...(contents === undefined ? { hadData: true } : { contents }),
       onFull,
       onFailure: (name, cause) => log(`${raftFolder}/${name}: the member has stopped: ${cause}`),
-      ...(salvage && { onSalvage: (report) => log(inRaft(report)) }),
+      onSalvage: (report) => log(inRaft(report)), // a quorum of whole members loses nothing, so nobody is asked
     }).catch(withPaths(inRaft));
   const archived = ({ machineClock: clock }: EtcdWorld) =>
     (archive = new Archive({

@@ -169,7 +169,6 @@ describe('a damaged folder of three members', () => {
 
   it.each([
     [twoMembers, undefined, 'the file raft/etcd-1/snapshot is missing; the file raft/etcd-2/', 'last', 1],
-    [/^raft.etcd-1/, undefined, 'the file raft/etcd-1/snapshot is missing', 'last', 3],
     [/^raft.*log-/, undefined, 'the file raft/etcd-1/log-', 'archived', 1],
     [/^raft/, undefined, 'the file raft/etcd-1/snapshot is missing', 'archived', 1],
     [/^raft|^etcd/, undefined, 'the file raft/etcd-1/snapshot is missing', '', 1],
@@ -185,6 +184,15 @@ describe('a damaged folder of three members', () => {
     await salvaged.put('newer');
     await lab.finish(salvaged.ensemble.members.close());
     expect(await (await lab.start(false)).read()).toBe('newer');
+  });
+
+  it('repairs one member of three without being asked', async () => {
+    const lab = await damagedLab(/^raft.etcd-1/);
+    const started = await lab.start(false);
+    expect([await started.read(), started.ensemble.members.list().length]).toEqual(['last', 3]);
+    expect(lab.lines).toEqual([
+      'the file raft/etcd-1/snapshot is missing. etcd-1 has got all data again from the other members. Nothing is lost.',
+    ]);
   });
 
   it('takes the archive if the survivor is behind it, says what may be lost, and keeps the files', async () => {
