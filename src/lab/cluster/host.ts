@@ -150,6 +150,7 @@ async function startDocker(
   const docker = await startLabDocker({
     world: { ...world, disk: { ...world.disk, ...subDisk(world.disk, dockerFolder) } },
     folder: options.folder && `${options.folder}/${dockerFolder}`,
+    salvage: options.salvage,
     runtime,
     certificates,
     cluster,

@@ -8,6 +8,8 @@ export interface EngineOptions {
   /** Its disk is the engine's own folder. */
   readonly world: World;
   readonly runtime: RuntimeOptions;
+  /** If files are damaged, goes on with what can be read, and logs it. */
+  readonly salvage?: boolean | undefined;
   /** True if the user trusts all these folders. */
   isTrusted(folders: readonly string[]): boolean;
   /** Opens a folder or file of the user for `-v`. */

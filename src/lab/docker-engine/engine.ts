@@ -54,7 +54,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
       events.fire(event);
     },
   };
-  const table = <T>(name: string) => openKeptMap<T>(world.disk, `${name}.json`);
+  const table = <T>(name: string) => openKeptMap<T>(options, `${name}.json`);
   const format = new ImageFormat(await openBlobs(around), around.pause);
   const hub = new Hub(around, format, await table('registry'));
   const containers = new ContainerList(() => engine, await table('containers'));
@@ -79,8 +79,8 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
     collectGarbage: () =>
       format.blobs.keepOnly(new Set([...images.byId.values(), ...hub.pushed.values()].flatMap(blobsOf))),
   };
-  if (bridges.byId.size === 0)
-    await Promise.all([...predefined].map(([name, driver]) => bridges.create(name, {}, driver)));
+  const missing = [...predefined].filter(([name]) => bridges.find(name)?.Name !== name);
+  await Promise.all(missing.map(([name, driver]) => bridges.create(name, {}, driver)));
   await engine.collectGarbage();
   containers.resume();
   return engine;

@@ -1,5 +1,6 @@
-import { createTurns, decodeText, encodeText, messageOf } from '../../base/index.ts';
-import type { Disk } from '../../platform/index.ts';
+import { createTurns, decodeText, encodeText } from '../../base/index.ts';
+import { sha256 } from '../../platform/index.ts';
+import type { EngineOptions } from './engine-options.ts';
 
 /** A small table that is kept in one file of JSON. */
 export interface KeptMap<T> extends Map<string, T> {
@@ -7,23 +8,50 @@ export interface KeptMap<T> extends Map<string, T> {
   save(): Promise<void>;
 }
 
-/** Reads a table. Rejects if its file is damaged. */
-export async function openKeptMap<T>(disk: Disk, file: string): Promise<KeptMap<T>> {
+/** One line of the file. Older versions of the lab ignore the checksum, and write none. */
+type Row<T> = readonly [key: string, value: T, checksum?: string];
+
+/** Reads a table. Rejects if its file is damaged. With `salvage` it keeps the whole rows, and a copy of the file. */
+export async function openKeptMap<T>(
+  { world: { disk }, salvage, log }: Pick<EngineOptions, 'world' | 'salvage' | 'log'>,
+  file: string,
+): Promise<KeptMap<T>> {
   const bytes = await disk.read(file);
-  let map: Map<string, T>;
-  try {
-    map = new Map(bytes === undefined ? [] : JSON.parse(decodeText(bytes)));
-  } catch (error) {
-    throw new Error(
-      `docker/${file} in the lab's folder is damaged: ${messageOf(error)}. To start with an empty Docker, stop the cluster and delete the folder docker.`,
-    );
-  }
+  const text = bytes === undefined ? '[]' : decodeText(bytes);
+  const parsed = parseJson(text);
+  const isWhole = Array.isArray(parsed) && parsed.every(isWholeRow);
+  const rows = Array.isArray(parsed) ? parsed : text.split('\n').map((line) => parseJson(line.replace(/,$/, '')));
+  const map = new Map(rows.filter(isWholeRow<T>).map(([key, value]) => [key, value]));
   const inTurn = createTurns();
   let waiting: Promise<void> | undefined;
   const save = () =>
     (waiting ??= inTurn(() => {
       waiting = undefined;
-      return disk.writeAtomic(file, encodeText(JSON.stringify([...map])));
+      const lines = [...map].map(([key, value]) => JSON.stringify([key, value, checksumOf(key, value)]));
+      return disk.writeAtomic(file, encodeText(`[\n${lines.join(',\n')}\n]`));
     }));
+  if (bytes !== undefined && !isWhole) {
+    const report = `docker/${file} in the lab's folder is damaged`;
+    if (salvage !== true)
+      throw new Error(`${report}. To go on with the entries that are whole, stop the cluster and run: drydock up --salvage`);
+    await disk.writeAtomic(`damaged/${file}`, bytes);
+    await save();
+    log(`${report}. Entries that are kept: ${map.size}. A copy of the file is in docker/damaged.`);
+  }
   return Object.assign(map, { save });
+}
+
+const checksumOf = (key: string, value: unknown): string => sha256(encodeText(JSON.stringify([key, value]))).slice(0, 16);
+
+function isWholeRow<T>(row: unknown): row is Row<T> {
+  if (!Array.isArray(row) || typeof row[0] !== 'string' || typeof row[1] !== 'object') return false;
+  return row.length === 2 || (row.length === 3 && row[2] === checksumOf(row[0], row[1]));
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
