@@ -39,11 +39,26 @@ describe('ResourceQuota', () => {
       used: { pods: '10' },
     });
   });
+
+  it.each(['3Gi', '9Gi'])('charges a patch once if it has to be tried again (limit %s)', async (limit) => {
+    const { admin } = await startServerForPods({ store: lateStore() });
+    const resources = (storage: string) => ({ requests: { storage } });
+    await admin.create('storageclasses', { metadata: { name: 'big' }, provisioner: 'p', allowVolumeExpansion: true });
+    const spec = { accessModes: ['ReadWriteOnce'], storageClassName: 'big', resources: resources('1Gi') };
+    const claim = await admin.create('persistentvolumeclaims', { metadata: { name: 'c' }, spec });
+    await admin.update('persistentvolumeclaims/status', { ...claim, status: { phase: 'Bound' } });
+    await createQuota(admin, 'disk', { hard: { 'requests.storage': limit } }, { 'requests.storage': '1Gi' });
+    await Promise.all([
+      admin.patch('persistentvolumeclaims', 'c', { spec: { resources: resources('3Gi') } }),
+      admin.patch('persistentvolumeclaims', 'c', { metadata: { labels: { comes: 'between' } } }),
+    ]);
+    expect((await admin.get('resourcequotas', 'disk'))['status'].used).toEqual({ 'requests.storage': '3Gi' });
+  });
 });
 
 describe('a charge that meets another writer', () => {
   /** Charges one Secret to a quota of 10. Before each of the first writes, somebody else uses one more. */
-  async function chargeAmong(used: number, conflicts: number) {
+  async function chargeAmong(used: number, conflicts: number, reason: 'Conflict' | 'Timeout' = 'Conflict') {
     const state = { used, writes: 0 };
     const hard = { secrets: '10' };
     const quota = () => ({
@@ -54,7 +69,7 @@ describe('a charge that meets another writer', () => {
     const updateStatus = async ({ status }: ResourceQuota) => {
       const isLate = ++state.writes <= conflicts;
       state.used = isLate ? state.used + 1 : Number(status?.used?.['secrets']);
-      if (isLate) throw newStatusError(409, 'Conflict', 'the quota has changed');
+      if (isLate) throw newStatusError(reason === 'Conflict' ? 409 : 504, reason, 'the quota has changed');
     };
     const quotasOf = () => [quota() as unknown as ResourceQuota];
     const charges = new Charges({ quotasOf, updateStatus }, { nowMs: () => 0 } as Clock, []);
@@ -76,6 +91,10 @@ describe('a charge that meets another writer', () => {
       used: 10,
       writes: 1,
     });
+  });
+
+  it('is not made again after a timeout, because it may have been written', async () => {
+    expect(await chargeAmong(0, 1, 'Timeout')).toEqual({ answer: '504 Timeout: the quota has changed', used: 1, writes: 1 });
   });
 
   it('fails after four conflicts', async () => {

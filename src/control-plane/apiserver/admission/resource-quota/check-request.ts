@@ -40,6 +40,8 @@ export interface ChargeRequest {
   readonly evaluator: QuotaEvaluator;
   readonly object: KubernetesObject;
   readonly old: KubernetesObject | undefined;
+  /** What earlier attempts of the same call were charged, by the quota's name. */
+  readonly paid?: ReadonlyMap<string, Amounts> | undefined;
 }
 
 /** The quota with the values of its status. */
@@ -115,7 +117,7 @@ export function checkRequest(
 
 /** What each relevant quota is charged, without zeros. If no quota is relevant, the index is -1. */
 function deltasOf(
-  { call, evaluator, old }: ChargeRequest,
+  { call, evaluator, old, paid }: ChargeRequest,
   quotas: readonly RunningQuota[],
   interesting: readonly number[],
   usage: Amounts,
@@ -131,7 +133,8 @@ function deltasOf(
       old !== undefined &&
       (running === undefined ||
         (evaluator.matchingResources([...running.hard.keys()]).length > 0 && inScope(evaluator, running.quota, old)));
-    const delta = withoutZeros(covered ? change : usage);
+    const [cost, before] = [covered ? change : usage, running && paid?.get(running.quota.metadata.name)];
+    const delta = withoutZeros(before === undefined ? cost : subtractAmounts(cost, before));
     return delta.size === 0 ? [] : [[index, delta] as const];
   });
 }

@@ -1,4 +1,4 @@
-import { amountsList, type ResourceQuota, sameAmounts } from '../../../../kubernetes/api/index.ts';
+import { addAmounts, type Amounts, amountsList, hasReason, type ResourceQuota, sameAmounts, subtractAmounts } from '../../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import {
   type ChargeRequest,
@@ -25,6 +25,13 @@ interface Waiter {
   reject(error: unknown): void;
 }
 
+/** The quotas before and after one request of a batch. */
+interface Step {
+  readonly call: ChargeRequest['call'];
+  readonly before: readonly RunningQuota[];
+  readonly after: readonly RunningQuota[];
+}
+
 /**
  * Charges requests to the quotas of their namespace. During a write, new requests wait. Then they are charged together,
  * with one write per quota. Kubernetes: admission/plugin/resourcequota, quotaEvaluator.
@@ -33,6 +40,8 @@ export class Charges {
   private readonly access: QuotaAccess;
   private readonly clock: Clock;
   private readonly limited: readonly LimitedResource[];
+  /** A write that loses against another one passes admission again, and must not pay again. */
+  private readonly paid = new WeakMap<ChargeRequest['call'], Map<string, Amounts>>();
   private readonly waiting = new Map<string, Waiter[]>();
 
   constructor(access: QuotaAccess, clock: Clock, limited: readonly LimitedResource[]) {
@@ -42,7 +51,8 @@ export class Charges {
   }
 
   /** Returns undefined if the request costs nothing. Throws or rejects if it does not fit. */
-  charge(request: ChargeRequest): Promise<void> | undefined {
+  charge(wish: ChargeRequest): Promise<void> | undefined {
+    const request = { ...wish, paid: this.paid.get(wish.call) };
     const { namespace, dryRun } = request.call;
     const quotas = this.access.quotasOf(namespace);
     if (quotas.length === 0 && this.limited.length === 0) return undefined;
@@ -90,12 +100,14 @@ export class Charges {
     let running = before;
     const nowMs = this.clock.nowMs();
     const charged: Waiter[] = [];
+    const steps: Step[] = [];
     for (const waiter of batch) {
       try {
         const next = checkRequest(running, waiter.request, this.limited, nowMs);
         if (waiter.request.call.dryRun || changedQuotas(next, running).length === 0) waiter.resolve();
         else {
           charged.push(waiter);
+          steps.push({ call: waiter.request.call, before: running, after: next });
           running = next;
         }
       } catch (error) {
@@ -105,22 +117,35 @@ export class Charges {
     if (charged.length === 0) return;
     const failed: string[] = [];
     let lastError: unknown;
+    let isUncertain = false;
     await Promise.all(
       changedQuotas(running, before).map(async ({ quota, used }) => {
         try {
           await this.access.updateStatus({ ...quota, status: { ...quota.status, used: amountsList(used) } });
+          for (const step of steps) this.notePayment(step, originals.indexOf(quota));
         } catch (error) {
           failed.push(quota.metadata.name);
           lastError = error;
+          // After any other error, such as a timeout, the write may have happened.
+          if (!hasReason(error, 'Conflict', 'NotFound')) isUncertain = true;
         }
       }),
     );
     if (failed.length === 0) for (const waiter of charged) waiter.resolve();
-    else if (retries === 0) for (const waiter of charged) waiter.reject(lastError);
+    else if (retries === 0 || isUncertain) for (const waiter of charged) waiter.reject(lastError);
     else {
       const again = this.access.quotasOf(namespace).filter(({ metadata }) => failed.includes(metadata.name));
       return this.chargeBatch(namespace, again, charged, retries - 1);
     }
+  }
+
+  private notePayment({ call, before, after }: Step, index: number): void {
+    const [from, to] = [before[index], after[index]];
+    if (from === undefined || to === undefined) return;
+    const paid = this.paid.get(call) ?? new Map<string, Amounts>();
+    const { name } = to.quota.metadata;
+    paid.set(name, addAmounts(paid.get(name) ?? new Map(), subtractAmounts(to.used, from.used)));
+    this.paid.set(call, paid);
   }
 }
 
