@@ -9,6 +9,11 @@ export interface Candidate {
   readonly identity: string;
   /** How often it renews the lease. It tries to get it at least every 2 s, which is also the default, as upstream. */
   readonly retryMs?: number;
+  /**
+   * How often it renews the lease while that works. Such leaders of one clock renew together, so that etcd stores their
+   * leases with one write. Default: each on its own, by retryMs.
+   */
+  readonly sharedRenewalMs?: number;
   /** Called when it starts or stops to lead. */
   readonly onLeading?: (isLeading: boolean) => void;
 }
@@ -33,7 +38,7 @@ const jitterFactor = 1.2;
  * so the age of a lease counts from the moment when we saw it change. Kubernetes: client-go tools/leaderelection.
  */
 export function runLeaderElection(options: LeaderElectionOptions): Disposable {
-  const { clock, identity, random, retryMs = usualRetryMs } = options;
+  const { clock, identity, random, retryMs = usualRetryMs, sharedRenewalMs } = options;
   // Others may take a lease after leaseMs without renewal. A leader that can't renew for renewMs stops.
   const [leaseMs, renewMs] = [7.5 * retryMs, 5 * retryMs];
   const resource = options.client.resource(leases);
@@ -100,7 +105,10 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
     } else if (work !== undefined && clock.elapsedMs() - renewedMs >= renewMs) stopLeading();
     else if (work !== undefined && observed?.spec.holderIdentity !== identity) stopLeading();
     const delayMs = work === undefined ? Math.min(retryMs, usualRetryMs) * (1 + jitterFactor * random.next()) : retryMs;
-    timer = clock.schedule(delayMs, () => void step());
+    timer =
+      held && sharedRenewalMs !== undefined
+        ? scheduleTogether(clock, sharedRenewalMs, () => void step())
+        : clock.schedule(delayMs, () => void step());
   };
 
   void step();
@@ -113,5 +121,27 @@ export function runLeaderElection(options: LeaderElectionOptions): Disposable {
     // Release the lease, so that the next leader does not have to wait. Kubernetes: ReleaseOnCancel.
     const spec = { ...mine.spec, leaseDurationSeconds: 1, holderIdentity: '' };
     resource.update({ ...mine, spec }).catch(() => undefined); // it expires anyway
+  });
+}
+
+/** The renewals that wait for the same timer. */
+const rounds = new WeakMap<Clock, { readonly runs: Set<() => void>; readonly timer: Disposable }>();
+
+/** Runs after the delay, or earlier with the others that wait already. */
+function scheduleTogether(clock: Clock, delayMs: number, run: () => void): Disposable {
+  const round = rounds.get(clock) ?? {
+    runs: new Set<() => void>(),
+    timer: clock.schedule(delayMs, () => {
+      rounds.delete(clock);
+      for (const each of round.runs) each();
+    }),
+  };
+  rounds.set(clock, round);
+  round.runs.add(run);
+  return toDisposable(() => {
+    round.runs.delete(run);
+    if (round.runs.size > 0 || rounds.get(clock) !== round) return;
+    round.timer.dispose();
+    rounds.delete(clock);
   });
 }

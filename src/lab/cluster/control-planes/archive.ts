@@ -1,4 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
+import { registryPrefix } from '../../../control-plane/apiserver/index.ts';
 import {
   allKeys,
   type Change,
@@ -14,6 +15,9 @@ import { newestOf } from './etcd-members.ts';
 
 /** The archive gets the latest changes this often. */
 const copyMs = 500;
+/** Renewals of Leases wait for other changes, for at most so many rounds. An idle cluster writes nothing else. */
+const idleRoundsMax = 60;
+const leasesPrefix = `${registryPrefix}leases/`;
 
 interface ArchiveOptions {
   readonly clock: Clock;
@@ -32,8 +36,10 @@ interface ArchiveOptions {
 export class Archive {
   private readonly options: ArchiveOptions;
   private store: Etcd | undefined;
-  /** The last revision that was sent to the store. */
-  private sentRevision = 0;
+  /** The last revision that was taken from the members. */
+  private takenRevision = 0;
+  /** The changes that were taken and not yet sent to the store, and for how many rounds they have waited. */
+  private unsent: { readonly changes: Change[]; rounds: number } = { changes: [], rounds: 0 };
   private timer: Disposable | undefined;
   private working: Promise<void> = Promise.resolve();
   private isClosed = false;
@@ -100,27 +106,31 @@ export class Archive {
 
   private async open(): Promise<void> {
     this.store = await this.options.open();
-    this.sentRevision = this.store.status().revision;
+    this.takenRevision = this.store.status().revision;
+    this.unsent = { changes: [], rounds: 0 };
   }
 
-  /** Sends all that is new in this turn, and resolves when it is on disk. */
+  /** Sends all that is new in this turn, unless it can wait, and resolves when it is on disk. */
   private async copy(members: Members): Promise<void> {
     const { store } = this;
     const source = newestOf(members);
     if (store === undefined || source === undefined) return;
     const { revision, compactRevision } = source.status();
-    const changes: Change[] = [];
-    for (let next = this.sentRevision + 1; next <= revision; ) {
+    const { changes } = this.unsent;
+    for (let next = this.takenRevision + 1; next <= revision; ) {
       const history = source.history(allKeys, next);
       changes.push(...history.changes);
       next = history.nextRevision;
     }
-    this.sentRevision = changes.at(-1)?.revision ?? this.sentRevision;
+    this.takenRevision = changes.at(-1)?.revision ?? this.takenRevision;
+    const isCompacted = compactRevision > store.status().compactRevision;
+    if (!this.isClosed && !isCompacted && changes.every(isOfLeases) && ++this.unsent.rounds < idleRoundsMax) return;
+    this.unsent = { changes: [], rounds: 0 };
     const results = await Promise.all(
       changes.map((change) => store.txn({ compare: [], operations: operationsOf(change) })),
     );
     if (results.some((result, index) => result.revision !== changes[index]?.revision)) throw new StoreError('corrupt');
-    if (compactRevision > store.status().compactRevision) await store.compact(compactRevision);
+    if (isCompacted) await store.compact(compactRevision);
   }
 
   private async beginAgain(members: Members): Promise<void> {
@@ -138,3 +148,5 @@ const operationsOf = ({ events }: Change): readonly Operation[] =>
   events.map(({ type, key, keyValue }) =>
     type === 'put' ? { type, key, value: () => keyValue.value, lease: keyValue.lease } : { type, key },
   );
+
+const isOfLeases = ({ events }: Change): boolean => events.every(({ key }) => key.startsWith(leasesPrefix));

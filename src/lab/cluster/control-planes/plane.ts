@@ -8,6 +8,8 @@ import { HealthCheck } from './health-check.ts';
 
 /** If nobody waits to take over, a Lease is renewed five times more rarely than upstream: each renewal is a write. */
 const aloneRetryMs = 10_000;
+/** With several control planes each renewal is a write on every member. Upstream renews every 2 s. */
+const sharedRenewalMs = 5000;
 
 /** The logs of what runs on a control plane, by the name of its pod. */
 export type PlaneLogs = Readonly<Record<'etcd' | 'kube-apiserver' | LeadingName, ComponentLog>>;
@@ -171,7 +173,7 @@ export class Plane {
       };
     };
     const identity = this.number === 1 ? node : `${node}_${this.number}`;
-    const candidate = { identity, onLeading, ...(isAlone && { retryMs: aloneRetryMs }) };
+    const candidate = { identity, onLeading, ...(isAlone ? { retryMs: aloneRetryMs } : { sharedRenewalMs }) };
     if (!isAlone) log.info(`attempting to acquire leader lease kube-system/${name}...`);
     const metrics = new MetricsRegistry();
     this.metrics.set(name, metrics);
