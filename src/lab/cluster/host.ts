@@ -18,6 +18,7 @@ import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { folderHome, memoryHome, pastFolder } from './control-planes/index.ts';
+import { watchDiskAtStart } from './disk-at-start.ts';
 import { openEtcdDoor } from './etcd-door.ts';
 import { type OuterEtcd, openOuterEtcd } from './external-etcd.ts';
 import { noteFormatVersion, refuseNewerData } from './format-version.ts';
@@ -41,8 +42,8 @@ export interface ClusterHost {
   /** Resolves when all nodes are Ready. */
   readonly ready: Promise<void>;
   /**
-   * Only on an etcd of other processes. Resolves with one line for the user if the host can't go on. It has then begun
-   * to stop, and stop() waits for the end.
+   * Resolves with one line for the user if the host can't go on: its disk has failed before it was ready, or another
+   * process has taken over its etcd. It has then begun to stop, and stop() waits for the end.
    */
   readonly failed?: Promise<Error> | undefined;
   stop(): Promise<void>;
@@ -67,7 +68,9 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const started = createDeferred<Cluster>();
   const https: HttpsParts = {};
   const docker = await startDocker(start, runtime, started.promise, https);
-  const cluster = await startKubernetes(start, { outerEtcd, runtime, docker, https });
+  const diskWatch = watchDiskAtStart(options.folder);
+  const foundation = { outerEtcd, runtime, docker, https, onDiskFailure: diskWatch.onFailure };
+  const cluster = await startKubernetes(start, foundation).catch(diskWatch.explain);
   started.resolve(cluster);
   onOpen(docker.stopContainers);
   onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log }));
@@ -75,7 +78,7 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const server = `https://127.0.0.1:${https.port}`;
   const { authority, admin } = start.certificates;
   const kubeconfig = kubeconfigText({ server, authorityPem: authority.certificatePem, client: admin });
-  return { cluster, server, kubeconfig, ready: cluster.ready, failed: outerEtcd?.lost };
+  return { cluster, server, kubeconfig, ready: cluster.ready, failed: outerEtcd?.lost ?? diskWatch.failsBefore(cluster.ready) };
 }
 
 /** What every step of a start has. */
@@ -99,6 +102,7 @@ interface Foundation {
   readonly runtime: LabDockerOptions['runtime'];
   readonly docker: LabDocker;
   readonly https: HttpsParts;
+  readonly onDiskFailure: (cause: string) => void;
 }
 
 /** Locks the lab's folder, and loads or makes its certificates. */
@@ -164,10 +168,10 @@ async function startDocker(
   return docker;
 }
 
-async function startKubernetes(start: Start, { outerEtcd, runtime, docker, https }: Foundation): Promise<Cluster> {
+async function startKubernetes(start: Start, { outerEtcd, runtime, docker, https, onDiskFailure }: Foundation): Promise<Cluster> {
   const { options, onOpen, certificates, hasRun } = start;
   const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
-  const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log };
+  const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log, onDiskFailure };
   const spec: ClusterSpec = {
     ...{ nodes, controlPlanes, encryption, repoServer, log },
     ...credentialsSpec(start),

@@ -3,7 +3,7 @@ import { type Disk, subDisk } from '../../../platform/index.ts';
 import type { Contents, ReviveValue } from '../commands.ts';
 import { Machine, reviveAsBytes } from '../machine/machine.ts';
 import { quotaBytes } from '../quota.ts';
-import { StoreError } from '../store.ts';
+import { DiskFailedError, StoreError } from '../store.ts';
 import { isQuorum, type Membership, type Position } from './core/index.ts';
 import { createFolder, emptyFolder } from './files/folder.ts';
 import { damaged } from './files/records.ts';
@@ -85,6 +85,8 @@ async function elect(group: Group, id: string | undefined): Promise<void> {
   const first = group.seatOf(id)?.replica;
   let askedTerm: number | undefined;
   await group.until(() => {
+    const failures = group.seats.flatMap(({ failure }) => failure ?? []);
+    if (2 * failures.length >= group.seats.length) throw new DiskFailedError(failures[0] ?? '');
     const [membership, leader] = [settledMembership(group), group.leader()?.raft.state];
     if (first?.raft.state.role === 'follower' && leader === undefined && first.raft.state.term !== askedTerm) {
       askedTerm = first.raft.state.term; // if it learns of a higher term, it asks again

@@ -31,13 +31,15 @@ interface FolderHomeOptions {
   /** If files are damaged, opens with everything that can be read, and logs what is lost. */
   readonly salvage: boolean;
   readonly log: (line: string) => void;
+  /** Called with the cause if the disk refuses a write of the store or of a member. */
+  readonly onDiskFailure?: (cause: string) => void;
 }
 
 /**
  * Keeps one member in etcd/, and several in raft/etcd-1, raft/etcd-2, …. Then etcd/ is only the archive for the time
  * line. Opening throws StoreError corrupt with a report that names the damaged file.
  */
-export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): EtcdHome {
+export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: FolderHomeOptions): EtcdHome {
   let isFullSaid = false;
   const onFull = () => {
     if (!isFullSaid)
@@ -47,10 +49,12 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
   const openStore = (machineClock: Clock, options: Partial<DiskStoreOptions>) =>
     openStoreIn(disk, machineClock, log, options);
   const openOne = async ({ clock, machineClock }: EtcdWorld) => {
-    const onFailure = (cause: string) =>
+    const onFailure = (cause: string) => {
       log(
         `${storeFolder}: nothing can be written any more: ${cause}. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
       );
+      onDiskFailure?.(cause);
+    };
     const onSalvage = (report: string) =>
       log(`${inStore(report)}. A copy of the damaged file is in ${storeFolder}/damaged.`);
     const onFlaw = (report: string) => log(inStore(report));
@@ -68,7 +72,10 @@ export function folderHome({ disk, hadData, salvage, log }: FolderHomeOptions): 
       disk: subDisk(disk, raftFolder),
       ...(contents === undefined ? { hadData: true } : { contents }),
       onFull,
-      onFailure: (name, cause) => log(`${raftFolder}/${name}: the member has stopped: ${cause}`),
+      onFailure(name, cause) {
+        log(`${raftFolder}/${name}: the member has stopped: ${cause}`);
+        onDiskFailure?.(cause);
+      },
       onSalvage: (report) => log(inRaft(report)), // a quorum of whole members loses nothing, so nobody is asked
     }).catch(withPaths(inRaft));
   const archived = ({ machineClock: clock }: EtcdWorld) =>
