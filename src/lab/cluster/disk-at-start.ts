@@ -29,7 +29,10 @@ export function watchDiskAtStart(folder = 'its folder'): DiskWatch {
       throw failure ?? error;
     },
     failsBefore(ready) {
-      ready.then(() => (isReady = true), () => undefined);
+      ready.then(
+        () => (isReady = true),
+        () => undefined,
+      );
       return failed.promise;
     },
   };

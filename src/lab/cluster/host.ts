@@ -78,7 +78,13 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const server = `https://127.0.0.1:${https.port}`;
   const { authority, admin } = start.certificates;
   const kubeconfig = kubeconfigText({ server, authorityPem: authority.certificatePem, client: admin });
-  return { cluster, server, kubeconfig, ready: cluster.ready, failed: outerEtcd?.lost ?? diskWatch.failsBefore(cluster.ready) };
+  return {
+    cluster,
+    server,
+    kubeconfig,
+    ready: cluster.ready,
+    failed: outerEtcd?.lost ?? diskWatch.failsBefore(cluster.ready),
+  };
 }
 
 /** What every step of a start has. */
@@ -168,7 +174,10 @@ async function startDocker(
   return docker;
 }
 
-async function startKubernetes(start: Start, { outerEtcd, runtime, docker, https, onDiskFailure }: Foundation): Promise<Cluster> {
+async function startKubernetes(
+  start: Start,
+  { outerEtcd, runtime, docker, https, onDiskFailure }: Foundation,
+): Promise<Cluster> {
   const { options, onOpen, certificates, hasRun } = start;
   const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
   const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log, onDiskFailure };

@@ -33,7 +33,9 @@ export async function openKeptMap<T>(
   if (bytes !== undefined && !isWhole) {
     const report = `docker/${file} in the lab's folder is damaged`;
     if (salvage !== true)
-      throw new Error(`${report}. To go on with the entries that are whole, stop the cluster and run: drydock up --salvage`);
+      throw new Error(
+        `${report}. To go on with the entries that are whole, stop the cluster and run: drydock up --salvage`,
+      );
     await disk.writeAtomic(`damaged/${file}`, bytes);
     await save();
     log(`${report}. Entries that are kept: ${map.size}. A copy of the file is in docker/damaged.`);
@@ -41,7 +43,8 @@ export async function openKeptMap<T>(
   return Object.assign(map, { save });
 }
 
-const checksumOf = (key: string, value: unknown): string => sha256(encodeText(JSON.stringify([key, value]))).slice(0, 16);
+const checksumOf = (key: string, value: unknown): string =>
+  sha256(encodeText(JSON.stringify([key, value]))).slice(0, 16);
 
 function isWholeRow<T>(row: unknown): row is Row<T> {
   if (!Array.isArray(row) || typeof row[0] !== 'string' || typeof row[1] !== 'object') return false;

@@ -155,26 +155,31 @@ it('starts at the time of a snapshot from a lab that was ahead, and keeps that t
   await rm(folder, { recursive: true, force: true });
 });
 
-it.each([1, 3])('ends a start on a full disk, and starts once there is room (control planes: %i)', async (controlPlanes) => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
-  const first = await startIn(folder, false, undefined, { controlPlanes });
-  await first.ready;
-  await first.stop();
-  const world = createRealWorld(folder);
-  const full = () => Promise.reject(new DiskError('ENOSPC', 'no space left on device'));
-  const openAppend = async (name: string) => {
-    const file = await world.disk.openAppend(name);
-    return { lengthBytes: file.lengthBytes, append: full, sync: () => file.sync(), close: () => file.close() };
-  };
-  const failure = await startIn(folder, false, undefined, { world: { ...world, disk: { ...world.disk, openAppend } } }).then(
-    (host) => host.failed?.finally(host.stop),
-    (error: Error) => error,
-  );
-  expect(failure?.message).toBe(
-    "The cluster can't start, because it can't write to its folder: no space left on device. Make room on that disk or remove the cause, and start again. No data is lost.",
-  );
-  const again = await vi.waitFor(() => startIn(folder), 40_000);
-  await again.ready;
-  await again.stop();
-  await rm(folder, { recursive: true, force: true });
-});
+it.each([1, 3])(
+  'ends a start on a full disk, and starts once there is room (control planes: %i)',
+  async (controlPlanes) => {
+    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+    const first = await startIn(folder, false, undefined, { controlPlanes });
+    await first.ready;
+    await first.stop();
+    const world = createRealWorld(folder);
+    const full = () => Promise.reject(new DiskError('ENOSPC', 'no space left on device'));
+    const openAppend = async (name: string) => {
+      const file = await world.disk.openAppend(name);
+      return { lengthBytes: file.lengthBytes, append: full, sync: () => file.sync(), close: () => file.close() };
+    };
+    const failure = await startIn(folder, false, undefined, {
+      world: { ...world, disk: { ...world.disk, openAppend } },
+    }).then(
+      (host) => host.failed?.finally(host.stop),
+      (error: Error) => error,
+    );
+    expect(failure?.message).toBe(
+      "The cluster can't start, because it can't write to its folder: no space left on device. Make room on that disk or remove the cause, and start again. No data is lost.",
+    );
+    const again = await vi.waitFor(() => startIn(folder), 40_000);
+    await again.ready;
+    await again.stop();
+    await rm(folder, { recursive: true, force: true });
+  },
+);

@@ -13,20 +13,28 @@ function setUp() {
   const around = { world, pause: () => undefined, log: (line: string) => lines.push(line) } as unknown as Surroundings;
   const read = async (file: string) => Buffer.from((await world.disk.read(file)) ?? []);
   const flip = (file: string, bytes: Uint8Array, at: number) =>
-    world.disk.writeAtomic(file, Uint8Array.from(bytes, (byte, index) => (index === at ? byte ^ 1 : byte)));
+    world.disk.writeAtomic(
+      file,
+      Uint8Array.from(bytes, (byte, index) => (index === at ? byte ^ 1 : byte)),
+    );
   return { disk: world.disk, lines, around, salvaging: { ...around, salvage: true }, read, flip };
 }
 
 it('notices each flipped bit of a table, and salvages the other entry', async () => {
   const { around, salvaging, read, flip, lines } = setUp();
-  const entries = [['a', { name: '가' }], ['b', { size: 12 }]] as const;
+  const entries = [
+    ['a', { name: '가' }],
+    ['b', { size: 12 }],
+  ] as const;
   const table = await openKeptMap<object>(around, 't.json');
   for (const [key, value] of entries) await table.set(key, value).save();
   const bytes = await read('t.json');
   expect([...new Map(JSON.parse(decodeText(bytes)))]).toEqual(entries); // as older versions read it
   for (let at = 0; at < bytes.length; at++) {
     await flip('t.json', bytes, at);
-    await expect(openKeptMap(around, 't.json')).rejects.toThrow("docker/t.json in the lab's folder is damaged. To go on");
+    await expect(openKeptMap(around, 't.json')).rejects.toThrow(
+      "docker/t.json in the lab's folder is damaged. To go on",
+    );
   }
   for (const place of ['12', '{"size']) {
     await flip('t.json', bytes, bytes.indexOf(place));

@@ -28,7 +28,10 @@ export async function openKeptTree(around: Surroundings, file: string, base?: Fo
     const report = `docker/${file} in the lab's folder is damaged`;
     const owner = base === undefined ? 'volume' : 'container';
     if (salvage !== true)
-      refuse(500, `${report}. Remove its ${owner}, or use what can be read: stop the cluster and run drydock up --salvage`);
+      refuse(
+        500,
+        `${report}. Remove its ${owner}, or use what can be read: stop the cluster and run drydock up --salvage`,
+      );
     await world.disk.writeAtomic(`damaged/${file}`, bytes);
     await write();
     log(`${report}. Files of its ${owner} may be wrong or missing. A copy is in docker/damaged.`);

@@ -94,7 +94,11 @@ describe('a charge that meets another writer', () => {
   });
 
   it('is not made again after a timeout, because it may have been written', async () => {
-    expect(await chargeAmong(0, 1, 'Timeout')).toEqual({ answer: '504 Timeout: the quota has changed', used: 1, writes: 1 });
+    expect(await chargeAmong(0, 1, 'Timeout')).toEqual({
+      answer: '504 Timeout: the quota has changed',
+      used: 1,
+      writes: 1,
+    });
   });
 
   it('fails after four conflicts', async () => {

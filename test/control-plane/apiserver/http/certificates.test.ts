@@ -90,7 +90,10 @@ describe('certificates', () => {
       const [before, lines] = [await readAll(), [] as string[]];
       const bytes = (await world.disk.read(`pki/${file}`)) ?? new Uint8Array();
       const at = Math.floor(bytes.length * share);
-      await world.disk.writeAtomic(`pki/${file}`, bytes.map((byte, index) => (index === at ? byte ^ 1 : byte)));
+      await world.disk.writeAtomic(
+        `pki/${file}`,
+        bytes.map((byte, index) => (index === at ? byte ^ 1 : byte)),
+      );
       const repaired = await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line));
       expect(await loadOrCreateCertificates(world.disk, 'pki', world, (line) => lines.push(line))).toEqual(repaired);
       expect(lines).toEqual([`pki/${file} was damaged, and has been made anew.${loss}`]);

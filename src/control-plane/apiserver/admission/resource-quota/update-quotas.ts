@@ -1,4 +1,12 @@
-import { addAmounts, type Amounts, amountsList, hasReason, type ResourceQuota, sameAmounts, subtractAmounts } from '../../../../kubernetes/api/index.ts';
+import {
+  addAmounts,
+  type Amounts,
+  amountsList,
+  hasReason,
+  type ResourceQuota,
+  sameAmounts,
+  subtractAmounts,
+} from '../../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import {
   type ChargeRequest,

@@ -178,7 +178,10 @@ function newKeys(): Promise<webcrypto.CryptoKeyPair> {
 
 async function importKeys(keyPem: string): Promise<webcrypto.CryptoKeyPair> {
   const x509 = await import('./x509.ts');
-  const [pkcs8, spki] = [x509.PemConverter.decodeFirst(keyPem), createPublicKey(keyPem).export({ type: 'spki', format: 'der' })];
+  const [pkcs8, spki] = [
+    x509.PemConverter.decodeFirst(keyPem),
+    createPublicKey(keyPem).export({ type: 'spki', format: 'der' }),
+  ];
   return {
     privateKey: await webcrypto.subtle.importKey('pkcs8', pkcs8, algorithm, false, ['sign']),
     publicKey: await webcrypto.subtle.importKey('spki', spki, algorithm, true, ['verify']),

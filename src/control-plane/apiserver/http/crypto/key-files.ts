@@ -108,7 +108,8 @@ export class KeyFiles {
 }
 
 /** OpenSSL reads past some stray characters that other clients refuse. */
-const isPem = (text: string): boolean => /^(-----BEGIN [A-Z ]+-----\r?\n[A-Za-z\d+/=\r\n]+-----END [A-Z ]+-----[\r\n]*)+$/.test(text);
+const isPem = (text: string): boolean =>
+  /^(-----BEGIN [A-Z ]+-----\r?\n[A-Za-z\d+/=\r\n]+-----END [A-Z ]+-----[\r\n]*)+$/.test(text);
 
 /** A key with a changed bit can still be parsed. Only a signature shows that its two halves belong together. */
 function wholeKey(pem: string): KeyObject | undefined {
