@@ -26,6 +26,8 @@ process.env['DRYDOCK_DOWNLOADS'] = 'off'; // for every cluster that a test start
 
 const total: Count = { passed: 0, failed: 0, skipped: 0 };
 const skips: string[] = [];
+/** Repeated at the end, because a long output is often cut. */
+const failures: string[] = [];
 const results = path.join(root, '.vscode-test', 'results');
 await rm(results, { recursive: true, force: true });
 
@@ -53,6 +55,7 @@ else await suite('browser walk', 'test/browser/run.ts', ['panels', 'first']);
 await background;
 
 for (const line of skips) console.log(`skipped: ${line}`);
+for (const line of failures) console.log(`failed: ${line.slice(0, 600)}`);
 console.log(`\n${total.passed} passed, ${total.failed} failed, ${total.skipped} skipped`);
 process.exit(total.failed === 0 ? 0 : 1);
 
@@ -75,7 +78,8 @@ async function part(name: string, check: () => Promise<void>): Promise<void> {
     console.log(`ok    ${name} (${Math.round(performance.now() - started)} ms)`);
   } catch (error) {
     total.failed++;
-    console.log(`FAIL  ${name}: ${error instanceof Error ? error.message : String(error)}`);
+    failures.push(`${name}: ${error instanceof Error ? error.message : String(error)}`);
+    console.log(`FAIL  ${failures.at(-1)}`);
   }
 }
 
@@ -101,6 +105,7 @@ async function vitest(half: 'foreground' | 'background'): Promise<void> {
   interface Assertion {
     readonly status: string;
     readonly fullName: string;
+    readonly failureMessages?: readonly string[];
     readonly meta?: { readonly skipReason?: string };
   }
   const report = JSON.parse(await readFile(output, 'utf8')) as {
@@ -112,8 +117,10 @@ async function vitest(half: 'foreground' | 'background'): Promise<void> {
     if (file.assertionResults.length === 0 && file.status === 'failed') total.failed++;
     for (const test of file.assertionResults) {
       if (test.status === 'passed') total.passed++;
-      else if (test.status === 'failed') total.failed++;
-      else skip([test.fullName, test.meta?.skipReason].filter((part) => part !== undefined).join(': '));
+      else if (test.status === 'failed') {
+        total.failed++;
+        failures.push(`${path.relative(root, file.name)}: ${test.fullName}: ${test.failureMessages?.[0]}`);
+      } else skip([test.fullName, test.meta?.skipReason].filter((part) => part !== undefined).join(': '));
     }
   }
   if (status !== 0 && total.failed === before) total.failed++; // an error outside any test
@@ -138,6 +145,7 @@ async function suite(name: string, script: string, args: readonly string[] = [])
   total.skipped += skipped;
   total.failed += failed === 0 && (counted === undefined || status !== 0) ? 1 : failed;
   for (const line of output.matchAll(/^skipped: (.*)$/gm)) skips.push(`${name}: ${line[1]}`);
+  for (const line of output.matchAll(/^ {2}✖ (.*(?:\n {6}.*)*)/gm)) failures.push(`${name}: ${line[1]}`);
   console.log(`${status === 0 ? 'ok   ' : 'FAIL '} ${name} (${Math.round(performance.now() - started)} ms)`);
 }
 

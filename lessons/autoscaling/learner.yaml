@@ -6,7 +6,8 @@ unknown:
   more: [{ speed: 20 }]
   sees: [missing request for cpu]
 load:
-  more: [{ speed: 20 }]
+  # At a higher speed, a busy computer can't send enough requests in a minute of the cluster.
+  more: [{ speed: 6 }]
 nodes:
   wrong:
     # Takes the fix that the graph offers for a pod without room.
@@ -14,7 +15,7 @@ nodes:
       meets: large
       undo: [kubectl set resources deployment shop --requests=memory=3Gi]
   more:
-    - { speed: 20 }
+    - { speed: 6 }
     - { run: kubectl get events --field-selector reason=TriggeredScaleUp, until: pod/shop- }
 calm:
   wrong:

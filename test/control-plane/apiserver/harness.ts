@@ -60,6 +60,7 @@ export interface Watched {
 }
 
 const groups: Readonly<Record<string, string>> = {
+  storageclasses: 'storage.k8s.io',
   deployments: 'apps',
   replicasets: 'apps',
   leases: 'coordination.k8s.io',

@@ -48,7 +48,9 @@ export function planSlices(
     return { create, update: isRight ? [] : [{ slice: kept, ports: [], endpoints: [] }], remove };
   }
   if (groups.size === 0 && slices.length === 0) create.push({ ports: [], endpoints: [] });
-  return { create, update: [...update].map(([slice, endpoints]) => ({ slice, endpoints })), remove };
+  // A slice that would be deleted takes the content of one that would be created. Kubernetes: reconciler.go, finalize.
+  const reused = remove.splice(0, create.length).map((slice) => ({ slice, ...(create.shift() as SliceContent) }));
+  return { create, update: [...[...update].map(([slice, endpoints]) => ({ slice, endpoints })), ...reused], remove };
 }
 
 const podNames = new WeakMap<EndpointSlice, ReadonlySet<string>>();
