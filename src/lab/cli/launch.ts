@@ -32,6 +32,9 @@ if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell'].includes(verb 
 } else {
   const program = runCached(path.join(__dirname, 'drydock.js'), cacheFolder());
   if (!program.isCached) setTimeout(() => withDefaultFlags(program.save), saveAfterMs).unref();
+  // The clusters of a test suite may never get that old.
+  if (verb === 'up' && !process.argv.includes('--help'))
+    process.once('exit', (code) => code === 0 && withDefaultFlags(program.saveEarly));
   keepMemorySmall();
 }
 collectGarbageAtExit();

@@ -1,6 +1,7 @@
 import { isAscii } from 'node:buffer';
 import {
   closeSync,
+  existsSync,
   fstatSync,
   mkdirSync,
   openSync,
@@ -25,6 +26,11 @@ export interface CachedProgram {
    * makes the next start quicker.
    */
   save(): void;
+  /**
+   * For a run that ends before it has used most of its functions: keeps their bytecode if there was none. Later runs use
+   * it, but don't count as cached, so the first long one replaces it.
+   */
+  saveEarly(): void;
 }
 
 type Module = (
@@ -49,7 +55,9 @@ export function runCached(file: string, cacheFolder: string): CachedProgram {
   const checksum = crc32(bytes).toString(16);
   const [start, end] = [`${path.basename(file, '.js')}-`, `-${process.version}-${process.arch}.bin`];
   const cacheFile = path.join(cacheFolder, start + checksum + end);
-  const cachedData = readIfThere(cacheFile);
+  const earlyFile = path.join(cacheFolder, `${start}${checksum}-early${end}`);
+  const complete = readIfThere(cacheFile);
+  const cachedData = complete ?? readIfThere(earlyFile);
   const script = new Script(source, {
     filename: file,
     importModuleDynamically: constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
@@ -57,21 +65,26 @@ export function runCached(file: string, cacheFolder: string): CachedProgram {
   });
   const module = { exports: {} };
   (script.runInThisContext() as Module)(module.exports, createRequire(file), module, file, path.dirname(file));
-  return {
-    isCached: cachedData !== undefined && script.cachedDataRejected === false,
-    save() {
-      try {
-        mkdirSync(cacheFolder, { recursive: true, mode: 0o700 });
-        const unfinished = `${cacheFile}.${process.pid}`;
-        writeFileSync(unfinished, script.createCachedData(), { mode: 0o600 });
-        renameSync(unfinished, cacheFile); // another start never sees a half-written file
-        for (const name of readdirSync(cacheFolder)) {
-          const other = path.join(cacheFolder, name);
-          if (name.startsWith(start) && name.endsWith(end) && other !== cacheFile) rmSync(other); // of an earlier version
-        }
-      } catch {
-        // The folder can't be written to. The next start is as slow as this one.
+  const saveAs = (target: string) => {
+    try {
+      mkdirSync(cacheFolder, { recursive: true, mode: 0o700 });
+      const unfinished = `${target}.${process.pid}`;
+      writeFileSync(unfinished, script.createCachedData(), { mode: 0o600 });
+      renameSync(unfinished, target); // another start never sees a half-written file
+      for (const name of readdirSync(cacheFolder)) {
+        const other = path.join(cacheFolder, name);
+        if (name.startsWith(start) && name.endsWith(end) && other !== target) rmSync(other); // of an earlier version
       }
+    } catch {
+      // The folder can't be written to. The next start is as slow as this one.
+    }
+  };
+  const wasAccepted = cachedData !== undefined && script.cachedDataRejected === false;
+  return {
+    isCached: wasAccepted && complete !== undefined,
+    save: () => saveAs(cacheFile),
+    saveEarly() {
+      if (!wasAccepted && !existsSync(cacheFile)) saveAs(earlyFile);
     },
   };
 }

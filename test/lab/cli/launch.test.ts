@@ -19,11 +19,14 @@ const cluster = `
   };
   setImmediate(() => setTimeout(() => {}, 30_000));`;
 
-it('saves bytecode that the next start accepts, although it has changed the flags of V8', async () => {
+it.each([
+  ['after a while', cluster],
+  ['at the end of a short run', cluster.replace('30_000', '5_000')],
+])('saves bytecode that the next start accepts %s, although it has changed the flags of V8', async (_, program) => {
   const folder = mkdtempSync(path.join(tmpdir(), 'drydock-launch-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   await buildParts(['cli'], folder);
-  writeFileSync(path.join(folder, 'drydock.js'), cluster);
+  writeFileSync(path.join(folder, 'drydock.js'), program);
   const env = { HOME: folder, LOCALAPPDATA: folder };
   const start = () => execFileSync(process.execPath, ['cli.js', 'up'], { cwd: folder, env, encoding: 'utf8' });
   expect([start(), start()]).toEqual(['saved\n', '']);

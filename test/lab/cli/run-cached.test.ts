@@ -42,6 +42,18 @@ describe('a program that is run with its bytecode of last time', () => {
     expect([readdirSync(cacheFolder).length, runCached(file, cacheFolder).isCached]).toEqual([1, true]);
   });
 
+  it('keeps that of a short run until a long run replaces it', () => {
+    const cache = path.join(folder, 'short');
+    const kinds = () => readdirSync(cache).map((name) => (name.includes('-early-') ? 'early' : 'complete'));
+    const [short, slow] = [runCached(file, cache), runCached(file, cache)];
+    short.saveEarly();
+    const long = runCached(file, cache);
+    expect([kinds(), long.isCached]).toEqual([['early'], false]);
+    long.save();
+    slow.saveEarly();
+    expect([kinds(), runCached(file, cache).isCached]).toEqual([['complete'], true]);
+  });
+
   it('runs without it where the folder cannot be written to', () => {
     runs.length = 0;
     const blocked = runCached(file, path.join(file, 'not-a-folder'));
