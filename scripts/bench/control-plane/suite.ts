@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { loadavg } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { buildProgram } from '../built-cluster.ts';
@@ -33,6 +34,7 @@ export async function measureControlPlane(folder: string): Promise<Row[]> {
   const pairs: { ours: Figures; peer: Figures }[] = [];
   for (let round = 1; round <= rounds; round++) {
     const at = (name: string) => path.join(folder, 'control-plane', `${name}-${round}`);
+    console.log(`round ${round} of ${rounds} takes two minutes or more`);
     // This start finds no compiled code in its home. The real programs have no such start.
     const first = await withCluster(createLab(cli, at('home'), at('first')), 'first', (_, times) => times);
     const ours = await measure(createLab(cli, at('home'), at('lab')));
@@ -41,9 +43,9 @@ export async function measureControlPlane(folder: string): Promise<Row[]> {
       ours: { [installed]: first.podMs, ...ours },
       peer: { [installed]: peer[newPod] as number, ...peer },
     });
-    console.log(
-      `round ${round}: a new cluster's first pod after ${ours[newPod]?.toFixed()} ms, real ${peer[newPod]?.toFixed()} ms`,
-    );
+    for (const [id, value] of Object.entries({ [installed]: first.podMs, ...ours }))
+      console.log(`  ${id}: ${value.toFixed()}, real ${(peer[id] ?? peer[newPod])?.toFixed()}`);
+    console.log(`  the machine's load: ${loadavg()[0]?.toFixed(1)}`);
   }
   return Object.keys(pairs[0]?.ours ?? {}).map((id) => {
     const values = pairs.map(({ ours, peer }) => ({ ours: ours[id] as number, peer: peer[id] as number }));
