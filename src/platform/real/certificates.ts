@@ -1,4 +1,5 @@
 import {
+  createHash,
   createPrivateKey,
   createPublicKey,
   generateKeyPair,
@@ -23,6 +24,8 @@ const algorithms: Readonly<Record<string, string>> = {
   ec: '300a06082a8648ce3d040302',
   ed25519: '300506032b6570',
 };
+/** How the extension with the identifier of a certificate's key begins. 20 bytes follow. */
+const keyIdStart = '0603551d0e04160414';
 const curveBits: Readonly<Record<string, number>> = { prime256v1: 256, secp384r1: 384, secp521r1: 521 };
 
 /** See Tls.readCertificate. */
@@ -90,6 +93,8 @@ export function makeCertificate({ keyPem, subject, alternativeNames, days }: Cer
 /** What a certificate says. */
 interface CertificateContent {
   readonly key: KeyObject;
+  /** Hexadecimal, positive and without leading zeros. Default: a random one. */
+  readonly serialNumber?: string;
   readonly subject: CertificateSpec['subject'];
   readonly hosts: readonly string[];
   readonly addresses: readonly (readonly number[])[];
@@ -98,13 +103,13 @@ interface CertificateContent {
   readonly isAuthority: boolean;
   /** More extensions, in DER. */
   readonly extensions?: Uint8Array;
-  /** Who signs it, with the name in DER. Default: the certificate's own key. */
-  readonly issuer?: { readonly name: Uint8Array; readonly key: KeyObject };
+  /** Who signs it, with the certificate (raw) and its subject (name) in DER. Default: the certificate's own key. */
+  readonly issuer?: { readonly raw: Buffer; readonly name: Uint8Array; readonly key: KeyObject };
 }
 
 /**
  * Signs a certificate and returns it in PEM. Throws a TlsError. RFC 5280, 4.1. apiserver/http/crypto/x509.ts says why
- * the cluster's own certificates come from a library instead.
+ * the certificates for CertificateSigningRequests come from a library instead.
  */
 export function writeCertificate({ key, subject, hosts, addresses, issuer, ...rest }: CertificateContent): string {
   const signer = issuer?.key ?? key;
@@ -120,14 +125,20 @@ export function writeCertificate({ key, subject, hosts, addresses, issuer, ...re
   // basicConstraints, critical
   const extensions = [hex(rest.isAuthority ? '300f0603551d130101ff040530030101ff' : '300c0603551d130101ff04023000')];
   if (names.length > 0) extensions.push(sequence(hex('0603551d11'), der(0x04, sequence(...names))));
+  const publicKey = createPublicKey(key).export({ type: 'spki', format: 'der' });
+  // Strict verification, which is Python's default since 3.13, needs the identifiers of the authority's key.
+  const issuerId = issuer?.raw.toString('hex').split(keyIdStart)[1]?.slice(0, 40);
+  if (issuerId !== undefined) extensions.push(hex(`301f0603551d23041830168014${issuerId}`));
+  if (rest.isAuthority)
+    extensions.push(sequence(hex(keyIdStart), createHash('sha256').update(publicKey).digest().subarray(0, 20)));
   const content = sequence(
     hex('a003020102'), // version 3
-    der(0x02, Buffer.of(0x40), randomBytes(19)),
+    der(0x02, hex(rest.serialNumber ?? `40${randomBytes(19).toString('hex')}`)),
     algorithm,
     issuer?.name ?? name,
     sequence(time(rest.fromMs), time(Math.min(lastMs, rest.untilMs))),
     name,
-    createPublicKey(key).export({ type: 'spki', format: 'der' }),
+    publicKey,
     der(0xa3, sequence(...extensions, rest.extensions ?? hex(''))),
   );
   const signature = sign(signer.asymmetricKeyType === 'ed25519' ? null : 'sha256', content, signer);

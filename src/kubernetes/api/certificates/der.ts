@@ -101,3 +101,10 @@ export function bitStringBytes({ content }: DerElement): Uint8Array {
   if (content.length === 0) throw new DerError('asn1: syntax error: zero length BIT STRING');
   return content.subarray(1);
 }
+
+/** The DER of a valid certificate's subject. Go's clients need exactly these bytes as the issuer of what it signs. */
+export function certificateSubject(certificate: Uint8Array): Uint8Array {
+  // The subject follows the version, the serial number, the algorithm, the issuer and the time. RFC 5280, 4.1.
+  const fields = readElements(readElement(readElement(certificate).element.content).element.content);
+  return fields[fields[0]?.tag === 0xa0 ? 5 : 4]?.bytes as Uint8Array;
+}

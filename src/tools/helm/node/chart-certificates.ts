@@ -1,18 +1,8 @@
-import {
-  createHash,
-  createPrivateKey,
-  createPublicKey,
-  generateKeyPairSync,
-  type KeyObject,
-  X509Certificate,
-} from 'node:crypto';
-import { readElement, readElements } from '../../../kubernetes/api/index.ts';
+import { createPrivateKey, generateKeyPairSync, type KeyObject, X509Certificate } from 'node:crypto';
+import { certificateSubject } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { writeCertificate } from '../../../platform/real/index.ts';
 import type { ChartHost, KeyPair } from '../chart/host.ts';
-
-/** How the extension with the identifier of a certificate's key begins. 20 bytes follow. */
-const keyIdStart = '0603551d0e04160414';
 
 /** Keys and certificates in the forms that sprig gives them. */
 export const certificateMaker: Pick<ChartHost, 'makeKey' | 'issue' | 'checkPair'> = {
@@ -25,15 +15,9 @@ export const certificateMaker: Pick<ChartHost, 'makeKey' | 'issue' | 'checkPair'
   issue({ name, isAuthority, issuer, key: pem, ...rest }) {
     const key = readKey(pem, 'parsing private key');
     const signer = issuer && readPair(issuer);
-    const ownId = createHash('sha256')
-      .update(createPublicKey(key).export({ type: 'spki', format: 'der' }))
-      .digest('hex');
-    const signerId = signer?.raw.toString('hex').split(keyIdStart)[1];
     const extensions = [
       isAuthority ? '300e0603551d0f0101ff0404030202a4' : '300e0603551d0f0101ff0404030205a0', // keyUsage
       '301d0603551d250416301406082b0601050507030106082b06010505070302', // for servers and clients
-      isAuthority ? `301d${keyIdStart}${ownId.slice(0, 40)}` : '',
-      signerId ? `301f0603551d23041830168014${signerId.slice(0, 40)}` : '',
     ];
     const certificate = writeCertificate({
       ...rest,
@@ -63,8 +47,5 @@ function readKey(pem: string, words: string): KeyObject {
 function readPair({ certificate, key }: KeyPair): { raw: Buffer; name: Uint8Array; key: KeyObject } {
   if (!certificate.includes('-----BEGIN ')) throw new Error('unable to decode certificate');
   const { raw } = new X509Certificate(certificate);
-  // The subject follows the version, the serial number, the algorithm, the issuer and the time. RFC 5280, 4.1.
-  const fields = readElements(readElement(readElement(raw).element.content).element.content);
-  const name = fields[fields[0]?.tag === 0xa0 ? 5 : 4]?.bytes as Uint8Array;
-  return { raw, name, key: readKey(key, 'error parsing private key') };
+  return { raw, name: certificateSubject(raw), key: readKey(key, 'error parsing private key') };
 }

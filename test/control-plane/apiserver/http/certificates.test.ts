@@ -8,6 +8,7 @@ import {
   loadOrCreateCertificates,
 } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { issueServerCertificate } from '../../../../src/control-plane/apiserver/http/crypto/certificates.ts';
+import * as x509 from '../../../../src/control-plane/apiserver/http/crypto/x509.ts';
 import { apiAddress } from '../../../../src/lab/cluster/node-settings.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
 import { testCertificates } from './harness.ts';
@@ -23,6 +24,25 @@ describe('certificates', () => {
     expect(new X509Certificate(admin.certificatePem).subject).toBe('O=system:masters\nCN=kubernetes-admin');
     for (const each of [certificate, new X509Certificate(admin.certificatePem)])
       expect(each.verify(ca.publicKey)).toBe(true);
+  });
+
+  it('have the key identifiers and usages that strict verification asks for', async () => {
+    const { authority, server, admin } = await testCertificates();
+    const read = ({ certificatePem }: typeof admin) => new x509.X509Certificate(certificatePem);
+    const keyId = read(authority).getExtension(x509.SubjectKeyIdentifierExtension)?.keyId;
+    expect(keyId).toHaveLength(40);
+    const { digitalSignature, keyEncipherment, keyCertSign } = x509.KeyUsageFlags;
+    expect(
+      [authority, server, admin].map(read).map((each) => ({
+        issuerKeyId: each.getExtension(x509.AuthorityKeyIdentifierExtension)?.keyId,
+        usage: each.getExtension(x509.KeyUsagesExtension)?.usages,
+        purposes: each.getExtension(x509.ExtendedKeyUsageExtension)?.usages,
+      })),
+    ).toEqual([
+      { usage: digitalSignature | keyEncipherment | keyCertSign },
+      { issuerKeyId: keyId, usage: digitalSignature, purposes: [x509.ExtendedKeyUsage.serverAuth] },
+      { issuerKeyId: keyId, usage: digitalSignature, purposes: [x509.ExtendedKeyUsage.clientAuth] },
+    ]);
   });
 
   it('stay the same over restarts, so that a kubeconfig stays valid', async () => {

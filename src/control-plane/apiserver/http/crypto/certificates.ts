@@ -1,6 +1,7 @@
-import { createPublicKey, webcrypto, type X509Certificate } from 'node:crypto';
-import type { Extension } from '@peculiar/x509';
-import type { Clock, Random } from '../../../../platform/index.ts';
+import { createPrivateKey, generateKeyPairSync, type KeyObject, X509Certificate } from 'node:crypto';
+import { certificateSubject } from '../../../../kubernetes/api/index.ts';
+import type { CertificateSpec, Clock, Random } from '../../../../platform/index.ts';
+import { writeCertificate } from '../../../../platform/real/index.ts';
 
 /** A certificate and its private key, both as PEM. */
 export interface KeyPair {
@@ -34,8 +35,12 @@ export interface Port {
 
 /** The algorithm of all keys that Drydock makes. */
 export const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-const serverAuth = '1.3.6.1.5.5.7.3.1';
-const clientAuth = '1.3.6.1.5.5.7.3.2';
+// Extensions in DER. keyUsage: digitalSignature, and for an authority also keyEncipherment and keyCertSign.
+const signatureUsage = '300e0603551d0f0101ff040403020780';
+const authorityUsage = '300e0603551d0f0101ff0404030202a4';
+// extendedKeyUsage
+const serverAuth = '30130603551d25040c300a06082b06010505070301';
+const clientAuth = '30130603551d25040c300a06082b06010505070302';
 const dayMs = 24 * 60 * 60 * 1000;
 /** Certificates are valid from this time before now, so that clients with slow clocks accept them. */
 const backdateMs = dayMs;
@@ -51,7 +56,7 @@ const serverDnsNames = [
 /** The machine, the Service default/kubernetes, and its endpoint. That is the first node, also with 3 or 5 control planes. */
 const serverIps = ['127.0.0.1', '10.96.0.1', '172.18.0.2'];
 
-/** Makes a new authority, and server, admin and token keys. This takes about 30 ms. */
+/** Makes a new authority, and server, admin and token keys. */
 export async function createCertificates(port: Port): Promise<Certificates> {
   const authority = await createAuthority('kubernetes', port);
   const [server, admin, tokenKeyPem, frontProxy] = await Promise.all([
@@ -81,7 +86,7 @@ export const issueFrontProxyCertificate = (authority: KeyPair, port: Port): Prom
   issueClientCertificate(authority, 'front-proxy-client', [], port);
 
 /** Makes a private key, as PEM. */
-export const createKeyPem = async (): Promise<string> => privateKeyPem(await newKeys());
+export const createKeyPem = async (): Promise<string> => privateKeyPem(newKey());
 
 async function createFrontProxy(port: Port): Promise<FrontProxy> {
   const authority = await createAuthority('front-proxy-ca', port);
@@ -89,114 +94,70 @@ async function createFrontProxy(port: Port): Promise<FrontProxy> {
 }
 
 /** Makes a certificate that signs others, for a new key or the given one. */
-export async function createAuthority(name: string, port: Port, keyPem?: string): Promise<KeyPair> {
-  const x509 = await import('./x509.ts');
-  const keys = await (keyPem === undefined ? newKeys() : importKeys(keyPem));
-  const subject = `CN=${name}`;
-  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
-    serialNumber: serialNumber(port.random),
-    name: subject,
-    ...validity(port.clock, authorityDays),
-    signingAlgorithm: algorithm,
-    keys,
-    extensions: [
-      new x509.BasicConstraintsExtension(true, undefined, true),
-      new x509.KeyUsagesExtension(
-        x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.digitalSignature | x509.KeyUsageFlags.keyEncipherment,
-        true,
-      ),
-    ],
-  });
-  return { certificatePem: certificate.toString('pem'), keyPem: keyPem ?? (await privateKeyPem(keys)) };
+export function createAuthority(name: string, port: Port, keyPem?: string): Promise<KeyPair> {
+  return issue(undefined, { subject: [['CN', name]], usage: authorityUsage }, port, keyPem);
 }
 
 /** Signs a client certificate. CN is the user's name, and each O is a group. */
-export async function issueClientCertificate(
+export function issueClientCertificate(
   authority: KeyPair,
   userName: string,
   groups: readonly string[],
   port: Port,
 ): Promise<KeyPair> {
-  const x509 = await import('./x509.ts');
-  return issue(
-    authority,
-    [...groups.map((group) => ({ O: [group] })), { CN: [userName] }],
-    [new x509.ExtendedKeyUsageExtension([clientAuth])],
-    port,
-  );
+  const subject = [...groups.map((group) => ['O', group] as const), ['CN', userName] as const];
+  return issue(authority, { subject, usage: signatureUsage + clientAuth }, port);
 }
 
-/** Signs a certificate for a server with these names and addresses. */
-export async function issueServerCertificate(
+/** Signs a certificate for a server with these names and IPv4 addresses. */
+export function issueServerCertificate(
   authority: KeyPair,
   name: string,
   dnsNames: readonly string[],
   ips: readonly string[],
   port: Port,
 ): Promise<KeyPair> {
-  const x509 = await import('./x509.ts');
-  return issue(
-    authority,
-    [{ CN: [name] }],
-    [
-      new x509.ExtendedKeyUsageExtension([serverAuth]),
-      new x509.SubjectAlternativeNameExtension([
-        ...dnsNames.map((value) => ({ type: 'dns' as const, value })),
-        ...ips.map((value) => ({ type: 'ip' as const, value })),
-      ]),
-    ],
-    port,
-  );
+  return issue(authority, { subject: [['CN', name]], dnsNames, ips, usage: signatureUsage + serverAuth }, port);
 }
 
-async function issue(
-  authority: KeyPair,
-  subject: Record<string, string[]>[],
-  extensions: readonly Extension[],
-  port: Port,
-): Promise<KeyPair> {
-  const x509 = await import('./x509.ts');
-  const keys = await newKeys();
-  const der = x509.PemConverter.decodeFirst(authority.keyPem);
-  const signingKey = await webcrypto.subtle.importKey('pkcs8', der, algorithm, false, ['sign']);
-  const certificate = await x509.X509CertificateGenerator.create({
+interface Content {
+  readonly subject: CertificateSpec['subject'];
+  readonly dnsNames?: readonly string[];
+  readonly ips?: readonly string[];
+  /** Extensions in DER, hexadecimal. */
+  readonly usage: string;
+}
+
+/** Without an authority, the certificate is one. Without a key, it gets a new one. */
+async function issue(authority: KeyPair | undefined, content: Content, port: Port, keyPem?: string): Promise<KeyPair> {
+  const key = keyPem === undefined ? newKey() : createPrivateKey(keyPem);
+  const nowMs = port.clock.nowMs();
+  const certificatePem = writeCertificate({
+    key,
     serialNumber: serialNumber(port.random),
-    subject,
-    issuer: new x509.X509Certificate(authority.certificatePem).subjectName,
-    ...validity(port.clock, leafDays),
-    signingKey,
-    publicKey: keys.publicKey,
-    signingAlgorithm: algorithm,
-    extensions: [new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true), ...extensions],
+    subject: content.subject,
+    hosts: content.dnsNames ?? [],
+    addresses: (content.ips ?? []).map((ip) => ip.split('.').map(Number)),
+    fromMs: nowMs - backdateMs,
+    untilMs: nowMs + (authority === undefined ? authorityDays : leafDays) * dayMs,
+    isAuthority: authority === undefined,
+    extensions: Buffer.from(content.usage, 'hex'),
+    ...(authority && { issuer: asIssuer(authority) }),
   });
-  return { certificatePem: certificate.toString('pem'), keyPem: await privateKeyPem(keys) };
+  return { certificatePem, keyPem: keyPem ?? privateKeyPem(key) };
 }
 
-function newKeys(): Promise<webcrypto.CryptoKeyPair> {
-  return webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+function asIssuer({ certificatePem, keyPem }: KeyPair) {
+  const { raw } = new X509Certificate(certificatePem);
+  return { raw, name: certificateSubject(raw), key: createPrivateKey(keyPem) };
 }
 
-async function importKeys(keyPem: string): Promise<webcrypto.CryptoKeyPair> {
-  const x509 = await import('./x509.ts');
-  const [pkcs8, spki] = [
-    x509.PemConverter.decodeFirst(keyPem),
-    createPublicKey(keyPem).export({ type: 'spki', format: 'der' }),
-  ];
-  return {
-    privateKey: await webcrypto.subtle.importKey('pkcs8', pkcs8, algorithm, false, ['sign']),
-    publicKey: await webcrypto.subtle.importKey('spki', spki, algorithm, true, ['verify']),
-  };
+function newKey(): KeyObject {
+  return generateKeyPairSync('ec', { namedCurve: algorithm.namedCurve }).privateKey;
 }
 
-async function privateKeyPem(keys: webcrypto.CryptoKeyPair): Promise<string> {
-  const x509 = await import('./x509.ts');
-  const bytes = await webcrypto.subtle.exportKey('pkcs8', keys.privateKey);
-  return `${x509.PemConverter.encode(bytes, 'PRIVATE KEY')}\n`;
-}
-
-function validity(clock: Clock, days: number): { notBefore: Date; notAfter: Date } {
-  const nowMs = clock.nowMs();
-  return { notBefore: new Date(nowMs - backdateMs), notAfter: new Date(nowMs + days * dayMs) };
+function privateKeyPem(key: KeyObject): string {
+  return key.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
 /** A new certificate's number (hexadecimal): 16 random bytes, positive and without leading zeros, as DER requires. */
