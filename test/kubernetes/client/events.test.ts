@@ -161,4 +161,31 @@ describe('leader election', () => {
     await clock.advance(0);
     expect(clock.pendingCount).toBe(0);
   });
+
+  it('renews the leases of several leaders at the same moments, so that one write stores them', async () => {
+    const { clock, random } = createSimulatedWorld(3);
+    const api = new FakeApi();
+    const renewals: string[] = [];
+    const startMs = clock.elapsedMs();
+    const run = (name: string) =>
+      runLeaderElection({
+        client: createClient({
+          watch: (request, sink) => api.watch(request, sink),
+          request(request) {
+            if (request.verb === 'update') renewals.push(`${clock.elapsedMs() - startMs} ${name}`);
+            return api.request(request);
+          },
+        }),
+        ...{ clock, random, name, namespace: 'kube-system', identity: 'a', sharedRenewalMs: 5000 },
+        lead: () => ({ dispose: () => undefined }),
+      });
+    const first = run('first');
+    await clock.advance(1200);
+    const second = run('second');
+    await clock.advance(9000);
+    expect(renewals).toEqual(['5000 first', '5000 second', '10000 first', '10000 second']);
+    for (const one of [first, second]) one.dispose();
+    await clock.advance(0);
+    expect(clock.pendingCount).toBe(0);
+  });
 });
