@@ -100,6 +100,7 @@ function createRegistry(foundation: Foundation): RegistryDeps {
         configuration: options.admission ?? {},
         clock,
         random,
+        untilStopped: (work) => freshness.untilStopped(work),
         cacheOf,
         authorize,
         webhooks,

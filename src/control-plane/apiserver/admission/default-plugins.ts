@@ -1,4 +1,3 @@
-import type { Clock } from '../../../platform/index.ts';
 import { applicationRights } from './application-rights/application-rights.ts';
 import { certificateApprovalPlugin } from './certificate-approval/certificate-approval.ts';
 import { certificateSigningPlugin } from './certificate-signing/certificate-signing.ts';
@@ -22,6 +21,7 @@ import { priority } from './priority/priority.ts';
 import type { LimitedResource } from './resource-quota/check-request.ts';
 import { resourceQuota } from './resource-quota/resource-quota.ts';
 import { runtimeClass } from './runtime-class/runtime-class.ts';
+import type { WaitSources } from './service-account/accounts.ts';
 import { serviceAccount } from './service-account/service-account.ts';
 import { storageObjectInUseProtection } from './storage-object-in-use-protection/storage-object-in-use-protection.ts';
 import { taintNodesByCondition } from './taint-nodes-by-condition/taint-nodes-by-condition.ts';
@@ -39,8 +39,7 @@ export interface AdmissionConfiguration {
 }
 
 /** Where plugins read, and which services they call. */
-export interface PluginSources extends Omit<DynamicSources, 'namespaces'> {
-  readonly clock: Clock;
+export interface PluginSources extends Omit<DynamicSources, 'namespaces'>, WaitSources {
   readonly configuration: AdmissionConfiguration;
 }
 
@@ -49,7 +48,7 @@ export interface PluginSources extends Omit<DynamicSources, 'namespaces'> {
  * kubeapiserver/options, AllOrderedPlugins.
  */
 export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin[] {
-  const { clock, random, cacheOf, authorize, transport, configuration } = sources;
+  const { clock, cacheOf, authorize, transport, configuration } = sources;
   const namespaces = cacheOf('', 'namespaces');
   const pods = cacheOf('', 'pods');
   const nodes = cacheOf('', 'nodes');
@@ -58,7 +57,7 @@ export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin
   return [
     namespaceLifecycle(namespaces),
     limitRanger(cacheOf('', 'limitranges')),
-    serviceAccount(cacheOf('', 'serviceaccounts'), clock, random),
+    serviceAccount(cacheOf('', 'serviceaccounts'), sources),
     nodeRestriction({
       pods,
       nodes,

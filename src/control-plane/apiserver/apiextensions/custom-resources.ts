@@ -97,7 +97,8 @@ export class CustomResources {
 
   private wait(name: string, until: Disposable): void {
     this.waiting.get(name)?.dispose();
-    this.waiting.set(name, until);
+    if (this.stopped) until.dispose();
+    else this.waiting.set(name, until);
   }
 
   private async sync(name: string): Promise<void> {

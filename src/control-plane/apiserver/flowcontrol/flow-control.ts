@@ -97,7 +97,7 @@ export class FlowControl {
   >();
   private flows!: Flows;
   private nominalSum = 0;
-  private readonly timers = new Map<string, Disposable>();
+  private readonly timers = new Map<string | FlowRequest, Disposable>();
   private running = false;
 
   constructor(sources: FlowControlSources) {
@@ -215,7 +215,7 @@ export class FlowControl {
     const isWatch = request.info.verb === 'watch' && request.info.path === undefined;
     (isWatch ? counters.executedWatch : counters.executed).observe((nowMs - request.startedMs) / 1000);
     const lingerSeconds = queues.finish(request, nowMs);
-    if (lingerSeconds > 0) clock.schedule(lingerSeconds * 1000, () => queues.release(request, clock.elapsedMs()));
+    if (lingerSeconds > 0) this.after(request, lingerSeconds * 1000, () => queues.release(request, clock.elapsedMs()));
     if (level.quiescing && queues.isIdle) this.digestSoon();
   };
 
@@ -281,7 +281,7 @@ export class FlowControl {
     this.after('ensure', delayMs, () => void this.ensure());
   }
 
-  private after(what: string, delayMs: number, run: () => void): void {
+  private after(what: string | FlowRequest, delayMs: number, run: () => void): void {
     if (!this.running) return;
     this.timers.get(what)?.dispose();
     this.timers.set(

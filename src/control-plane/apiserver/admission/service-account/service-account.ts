@@ -10,14 +10,14 @@ import {
   type Volume,
   type VolumeMount,
 } from '../../../../kubernetes/api/index.ts';
-import type { Clock, Random } from '../../../../platform/index.ts';
+import type { Random } from '../../../../platform/index.ts';
 import { deepFreeze } from '../../../../base/index.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
 import { mirrorPod } from '../../well-known-users.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 import { forbid, forbidEarly } from '../forbidden.ts';
 import { hasSecretReference } from '../pod-references.ts';
-import { Accounts, defaultAccount } from './accounts.ts';
+import { Accounts, defaultAccount, type WaitSources } from './accounts.ts';
 import { limitsSecrets, unlistedEphemeralSecret, unlistedSecret } from './secret-references.ts';
 
 /** The folder of the service account's token in each container. Kubernetes: serviceaccount.DefaultAPITokenMountPath. */
@@ -37,8 +37,9 @@ const projected = deepFreeze({
 });
 
 /** Gives each pod a service account and its token. Kubernetes: plugin/pkg/admission/serviceaccount. */
-export function serviceAccount(cache: ResourceCache, clock: Clock, random: Random): AdmissionPlugin {
-  const accounts = new Accounts(cache, clock, random);
+export function serviceAccount(cache: ResourceCache, sources: WaitSources): AdmissionPlugin {
+  const { random } = sources;
+  const accounts = new Accounts(cache, sources);
   return {
     name: 'ServiceAccount',
     handles: ['CREATE pods', 'UPDATE pods/ephemeralcontainers'],
