@@ -1,5 +1,12 @@
-import { describe } from 'vitest';
-import { testSeeds } from '../simulation/seeds.ts';
+import { describe, expect, it } from 'vitest';
+import { scenarioOf, testSeeds } from '../simulation/seeds.ts';
+import { simulate } from '../simulation/simulate.ts';
 
 // SEEDS=1000 npm run test:long seeds
-describe('A whole cluster in virtual time', () => testSeeds(300));
+describe('A whole cluster in virtual time', () => {
+  testSeeds(300);
+
+  it.each([702, 709])('passes seed %i, which has found a fault', async (seed) => {
+    expect((await simulate(seed, scenarioOf(seed))).violations).toEqual([]);
+  });
+});

@@ -6,6 +6,7 @@ import {
   type ReplicationController,
   StatusError,
 } from '../../src/kubernetes/api/index.ts';
+import type { Admin } from './admin.ts';
 import { type Action, cascades, chooser, namespaces } from './choices.ts';
 import type { Lab } from './lab.ts';
 import { pickTemplate } from './templates.ts';
@@ -22,6 +23,8 @@ export class User {
   private readonly lab: Lab;
   private readonly actions: readonly Action[];
   private readonly choose: ReturnType<typeof chooser>;
+  /** The actions, and whom each has asked. A host that has crashed may never answer. */
+  private readonly begun: { readonly admin: Admin; readonly done: Promise<void> }[] = [];
   count = 0;
 
   /** With withAllKinds, the user also has Jobs, sets, claims and quotas, and does less with the rest. */
@@ -59,7 +62,7 @@ export class User {
     let at = this.lab.random.next() * total;
     const [, name, run] = this.actions.find(([weight]) => (at -= weight) < 0) ?? this.actions[0]!;
     this.count++;
-    run().then(
+    const done = run().then(
       (outcome) => this.lab.note(`${name}: ${outcome ?? 'nothing there'}`),
       (error: unknown) => {
         this.lab.note(`${name}: ${error instanceof Error ? error.message : String(error)}`);
@@ -73,10 +76,13 @@ export class User {
           );
       },
     );
+    this.begun.push({ admin: this.lab.admin, done });
   }
 
   /** Opens all nodes to pods again, but for one now and then. */
   async heal(): Promise<void> {
+    // A CronJob, quota or taint that is still being written would be missed.
+    await Promise.all(this.begun.filter(({ admin }) => admin === this.lab.admin).map(({ done }) => done));
     await calmWorkloads(this.lab);
     const nodes = await this.lab.admin.list<Node>('nodes');
     const keep = nodes.length > 1 && this.lab.random.next() < 0.3 ? nodes[0] : undefined;
