@@ -21,7 +21,8 @@ const leasesPrefix = `${registryPrefix}leases/`;
 
 interface ArchiveOptions {
   readonly clock: Clock;
-  readonly open: () => Promise<Etcd>;
+  /** If hadData is true, an empty store counts as damaged. */
+  readonly open: (hadData: boolean) => Promise<Etcd>;
   /** Replaces the files of the closed store. */
   readonly reset: (contents: Contents) => Promise<void>;
   /** Called once if the archive gives up. */
@@ -61,7 +62,7 @@ export class Archive {
       wrapped.set(member, known);
       return known;
     };
-    this.keepCopying(members, this.open());
+    this.keepCopying(members, this.open(true));
     return {
       ...members,
       list: () => members.list().map(withPast),
@@ -104,8 +105,8 @@ export class Archive {
     };
   }
 
-  private async open(): Promise<void> {
-    this.store = await this.options.open();
+  private async open(hadData: boolean): Promise<void> {
+    this.store = await this.options.open(hadData);
     this.takenRevision = this.store.status().revision;
     this.unsent = { changes: [], rounds: 0 };
   }
@@ -140,7 +141,7 @@ export class Archive {
     const contents = this.isClosed ? undefined : newestOf(members)?.contents();
     if (contents === undefined) return;
     await this.options.reset(contents);
-    await this.open();
+    await this.open(contents.revision > 1); // the members of a new lab may still be empty
   }
 }
 

@@ -81,7 +81,7 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
   const archived = ({ machineClock: clock }: EtcdWorld) =>
     (archive = new Archive({
       clock,
-      open: () => openStore(clock, { hadData: true }),
+      open: (hasRevisions) => openStore(clock, { hadData: hasRevisions }),
       reset: (contents) => writeStore(contents, false),
       onProblem: (error) => log(`${storeFolder}: the time line can't be kept: ${messageOf(error)}`),
     }));

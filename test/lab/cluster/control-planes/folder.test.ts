@@ -129,6 +129,20 @@ describe("the lab's folder", () => {
     expect(lab.lines).toEqual([]);
   });
 
+  it('keeps the past of a new lab that has three members before its first write', async () => {
+    const lab = createLab();
+    const store = await lab.open(lab.disk, false);
+    await lab.finish(store.resize(3));
+    await lab.clock.advance(1000);
+    const first = await lab.finish(store.put('first'));
+    const second = await lab.finish(store.put('second'));
+    await lab.clock.advance(1000);
+    await lab.finish(store.ensemble.newest().compact(second));
+    await lab.clock.advance(1000);
+    expect(lab.lines).toEqual([]);
+    expect(await store.read(first)).toBe('first');
+  });
+
   it('starts with three members although the archive is damaged', async () => {
     const lab = createLab();
     const before = await lab.open(lab.disk, false);
