@@ -29,6 +29,7 @@ export * from './metrics/registry.ts';
 export * from './metrics/table.ts';
 export * from './metrics/writer.ts';
 export * from './own-value.ts';
+export * from './key-exchange.ts';
 export * from './korean-particles.ts';
 export * from './rate-window.ts';
 export { type Regex, compileRegex, patternProblem } from './regexp/regex.ts';

@@ -3,6 +3,7 @@ import { performServerHandshake, type ServerHttp2Session, type ServerHttp2Stream
 import { X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
+import { keyExchangeGroups } from '../../../base/index.ts';
 import type { ClusterDialer, KubeletConnector } from '../../../kubernetes/client/index.ts';
 import { type Clock, SocketError, type World } from '../../../platform/index.ts';
 import type { UserInfo } from '../attributes.ts';
@@ -101,6 +102,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
     requestCert: true,
     rejectUnauthorized: false,
     minVersion: 'TLSv1.2',
+    ecdhCurve: keyExchangeGroups(process.versions.openssl),
     noDelay: true,
   });
   // Every TCP connection, even before its TLS handshake is complete.

@@ -10,7 +10,7 @@ import type { Socket } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import { Code, ConnectError, type HandlerContext } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
-import type { EtcdUser } from '../../../../base/index.ts';
+import { type EtcdUser, keyExchangeGroups } from '../../../../base/index.ts';
 import { StoreError } from '../../store.ts';
 import { describeMethod } from '../descriptors.ts';
 import { type MethodName, methods } from '../messages.ts';
@@ -88,6 +88,7 @@ export function createServer(served: Served, tls: ServerTls): (socket: Socket) =
     ...tls,
     requestCert: true,
     rejectUnauthorized: true,
+    ecdhCurve: keyExchangeGroups(process.versions.openssl),
     maxSessionMemory: 512, // the room limits it for all sessions together
     settings: { maxConcurrentStreams: 1000, initialWindowSize: windowBytes },
   });
