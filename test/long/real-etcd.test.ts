@@ -82,7 +82,7 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
       };
       onTestFinished(() => stop());
       const send = client.send as (...request: Parameters<typeof client.send>) => Promise<any>;
-      return { send, text: client.text, log: cluster.log, stop };
+      return { send, text: client.text, log: cluster.log, stop, process: cluster.process, exited: cluster.exited };
     };
     const refusal = (...args: Parameters<typeof up>) => up(...args).then(() => 'started', messageOf);
     const deployments = '/apis/apps/v1/namespaces/default/deployments';
@@ -144,6 +144,19 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
         further.send('PATCH', `${deployments}/web`, { spec: { replicas: 2 } }, 'application/merge-patch+json');
       await vi.waitFor(scale, patience);
       await whenReady(lab, 2);
+    });
+
+    it('a host that has slept while another took over says so and ends', async () => {
+      const etcd = await newEtcd(1);
+      const sleeper = await up(etcd, 'a');
+      sleeper.process.kill('SIGSTOP');
+      const other = await up(etcd, 'b').finally(() => sleeper.process.kill('SIGCONT'));
+      expect(await sleeper.exited).toBe(1);
+      expect(sleeper.log()).toContain(
+        `Another Drydock (${path.join(etcd.folder, 'b')}) now runs the nodes of the cluster in this etcd, so this one has stopped.`,
+      );
+      await other.send('POST', deployments, web);
+      await whenReady(other, 6);
     });
 
     it('a restart finds everything, and Secrets are encrypted there', async () => {
