@@ -5,6 +5,7 @@ import type { World } from '../../../platform/index.ts';
 import type { Member, Members } from '../members.ts';
 import type { Room } from '../wire/server/index.ts';
 import type { ServerTls } from '../wire/server/server.ts';
+import { createBurstWait } from './connection-burst.ts';
 
 const host = '127.0.0.1';
 
@@ -70,11 +71,12 @@ export class Door {
   private async listen(member: Member, members: Members): Promise<Disposable> {
     const sockets = new Set<Socket>();
     let loading: Promise<(socket: Socket) => void> | undefined;
+    const endOfBurst = createBurstWait(this.options.world.clock);
     const server = createServer({ pauseOnConnect: true, noDelay: true }, async (socket) => {
       sockets.add(socket);
       socket.on('close', () => sockets.delete(socket)).on('error', () => socket.destroy());
       try {
-        const accept = await (loading ??= this.load(member, members));
+        const [accept] = await Promise.all([(loading ??= this.load(member, members)), endOfBurst()]);
         if (!socket.destroyed) accept(socket);
       } catch (error) {
         this.options.log(`${member.name} can't answer a client: ${messageOf(error)}`);

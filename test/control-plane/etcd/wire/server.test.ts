@@ -83,7 +83,7 @@ describe("etcd's door", () => {
     const clock = { ...realClock, sleep: (delayMs: number) => realClock.sleep(delayMs).then(() => void turns++) };
     const client = (await serveEtcd(onlyMember(store), { clock })).connect();
     const { kvs, count } = await client.range({ key: bytes('k'), rangeEnd: bytes('l') });
-    expect([kvs.map(({ value }) => keyFromBytes(value)), count, turns > 5]).toEqual([keys, 4500n, true]);
+    expect([kvs.map(({ value }) => keyFromBytes(value)), count, turns > 7]).toEqual([keys, 4500n, true]);
   });
 
   it('takes no more data while the host is short of memory', async () => {
