@@ -72,7 +72,8 @@ async function untilReady(client: Client, app: string, count: number): Promise<v
     if (performance.now() > endMs) throw new Error(`only ${ready.size} of ${count} pods got Ready`);
     await new Promise<void>((resolve, reject) => {
       const watch = client.resource(pods).watch(
-        { namespace, labelSelector: `app=${app}`, timeoutSeconds: readySecondsMax },
+        // Without a version, the real API server waits until its cache has etcd's revision, and may give up.
+        { namespace, resourceVersion: '0', labelSelector: `app=${app}`, timeoutSeconds: readySecondsMax },
         {
           onEvents(events) {
             for (const { object } of events) if (isPodReady(object)) ready.add(object.metadata.name);
